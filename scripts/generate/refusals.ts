@@ -6,7 +6,7 @@ import { page, table } from "./pages.ts";
 const introduction = `# Refusals
 
 \`milvusc apply\` and \`destroy\` refuse a run that would harm the cluster, or that could not finish. \`--yes\` does not override that.
-Each refusal has a code, and prints its remedy with the names of your cluster. \`milvusc explain CODE\` also says what would happen otherwise.
+Each refusal prints one next step and a code. \`milvusc explain CODE\` has the other remedies, and says what would happen otherwise.
 
 A change that needs a step by hand is refused with [the code of that change](rules.md), such as \`first-start-setting\`.`;
 

@@ -29,7 +29,9 @@ function testUpgrade(target, upgradeSteps, rollbackSteps) {
 
     await cluster.setVersion(milvusVersion);
     for (const step of rollbackSteps) await cluster.killAt("--rollback", step);
-    expect(await cluster.shell(apply("--rollback"))).toMatch(/All writes since 2\S+ are lost/);
+    expect(await cluster.shell(apply("--rollback"))).toMatch(
+      /All writes since 2\S+ \(.* ago\) are lost/,
+    );
     await cluster.expectAfterInsert(milvusVersion, 501);
 
     await cluster.shell(apply("--rollback"));

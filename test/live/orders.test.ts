@@ -144,7 +144,9 @@ withNode(() => {
 
     await cluster.shell("helm -n $name rollback shop --wait");
     await cluster.setVersion(milvusVersion);
-    expect(await cluster.shell(apply("--rollback"))).toMatch(/All writes since 2\S+ are lost/);
+    expect(await cluster.shell(apply("--rollback"))).toMatch(
+      /All writes since 2\S+ \(.* ago\) are lost/,
+    );
     await cluster.expectAfterInsert(milvusVersion, 502);
   });
 

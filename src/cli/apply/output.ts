@@ -7,7 +7,7 @@ import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Printer } from "../../operate/apply/flow/request.ts";
 import type { Cause, Progress, Refusal } from "../../operate/apply/installer.ts";
-import { renderRefusal } from "../../operate/apply/render.ts";
+import { renderRefusals } from "../../operate/apply/render.ts";
 import { Failure } from "../../operate/running/tools.ts";
 import { styleOf } from "../compiler.ts";
 
@@ -23,6 +23,7 @@ export class Output implements Printer {
   readonly #shownCauses = new Set<string>();
   #status = "";
   #isProgressShown = false;
+  #isAfterEmptyLine = false;
 
   constructor(host: Host, sources: readonly SourceFile[], hasDocument = false) {
     this.style = styleOf(host, hasDocument ? host.errors : host.output);
@@ -41,6 +42,7 @@ export class Output implements Printer {
   }
 
   print(text: string): void {
+    this.#isAfterEmptyLine = /(?:^|\n)\n$/.test(text);
     this.clearProgress();
     if (this.#hasDocument) this.#host.writeError(this.hide(text));
     else this.#host.writeOutput(this.hide(text));
@@ -53,7 +55,7 @@ export class Output implements Printer {
 
   refusals(refusals: readonly Refusal[]): void {
     const style = styleOf(this.#host, this.#host.errors);
-    for (const refusal of refusals) this.error(`\n${renderRefusal(refusal, style)}`);
+    this.error((this.#isAfterEmptyLine ? "" : "\n") + renderRefusals(refusals, style));
   }
 
   failure({ message, details }: Failure): void {

@@ -11,7 +11,7 @@ import type { Installer } from "../../operate/apply/installer.ts";
 import { ranks } from "../../review/changes/kind.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import { writeFolders } from "../build/folders.ts";
-import { printLines, printPlan, printRefusal } from "../build/report.ts";
+import { printLines } from "../build/report.ts";
 import { type Call, retyped, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { tokenOf } from "../doctor/client.ts";
@@ -59,15 +59,6 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
         warnings.map((warning) => `warning: ${warning}`),
       );
     },
-
-    async printRefusal(build) {
-      await printPlan(call, build, []);
-      await printRefusal(call, build);
-      const needsForce = build.folders.some(({ refusal }) => refusal === "files-in-the-way");
-      printLines(host, [
-        `Nothing was applied.${needsForce ? " --force is an option of `milvusc build`." : ""}`,
-      ]);
-    },
   };
 }
 
@@ -79,6 +70,6 @@ export function createDoctor(call: Call, machine: Machine, installer: Installer)
     retyped(call, { operands, options: installer.doctorOptions, omitted });
 
   return {
-    observe: (paths) => observe(callWith(paths), machine, quiet),
+    observe: (paths, logs) => observe(callWith(paths), machine, { ...quiet, logs }),
   };
 }

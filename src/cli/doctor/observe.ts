@@ -11,6 +11,7 @@ import { observeEngine } from "../../operate/doctor/collect/engine.ts";
 import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { hostPath } from "../../operate/doctor/collect/inspect.ts";
 import { currentContext, observeKubernetes } from "../../operate/doctor/collect/kubernetes.ts";
+import type { LogChoice } from "../../operate/doctor/collect/needed-logs.ts";
 import { observeRelease } from "../../operate/doctor/collect/release.ts";
 import { createSessions, limits } from "../../operate/doctor/collect/session.ts";
 import {
@@ -38,6 +39,7 @@ export interface Listener {
   onProgress(done: number, all: number): void;
   /** Set by `apply`, which has let the user log in already. */
   readonly isLoggedIn?: boolean;
+  readonly logs?: LogChoice;
 }
 
 /** What was collected, and the view of the deployment's files. */
@@ -225,7 +227,14 @@ async function onContainers(
     ...(isSameFolder && { folder: hostPath(started) }),
   };
   listener.onSubject(subjectOf({ platform: survey.platform, place, files }));
-  const collected = await observeEngine(survey, chosen, files, deployment?.view, token);
+  const collected = await observeEngine(
+    survey,
+    chosen,
+    files,
+    deployment?.view,
+    token,
+    listener.logs,
+  );
   const isPlaceNamed = (place !== undefined && place !== projectOf(deployment)) || undefined;
   return { ...collected, seen: { ...collected.seen, isPlaceNamed }, view: deployment?.view };
 }

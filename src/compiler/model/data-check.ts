@@ -13,7 +13,7 @@ export const checkPrefix = "DATA_CHECK_";
 export type DataCheckMode = "mark" | "compare" | "record";
 
 /** The roles that delete the objects which the metadata does not know. */
-const collectors: readonly string[] = ["standalone", "mixcoord", "datacoord"];
+export const collectors: readonly string[] = ["standalone", "mixcoord", "datacoord"];
 
 export function isChecked(component: Component, { dataCheck }: Deployment): boolean {
   return isMilvus(component) && dataCheck !== "off";

@@ -26,7 +26,7 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   if (source === undefined || passwords === undefined || problems.length > 0) {
     const reason = `the file of passwords ${view.passwords} ${problems.join(", and ")}`;
     const remedy = [
-      "Write the keys that `passwords` names in the program into it, as nested YAML.",
+      "Give that file the keys that the program lists after `passwords`, as nested YAML.",
     ];
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }

@@ -3,8 +3,11 @@
  * procedures/remedies.ts adds the upgrade, rollback or move that would make it.
  */
 
-import { uniqueBy } from "../../base/text/lists.ts";
-import type { Difference } from "../../review/changes/difference.ts";
+import { rangeOf } from "../../base/text/lines.ts";
+import { groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
+import type { Span } from "../../base/text/source.ts";
+import { usedUpHelp } from "../../review/changes/allow.ts";
+import { copyableCodes, type Difference } from "../../review/changes/difference.ts";
 import { type Change, isUnaccepted, summarize } from "../../review/changes/kind.ts";
 import {
   confirmableCodes,
@@ -12,7 +15,6 @@ import {
   needsStep,
   seriesCodes,
 } from "../../review/changes/refusal.ts";
-import { allowancesFor } from "../../review/changes/report.ts";
 import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
 
@@ -29,7 +31,7 @@ export function refuseChanges(
 
   // A store that moves also changes immutable fields. The remedy for its data covers those.
   const risks = changes.filter(isUnaccepted);
-  if (risks.length > 0) return [...ofVersion, refuseRisks({ ...difference, changes: risks })];
+  if (risks.length > 0) return [...ofVersion, refuseRisks(risks)];
 
   return [...ofVersion, ...changes.filter(lacksStep).map((change) => refuseStep(change, forget))];
 }
@@ -67,24 +69,53 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
 }
 
 function refuseSeries(change: Change): Refusal {
-  const { object, message } = change;
-  const code = refusalCodeOf(change);
-  const reason = `the program has another release series than the cluster (${object}: ${message})`;
   return {
-    code,
-    reason,
-    remedy: ["Make the upgrade on its own, with `milvusc apply --upgrade copy`."],
+    code: refusalCodeOf(change),
+    reason: `the program has another release series than the cluster (${change.message})`,
+    remedy: [
+      "Run `milvusc apply --upgrade copy`, which stops Milvus, and copies its data for a rollback.",
+    ],
   };
 }
 
-function refuseRisks(difference: Difference): Refusal {
+/** Returns whether a store would start in a place that does not have its data. */
+export function isRelocation(change: Change): boolean {
+  return copyableCodes.includes(change.code) && isUnaccepted(change);
+}
+
+/** Returns one refusal for all these risks to data. One edit of `data` is one risk for each store. */
+export function refuseRisks(risks: readonly Change[]): Refusal {
+  const causes = [...groupBy(risks, ({ code }) => code).values()].map((alike) => {
+    const others = alike.slice(1).map(({ store, object }) => store ?? object);
+    const likewise = others.length > 0 ? `, likewise for ${listed([...new Set(others)])}` : "";
+    return summarize(alike.slice(0, 1)) + likewise;
+  });
+
+  const [first] = risks;
+  const isUsedUp = risks.some(({ help }) => help?.includes(usedUpHelp));
+  const ofAllow = isUsedUp ? ", and the `allow` is used up: each change needs a new reason" : "";
+  const ownHelp = risks.some(isRelocation) ? "" : first?.help?.replace(usedUpHelp, "").trim();
   return {
     code: "data-left-behind",
-    reason: `data is at risk (${summarize(difference.changes)})`,
+    reason: `data is at risk (${causes.join("; ")})${locate(first?.at)}${ofAllow}`,
+    remedy: [ownHelp || "To leave the data where it is, undo the edit."],
+  };
+}
+
+/** Returns the end of a reason that names the statement, as in `, at cluster.mvs:3:16`. */
+export function locate(span: Span | undefined): string {
+  if (span === undefined) return "";
+  const { line, column } = rangeOf(span).start;
+  return `, at ${span.source.name}:${line}:${column}`;
+}
+
+function refuseRootPassword(change: Change): Refusal {
+  return {
+    code: refusalCodeOf(change),
+    reason: `the program has another password of root than the cluster${locate(change.at)}`,
     remedy: [
-      "To leave the data where it is, undo the edit, or pull the commit that was applied last.",
-      "If the data is already in its new location, or you want to give it up, write into the cluster:",
-      ...allowancesFor(difference).map((statement) => `  ${statement}`),
+      "Make sure that your .env or Secret is not out of date. Then give root that password:",
+      "  milvusc apply --set-root-password",
     ],
   };
 }
@@ -96,18 +127,20 @@ function lacksStep(change: Change): boolean {
 function refuseStep(change: Change, forget: string | undefined): Refusal {
   const { object, message, help = "Undo the change." } = change;
   const code = refusalCodeOf(change);
-  const reason = `${object}: ${message}`;
+  const reason = `${object}: ${message}${locate(change.at)}`;
 
   if (object === "ConfigMap data-check" && forget !== undefined) {
     const advice = "If you have copied the data, let the data check compare the new stores:";
-    return { code, reason, remedy: [advice, `  ${forget}`] };
+    return {
+      code,
+      reason: `${object} records the old stores, and cannot change`,
+      remedy: [advice, `  ${forget}`],
+    };
   }
 
-  const confirmation = confirmableCodes.includes(code)
-    ? [
-        "To confirm that you take this step, write into the cluster:",
-        '  allow manual-step "REASON"',
-      ]
-    : [];
-  return { code, reason, remedy: [help, ...confirmation] };
+  if (code === "first-start-setting") return refuseRootPassword(change);
+  if (!confirmableCodes.includes(code)) return { code, reason, remedy: [help] };
+
+  const confirmation = "To confirm that you take this step, write into the cluster:";
+  return { code, reason, remedy: [change.why, help, confirmation, '  allow manual-step "REASON"'] };
 }

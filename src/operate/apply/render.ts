@@ -1,6 +1,7 @@
 /** Prints the plans of `apply` and `destroy` for a terminal. The ranked changes look as they do in `diff`. */
 
 import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts";
+import { groupBy } from "../../base/text/lists.ts";
 import { renderPretty } from "../../review/changes/render.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { foldVersionLabels } from "./fields.ts";
@@ -12,13 +13,14 @@ import type { Step } from "./steps/step.ts";
 export type Section = readonly [title: string, lines: readonly string[]];
 
 const mostFields = 40;
+const mostReasons = 3;
+
+/** After these, the plan compares the wrong containers, and its other refusals follow from that. */
+const codesOfWrongProject = ["foreign-project", "other-project"];
 
 /** Returns the plan as text. `folder` is where the steps run. */
 export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): string {
-  const folded = foldVersionLabels(plan.fields);
-  const hidden = folded.length - mostFields;
-  const more = hidden > 0 ? [`and ${hidden} more, which --format json lists`] : [];
-  const fields = [...folded.slice(0, mostFields), ...more];
+  const fields = abridge(foldVersionLabels(plan.fields), mostFields);
 
   return [
     renderPretty([plan.difference], style),
@@ -59,10 +61,33 @@ export function renderSections(sections: readonly Section[], style: PrettyStyle)
     .join("");
 }
 
-/** Returns the reason with its code, and the remedy below it. */
-export function renderRefusal({ code, reason, remedy }: Refusal, style: PrettyStyle): string {
+/**
+ * Returns the first remedy, below the reasons that share it. Each further cause gets one line, because its remedy may
+ * no longer fit after the first step. JSON has them all in full.
+ */
+export function renderRefusals(refusals: readonly Refusal[], style: PrettyStyle): string {
+  const causes = groupBy(refusals, ({ code, remedy }) => [code, ...remedy].join("\n"));
+  const [alike = [], ...further] = causes.values();
+  if (alike[0] === undefined) return "";
+
+  const { code, remedy } = alike[0];
   const label = paint(style, "error", "refused");
-  return `${label}: ${reason}\n${indent([...remedy, paint(style, "quiet", `code: ${code}`)])}`;
+  const reasons = alike.map(({ reason }) => reason);
+  const others = (codesOfWrongProject.includes(code) ? [] : further)
+    .flatMap((same) => same.slice(0, 1))
+    .map((other) => `also ${label}: ${other.reason} (code: ${other.code})`);
+
+  return [
+    `${label}: ${abridge(reasons, mostReasons).join("\n         ")}\n`,
+    indent([...remedy, paint(style, "quiet", `code: ${code}`)]),
+    ...abridge(others, mostReasons).map((line) => `${line}\n`),
+  ].join("");
+}
+
+function abridge(lines: readonly string[], most: number): readonly string[] {
+  const hidden = lines.length - most;
+  const more = hidden > 0 ? [`and ${hidden} more, which --format json lists`] : [];
+  return [...lines.slice(0, most), ...more];
 }
 
 function listSteps({ steps, refusals }: Pick<Plan, "steps" | "refusals">): readonly string[] {

@@ -28,7 +28,13 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
     return `  ${paint(style, tones[condition], condition.padEnd(8))}  ${plain(name)}${more}\n`;
   });
   const gaps = [...groupBy(notLookedAt, ({ why }) => why)].map(
-    ([why, all]) => `  ${plain(`${listed(all.map(({ what }) => what))}: ${why}`)}\n`,
+    ([why, all]) =>
+      `  ${plain(
+        describeGaps(
+          why,
+          all.map(({ what }) => what),
+        ),
+      )}\n`,
   );
   const parts = [
     rows.join(""),
@@ -38,6 +44,33 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
     `${writeHint(diagnosis)}${paint(style, "strong", verdict(diagnosis))}\n`,
   ];
   return parts.map((part) => part && `\n${part}`).join("");
+}
+
+const mostGaps = 3;
+
+/** One slow tool can leave dozens of questions open, and a list of them would bury that cause. */
+function describeGaps(why: string, subjects: readonly string[]): string {
+  if (subjects.length <= mostGaps) return `${listed(subjects)}: ${why}`;
+  return `${why}: ${subjects.length} checks were not made, such as ${subjects[0]}`;
+}
+
+/** Returns the verdict on a cluster without errors, with a line for each finding and one for what is unknown. */
+export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string {
+  const { diagnostics, checks, address } = diagnosis;
+  const plain = (text: string): string => printable(text, style.ascii);
+  const unknown = checks.find(({ outcome }) => outcome === "unknown");
+  const where = address ? `Clients connect to ${plain(address)}. ` : "";
+
+  const lines = [
+    ...diagnostics.map(
+      ({ severity, code, message }) =>
+        `${paint(style, severity, `${severity}[${code}]`)}: ${plain(message)}`,
+    ),
+    ...(unknown ? [`unknown: ${plain(unknown.text)}`] : []),
+    paint(style, "strong", verdict(diagnosis)),
+    `${where}\`milvusc doctor\` reads all logs, and shows each check.`,
+  ];
+  return `\n${lines.join("\n")}\n`;
 }
 
 const marks: Readonly<Record<Check["outcome"], readonly [text: string, tone: Tone]>> = {

@@ -276,7 +276,7 @@ function withHintAtApply(change: Change): Change {
   return { ...change, helpForProgram: `${helpForProgram} ${hintAtApply}` };
 }
 
-const copyableCodes = ["moved-metadata", "moved-objects", "moved-volume"];
+export const copyableCodes: readonly string[] = ["moved-metadata", "moved-objects", "moved-volume"];
 const otherStoreCodes = [...copyableCodes, "moved-queue"];
 const emptyStoreCodes = [...otherStoreCodes, "recreated-store"];
 const movedDataCodes = [...otherStoreCodes, "moved-files", "renamed-cluster"];

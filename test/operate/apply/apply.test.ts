@@ -93,6 +93,7 @@ describe.each(targets)("%s", (target) => {
     for (const words of [[], ["--yes"]]) {
       const { exit, output } = await world.apply(words);
       expect(output).toContain(`shop, ${target}: nothing changes`);
+      expect(output).not.toContain("Does Milvus work?");
       expect([exit, world.changed]).toEqual([0, []]);
       world.clone(text);
     }
@@ -135,7 +136,10 @@ describe.each(targets)("%s", (target) => {
   ])("refuses %j becoming %j in a clone without earlier output", async (before, after) => {
     const world = await installed(program(target, before));
     world.clone(program(target, after));
-    await expectRefusal(world, /refused: data is at risk.*with a backup.*allow data-left-behind/s);
+    await expectRefusal(
+      world,
+      /refused: data is at risk.*with a backup.*explain data-left-behind/s,
+    );
   });
 
   test("refuses what the guard of the build refuses", async () => {
@@ -149,7 +153,7 @@ describe.each(targets)("%s", (target) => {
       world,
       target === "compose"
         ? /these files run as the project shop/
-        : /error\[data-left-behind\].*Nothing was applied/s,
+        : /namespace shop becomes other.*code: data-left-behind/s,
     );
   });
 

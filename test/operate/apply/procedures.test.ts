@@ -37,7 +37,7 @@ async function expectNoChange(world, options, code, pattern) {
 describe.each(targets)("%s", (target) => {
   test("another series needs a choice, and in-place makes no copy", async () => {
     const world = await upgraded(target, "2.5.27", "2.6.27");
-    await expectNoChange(world, "--yes", 1, /--upgrade copy.*\n.*--upgrade in-place/);
+    await expectNoChange(world, "--yes", 1, /Run `milvusc apply --upgrade copy`/);
     await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*The copy needs/s);
     await expectNoChange(world, "--upgrade rolling --yes", 1, /no-rolling-upgrade/);
     await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
@@ -147,13 +147,13 @@ test("only a ready copy is offered and planned, with its time", async () => {
     world,
     "cluster.mvs --cluster shop",
     1,
-    /since 2026\S+ run `milvusc apply cluster.mvs --cluster shop --rollback`/,
+    /since 2026\S+ \(0 seconds ago\), run `milvusc apply cluster.mvs --cluster shop --rollback`/,
   );
   await expectNoChange(
     world,
     "--rollback --dry-run",
     0,
-    /since 2026\S+ are lost. Users, roles and passwords/,
+    /since 2026\S+ \(0 seconds ago\) are lost. Users, roles and passwords/,
   );
 
   putCopy(world, "changed", "5Gi");

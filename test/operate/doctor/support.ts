@@ -50,7 +50,7 @@ export function inspected(
 }
 
 /** Observes with a machine whose programs answer by `answer(words, input)`: a text, JSON, or how the program ended. */
-export async function observeWith(answer, words = [], { machine: own, ...options } = {}) {
+export async function observeWith(answer, words = [], { machine: own, logs, ...options } = {}) {
   const calls = [];
   let now = clock;
   const machine = {
@@ -79,7 +79,7 @@ export async function observeWith(answer, words = [], { machine: own, ...options
     ...own,
   };
   const call = parseArguments(doctor, words, createMemoryHost(options));
-  const seen = await observe(call, machine, { onSubject() {}, onProgress() {} });
+  const seen = await observe(call, machine, { onSubject() {}, onProgress() {}, logs });
   return { seen, calls };
 }
 

@@ -5,13 +5,15 @@ export const dataRefusals = {
     summary: "Milvus would look for its data in another place",
     why: "The cluster would start healthy, but without its collections.",
     help:
-      "Undo the edit. If `milvusc apply --move` can copy the data, the refusal says so. To give the data up, " +
-      "write the `allow` that it prints.",
+      "Undo the edit, or copy the data with `milvusc apply --move`. To use one data folder from several checkouts, " +
+      "write its absolute path. If the data is already in its new place, or you give it up, write " +
+      '`allow data-left-behind "REASON"` into the cluster. If no cluster ever ran from the earlier output, ' +
+      "delete that, and run `milvusc build --new-cluster`.",
   },
   "outdated-data": {
     summary: "the program names a volume or folder that the data was moved away from",
     why: "Milvus would start healthy, but without the rows that were written since the move.",
-    help: "Pull the commit that has the move. To give those rows up, write the `allow` that the refusal prints.",
+    help: 'Pull the commit that has the move. To give those rows up, write `allow data-left-behind "REASON"`.',
   },
   "data-in-use": {
     summary: "a Milvus or a store outside the Compose project mounts the same folder or volume",
@@ -26,12 +28,12 @@ export const dataRefusals = {
   "shared-bucket": {
     summary: "another Milvus uses the same bucket and prefix",
     why: "Each would delete the other's objects.",
-    help: "Give this cluster another `bucket` or `root-path`.",
+    help: "Give this cluster another `bucket` or `root-path`. If you have changed its name or namespace, undo that.",
   },
   "shared-root-path": {
     summary: "another Milvus uses the same prefix in etcd",
     why: "Each would overwrite the other's metadata.",
-    help: "Give this cluster's etcd another `root-path`.",
+    help: "Give this cluster's etcd another `root-path`. If you have changed its name or namespace, undo that.",
   },
   "unkept-data": {
     summary: "a container has data that is on no volume",

@@ -25,14 +25,15 @@ interface Description {
   readonly summary: string;
   /** What would happen otherwise. */
   readonly why: string;
-  /** The remedy in general. A refusal prints it with the names of its cluster. */
+  /** All remedies, for `explain`. A refusal prints only the one that fits. */
   readonly help: string;
 }
 
 export interface Refusal {
   readonly code: RefusalCode;
+  /** One cause. No plan is printed above it. */
   readonly reason: string;
-  /** Sentences, and indented commands. */
+  /** One next step: sentences, and indented commands. */
   readonly remedy: readonly string[];
 }
 

@@ -19,7 +19,7 @@ export const ownerRefusals = {
   "files-in-the-way": {
     summary: "the build would overwrite a file that was edited, or that milvusc did not write",
     why: "The content of that file would be lost.",
-    help: "Run `milvusc build`, which names the file. Move your edit into the program.",
+    help: "Move your edit into the program. `milvusc build --force` then replaces the file.",
   },
   "gitops-owner": {
     summary: "Argo CD or Flux installs this cluster",
@@ -51,12 +51,16 @@ export const ownerRefusals = {
   "other-installer": {
     summary: "a Milvus of this name was installed with another target",
     why: "The two installations would have different PVCs, and could share labels and Services.",
-    help: "Use the target that installed it, or give this cluster another name or namespace.",
+    help:
+      "Use the target that installed it, or give this cluster another name or namespace. " +
+      "To change the target and keep the data, see `milvusc explain moving-data`.",
   },
   "other-project": {
     summary: "the data belongs to another Compose project name",
     why: "Volumes carry the project's name, so Milvus would start without its data.",
-    help: "Write the former name as `project` in `target compose`. If a move is unfinished, finish it first.",
+    help:
+      "Write the former name as `project` in `target compose`, or copy the data with `milvusc apply --move`. " +
+      "If a move is unfinished, finish it first.",
   },
   "network-in-use": {
     summary: "a Docker network must be created anew, and has other containers",

@@ -77,7 +77,9 @@ export const prerequisiteRefusals = {
   "unpullable-image": {
     summary: "a new image cannot be pulled",
     why: "The old container would stop, and the new one would not start.",
-    help: "Correct the version or `image`. For a private registry, log in, or add a `pull-secret`.",
+    help:
+      "Correct the version or `image`. For a private registry, log in, or add a `pull-secret`. " +
+      "Without a registry, load the image.",
   },
   "occupied-host-port": {
     summary: "another container or program uses a host port",
@@ -112,7 +114,7 @@ export const prerequisiteRefusals = {
   "docker-snap": {
     summary: "Docker is installed as Ubuntu's snap",
     why: "The snap starts no container that has `no-new-privileges`.",
-    help: "Install Docker from a package.",
+    help: "Write the printed override file. To keep that protection, install Docker from a package.",
   },
   "remote-mount": {
     summary: "the host of a remote engine lacks a mounted file",

@@ -9,7 +9,9 @@ export const procedureRefusals = {
   "other-milvus-line": {
     summary: "the program has another release series than the cluster",
     why: "The new series changes the data, and the old one cannot read it afterwards.",
-    help: "Run `milvusc apply --upgrade copy`, which keeps a way back.",
+    help:
+      "Run `milvusc apply --upgrade copy`, which keeps a way back. `--upgrade in-place` makes no copy. " +
+      "On Kubernetes, `--upgrade rolling` replaces the roles one by one. See `milvusc explain upgrades`.",
   },
   "skipped-version": {
     summary: "Milvus needs another version in between",

@@ -25,7 +25,7 @@ export interface HostPort {
   readonly address: string | undefined;
 }
 
-export const portRemedy = "Stop what has the port, or change the port of `expose`.";
+export const portRemedy = "Choose a free port with `expose`.";
 
 export const remoteMountRemedy =
   "Remove `data-check-script file` from the program. " +
@@ -169,12 +169,12 @@ async function refuseMissingObjects(
     ...networks.map((name) => ({
       code: "missing-network" as const,
       reason: `the network ${name} does not exist`,
-      remedy: ["Start the project that creates it, or correct the name in `join`."],
+      remedy: ["`join` does not create a network. Start the project that does."],
     })),
     ...volumes.map((name) => ({
       code: "missing-volume" as const,
       reason: `the volume ${name} does not exist`,
-      remedy: ["Create it, or correct the name in `data`."],
+      remedy: ["Write the name of an existing volume after `external` in `data`."],
     })),
   ];
   return uniqueBy(refusals, ({ reason }) => reason);
@@ -190,7 +190,7 @@ function refuseProcessors(
     .map(({ name, limits }) => ({
       code: "too-few-processors",
       reason: `${name} has a limit of ${limits.cpu?.text} CPUs, and the engine has ${most}`,
-      remedy: ["Lower `cpu`, or give the engine more processors."],
+      remedy: [`Write a limit of at most \`cpu ..${most}\`.`],
     }));
 }
 
@@ -232,8 +232,7 @@ function refuseSnap(project: Project, comparison: Comparison): readonly Refusal[
       code: "docker-snap",
       reason: "Docker is installed as a snap, which starts no container that has no-new-privileges",
       remedy: [
-        "Install Docker from a package: see docs.docker.com/engine/install/ubuntu.",
-        `Or do without that protection, and write into ${project.paths.join(project.folder, "compose.override.yaml")}:`,
+        `To run without that protection, write into ${project.paths.join(project.folder, "compose.override.yaml")}:`,
         "  services:",
         ...overrides,
       ],

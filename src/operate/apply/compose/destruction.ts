@@ -103,10 +103,7 @@ function refuseDataLoss(
     {
       code: "unkept-data",
       reason: `data would go with the containers of ${listed(services)}, because it is on no volume`,
-      remedy: [
-        "To keep the data, move it to a disk first: see `milvusc explain moving-data`.",
-        "To give it up, remove those containers yourself, and run this command again.",
-      ],
+      remedy: ["To keep the data, move it to a disk first: see `milvusc explain moving-data`."],
     },
   ];
 }

@@ -27,13 +27,17 @@ export function listImages(services: readonly Workload[]): readonly string[] {
 /** Returns the refusal for an image that could not be pulled, with the engine's reason. */
 export function refuseImage(image: string, { details, message }: Failure): Refusal {
   const errors = details.filter((line) => /error|denied|invalid/i.test(line));
+  const cause = errors.at(-1) ?? details.at(-1) ?? message;
+  const usualRemedy = /manifest unknown|not found/i.test(cause)
+    ? "Correct the version or `image`."
+    : "Check the name, and that the engine reaches the registry and is logged in.";
   const remedy = details.some((line) => line.includes("short-name"))
     ? shortNameRemedy
-    : "Correct the version or `image`, log in to the registry, or load the image into the engine.";
+    : usualRemedy;
   return {
     code: "unpullable-image",
     reason: `the image ${image} cannot be pulled`,
-    remedy: [errors.at(-1) ?? details.at(-1) ?? message, remedy],
+    remedy: [cause, remedy],
   };
 }
 

@@ -216,7 +216,7 @@ function refuseSharedNetworks(
       code: "network-in-use",
       reason: `the network ${network.name} must be created anew, and other containers are on it (${names})`,
       remedy: [
-        "Undo the change, or disconnect them, apply, and create them anew:",
+        "Disconnect them now, and create them anew after `milvusc apply`:",
         ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),
       ],
     };

@@ -17,11 +17,11 @@ import { conclude, createRun } from "./finding.ts";
 import {
   isStoppedByEarlierOutput,
   planWithoutEarlierOutput,
-  refuseBuild,
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
 import { readInstalled, recordEnd, recordStart, refreshRecord } from "./record.ts";
+import { refuseBuild } from "./refused-build.ts";
 import {
   catchFailure,
   isAgreed,
@@ -35,7 +35,7 @@ import {
 export async function applyCluster(session: Session): Promise<Outcome> {
   const { request, output, installer, planned, report } = session;
   const build = await planWithoutEarlierOutput(session);
-  if (build.isRefused) return await refuseBuild(session, build);
+  if (build.isRefused) return refuseBuild(session, build);
   await reportBuild(session, build);
 
   const option = request.procedure;
@@ -50,18 +50,20 @@ export async function applyCluster(session: Session): Promise<Outcome> {
   if (locked) return refuse(session, [locked]);
 
   const plan = await readPlan(session);
-  if (isStoppedByEarlierOutput(session, plan)) return await refuseBuild(session, planned.plan);
+  if (isStoppedByEarlierOutput(session, plan)) return refuseBuild(session, planned.plan);
 
   const checked = await withUpgradeNotes(session, await checkPlan(session, plan));
   report.plan = checked;
-  output.print(renderPlan(checked, report.folder, output.style));
-
-  const refusals =
-    checked.refusals.length > 0 ? checked.refusals : refuseRank(request.failOn, plan);
-  if (refusals.length > 0) {
+  if (checked.refusals.length > 0) {
     const { withRemedies } = await import("../procedures/remedies.ts");
-    return refuse(session, explainRefusals(await withRemedies(session, refusals), plan));
+    const refusals = await withRemedies(session, plan, checked.refusals);
+    return refuse(session, explainRefusals(refusals, plan));
   }
+
+  // Whoever sets --fail-on wants to see the changes that reach it.
+  output.print(renderPlan(checked, report.folder, output.style));
+  const ofRank = refuseRank(request.failOn, plan);
+  if (ofRank.length > 0) return refuse(session, ofRank);
   if (request.isDryRun) return "planned";
 
   const outcome =

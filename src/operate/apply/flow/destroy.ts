@@ -18,9 +18,11 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   if (locked) return refuse(session, [locked]);
 
   const plan = await withKeptCopies(session, await readDestruction(session));
-  output.print(`${cluster}, ${target}: ${chooseHeading(plan)}\n`);
-  output.print(renderDestruction(plan, output.style));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
+
+  const heading = plan.steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
+  output.print(`${cluster}, ${target}: ${heading}\n`);
+  output.print(renderDestruction(plan, output.style));
   if (request.isDryRun || plan.steps.length === 0) {
     printDataDeletions(session, plan);
     if (plan.dataDeletions.length > 0)
@@ -35,11 +37,6 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   printDataDeletions(session, { ...plan, dataDeletions });
   printRestart(session, `${cluster} is removed. To start it again, with its data:`);
   return "applied";
-}
-
-function chooseHeading({ refusals, steps }: Destruction): string {
-  if (refusals.length > 0) return "refused";
-  return steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
 }
 
 /** Returns the commands that delete the data, and the record as it is named now. */

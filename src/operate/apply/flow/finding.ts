@@ -1,8 +1,9 @@
 /** Asks the doctor about the cluster, while `apply` waits and when it ends. */
 
 import { analyse } from "../../doctor/analyse.ts";
+import type { LogChoice } from "../../doctor/collect/needed-logs.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
-import { renderReport } from "../../doctor/report.ts";
+import { renderReport, renderSummary } from "../../doctor/report.ts";
 import { type Failure, Interruption } from "../../running/tools.ts";
 import { Run } from "../carry-out.ts";
 import type { Outcome } from "../report.ts";
@@ -55,7 +56,7 @@ export async function conclude(
   if (failure) output.failure(failure);
 
   const deadline = environment.machine.now() + Math.min(settlingSeconds, environment.seconds);
-  let diagnosis = await diagnose(session);
+  let diagnosis = await diagnose(session, success === "unchanged" && !failure ? "needed" : "all");
   while (!failure && !isHealthy(diagnosis) && environment.machine.now() < deadline) {
     if (success === "unchanged" && diagnosis.status === "failing") break;
     await createRun(session).pause();
@@ -63,9 +64,13 @@ export async function conclude(
   }
 
   const isDone = failure === undefined && isHealthy(diagnosis);
-  // The list of containers says nothing new when all are ready.
-  output.print(renderReport(isDone ? { ...diagnosis, containers: [] } : diagnosis, output.style));
-  if (isDone) return success;
+  if (isDone) {
+    const render = success === "unchanged" ? renderSummary : renderReport;
+    // The list of containers says nothing new when all are ready.
+    output.print(render({ ...diagnosis, containers: [] }, output.style));
+    return success;
+  }
+  output.print(renderReport(diagnosis, output.style));
 
   const service = describeService(diagnosis);
   if (failure === undefined && diagnosis.status === "unseen") {
@@ -81,7 +86,7 @@ export async function conclude(
 }
 
 /** Returns what `milvusc doctor` finds now. */
-export async function diagnose(session: Session): Promise<Diagnosis> {
+export async function diagnose(session: Session, logs: LogChoice = "all"): Promise<Diagnosis> {
   const { host, doctor, built, installer, output } = session;
   output.activity("asking the doctor");
 
@@ -89,7 +94,7 @@ export async function diagnose(session: Session): Promise<Diagnosis> {
   const main = built.files.slice(0, 1).map(({ path }) => host.paths.join(built.folder, path));
   // Compose's folder may also have the files of an application.
   const operands = options.project === undefined ? [built.folder] : main;
-  return await analyse(await doctor.observe(operands));
+  return await analyse(await doctor.observe(operands, logs));
 }
 
 /** `running`: all is up and no check has failed, but the doctor could not make each of them, and says so. */

@@ -9,13 +9,10 @@ import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { isSameResolved } from "../../../review/changes/stores.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
 import { absolutePath } from "../../doctor/running.ts";
-import { refusalCodeOf } from "../codes/index.ts";
-import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import type { Summary } from "../record/format.ts";
 import type { Survey } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
-import type { Outcome } from "../report.ts";
 import type { Session } from "./session.ts";
 
 /** Returns the build without the refusals that rest on earlier output. */
@@ -79,27 +76,6 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
     `earlier output exists, but nothing is installed in ${session.installer.subject}. ` +
       "If the cluster runs elsewhere, name its `context` in the target block.",
   ];
-}
-
-/** Returns the outcome of a run that the guard refuses, and prints the guard's findings. */
-export async function refuseBuild(session: Session, build: BuildPlan): Promise<Outcome> {
-  await session.builder.printRefusal(build);
-
-  const refusals = build.folders
-    .flatMap(({ diagnostics }) => diagnostics)
-    .filter(({ severity }) => severity === "error")
-    .map((error) => ({
-      code: refusalCodeOf(error),
-      reason: error.message,
-      remedy: error.help ? [error.help] : [],
-    }));
-  const forFiles: Refusal = {
-    code: "files-in-the-way",
-    reason: "the build would overwrite files that were edited, or that milvusc did not write",
-    remedy: ["Run `milvusc build`, which names the files."],
-  };
-  session.report.refusals = refusals.length > 0 ? refusals : [forFiles];
-  return "refused";
 }
 
 /** Prints the warnings of the build. The changes from earlier output are left out, as the plan replaces them. */

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Rank } from "../../../review/changes/kind.ts";
-import type { BuildPlan } from "../../../review/guard/plan.ts";
+import type { LogChoice } from "../../doctor/collect/needed-logs.ts";
 import type { Observations } from "../../doctor/observations.ts";
 import type { Failure } from "../../running/tools.ts";
 import type { Progress, Refusal } from "../installer.ts";
@@ -45,11 +45,10 @@ export interface Printer {
 export interface Builder {
   writeFiles(): void;
   printWarnings(diagnostics: readonly Diagnostic[], warnings: readonly string[]): Promise<void>;
-  printRefusal(build: BuildPlan): Promise<void>;
 }
 
 /** The work that a run shares with `milvusc doctor`. */
 export interface Doctor {
   /** Returns what the doctor sees of the cluster, compared with these files or folders. */
-  observe(paths: readonly string[]): Promise<Observations>;
+  observe(paths: readonly string[], logs: LogChoice): Promise<Observations>;
 }

@@ -24,7 +24,8 @@ export interface Session {
 /** Returns the outcome of a run that ends before its first change, and prints why. */
 export function refuse(session: Session, refusals: readonly Refusal[]): Outcome {
   reportRefusals(session, refusals);
-  session.output.error("\nNothing was changed.\n");
+  const more = `For more help, run \`milvusc explain ${refusals[0]?.code}\`.`;
+  session.output.error(`\nNothing was changed. ${more}\n`);
   return "refused";
 }
 

@@ -141,6 +141,6 @@ export function refuseMissingChart(built: Built, layout: Installation): readonly
   const file = chartFile(layout);
   if (file === undefined || built.exists(file)) return [];
 
-  const remedy = [`Copy it into ${built.folder}. Where to get it: \`milvusc explain helm\`.`];
+  const remedy = [`Copy it into ${built.folder}. \`milvusc explain helm\` says where to get it.`];
   return [{ code: "missing-chart", reason: `the chart ${file} is missing`, remedy }];
 }

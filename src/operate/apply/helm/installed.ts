@@ -70,9 +70,7 @@ export function refuseRelease(
       {
         code: "foreign-release",
         reason: `the release ${namespace.instance} has the chart ${latest.chart}, whose objects would be deleted`,
-        remedy: [
-          "Name another `release` in `target helm`. If that chart includes Milvus, write `parent`.",
-        ],
+        remedy: ["Name another `release` in `target helm`."],
       },
     ];
 

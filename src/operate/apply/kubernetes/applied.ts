@@ -20,6 +20,7 @@ import { commandStep, type Step } from "../steps/step.ts";
 import { assembleInstalled, recoverOrphaned } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import {
+  deletesClaims,
   explainProtection,
   type Leftovers,
   listCandidates,
@@ -250,7 +251,11 @@ function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
     {
       code: "protected-role",
       reason,
-      remedy: ["Remove it in a way that keeps its PVCs, and apply again."],
+      remedy: [
+        deletesClaims(role)
+          ? "Set its `persistentVolumeClaimRetentionPolicy` to `Retain`, and apply again."
+          : "Remove it in a way that keeps its PVCs, and apply again.",
+      ],
     },
   ];
 }

@@ -110,7 +110,7 @@ export function refuseDataInPods(
     code: "data-in-pod",
     reason: `${name} has no PVC, so its data would go with its pods`,
     remedy: [
-      "If you want to give the data up, delete the cluster by hand: see `milvusc explain removing`.",
+      "Back up what you need, and delete the cluster by hand: see `milvusc explain removing`.",
     ],
   }));
 }
@@ -139,7 +139,7 @@ export function refuseOwnedClaims(
       reason: `Kubernetes would delete PVCs together with ${titleOf(object)}`,
       remedy: [
         deletesClaims(object)
-          ? "Set its `persistentVolumeClaimRetentionPolicy` to `Retain` first."
+          ? "First set `persistentVolumeClaimRetentionPolicy` to `Retain` there."
           : "Remove the `ownerReferences` of these PVCs first.",
       ],
     }));

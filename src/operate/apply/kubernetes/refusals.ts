@@ -77,9 +77,7 @@ export function foreignRefusals(
     {
       code: "foreign-object",
       reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
-      remedy: [
-        "Give the cluster a namespace of its own, or delete these objects if nobody needs them.",
-      ],
+      remedy: ["Give the cluster a `namespace` of its own, in its `target` block."],
     },
   ];
 }
@@ -111,10 +109,7 @@ export function otherInstallerRefusals(
     {
       code: "other-installer",
       reason: `a Milvus named ${namespace.instance} runs here, but was installed in another way (${names})`,
-      remedy: [
-        "Use the target that installed it, or give this cluster another name or namespace.",
-        "To change the target and keep the data, see `milvusc explain moving-data`.",
-      ],
+      remedy: ["Write the `target` that installed it into the program."],
     },
   ];
 }
@@ -200,7 +195,7 @@ export async function checkSecrets(
       refusals.set(title, {
         code: "missing-secret-key",
         reason: `${title} lacks the key ${listed(lacking)}`,
-        remedy: ["Add it, or name another one in the program."],
+        remedy: [`Add that key to ${title}.`],
       });
   }
 

@@ -169,7 +169,7 @@ export function findSharedData(view: View, place: Place, objects: readonly KubeO
         refusals.push({
           code,
           reason: `another Milvus, ${name}, has its ${kind} in ${shownStore(store, store)}`,
-          remedy: [remedy, "If you have changed its name or its namespace, change that back."],
+          remedy: [remedy],
         });
       else if (unread) unchecked.push(`where ${name} has its ${kind}: ${unread.why}`);
     }

@@ -1,6 +1,7 @@
 /** What all procedures know of their cluster: its state, its copies, and the program's plan against it. */
 
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
+import { ago } from "../../doctor/evidence/evidence.ts";
 import { readInstalled } from "../flow/record.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
@@ -77,6 +78,12 @@ export async function readSettledPlan(session: Session, codes: readonly string[]
   );
   const isUnsafe = leavesData && codes.length > 0;
   return isUnsafe ? { ...plan, refusals: [changedStores] } : plan;
+}
+
+/** Returns when a copy was made, as in `2026-12-24T09:30:00Z (15 minutes ago)`. */
+export function describeCopyTime({ environment }: Session, { time }: Copy): string {
+  if (time === undefined) return "the upgrade";
+  return `${time} (${ago(Date.parse(time) / 1000, { at: environment.machine.now() })})`;
 }
 
 /** Returns the command that runs `apply` on the same cluster with this option. */

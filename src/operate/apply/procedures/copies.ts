@@ -10,6 +10,7 @@ import {
   applyCommand,
   type Cluster,
   type Decision,
+  describeCopyTime,
   type Procedure,
   toRefuse,
   toRun,
@@ -52,7 +53,7 @@ export async function decideRollback(cluster: Cluster): Promise<Decision> {
 }
 
 function restoreCopy(cluster: Cluster, copy: Copy, script: string): Procedure {
-  const loss = `All writes since ${copy.time} are lost.`;
+  const loss = `All writes since ${describeCopyTime(cluster, copy)} are lost.`;
   const external = externalStores(cluster.emitted.running);
   const manualTask =
     external.length > 0 ? `bring back your copy of ${listed(external)}` : undefined;

@@ -90,8 +90,7 @@ export function chooseOldVersion(state: ProcedureState, to: string): string | Re
     code: "unfinished-upgrade",
     reason: `the upgrade from Milvus ${from} is unfinished, and the program has that old version`,
     remedy: [
-      "To go on, write the new version into the program, and run this command again.",
-      "To go back, run `milvusc apply --rollback`.",
+      "To finish the upgrade, write the new version into the program, and run this command again.",
     ],
   };
 }
@@ -159,10 +158,9 @@ export function chooseRollback(
     );
 
   const reason = whySpent ?? "the cluster has no copy from before an upgrade";
-  const remedy = [
-    ...(other ? [`Write \`milvus ${other}\` again, which the cluster has.`] : []),
-    "Only a backup leads back to an older Milvus: see `milvusc explain backups`.",
-  ];
+  const remedy = other
+    ? [`Write \`milvus ${other}\` again, which the cluster has.`]
+    : ["Only a backup leads back to an older Milvus: see `milvusc explain backups`."];
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
 }
 
@@ -220,10 +218,9 @@ export function refuseSecondCopy(
     code: "existing-copy",
     reason: `the new copy would replace ${describeCopy(copy)}`,
     remedy: [
-      ...(leadsBack(copy)
-        ? ["To keep that copy as the way back, run `milvusc apply --upgrade in-place`."]
-        : []),
-      "Once you need no way back, run `milvusc apply --delete-copy`, and then `milvusc apply --upgrade copy`.",
+      leadsBack(copy)
+        ? "To keep that copy as the way back, run `milvusc apply --upgrade in-place`."
+        : "Once you need no way back, run `milvusc apply --delete-copy`, and then `milvusc apply --upgrade copy`.",
     ],
   };
 }
@@ -247,7 +244,7 @@ export function refuseMoveBesideCopy(
     code: "existing-copy",
     reason: `after a move, ${listed(endangered.map(describeCopy))} could not be brought back`,
     remedy: [
-      `The cluster has the copy of an upgrade. Once you need no way back, ${undo}run \`milvusc apply --delete-copy\`.`,
+      `Once you need no way back from the last upgrade, ${undo}run \`milvusc apply --delete-copy\`.`,
       `Then ${redo}run \`milvusc apply --move\`.`,
     ],
   };

@@ -5,7 +5,7 @@ import { Failure } from "../../running/tools.ts";
 import type { Session } from "../flow/session.ts";
 import type { Destruction } from "../installer.ts";
 import { type Plan, withFindings } from "../plan.ts";
-import { applyCommand } from "./cluster.ts";
+import { applyCommand, describeCopyTime } from "./cluster.ts";
 import { openReader } from "./reader.ts";
 import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state.ts";
 
@@ -59,7 +59,8 @@ function warnOfBypass(
 
   return [
     `The upgrade from Milvus ${version} was not rolled back, so this Milvus may run on the data of a newer one. ` +
-      `\`${applyCommand(session, "--rollback")}\` brings the copy back, and loses all writes since ${copy.time}.`,
+      `\`${applyCommand(session, "--rollback")}\` brings the copy back, ` +
+      `and loses all writes since ${describeCopyTime(session, copy)}.`,
   ];
 }
 

@@ -66,12 +66,16 @@ export async function runProcedure(
 
   const { procedure } = decision;
   const plan = await readPlan(cluster, procedure);
-  const refusals = await showPlan(cluster, procedure, plan);
-  if (refusals.length > 0) return refuse(session, refusals);
-  if (session.request.isDryRun) return "planned";
-
-  const unattended = refuseUnattended(session, procedure);
+  const shown = await describePlan(cluster, procedure, plan);
+  const { output, report, request } = session;
+  report.plan = shown;
+  if (shown.refusals.length > 0)
+    return refuse(session, explainRefusals(await withNextEdit(cluster, shown.refusals), shown));
+  const unattended = !request.isDryRun && refuseUnattended(session, procedure);
   if (unattended) return refuse(session, [unattended]);
+
+  output.print(renderPlan(shown, report.folder, output.style));
+  if (request.isDryRun) return "planned";
   if (!(await isAgreed(session, procedure.question))) return "declined";
   return await runScript(cluster, procedure, { plan, command: applyCommand(session, option) });
 }
@@ -138,13 +142,13 @@ async function readPlan(cluster: Cluster, { settles }: Procedure): Promise<Plan 
   return settles === undefined || isHalfDone ? undefined : await readSettledPlan(cluster, settles);
 }
 
-/** Returns the refusals of the plan that it has printed. */
-async function showPlan(
+/** Returns the plan as the user sees it: checked, and with the notes and steps of the procedure. */
+async function describePlan(
   cluster: Cluster,
   procedure: Procedure,
   plan: Plan | undefined,
-): Promise<readonly Refusal[]> {
-  const { built, installer, output, report, state, copies } = cluster;
+): Promise<Plan> {
+  const { built, installer, state, copies } = cluster;
   const { step, isUnfinished } = state.lock?.procedure ?? {};
   // In a move to another project, the old containers still have the ports.
   const findings =
@@ -161,16 +165,13 @@ async function showPlan(
   );
   const ownRank = procedure.restores ? "data" : "outage";
   const rank = procedure.isRolling || procedure.deleted ? base.difference.rank : ownRank;
-  report.plan = {
+  return {
     ...base,
     difference: { ...base.difference, changes, rank, note: procedure.heading },
     notes: [...base.notes, ...ofState, ...procedure.notes],
     removed: procedure.deleted ?? base.removed,
     steps: procedure.steps.map((description) => ({ action: "script", description })),
   };
-
-  output.print(renderPlan(report.plan, report.folder, output.style));
-  return explainRefusals(await withNextEdit(cluster, base.refusals), base);
 }
 
 function refuseEngine({ installer }: Session): Refusal | undefined {

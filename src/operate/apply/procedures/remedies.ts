@@ -1,120 +1,96 @@
-/** Gives the refusals of a plain `apply` their remedies. An option is offered only if its own decision would run it. */
+/** Gives each refusal of a plain `apply` its next step. An option is offered only if its own decision would run it. */
 
 import { comparisonOf } from "../../../review/changes/pair.ts";
 import { changedPvcs } from "../../../review/changes/procedures/pvcs.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
-import { seriesCodes } from "../refusals.ts";
-import { type Cluster, type Decision, readSettledPlan } from "./cluster.ts";
+import type { Plan } from "../plan.ts";
+import { isRelocation, seriesCodes } from "../refusals.ts";
+import { type Cluster, type Decision, describeCopyTime } from "./cluster.ts";
+import { refuseOtherCheckout } from "./other-checkout.ts";
 import { decideOption, readCluster } from "./procedure.ts";
 import { refuseInPlace } from "./upgrade.ts";
 import { withNextEdit } from "./versions.ts";
 
-type FindRemedy = (cluster: Cluster, refusal: Refusal) => Promise<readonly string[]>;
+type Revision = Partial<Pick<Refusal, "reason" | "remedy">>;
+type Revise = (cluster: Cluster, plan: Plan, refusal: Refusal) => Promise<Revision>;
 
-const remedies: Readonly<Record<string, FindRemedy>> = {
-  ...Object.fromEntries(seriesCodes.map((code) => [code, offerUpgrades])),
+const revisions: Readonly<Record<string, Revise>> = {
+  ...Object.fromEntries(seriesCodes.map((code) => [code, offerUpgrade])),
   "older-milvus": offerRollback,
   "data-left-behind": offerMove,
-  "other-project": offerRename,
   "refused-claim": offerNewClaims,
-  "unexpandable-claim": offerLargerClaims,
   "immutable-field": offerNewClaims,
+  "unexpandable-claim": offerLargerClaims,
 };
 
 /** Returns the refusals, with the upgrade, rollback or move that leads on. */
 export async function withRemedies(
   session: Session,
+  plan: Plan,
   refusals: readonly Refusal[],
 ): Promise<readonly Refusal[]> {
-  if (!refusals.some(({ code }) => code in remedies)) return refusals;
+  if (!refusals.some(({ code }) => code in revisions)) return refusals;
 
   const cluster = await readCluster(session);
-  const completed: Refusal[] = [];
+  const revised: Refusal[] = [];
   for (const refusal of refusals) {
-    const remedy = (await remedies[refusal.code]?.(cluster, refusal)) ?? refusal.remedy;
-    completed.push({ ...refusal, remedy });
+    const revision = await revisions[refusal.code]?.(cluster, plan, refusal);
+    revised.push({ ...refusal, ...revision, code: refusal.code });
   }
-  return await withNextEdit(cluster, completed);
+  return await withNextEdit(cluster, revised);
 }
 
-/** record/texts.ts tells how to start a stopped cluster. */
-function needsStart(decision: Decision): boolean {
-  return decision.kind === "refuse" && decision.refusal.code === "not-installed";
+/** record/texts.ts tells how to start a stopped cluster, so that is no obstacle here. */
+function findObstacle(decision: Decision): Refusal | undefined {
+  const refusal = decision.kind === "refuse" ? decision.refusal : undefined;
+  return refusal?.code === "not-installed" ? undefined : refusal;
 }
 
-function afterStart(option: string): string {
-  return `Once the cluster runs, you can make the edit again, and run \`milvusc apply ${option}\`.`;
-}
-
-async function offerUpgrades(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
-  if (cluster.state.roles.length === 0) return [afterStart("--upgrade copy")];
-
+async function offerUpgrade(cluster: Cluster): Promise<Revision> {
   const leap = await refuseInPlace(cluster);
-  if (leap) return leap.remedy;
-
-  const copy = await decideOption(cluster, "--upgrade copy");
-  if (copy.kind !== "run") return copy.kind === "refuse" ? copy.refusal.remedy : remedy;
-
-  const rolling = await decideOption(cluster, "--upgrade rolling");
-  return [
-    "Choose how to upgrade (`milvusc explain upgrades`):",
-    "  milvusc apply --upgrade copy      # stops Milvus, and copies its data for a rollback",
-    ...(rolling.kind === "run"
-      ? ["  milvusc apply --upgrade rolling   # replaces the roles one by one"]
-      : []),
-    "  milvusc apply --upgrade in-place  # makes no copy, for data that you can make again",
-  ];
+  return leap ?? findObstacle(await decideOption(cluster, "--upgrade copy")) ?? {};
 }
 
-async function offerRollback(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
+/** An old checkout and an undone upgrade look alike, so the step that loses nothing stays first. */
+async function offerRollback(cluster: Cluster, _: Plan, { remedy }: Refusal): Promise<Revision> {
   const decision = await decideOption(cluster, "--rollback");
-  if (needsStart(decision))
-    return [...remedy, `${afterStart("--rollback")} That loses the newer data.`];
-
   const copy = decision.kind === "run" ? decision.procedure.restores : undefined;
-  if (copy === undefined) return remedy;
+  if (copy === undefined) return {};
 
-  return [
-    ...remedy,
-    `To go back, and lose all writes since ${copy.time}, run \`milvusc apply --rollback\`.`,
-  ];
+  const loss = `lose all writes since ${describeCopyTime(cluster, copy)}`;
+  return { remedy: [...remedy, `To go back, and ${loss}, run \`milvusc apply --rollback\`.`] };
 }
 
-const moveOffer = "To move the data, run `milvusc apply --move`.";
+function adviseOnMove(decision: Decision): Revision {
+  if (decision.kind === "skip") return {};
 
-const moveAfterStart =
-  "Once the cluster runs, make the edit again, to see whether milvusc can move the data.";
+  const obstacle = findObstacle(decision);
+  if (obstacle === undefined)
+    return { remedy: ["To move the data, with an outage, run `milvusc apply --move`."] };
+  if (obstacle.code !== "unscripted-move") return { remedy: obstacle.remedy };
 
-async function offerRename(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
-  const { kind } = await decideOption(cluster, "--move");
-  return kind === "run" ? [moveOffer, ...remedy] : remedy;
+  const byBackup =
+    "Undo the change, because no script moves this data. " +
+    "`milvusc explain moving-data` shows how to move it with a backup.";
+  return { remedy: [byBackup] };
 }
 
-async function offerMove(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
+async function offerMove(cluster: Cluster, plan: Plan): Promise<Revision> {
   const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip") return remedy;
-  if (needsStart(decision)) return [moveAfterStart, ...remedy];
-  return [...(decision.kind === "run" ? [moveOffer] : decision.refusal.remedy), ...remedy];
+  if (decision.kind === "run") return adviseOnMove(decision);
+
+  // Other risks, such as another encryption key, keep the remedy of their kind.
+  if (!plan.difference.changes.some(isRelocation)) return {};
+  return refuseOtherCheckout(cluster, plan) ?? adviseOnMove(decision);
 }
 
 /** Other fields are immutable too, and keep their own remedy. */
-async function offerNewClaims(cluster: Cluster, { remedy }: Refusal): Promise<readonly string[]> {
-  const { installedView } = await readSettledPlan(cluster, []);
+async function offerNewClaims(cluster: Cluster, { installedView }: Plan): Promise<Revision> {
   const changed = installedView ? changedPvcs(comparisonOf(installedView, cluster.built.view)) : [];
-  if (changed.length === 0) return remedy;
-
-  const decision = await decideOption(cluster, "--move");
-  if (decision.kind === "skip") return remedy;
-  if (needsStart(decision)) return [moveAfterStart, ...remedy];
-  return decision.kind === "run" ? [moveOffer] : decision.refusal.remedy;
+  return changed.length === 0 ? {} : await offerLargerClaims(cluster);
 }
 
-/** The first line says when a PVC can grow, and the others offer the move. */
-async function offerLargerClaims(
-  cluster: Cluster,
-  { remedy }: Refusal,
-): Promise<readonly string[]> {
-  const decision = await decideOption(cluster, "--move");
-  return decision.kind === "refuse" ? [...remedy.slice(0, 1), ...decision.refusal.remedy] : remedy;
+async function offerLargerClaims(cluster: Cluster): Promise<Revision> {
+  return adviseOnMove(await decideOption(cluster, "--move"));
 }

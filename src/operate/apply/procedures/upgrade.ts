@@ -162,9 +162,6 @@ function refuseRolling(reason: string, help?: string): Decision {
   return toRefuse({
     code: "no-rolling-upgrade",
     reason: `there is no rolling upgrade: ${reason}`,
-    remedy: [
-      ...(help ? [help] : []),
-      "`milvusc apply --upgrade copy` stops Milvus, and allows a rollback.",
-    ],
+    remedy: [help ?? "Run `milvusc apply --upgrade copy`, which stops Milvus for the upgrade."],
   });
 }

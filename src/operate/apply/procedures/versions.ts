@@ -80,13 +80,13 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
     code: "skipped-version",
     reason: `Milvus cannot go from ${from} to ${to} at once, and needs ${next} first`,
     remedy: [
-      ...(edit.length > 0 ? ["The next edit is:", ...edit] : [`Write \`milvus ${next}\`.`]),
-      `Run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that upgrade, go on to ${to}.`,
+      ...(edit.length > 0 ? edit : [`Write \`milvus ${next}\`.`]),
+      `Then run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that, go on to ${to}.`,
     ],
   };
 }
 
-/** Returns the refusals. If a new default would move the data, the remedy is the edit that keeps the old one. */
+/** Returns the refusals. If a new default would move the data, the edit that keeps the old one comes first. */
 export async function withNextEdit(
   cluster: Cluster,
   refusals: readonly Refusal[],
@@ -99,13 +99,13 @@ export async function withNextEdit(
   const edit = await describeNextEdit(cluster, from);
   const remedy =
     edit.length > 0
-      ? ["An upgrade keeps the stores. The next edit is:", ...edit]
+      ? ["An upgrade must keep the stores.", ...edit]
       : ["Change only the version first, and the stores afterwards."];
-  return refusals.map((refusal) => (refusal === risk ? { ...risk, remedy } : refusal));
+  return [{ ...risk, remedy }, ...refusals.filter((refusal) => refusal !== risk)];
 }
 
 /**
- * Returns the lines of a diff, from the program as it is to the one that `milvusc upgrade` plans for the first step.
+ * Returns the lines that change, from the program as it is to the one that `milvusc upgrade` plans for the first step.
  * That program keeps the stores whose defaults would change. The list is empty if there is no such plan or edit.
  */
 async function describeNextEdit(cluster: Cluster, from: string): Promise<readonly string[]> {
@@ -121,6 +121,7 @@ async function describeNextEdit(cluster: Cluster, from: string): Promise<readonl
     const edited = next?.sources[index]?.text ?? text;
     if (edited === text) return [];
     const lines = unifiedDifference(text, edited, name, name).trimEnd().split("\n");
-    return lines.map((line) => `  ${line}`);
+    const changed = lines.slice(2).filter((line) => /^[-+]/.test(line));
+    return [`Edit ${name}:`, ...changed.map((line) => `  ${line}`)];
   });
 }

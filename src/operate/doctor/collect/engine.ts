@@ -21,14 +21,15 @@ import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, MachineFacts, Observations } from "../observations.ts";
 import { runningView } from "../running.ts";
 import { settingIn } from "../settings.ts";
-import { identityOf, killedCode } from "../system.ts";
+import { identityOf, killedCode, systemOf } from "../system.ts";
 import { engineCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
 import { containerOf } from "./inspect.ts";
 import { factsOf, knockAtPorts, publishedBy, readLocal } from "./local.ts";
+import { givesDoubt, type LogChoice, splitLogs } from "./needed-logs.ts";
 import { procedureOnEngine } from "./procedures.ts";
-import type { Session } from "./session.ts";
+import { limits, type Session } from "./session.ts";
 import type { Picked, Survey } from "./survey.ts";
 
 /** The logs of so many of the application's containers are searched for failed connections. */
@@ -40,6 +41,7 @@ export async function observeEngine(
   files: Files | undefined,
   view: View | undefined,
   token: string | undefined,
+  logs: LogChoice = "all",
 ): Promise<Collected> {
   const { session, all, localRoot } = survey;
   // Requests may take many seconds, and must not make the lines of the logs look old.
@@ -83,6 +85,10 @@ export async function observeEngine(
     container.memoryShare = Number(/[\d.]+(?=%)/.exec(output)?.[0]) / 100 || undefined;
   };
   const hasStarted = ({ startedAt }: Container): boolean => startedAt !== undefined;
+  const { always, onDoubt } = splitLogs(
+    [...members.filter(hasStarted), ...clients.filter(hasStarted).slice(0, mostClients)],
+    logs,
+  );
   const [composeVersion, volumes, absentImages, client] = await Promise.all([
     view && all && (survey.composeVersion || composeVersionOf(session)),
     all && volumesOf(view, session),
@@ -98,7 +104,6 @@ export async function observeEngine(
       token,
       rootPasswordOf: () => rootPassword,
     }),
-    ...members.filter(hasStarted).map(readLog),
     members.some(({ restarts }) => restarts > 0) && readEnds(members, idOf, session),
     ...members
       .filter(
@@ -106,7 +111,7 @@ export async function observeEngine(
           state === "running" && health !== "healthy" && memoryLimit,
       )
       .map(readMemory),
-    ...clients.filter(hasStarted).slice(0, mostClients).map(readLog),
+    ...always.map(readLog),
   ]);
   if (localRoot !== undefined) await knockAtPorts(members, session);
   const others = (all ?? []).filter((one) => !own.includes(one)).map((one) => containerOf(one));
@@ -123,7 +128,7 @@ export async function observeEngine(
     hasUnreadOverride,
     place,
     files,
-    containers: all && containers.map((one) => (isMember(one) ? one : asClient(one))),
+    containers: all && containers,
     outsiders: outsidersOf(others, containers, place, view).map(asClient),
     machine: {
       ...factsOf(survey, files, view, members, running?.mode ? running : view),
@@ -133,6 +138,12 @@ export async function observeEngine(
     procedure: procedureOnEngine(survey, place, files),
     notLookedAt: session.gaps,
   };
+
+  if (onDoubt.length > 0 && givesDoubt(systemOf(seen, view, running))) {
+    session.extend(limits.allSeconds);
+    await Promise.all(onDoubt.map(readLog));
+  }
+  seen.containers &&= containers.map((one) => (isMember(one) ? one : asClient(one)));
   return { seen, secrets: rootPassword?.value ? [rootPassword.value] : [], client, session };
 }
 

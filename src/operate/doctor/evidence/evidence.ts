@@ -155,7 +155,7 @@ export function namesOf(containers: readonly Container[]): string {
   return listed(names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names);
 }
 
-export function ago(time: number | undefined, { at }: System): string {
+export function ago(time: number | undefined, { at }: Pick<System, "at">): string {
   const seconds = Math.max(0, at - (time ?? at));
   const units = [
     ["day", 86_400],

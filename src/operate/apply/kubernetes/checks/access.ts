@@ -82,8 +82,9 @@ export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
   const ofNamespace =
     "If the namespace is not yours to manage, write `namespace NAME existing` in `target k8s`.";
   const remedy = [
-    ...(rights.some((right) => right.endsWith(" namespaces")) ? [ofNamespace] : []),
-    "An administrator of Kubernetes can grant the rights.",
+    rights.some((right) => right.endsWith(" namespaces"))
+      ? ofNamespace
+      : "Ask the cluster's administrator for these rights.",
   ];
   return {
     refusals: [{ code: "missing-right", reason: `you may not ${rights.join(", ")}`, remedy }],

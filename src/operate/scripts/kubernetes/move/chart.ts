@@ -19,7 +19,7 @@ export function chartMemberMove(
   const isResized =
     old.product === "minio" && now.product === "minio" && old.members !== now.members;
   if (!isResized || !contentCopyFor(change))
-    return { reason: "of the chart's stores, a script changes only the replicas of MinIO" };
+    return { reason: "the script for the chart's stores can change only the replicas of MinIO" };
   if (after.hasParent) return { reason: "a parent chart installs MinIO" };
   const [from, to] = [workloadOf(old), workloadOf(now)];
   const name = nameWithoutKind(to);

@@ -1,0 +1,57 @@
+/** Words the refusal of a build as one of `apply`. `milvusc build` prints the same findings at length. */
+
+import { isUnaccepted } from "../../../review/changes/kind.ts";
+import { editedReason } from "../../../review/guard/file-states.ts";
+import type { FolderPlan } from "../../../review/guard/folder-plan.ts";
+import type { BuildPlan } from "../../../review/guard/plan.ts";
+import { type Refusal, refusalCodeOf } from "../codes/index.ts";
+import { locate, refuseRisks } from "../refusals.ts";
+import type { Outcome } from "../report.ts";
+import { refuse, type Session } from "./session.ts";
+
+/** Returns the outcome of a run whose files may not be written. */
+export function refuseBuild(session: Session, { folders }: BuildPlan): Outcome {
+  const ofErrors = folders.flatMap(refuseErrors);
+  const ofFiles = folders.flatMap((folder) => refuseFiles(session, folder));
+  const refusals = ofErrors.length > 0 ? ofErrors : ofFiles;
+
+  const isApplicationInTheWay = folders.some(({ verdict }) =>
+    verdict?.differences.some(({ hidesApplicationFile }) => hidesApplicationFile),
+  );
+  if (!isApplicationInTheWay) return refuse(session, refusals);
+
+  const remedy = ["Run `milvusc build`, which shows how to keep your application's Compose file."];
+  return refuse(
+    session,
+    refusals.map((refusal) => ({ ...refusal, remedy })),
+  );
+}
+
+function refuseErrors({ diagnostics, verdict }: FolderPlan): readonly Refusal[] {
+  const changes = verdict?.differences.flatMap(({ changes }) => changes) ?? [];
+  const risks = changes.filter(isUnaccepted);
+
+  const others = diagnostics
+    .filter(({ severity }) => severity === "error")
+    .filter(({ code }) => code !== "data-left-behind" || risks.length === 0)
+    .map((error) => ({
+      code: refusalCodeOf(error),
+      reason: error.message + locate(error.primary),
+      remedy: [error.help ?? "Run `milvusc build`, which shows the details."],
+    }));
+  return risks.length > 0 ? [refuseRisks(risks), ...others] : others;
+}
+
+function refuseFiles({ host }: Session, { folder, states }: FolderPlan): readonly Refusal[] {
+  return states
+    .filter(({ state }) => state === "refused")
+    .map(({ path, reason }) => ({
+      code: "files-in-the-way",
+      reason: `${host.paths.join(folder, path)} would be overwritten: ${reason}`,
+      remedy: [
+        reason === editedReason
+          ? "Move the edit into the program, and run `milvusc build --force`."
+          : "If the program replaces that file, run `milvusc build --force`.",
+      ],
+    }));
+}

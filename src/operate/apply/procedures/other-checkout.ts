@@ -1,0 +1,50 @@
+/** Tells an edit of `data` from an unchanged relative path, which leads to another folder in each checkout. */
+
+import { pathWord } from "../../../base/text/shell.ts";
+import type { Session } from "../flow/session.ts";
+import type { Refusal } from "../installer.ts";
+import type { Plan } from "../plan.ts";
+import { listDisks } from "../record/records.ts";
+
+/** Returns a refusal if the data is at the program's own path, but seen from another folder. */
+export function refuseOtherCheckout(
+  { host, built }: Session,
+  { history }: Plan,
+): Refusal | undefined {
+  if (history === undefined) return undefined;
+  const { dirname, join, relative, resolve } = host.paths;
+  const program = host.realPath(resolve(host.cwd, built.resolved.origins.placeOf([]).source.name));
+
+  const folders = listDisks(history.wanted).filter(({ kind }) => kind === "folder");
+  for (const { workload, path, source } of folders) {
+    const old = listDisks(history.last).find(
+      (disk) => disk.kind === "folder" && disk.workload === workload && disk.path === path,
+    );
+    if (old === undefined || old.source === source) continue;
+
+    const [here, there] = withoutCommonEnd(source, old.source);
+    if (here === "" || !program.startsWith(`${here}/`)) continue;
+
+    const otherProgram = join(there, relative(here, program));
+    const step =
+      host.kindOf(otherProgram) === "nothing"
+        ? "Write the absolute path of that data as `data` in `target compose`."
+        : `Run \`milvusc apply\` in ${pathWord(dirname(otherProgram))}.`;
+    return {
+      code: "data-left-behind",
+      reason: `the data is in ${dirname(old.source)}, and this checkout would start without it, in ${dirname(source)}`,
+      remedy: [step],
+    };
+  }
+  return undefined;
+}
+
+/** `/a/shop/volumes` and `/a/feature/volumes` become `/a/shop` and `/a/feature`. */
+function withoutCommonEnd(first: string, second: string): readonly [string, string] {
+  const [left, right] = [first.split("/"), second.split("/")];
+  while (left.length > 1 && left.at(-1) === right.at(-1)) {
+    left.pop();
+    right.pop();
+  }
+  return [left.join("/"), right.join("/")];
+}

@@ -1,0 +1,120 @@
+/** The examples of src/operate/apply/codes/owners.ts. */
+import { program } from "../world.ts";
+import { addLock, answer, type Example } from "./example.ts";
+
+const [compose, k8s, helm] = ["compose", "k8s", "helm"].map((target) => program(target));
+const memory = "standalone { memory 4Gi }";
+
+export const ownerExamples: readonly Example[] = [
+  {
+    code: "locked-cluster",
+    when: "a colleague applies",
+    installed: k8s,
+    prepare: (world) => addLock(world, { job: "apply", run: "0badf00d", step: "apply the files" }),
+  },
+  {
+    code: "unfinished-procedure",
+    when: "a colleague's move has failed",
+    installed: k8s,
+    prepare: (world) =>
+      addLock(world, { job: "move", unfinished: "yes", step: "copy", finish: "sh move.sh" }),
+  },
+  {
+    code: "pending-release",
+    when: "a `helm upgrade` was killed",
+    installed: helm,
+    prepare: (world) => world.helm.upgrade(world.helm.history[0].values, "killed"),
+  },
+  {
+    code: "files-in-the-way",
+    when: "compose.yaml was edited",
+    installed: compose,
+    prepare({ host }) {
+      const path = "deploy/compose.yaml";
+      host.writeFile(path, host.files()[path].replace("unless-stopped", "always"));
+    },
+  },
+  {
+    code: "files-in-the-way",
+    when: "the folder has the Compose file of an application",
+    program: compose,
+    prepare: ({ host }) =>
+      host.writeFile("deploy/compose.yaml", "services: { web: { image: web } }"),
+  },
+  {
+    code: "gitops-owner",
+    when: "Flux has installed the cluster",
+    installed: k8s,
+    program: program("k8s", memory),
+    prepare: ({ kubernetes }) =>
+      kubernetes.patch("StatefulSet standalone", {
+        metadata: { labels: { "kustomize.toolkit.fluxcd.io/name": "apps" } },
+      }),
+  },
+  {
+    code: "parent-chart",
+    when: "the program has `parent`",
+    program: program("helm", "", { block: "parent shop" }),
+  },
+  {
+    code: "foreign-object",
+    when: "the namespace has a Service named minio",
+    program: k8s,
+    prepare: ({ kubernetes }) =>
+      kubernetes.put({ kind: "Service", metadata: { name: "minio" }, spec: { ports: [] } }),
+  },
+  {
+    code: "foreign-project",
+    when: "another Compose file has started the project",
+    installed: compose,
+    program: program("compose", memory),
+    prepare({ docker }) {
+      for (const { Config } of docker.containers)
+        Config.Labels["com.docker.compose.project.config_files"] = "/other/compose.yaml";
+    },
+  },
+  {
+    code: "foreign-release",
+    when: "an application's release has the name",
+    installed: helm,
+    prepare: (world) => Object.assign(world.helm.history.at(-1), { chart: "shop-1.0.0" }),
+  },
+  {
+    code: "other-installer",
+    when: "Helm has installed the cluster, and the program has manifests",
+    installed: helm,
+    prepare: (world) => world.clone(k8s),
+  },
+  {
+    code: "other-project",
+    when: "the project is renamed",
+    installed: compose,
+    program: program("compose", "", { block: "project books" }),
+  },
+  {
+    code: "network-in-use",
+    when: "the MTU changes, and an application is on the network",
+    installed: compose,
+    program: program(
+      "compose",
+      "network frontend { members standalone; mtu 1400 }; network backend internal { members all }",
+    ),
+    prepare({ docker }) {
+      const Labels = { "com.docker.compose.project": "shop" };
+      const network = { Id: "1", Name: "shop_frontend", Labels };
+      answer(docker, /^network ls/, () => network.Id);
+      answer(docker, /^network inspect/, () => JSON.stringify([network]));
+      docker.add("web", {}, { NetworkSettings: { Networks: { [network.Name]: {} } } });
+    },
+  },
+  {
+    code: "unusable-overlay",
+    when: "an overlay lists one emitted file",
+    installed: k8s,
+    prepare: ({ host }) =>
+      host.writeFile(
+        "kustomization.yaml",
+        "resources: [deploy/service-etcd.yaml]\nnamePrefix: a-\n",
+      ),
+  },
+];

@@ -1,0 +1,50 @@
+/** What the doctor reads and prints after an `apply` that changes nothing. */
+import { expect, test } from "vitest";
+import { renderReport, renderSummary } from "../../../src/operate/doctor/report.ts";
+import { examine, summary } from "./cluster.ts";
+import { reply } from "./milvus.ts";
+
+const options = { logs: "needed" };
+const style = { colour: false, ascii: false };
+const countLogs = ({ calls }) => calls.filter(([, verb]) => verb === "logs").length;
+
+test.each([
+  ["all is well", 0, { options }],
+  ["a container has restarted", 3, { options, standalone: { RestartCount: 1 } }],
+  ["a check fails", 3, { options, answers: { "/healthz": reply(500) } }],
+  ["a check gets no answer", 3, { options, answers: { "9091/metrics": { status: "late" } } }],
+  ["`doctor` asks", 3, {}],
+])("if %s, %d logs are read", async (_, count, situation) => {
+  expect(countLogs(await examine(situation))).toBe(count);
+});
+
+test("the verdict of the data check is read, although all answers are good", async () => {
+  const found = await examine({
+    options,
+    log: ["data check: warning: the stores disagree: the bucket is empty."],
+    change: (containers) => containers[2].Config.Cmd.unshift("bash", "/data-check.sh"),
+  });
+  expect([summary(found), countLogs(found)]).toEqual(["failing disagreeing-stores", 1]);
+});
+
+test("the summary has two lines, and one more for each finding", async () => {
+  const linesOf = async (situation) =>
+    renderSummary(await examine({ options, ...situation }), style)
+      .trim()
+      .split("\n");
+
+  expect(await linesOf({})).toEqual([
+    expect.stringMatching(/^Milvus is ready\. No problems found/),
+    expect.stringContaining("`milvusc doctor` reads all logs"),
+  ]);
+  const [finding, ...rest] = await linesOf({ options: {}, log: ["[WARN] Slow etcd operation"] });
+  expect([finding, rest.length]).toEqual([expect.stringContaining("[slow-etcd-disk]"), 2]);
+});
+
+test("many checks that fail for one cause are counted", async () => {
+  const why = "kubectl did not answer in time";
+  const notLookedAt = Array.from({ length: 29 }, (_, n) => ({ what: `the log of pod-${n}`, why }));
+  expect(renderReport({ ...(await examine({})), notLookedAt }, style)).toContain(
+    `Not looked at:\n  ${why}: 29 checks were not made, such as the log of pod-0\n`,
+  );
+});
