@@ -19,7 +19,8 @@ run_job() {
 # because a shell handles no signal while it waits for a command in the foreground.
 supervise() {
   work=$(mktemp -d) began=$(date +%s)
-  { "$@" <&3 3<&- & } 3<&0
+  # Bash 3.2, the sh of macOS, skips the EXIT trap of a function that is itself the background job.
+  { ("$@"; exit) <&3 3<&- & } 3<&0
   worker=$!
   trap interrupt_worker HUP INT TERM
   repeat_progress &
