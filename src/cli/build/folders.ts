@@ -15,6 +15,7 @@ import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, exitCodes, isInHook, retyped, UsageError } from "../command.ts";
 import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { targetList } from "../help.ts";
+import { ignoreDataFolders } from "./data-folders.ts";
 import { reportMoved, showDifferences, write } from "./files.ts";
 import { nextSteps } from "./next-steps.ts";
 import { printErrors, printLines, printPlan, printRefusal, removalLines } from "./report.ts";
@@ -149,12 +150,13 @@ function check({ host, operands, values }: Call, { folders, removed }: BuildPlan
 
 export function writeFolders(host: Host, { folders }: BuildPlan): void {
   const hasChanges = folders.some(({ states }) => states.some(isChange));
-  for (const { folder, states } of folders) {
+  for (const { folder, states, outputs } of folders) {
     const attributes = attributesFor(host, folder, states);
     const worthNaming = states.filter(({ state }) => !hasChanges || state !== "unchanged");
     write(host, folder, [...worthNaming, ...attributes.files]);
     host.writeError(attributes.notes);
     reportMoved(host, folder, states);
+    for (const output of outputs) ignoreDataFolders(host, output);
   }
 }
 

@@ -27,7 +27,7 @@ export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promis
   const outcome = await search(folder, run);
   if (listing.hasPrograms || outcome?.hasMilvus || isShared || run.mayBeEmpty)
     return { outcome, skipped: 0 };
-  const ignored = listing.closed.length > 0 ? [] : programsIn(path, sources, projects);
+  const ignored = programsIn(path, sources, projects);
   if (ignored.length + sources.diagnostics.length > 0) return { programs: sources.open(ignored) };
   throw new UsageError(
     `no .mvs files in ${path}, and no YAML file that deploys Milvus`,

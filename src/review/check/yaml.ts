@@ -5,7 +5,8 @@ import {
   sortDiagnostics,
   withoutRepeats,
 } from "../../base/diagnostics/diagnostic.ts";
-import { type Host, HostError } from "../../base/host/host.ts";
+import { listEntries } from "../../base/host/entries.ts";
+import type { Host } from "../../base/host/host.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { loaderOf } from "../../compiler/bind/loader.ts";
@@ -133,12 +134,7 @@ function textsBelow(host: Host, path: string): readonly SourceFile[] {
   const reading = kind === "file" ? host.read(path) : undefined;
   if (kind !== "directory")
     return reading?.kind === "text" ? [{ name: path, text: reading.text }] : [];
-  try {
-    return host.list(path).flatMap((name) => textsBelow(host, host.paths.join(path, name)));
-  } catch (error) {
-    if (error instanceof HostError) return [];
-    throw error;
-  }
+  return listEntries(host, path).flatMap(([name]) => textsBelow(host, host.paths.join(path, name)));
 }
 
 function notYaml(source: SourceFile): LintResult {

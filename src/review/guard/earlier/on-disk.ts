@@ -3,7 +3,8 @@
  * stamp: a header that names its program, cluster and target.
  */
 
-import { type EntryKind, type Host, HostError } from "../../../base/host/host.ts";
+import { type FolderEntries, listEntries } from "../../../base/host/entries.ts";
+import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { readStamp, type Stamp } from "../../../compiler/emit/stamp.ts";
@@ -84,14 +85,12 @@ function search(
   return { found, isComplete };
 }
 
-type FolderListing = readonly (readonly [string, EntryKind])[];
-
 /** Visits the nearest folders first. Returns false if there were more than `limit`. */
 function walk(
   host: Host,
   starts: readonly string[],
   limit: number,
-  visit: (folder: string, entries: FolderListing) => void,
+  visit: (folder: string, entries: FolderEntries) => void,
 ): boolean {
   const folders = new Set(starts);
   let count = 0;
@@ -132,17 +131,8 @@ export function emittedIn(
 }
 
 /** Lists a folder. The list is empty if the folder is missing or unreadable, as a data folder of root often is. */
-function entriesIn(host: Host, folder: string): FolderListing {
-  if (host.kindFollowingLinks(folder) !== "directory") return [];
-  try {
-    return (
-      host.entries?.(folder) ??
-      host.list(folder).map((name) => [name, host.kindOf(host.paths.join(folder, name))])
-    );
-  } catch (error) {
-    if (error instanceof HostError) return [];
-    throw error;
-  }
+function entriesIn(host: Host, folder: string): FolderEntries {
+  return host.kindFollowingLinks(folder) === "directory" ? listEntries(host, folder) : [];
 }
 
 export function isFromProgram(host: Host, { folder, stamp }: EmittedFiles, file: string): boolean {

@@ -1,6 +1,7 @@
 /** Reads the YAML files that `build` and `diff` compare, from the disk or from a commit. */
 
-import { type EntryKind, type Files, HostError } from "../../../base/host/host.ts";
+import { listEntries } from "../../../base/host/entries.ts";
+import type { EntryKind, Files } from "../../../base/host/host.ts";
 import type { Load } from "../../../base/text/source.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { Given } from "../../../compiler/read/view.ts";
@@ -140,12 +141,7 @@ export function entriesOf(
 
 /** Lists a folder. With `isOptional`, an unreadable one counts as empty: it may be a data folder of root. */
 export function namesIn(host: Files, folder: string, isOptional: boolean): readonly string[] {
-  try {
-    return host.list(folder);
-  } catch (error) {
-    if (isOptional && error instanceof HostError) return [];
-    throw error;
-  }
+  return listEntries(host, folder, { isNamed: !isOptional }).map(([name]) => name);
 }
 
 /** Names a folder for use in a sentence, where `.` would read as a full stop. */

@@ -3,7 +3,8 @@
  * with `values`. Such a file is a part of the program, and must not be taken for a deployment by itself.
  */
 
-import { type Files, HostError } from "../../../base/host/host.ts";
+import { listEntries } from "../../../base/host/entries.ts";
+import type { Files } from "../../../base/host/host.ts";
 import { namedFiles } from "../../../compiler/bind/named-files.ts";
 import { parse } from "../../../compiler/syntax/parse.ts";
 import { contentOf, isInside } from "./sources.ts";
@@ -37,11 +38,6 @@ export function programsAbove(host: Files, file: string): readonly string[] {
   const absolute = paths.resolve(cwd, folder);
   const above =
     absolute !== cwd && isInside(host, absolute, cwd) ? programsAbove(host, folder) : [];
-  try {
-    const names = host.list(folder).filter((name) => name.endsWith(".mvs"));
-    return [...names.map((name) => paths.join(folder, name)), ...above];
-  } catch (error) {
-    if (error instanceof HostError) return above;
-    throw error;
-  }
+  const programs = listEntries(host, folder).filter(([name]) => name.endsWith(".mvs"));
+  return [...programs.map(([name]) => paths.join(folder, name)), ...above];
 }

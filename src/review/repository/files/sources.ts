@@ -1,6 +1,8 @@
 /** Reads the files named on the command line and their imports, each once. Refuses imports outside the root folder. */
+
 import { createReport } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { listEntries } from "../../../base/host/entries.ts";
 import { type Files, type Reading, UsageError } from "../../../base/host/host.ts";
 import { type Load, type SourceFile, spanOf } from "../../../base/text/source.ts";
 import { syntaxCodes } from "../../../compiler/syntax/diagnostics.ts";
@@ -104,11 +106,13 @@ export class Sources {
   }
 
   /** The `.mvs` files below a folder. `includes` can leave out files and folders. */
-  programsIn(folder: string, includes?: (path: string, isFolder: boolean) => boolean): string[] {
+  programsIn(
+    folder: string,
+    includes?: (path: string, isFolder: boolean) => boolean,
+    isNamed = true,
+  ): string[] {
     const { paths } = this.#host;
-    const withKind = (name: string) => [name, this.#host.kindOf(paths.join(folder, name))] as const;
-    const entries = this.#host.entries?.(folder) ?? this.#host.list(folder).map(withKind);
-    return entries.flatMap(([name, ownKind]) => {
+    return listEntries(this.#host, folder, { isNamed }).flatMap(([name, ownKind]) => {
       // Links to folders are not followed, because they may form a cycle.
       const isFolder = ownKind === "directory";
       if (isFolder ? skippedFolders.has(name) : !name.endsWith(".mvs")) return [];
@@ -117,7 +121,7 @@ export class Sources {
       const kind = this.#host.kindFollowingLinks(path);
       // Invalid UTF-8 in a file name is decoded as U+FFFD, so the file seems not to exist.
       if (kind === "nothing" && name.includes("\ufffd")) this.#reportName(path, isFolder);
-      if (kind === "directory" && isFolder) return this.programsIn(path, includes);
+      if (kind === "directory" && isFolder) return this.programsIn(path, includes, false);
       return kind === "file" ? [path] : [];
     });
   }

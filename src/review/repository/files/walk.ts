@@ -1,6 +1,8 @@
 /** Lists the programs and YAML files below a folder, and tells which of them Git or the project file leave out. */
+
 import type { Ignore } from "ignore";
-import { type EntryKind, type Files, HostError } from "../../../base/host/host.ts";
+import { listEntries } from "../../../base/host/entries.ts";
+import type { EntryKind, Files } from "../../../base/host/host.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 import type { ProjectsView } from "./projects.ts";
 import { type Sources, skippedFolders } from "./sources.ts";
@@ -62,7 +64,10 @@ export async function walk(
     isTracked: tracking(folder),
   });
   const visit = async (folder: string, above: InheritedIgnores): Promise<void> => {
-    const entries = entriesOf(host, folder, folder === root ? undefined : listing);
+    const entries = listEntries(host, folder, {
+      isNamed: folder === root,
+      onClosed: (reason) => listing.closed.push({ path: folder, reason }),
+    });
     const names = entries.map(([name]) => name);
     await projects.load(folder, names);
     // Another repository, such as a submodule, has its own rules.
@@ -95,18 +100,6 @@ export async function walk(
   };
   await visit(root, startOf(root, await ignoresAbove(host, resolve(host.cwd, root))));
   return listing;
-}
-
-/** Lists a folder. If it is unreadable, as a container's data often is, that is noted in `listing` or thrown. */
-function entriesOf(host: Files, path: string, listing: FileListing | undefined) {
-  const withKind = (name: string) => [name, host.kindOf(host.paths.join(path, name))] as const;
-  try {
-    return host.entries?.(path) ?? host.list(path).map(withKind);
-  } catch (error) {
-    if (!listing || !(error instanceof HostError)) throw error;
-    listing.closed.push({ path, reason: error.message.replace(`${path}: `, "") });
-    return [];
-  }
 }
 
 /** `ignores` starts with the nearest file, and the first one that has a rule for the name decides. */

@@ -1,5 +1,6 @@
 /** Finds the user's kustomizations that change the emitted objects. The plain files would undo their patches. */
-import { type Files, HostError } from "../../../../base/host/host.ts";
+import { listEntries } from "../../../../base/host/entries.ts";
+import type { Files } from "../../../../base/host/host.ts";
 import type { CopiedFiles } from "../../../../base/host/temporary-copy.ts";
 import {
   kustomizationNames,
@@ -118,18 +119,11 @@ function collectInputs(
 /** Returns the folders that have a kustomization. One that may not be read, such as a store's data, is passed over. */
 function listFolders(disk: Files, folder: string, depth: number): readonly string[] {
   const { join } = disk.paths;
-  try {
-    const entries =
-      disk.entries?.(folder) ??
-      disk.list(folder).map((name) => [name, disk.kindOf(join(folder, name))] as const);
-    const below = entries
-      .filter(
-        ([name, kind]) => depth > 0 && kind === "directory" && !/^(?:\.|node_modules$)/.test(name),
-      )
-      .flatMap(([name]) => listFolders(disk, join(folder, name), depth - 1));
-    return entries.some(([name]) => kustomizationNames.includes(name)) ? [folder, ...below] : below;
-  } catch (error) {
-    if (error instanceof HostError) return [];
-    throw error;
-  }
+  const entries = listEntries(disk, folder);
+  const below = entries
+    .filter(
+      ([name, kind]) => depth > 0 && kind === "directory" && !/^(?:\.|node_modules$)/.test(name),
+    )
+    .flatMap(([name]) => listFolders(disk, join(folder, name), depth - 1));
+  return entries.some(([name]) => kustomizationNames.includes(name)) ? [folder, ...below] : below;
 }

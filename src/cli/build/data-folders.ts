@@ -1,0 +1,92 @@
+/** Keeps the data folders of Compose out of Git. */
+import { withoutMonitor } from "../../base/host/git-command.ts";
+import { type Host, HostError } from "../../base/host/host.ts";
+import { groupBy } from "../../base/text/lists.ts";
+import type { Deployment } from "../../compiler/model/schema.ts";
+import { dataPlacesOf, dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
+import type { NewFiles } from "../../review/guard/file-states.ts";
+import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";
+import { writeAll } from "../write.ts";
+
+/** Adds each data folder to a .gitignore above it. In the folder itself, that file would count as data. */
+export function ignoreDataFolders(host: Host, { resolved, target, main }: NewFiles): void {
+  const { resolve, dirname, relative, join } = host.paths;
+  if (target !== "compose") return;
+
+  const output = resolve(host.cwd, dirname(main));
+  const folders = listDataFolders(resolved.deployment)
+    .map((folder) => resolve(output, folder))
+    .filter((folder) => !isInside(host, output, folder));
+  const homeOf = (folder: string): string | undefined =>
+    [output, host.cwd, topOf(host, output, undefined)].find((home) => isInside(host, folder, home));
+
+  for (const [home, own] of groupBy(folders, homeOf)) {
+    if (home === undefined) continue;
+    const paths = own.map((folder) => `${relative(home, folder).replaceAll("\\", "/")}/`);
+    addPaths(host, relative(host.cwd, join(home, ".gitignore")), [...new Set(paths)]);
+  }
+}
+
+/** Returns the relative ones. Of `data all "./data"` only the subfolders count: the user may keep more there. */
+function listDataFolders(deployment: Deployment): readonly string[] {
+  const ofHelpers = dataSettingsOf(deployment)
+    .filter(({ subject }) => subject === "all")
+    .flatMap(({ sources }) => sources)
+    .flatMap((source) => [
+      within(source, "data-check"),
+      ...(deployment.logFiles ? [within(source, "log-files")] : []),
+    ]);
+
+  return [...dataPlacesOf(deployment).flatMap(({ source }) => source ?? []), ...ofHelpers]
+    .filter(({ kind }) => kind === "folder")
+    .flatMap(({ base, rest }) => {
+      const start = typeof base === "string" ? base : base.default;
+      return start?.startsWith(".") ? start + rest : [];
+    });
+}
+
+function addPaths(host: Host, file: string, paths: readonly string[]): void {
+  const before = contentOf(host, file);
+  // A line with `!` says that the user wants the folder in Git.
+  const present = (before ?? "").split(/\r?\n/).map((line) => line.replace(/^!/, ""));
+  const unlisted = paths.filter((path) => !present.includes(printPattern(path)));
+  if (unlisted.length === 0) return;
+
+  const question = [
+    "-C",
+    host.paths.dirname(file),
+    ...withoutMonitor,
+    "check-ignore",
+    "--no-index",
+    "--stdin",
+    "-z",
+  ];
+  const ignored = host.runGit(question, unlisted.join("\0"))?.output.split("\0");
+  const patterns = unlisted.filter((path) => !ignored?.includes(path)).map(printPattern);
+  if (patterns.length === 0) return;
+
+  host.writeError(
+    tryAppend(host, file, ["# The data of Milvus", ...patterns])
+      ? `added the data folders to ${file}\n`
+      : `note: to keep the data out of Git, add to ${file}: ${patterns.join(" ")}\n`,
+  );
+}
+
+function printPattern(path: string): string {
+  return `/${path.replace(/[*?[]/g, "\\$&").replace(/[\r\n]/g, "?")}`;
+}
+
+function tryAppend(host: Host, path: string, lines: readonly string[]): boolean {
+  const reading = host.read(path);
+  const before = reading.kind === "text" ? reading.text : undefined;
+  if (host.kindOf(path) !== (before === undefined ? "nothing" : "file")) return false;
+
+  const start = (before ?? "").replace(/[^\n]$/, "$&\n");
+  try {
+    writeAll(host, [{ path, before, after: `${start}${lines.join("\n")}\n` }]);
+    return true;
+  } catch (error) {
+    if (error instanceof HostError) return false;
+    throw error;
+  }
+}
