@@ -79,7 +79,14 @@ export class TestNamespace {
   }
 
   async reconcile() {
-    for (const object of await this.list(["Deployment", "StatefulSet", "Job", "Pod", "Milvus"])) {
+    for (const object of await this.list([
+      "Deployment",
+      "StatefulSet",
+      "Job",
+      "Pod",
+      "Milvus",
+      "PersistentVolumeClaim",
+    ])) {
       const path = this.#path(object.kind, object.metadata.name);
       const status = makeStatus(object);
       if (object.metadata.deletionTimestamp)
@@ -222,6 +229,8 @@ function makeStatus({ kind, metadata, spec, status }) {
   const time = metadata.creationTimestamp;
   const toConditions = (...types) => types.map((type) => ({ type, status: "True" }));
 
+  if (kind === "PersistentVolumeClaim")
+    return status.phase === "Bound" ? undefined : { phase: "Bound" };
   if (kind === "Pod") {
     const state = { terminated: { exitCode: 0 } };
     const containerStatuses = spec.containers.map(({ name, image }) => ({

@@ -12,6 +12,7 @@ import { NamespaceSecrets } from "../secrets/namespace.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { installedFile, objectsOf, readApplied } from "./applied.ts";
 import { createPreflight, type Preflight } from "./checks/preflight.ts";
+import { listOperatorDisks } from "./checks/storage.ts";
 import { planDisks, withDiskPlan } from "./disks/plan.ts";
 import { listOperatorRequests } from "./disks/requests.ts";
 import { readDowngrade } from "./downgrade.ts";
@@ -81,6 +82,7 @@ async function readOperator(
     objects: [resource, ...objectsOf(beside)],
     removed: applied.removed,
     grown: disks.grown,
+    disks: listOperatorDisks(built.view),
   });
 
   const isBeside = ({ kind }: KubeObject): boolean => kind !== resource.kind;

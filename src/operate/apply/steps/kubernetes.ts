@@ -1,6 +1,11 @@
 /** The part of the executor that changes objects of Kubernetes, and waits for them. */
 import { listed } from "../../../base/text/lists.ts";
-import { isObserved, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import {
+  isObserved,
+  type KubeObject,
+  titleOf,
+  wasNeverBound,
+} from "../../running/kubernetes/objects.ts";
 import { parseObjects } from "../../running/kubernetes/reader.ts";
 import { type Command, Failure, failureOf, type Tools } from "../../running/tools.ts";
 import { commandsOn } from "./print.ts";
@@ -18,6 +23,7 @@ export async function deleteObjects(tools: Tools, deletion: Deletion): Promise<v
   const stages = [objects.filter(makesPods), objects.filter((object) => !makesPods(object))];
 
   for (const stage of stages.filter(({ length }) => length > 0)) {
+    await requireUnbound(tools, objects);
     const live = await findNamed(tools, stage);
     const namesake = live.find((object) => !isAmong(object, stage));
     if (namesake)
@@ -29,6 +35,18 @@ export async function deleteObjects(tools: Tools, deletion: Deletion): Promise<v
     await requestDeletion(tools, present, orphansPods ? "orphan" : "background");
     await (orphansPods ? awaitAbsence(tools, stage) : awaitDeletion(tools, stage));
   }
+}
+
+/** No step deletes a PVC that may hold data. One can get its volume after the plan was made. */
+async function requireUnbound(tools: Tools, objects: readonly ObjectId[]): Promise<void> {
+  const claims = objects.filter(({ kind }) => kind === "PersistentVolumeClaim");
+  if (claims.length === 0) return;
+
+  const bound = (await findNamed(tools, claims)).find((claim) => !wasNeverBound(claim));
+  if (bound)
+    throw new Failure(`${titleOf(bound)} got a volume after the plan was made, and stays`, [
+      "Run this command again.",
+    ]);
 }
 
 /** `--raw` could have the UID as a precondition, but before 1.34 it drops the path of the server's address. */

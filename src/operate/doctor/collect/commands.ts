@@ -37,6 +37,7 @@ export const kubernetesCommands = {
   login: loginWords,
   get: ["get", "KIND", "--output=json"],
   warnings: ["get", "events", "--field-selector=type=Warning", "--output=json"],
+  bindings: ["get", "events", "--field-selector=reason=FailedBinding", "--output=json"],
   locks: ["get", "configmaps", "--selector=milvusc/lock", "--output=json"],
   secrets: ["get", "secrets", "--ignore-not-found", "--output=json", "--", "NAME…"],
   logs: ["logs", "POD", "--container", "NAME", "--timestamps", "--tail", "LINES"],

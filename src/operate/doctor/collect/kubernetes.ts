@@ -114,7 +114,14 @@ export async function observeKubernetes(
       policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
     events: [],
   };
-  objects.events = eventsOf(warnings, [...objects.workloads, ...objects.claims, ...containers]);
+  // That a PVC has no StorageClass is an event of the type Normal.
+  const bindings = objects.claims.some(({ phase }) => phase === "Pending")
+    ? await readList(session, kinds.event, "events", kubernetesCommands.bindings)
+    : undefined;
+  objects.events = eventsOf(
+    [...warnings, ...(bindings ?? [])],
+    [...objects.workloads, ...objects.claims, ...containers],
+  );
   for (const one of containers.filter(
     ({ health, restarts }) => health !== "healthy" && (health || restarts > 0),
   ))

@@ -97,6 +97,15 @@ export function pluralize(kind: string): string {
   return name.endsWith("s") ? `${name}es` : `${name.replace(/(?<![aeiou])y$/, "ie")}s`;
 }
 
+/** Returns whether a PVC has never had a volume, and waits for no particular one, such as that of a snapshot. */
+export function wasNeverBound({ metadata, spec, status }: KubeObject): boolean {
+  return (
+    status?.phase === "Pending" &&
+    metadata.annotations?.["pv.kubernetes.io/bind-completed"] === undefined &&
+    !["volumeName", "selector", "dataSource", "dataSourceRef"].some((field) => spec?.[field])
+  );
+}
+
 /** Returns a name such as `ingresses.networking.k8s.io`, which no kind of another API group has. */
 export function nameResource({
   kind,

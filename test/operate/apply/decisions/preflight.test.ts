@@ -9,6 +9,7 @@ import { judgeTrial, planTrials } from "../../../../src/operate/apply/kubernetes
 import { checkNodes } from "../../../../src/operate/apply/kubernetes/checks/nodes.ts";
 import { planRollout } from "../../../../src/operate/apply/kubernetes/checks/planned-rollout.ts";
 import { checkQuotas } from "../../../../src/operate/apply/kubernetes/checks/quotas.ts";
+import { checkStorage } from "../../../../src/operate/apply/kubernetes/checks/storage.ts";
 
 function workload({
   memory = "1Gi",
@@ -72,6 +73,10 @@ test.each([
 
 test.each([
   [{ memory: "8Gi" }, undefined],
+  [{ memory: "4Gi", replicas: 2 }, undefined],
+  [{ memory: "4Gi", replicas: 3 }, "they request 12Gi of memory, and their only node has 8Gi"],
+  [{ memory: "5Gi", replicas: 13, tolerations: [{ operator: "Exists" }] }, undefined],
+  [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "have room for 13"],
   [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi"],
   [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
   [{ nodeSelector: { pool: "large" } }, "do not tolerate large"],
@@ -91,6 +96,34 @@ test.each([
     warnings: problem ? [expect.stringContaining(problem)] : [],
   });
 });
+
+test.each([
+  [undefined, "true", undefined, undefined],
+  [undefined, "false", undefined, /no default StorageClass for data-proxy\..*has gp2/],
+  ["gp2", "false", undefined, undefined],
+  ["", "false", undefined, undefined],
+  ["gp3", "true", undefined, /no StorageClass gp3/],
+  ["gp3", "true", "Pending", /no StorageClass gp3/],
+  ["gp3", "true", "Bound", undefined],
+])(
+  "the class %s, if gp2 is the default: %s, with a PVC that is %s",
+  (name, isDefault, phase, problem) => {
+    const annotations = { "storageclass.kubernetes.io/is-default-class": isDefault };
+    const gp2 = { kind: "StorageClass", metadata: { name: "gp2", annotations } };
+    const claim = {
+      kind: "PersistentVolumeClaim",
+      metadata: { name: "data-proxy-0" },
+      status: { phase },
+    };
+    const planned = situation({}, { image: "b" }, gp2, ...(phase ? [claim] : []));
+    const spec = { storageClassName: name, resources: { requests: { storage: "1Gi" } } };
+    planned.objects[0].spec.volumeClaimTemplates = [{ metadata: { name: "data" }, spec }];
+
+    expect(checkStorage(planned).warnings ?? []).toEqual(
+      problem ? [expect.stringMatching(problem)] : [],
+    );
+  },
+);
 
 test("a check that lacks a right is named, and stops nothing", () => {
   const blind = { ...situation({}, { memory: "640Gi" }), forbidden: ["nodes", "resourcequotas"] };

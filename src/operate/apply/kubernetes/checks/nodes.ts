@@ -2,13 +2,14 @@
 
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import type { KubeObject } from "../../../running/kubernetes/objects.ts";
+import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
-import { startsPods } from "./planned-rollout.ts";
+import { type Rollout, startsPods } from "./planned-rollout.ts";
 import { formatResource, type PodSpec, parseAmount, parsePodSpec, sumResources } from "./pods.ts";
+import { sum } from "./quotas.ts";
 import type { Situation } from "./situation.ts";
 
-/** Returns a warning for each reason why new pods would not even fit on an empty node. */
+/** Returns a warning for each reason why new pods would not even fit on empty nodes. */
 export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Findings> {
   const starting = rollouts.filter(startsPods).map(({ wanted }) => wanted);
   if (starting.length === 0) return {};
@@ -23,7 +24,62 @@ export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Fi
       ? `No node can run ${names}: ${reason}. The new pods stay pending until such a node is added.`
       : [];
   });
-  return { warnings };
+  return { warnings: warnings.length > 0 ? warnings : checkSums(rollouts, nodes) };
+}
+
+/** Adds up, for the nodes of each workload, the pods that can run nowhere else. */
+function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): readonly string[] {
+  const demands = rollouts
+    .filter(({ wanted }) => isWorkload(wanted))
+    .map(({ wanted, replicas }) => {
+      const pod = parsePodSpec(wanted);
+      const pool = nodes.filter((node) => findMisfit(pod, [node]) === undefined);
+      return { replicas, pool, amounts: sumResources(pod) };
+    })
+    .filter(({ pool }) => pool.length > 0);
+
+  const shortages = ["memory", "cpu"].flatMap((resource) => {
+    const ofPools = demands.map(({ pool }) => {
+      const requests = demands
+        .filter((demand) => demand.pool.every((node) => pool.includes(node)))
+        .flatMap(({ replicas, amounts }) =>
+          Array<number>(replicas).fill(amounts.get(`requests.${resource}`) ?? 0),
+        );
+      return findShortage(resource, requests, pool);
+    });
+    return ofPools.find(Boolean) ?? [];
+  });
+  return shortages.map(
+    (shortage) =>
+      `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or lower sizes or replicas.`,
+  );
+}
+
+/** Sums of thousandths of a core are not exact. */
+const tolerance = 1e-6;
+
+function findShortage(
+  resource: string,
+  requests: readonly number[],
+  pool: readonly KubeObject[],
+): string | undefined {
+  const capacities = pool.map((node) => readCapacity(node, resource) + tolerance);
+  const format = (amount: number): string => formatResource(resource, amount);
+  const have = pool.length === 1 ? "their only node has" : `their ${pool.length} nodes have`;
+  if (sum(requests) > sum(capacities))
+    return `they request ${format(sum(requests))} of ${resource}, and ${have} ${format(sum(capacities))}`;
+
+  for (const size of new Set(requests.filter((request) => request > 0))) {
+    const pods = requests.filter((request) => request >= size).length;
+    const places = sum(capacities.map((capacity) => Math.floor(capacity / size)));
+    if (pods > places)
+      return `${pods} request at least ${format(size)} of ${resource} each, and ${have} room for ${places}`;
+  }
+  return undefined;
+}
+
+function readCapacity({ status }: KubeObject, resource: string): number {
+  return parseAmount(fieldsOf(status?.allocatable)[resource]);
 }
 
 function findMisfit(pod: PodSpec, nodes: readonly KubeObject[]): string | undefined {
@@ -45,8 +101,7 @@ function findMisfit(pod: PodSpec, nodes: readonly KubeObject[]): string | undefi
   const requests = [...sumResources(pod)].filter(([key]) => key.startsWith("requests."));
   for (const [key, amount] of requests) {
     const resource = key.replace("requests.", "");
-    const capacity = ({ status }: KubeObject): number =>
-      parseAmount(fieldsOf(status?.allocatable)[resource]);
+    const capacity = (node: KubeObject): number => readCapacity(node, resource);
     const largest = formatResource(key, Math.max(...candidates.map(capacity)));
     candidates = candidates.filter((node) => capacity(node) >= amount);
     if (candidates.length === 0)

@@ -10,6 +10,7 @@ import { tryImages } from "./images.ts";
 import { checkNodes } from "./nodes.ts";
 import { checkQuotas } from "./quotas.ts";
 import { type Intent, readSituation, type Situation } from "./situation.ts";
+import { checkStorage } from "./storage.ts";
 
 export interface Preflight {
   /** Each `read` of the installer tells what its steps will do. */
@@ -56,6 +57,7 @@ async function checkSituation(namespace: Namespace, situation: Situation): Promi
     ...answers,
     checkQuotas(situation),
     checkNodes(situation),
+    checkStorage(situation),
     nameOperatorGaps(situation),
   ]);
 }

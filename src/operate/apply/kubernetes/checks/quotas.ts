@@ -202,6 +202,6 @@ function measureClaim({ storageClassName, resources }: Fields, resource: string)
   return Number(key === "persistentvolumeclaims");
 }
 
-function sum(amounts: readonly number[]): number {
+export function sum(amounts: readonly number[]): number {
   return amounts.reduce((total, amount) => total + amount, 0);
 }

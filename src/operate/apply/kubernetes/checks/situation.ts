@@ -6,6 +6,12 @@ import { runningKinds } from "../rollout.ts";
 import { predictWorkloads } from "./operator-workloads.ts";
 import { planRollout, type Rollout } from "./planned-rollout.ts";
 
+export interface WantedDisk {
+  /** The name of its PVCs, without the number of a member. */
+  readonly name: string;
+  readonly storageClass: string | undefined;
+}
+
 export interface Intent {
   /** All objects of the cluster, changed or not. */
   readonly objects: readonly KubeObject[];
@@ -13,6 +19,8 @@ export interface Intent {
   readonly removed: readonly KubeObject[];
   /** The PVCs that grow, if `objects` does not show that. */
   readonly grown?: readonly KubeObject[];
+  /** The disks that `objects` does not show. */
+  readonly disks?: readonly WantedDisk[];
   /** The server would reject a StatefulSet with other disks, which the steps create again. */
   readonly withPresentDisks?: ((object: KubeObject) => KubeObject) | undefined;
   /** Helm keeps its release in Secrets. */
@@ -20,7 +28,7 @@ export interface Intent {
 }
 
 export interface Situation extends Intent {
-  /** Those of `objects` that exist, and all workloads, pods, PVCs, ServiceAccounts, quotas and nodes. */
+  /** Those of `objects` that exist, and all workloads, pods, PVCs, ServiceAccounts, quotas, nodes and classes. */
   readonly live: readonly KubeObject[];
   readonly rollouts: readonly Rollout[];
   /** The resources that the user may not read. */
@@ -30,7 +38,7 @@ export interface Situation extends Intent {
   readonly errors: readonly DryRunError[];
 }
 
-const listedKinds = `${runningKinds},persistentvolumeclaims,serviceaccounts,resourcequotas,nodes`;
+const listedKinds = `${runningKinds},persistentvolumeclaims,serviceaccounts,resourcequotas,nodes,storageclasses`;
 
 /** Returns the situation, after a fixed number of calls that change nothing. */
 export async function readSituation(namespace: Namespace, intent: Intent): Promise<Situation> {

@@ -1,4 +1,4 @@
-/** Plans the changes of disks that move no data: a larger size, and naming the class that the PVCs have. */
+/** Plans the changes of disks that move no data: a larger size, naming their class, and replacing unbound PVCs. */
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
@@ -8,8 +8,9 @@ import { findSame, type KubeObject, titleOf } from "../../../running/kubernetes/
 import { type Installed, objectChange } from "../../installer.ts";
 import { refuseOwnedClaims } from "../destruction.ts";
 import type { Namespace } from "../namespace.ts";
-import { type DiskRequest, isSmaller, readDisk, withDisks } from "./requests.ts";
+import { type DiskRequest, hasOtherTemplate, isSmaller, readDisk, withDisks } from "./requests.ts";
 import { type Growth, growthStep, recreationSteps, trySteps } from "./steps.ts";
+import { planReplacement } from "./unbound.ts";
 
 export interface DiskPlan
   extends Required<Pick<Installed, "changes" | "notes" | "refusals" | "unchecked" | "steps">> {
@@ -19,6 +20,7 @@ export interface DiskPlan
   readonly grown: readonly KubeObject[];
   /** Returns an object of the files with the disks that it has now, so that a dry run judges the rest of it. */
   withPresentDisks(object: KubeObject): KubeObject;
+  /** Without the PVCs that the steps delete. */
   readonly requests: readonly DiskRequest[];
 }
 
@@ -31,12 +33,17 @@ export async function planDisks(
   const requests = forbidden.length === 0 ? listRequests(objects) : [];
   const unlisted = forbidden.map((resource) => `the real disks: you may not list ${resource}`);
 
-  const inPlace = requests.filter((request) => !needsMove(request));
+  const replaced = await planReplacement(namespace, requests);
+  const inPlace = requests.filter(
+    (request) => !replaced.requests.includes(request) && !needsMove(request),
+  );
   const growths = inPlace.flatMap(listGrowths);
   const retemplated = inPlace.filter(
     (request) => hasOtherTemplate(request) && !request.isLeftToOperator,
   );
-  const statefulSets = [...new Set(retemplated.flatMap(({ template }) => template?.owner ?? []))];
+  const statefulSets = [
+    ...new Set(retemplated.flatMap(({ template }) => template?.owner ?? [])),
+  ].filter((owner) => !replaced.statefulSets.includes(owner));
   const renewed = statefulSets.map((live) =>
     withDisks(live, (name) => findRequest(retemplated, name)),
   );
@@ -45,10 +52,12 @@ export async function planDisks(
   const claims = requests.flatMap((request) => request.claims);
   const changed = [
     ...statefulSets,
+    ...replaced.statefulSets,
+    ...replaced.claims,
     ...growths.filter(({ isByInstaller }) => isByInstaller).map(({ claim }) => claim),
   ];
   const findPresent = (name: string) => {
-    const request = findRequest(inPlace, name);
+    const request = findRequest([...inPlace, ...replaced.requests], name);
     return request?.template ?? readDisk(request?.claims[0]);
   };
 
@@ -57,11 +66,23 @@ export async function planDisks(
     grown: growths.map(({ claim, to }) =>
       withDisks(claim, () => ({ size: to, storageClass: readDisk(claim)?.storageClass })),
     ),
-    changes: [...growths.map(describeGrowth), ...statefulSets.map(describeRecreation)],
+    changes: [
+      ...replaced.claims.map(describeReplacement),
+      ...growths.map(describeGrowth),
+      ...statefulSets.map(describeRecreation),
+    ],
     notes: describeUnfinished(claims),
-    refusals: [...refusals, ...refuseOwnedClaims(claims, statefulSets)],
+    refusals: [
+      ...refusals,
+      ...replaced.refusals,
+      ...refuseOwnedClaims(
+        claims.filter((claim) => !replaced.claims.includes(claim)),
+        [...statefulSets, ...replaced.statefulSets],
+      ),
+    ],
     unchecked: [...unlisted, ...unchecked],
     steps: [
+      ...replaced.steps,
       ...growths
         .filter(({ isByInstaller }) => !isByInstaller)
         .map((growth) => growthStep(namespace, growth)),
@@ -69,7 +90,11 @@ export async function planDisks(
     ],
     withPresentDisks: (object) =>
       findSame(changed, object) ? withDisks(object, findPresent) : object,
-    requests,
+    requests: requests.map((request) =>
+      replaced.requests.includes(request)
+        ? { ...request, claims: [], template: undefined }
+        : request,
+    ),
   };
 }
 
@@ -113,15 +138,6 @@ function needsMove(request: DiskRequest): boolean {
   return !fitsSize(request) || !fitsClass(request);
 }
 
-function hasOtherTemplate({ size, storageClass, template }: DiskRequest): boolean {
-  if (template === undefined) return false;
-  return (
-    storageClass !== template.storageClass ||
-    isSmaller(size, template.size) ||
-    isSmaller(template.size, size)
-  );
-}
-
 function listGrowths(request: DiskRequest): readonly Growth[] {
   const { name, size, claims, isLeftToOperator = false } = request;
   return claims.flatMap((claim) => {
@@ -151,6 +167,11 @@ function isSettled(
 function describeGrowth({ claim, from, to }: Growth): Change {
   const { code, why } = grownClaim;
   return { ...objectChange(titleOf(claim), `${from} becomes ${to}`), code, why };
+}
+
+function describeReplacement(claim: KubeObject): Change {
+  const why = "The PVC was never bound, so it holds no data.";
+  return { ...objectChange(titleOf(claim), "is created again"), why };
 }
 
 function describeRecreation(statefulSet: KubeObject): Change {

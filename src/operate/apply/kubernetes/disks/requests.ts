@@ -42,11 +42,22 @@ export function isSmaller(size: unknown, other: unknown): boolean {
   return Number(parseQuantity(size)) < Number(parseQuantity(other));
 }
 
+export function hasOtherTemplate({ size, storageClass, template }: DiskRequest): boolean {
+  if (template === undefined) return false;
+  return (
+    storageClass !== template.storageClass ||
+    isSmaller(size, template.size) ||
+    isSmaller(template.size, size)
+  );
+}
+
 function nameClaims(template: unknown, { metadata }: KubeObject): string {
   return `${fieldsOf(fieldsOf(template).metadata).name}-${metadata.name}`;
 }
 
-function listTemplates(owner: KubeObject) {
+export function listTemplates(
+  owner: KubeObject,
+): readonly (Disk & { readonly name: string; readonly owner: KubeObject })[] {
   return listOf(owner.spec?.volumeClaimTemplates).flatMap((template) => {
     const disk = readDisk(template);
     return disk ? { ...disk, name: nameClaims(template, owner), owner } : [];

@@ -27,6 +27,14 @@ export function growthStep(namespace: Namespace, { claim, to }: Growth): Step {
  * files would lack the mark of `rollout restart` and the fields that people have added, and so replace its pods.
  */
 export function recreationSteps(namespace: Namespace, renewed: KubeObject): readonly Step[] {
+  return [
+    { action: "delete", objects: [identify(renewed, namespace.name)], orphansPods: true },
+    ...creationSteps(namespace, renewed),
+  ];
+}
+
+/** Returns the steps that create a deleted StatefulSet again. */
+export function creationSteps(namespace: Namespace, renewed: KubeObject): readonly Step[] {
   const { managedFields } = renewed.metadata;
   const record = renewed.metadata.annotations?.[lastAppliedKey];
   const patch = namespace.kubectl("patch", referTo(renewed), "--type=merge");
@@ -39,7 +47,6 @@ export function recreationSteps(namespace: Namespace, renewed: KubeObject): read
   };
 
   return [
-    { action: "delete", objects: [identify(renewed, namespace.name)], orphansPods: true },
     {
       action: "run",
       ...requestCreation(renewed),

@@ -14,8 +14,8 @@ export const pendingClaim = defineSystemRule({
     "A pod does not start before its PVCs are bound. Often the cluster has no default storage " +
     "class, or not the one named.",
   help:
-    "Name a storage class that the cluster has. The class of a PVC cannot change, so delete the pending " +
-    "PVCs, which hold no data.",
+    "Name a storage class that the cluster has. `milvusc apply` then replaces the pending PVCs, which hold " +
+    "no data. Without `apply`, delete them and their StatefulSets first.",
   source: "milvus-io/milvus#28322",
   messages: { pending: message`no volume is provided for ${"claims"}` },
   check(system, report) {

@@ -1,0 +1,80 @@
+/** Warns about PVCs that no StorageClass serves. It refuses nothing, because volumes can be made by hand. */
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import { type KubeObject, wasNeverBound } from "../../../running/kubernetes/objects.ts";
+import type { Findings } from "../../installer.ts";
+import { listTemplates, readDisk } from "../disks/requests.ts";
+import { isClaim } from "../pruning/claims.ts";
+import { startsPods } from "./planned-rollout.ts";
+import { findTemplate } from "./pods.ts";
+import type { Situation, WantedDisk } from "./situation.ts";
+
+/** Returns a warning for each class that a disk without a volume needs, and Kubernetes lacks. */
+export function checkStorage(situation: Situation): Partial<Findings> {
+  // An empty name asks for a volume without a class.
+  const disks = listUnboundDisks(situation).filter(({ storageClass }) => storageClass !== "");
+  if (disks.length === 0) return {};
+  if (situation.forbidden.includes("storageclasses"))
+    return { unchecked: ["whether the PVCs get volumes: you may not list storageclasses"] };
+
+  const classes = situation.live.filter(({ kind }) => kind === "StorageClass");
+  const names = classes.map(({ metadata }) => metadata.name);
+  const unserved = disks.filter(({ storageClass }) =>
+    storageClass === undefined ? !classes.some(isDefault) : !names.includes(storageClass),
+  );
+  const remedy =
+    names.length === 0
+      ? "Install a storage driver with a StorageClass"
+      : `Write \`storage-class NAME\` into the \`target\` block: Kubernetes has ${listed(names)}`;
+
+  const warnings = [...groupBy(unserved, ({ storageClass }) => storageClass)].map(
+    ([name, same]) =>
+      `There is no ${name ? `StorageClass ${name}` : "default StorageClass"} for ` +
+      `${listed(same.map((disk) => disk.name))}. The PVCs stay pending, unless you provide their volumes. ${remedy}.`,
+  );
+  return { warnings };
+}
+
+/** Returns the disks of the operator's resource, which no object of the files shows. */
+export function listOperatorDisks({ workloads }: View): readonly WantedDisk[] {
+  return workloads
+    .flatMap(({ mounts }) => mounts)
+    .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
+    .map(({ source, storageClass }) => ({
+      name: source.text,
+      storageClass: storageClass?.text || undefined,
+    }));
+}
+
+function listUnboundDisks({
+  objects,
+  rollouts,
+  live,
+  disks = [],
+}: Situation): readonly WantedDisk[] {
+  const starting = rollouts.filter(startsPods).map(({ wanted }) => wanted);
+  const single = objects
+    .filter(isClaim)
+    .map((claim) => ({ name: claim.metadata.name, storageClass: readDisk(claim)?.storageClass }));
+
+  const lasting = [...single, ...objects.flatMap(listTemplates), ...disks].filter(({ name }) => {
+    const claims = live
+      .filter(isClaim)
+      .filter(({ metadata }) => [metadata.name, metadata.name.replace(/-\d+$/, "")].includes(name));
+    return claims.length === 0 ? starting.length > 0 : claims.some(wasNeverBound);
+  });
+  return [...lasting, ...starting.flatMap(listEphemeralDisks)];
+}
+
+function listEphemeralDisks(workload: KubeObject): readonly WantedDisk[] {
+  return listOf(fieldsOf(findTemplate(workload).spec).volumes)
+    .flatMap((volume) => readDisk(fieldsOf(fieldsOf(volume).ephemeral).volumeClaimTemplate) ?? [])
+    .map(({ storageClass }) => ({ name: workload.metadata.name, storageClass }));
+}
+
+function isDefault({ metadata: { annotations } }: KubeObject): boolean {
+  return ["storageclass.kubernetes.io", "storageclass.beta.kubernetes.io"].some(
+    (prefix) => annotations?.[`${prefix}/is-default-class`] === "true",
+  );
+}
