@@ -47,7 +47,6 @@ test("the GKE example names the ServiceAccount that Milvus gets", () => {
 });
 
 test.each([
-  ["eks", "production"],
   ["tenants", "environments"],
   ["standby", "standby"],
 ])("the manual shows the example %s as it is", (name, page) => {

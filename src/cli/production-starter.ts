@@ -23,6 +23,7 @@ const spreadHint = `
 /** `targetBlock` is the `target` statement, which all starters share. */
 export function productionStarter(mode: Mode, target: string, targetBlock: string): string {
   const isCompose = target === "compose";
+  const spread = mode === "distributed" && !isCompose ? spreadHint : "";
   const expose = isCompose
     ? `Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
   expose client 127.0.0.1:19530`
@@ -41,7 +42,7 @@ ${roleLines[mode]}
 
 ${storeLines(mode, target)}
 
-  // \`apply\` generates the passwords once, ${isCompose ? "in the file .env" : "as Secrets"}, and says how to read root's.
+  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
   authorization on { root generated secret milvus-root }
   // Without this key, port 9091 accepts management requests without a password.
   config { ${managementSwitchOf(stableVersion)?.key} true }
@@ -56,7 +57,7 @@ ${targetBlock}
   // A backup each night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
   // Your own object store, in place of the line \`storage minio\`:
-  // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }${mode === "distributed" && !isCompose ? spreadHint : ""}
+  // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }${spread}
 >
 `;
 }

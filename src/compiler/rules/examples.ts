@@ -1,6 +1,7 @@
 /** Shorthands for rule examples. Each constant is the opening part of an otherwise valid production cluster. */
 
-const stores = 'storage woodpecker, minio { memory 4Gi; credentials secret "minio" }';
+const stores =
+  'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio" }';
 const login = 'authorization on { root secret "root" }';
 
 /** The start of a production cluster, without `authorization` or a memory limit for Milvus. */
@@ -11,6 +12,9 @@ export const standalone = `${withoutLogin}; ${login}`;
 
 /** Leaves out `storage` and the `memory` of Milvus. */
 export const withoutStores = `cluster a standalone < milvus 2.6.27; environment production; ${login}`;
+
+/** Has all sizes. Its `storage` goes on with an object store, or ends for an external one. */
+export const withoutObjects = `${withoutStores}; standalone { cpu 2; memory 8Gi }; storage woodpecker, etcd { cpu 1 }`;
 
 /** Leaves out `storage`. The `workload` sizes all processes. */
 export const distributed =

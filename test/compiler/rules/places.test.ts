@@ -43,7 +43,7 @@ test("a file with five mistakes has five diagnostics", () => {
   network back internal { members all except proxy, attu };
   querynode { memory 100Mi };
   authorization on { root secret "r" };
-  allow missing-memory-limit "a small machine"
+  allow missing-memory-limit "a small machine"; allow missing-cpu-request "the same"
 >`);
   const codes = checked.diagnostics.map(({ code }) => code);
   expect(codes, described(checked)).toHaveLength(5);
@@ -144,7 +144,7 @@ test("the texts in the documentation have one warning each", () => {
   const expected = [
     "unpinned-version",
     "unpinned-version",
-    "known-vulnerability,missing-memory-limit",
+    "known-vulnerability,missing-cpu-request,missing-memory-limit",
   ];
   const codes = texts.map((text) =>
     compileSources([{ name: "main.mvs", text }])

@@ -2,6 +2,8 @@ export { gpuImageMismatch } from "./gpu-image-mismatch.ts";
 export { insufficientMemory } from "./insufficient-memory.ts";
 export { lowCpu } from "./low-cpu.ts";
 export { lowMemory } from "./low-memory.ts";
+export { missingCpuRequest } from "./missing-cpu-request.ts";
+export { missingLocalDisk } from "./missing-local-disk.ts";
 export { missingMemoryLimit } from "./missing-memory-limit.ts";
 export { oversizedHeap } from "./oversized-heap.ts";
 export { unpublishedSizing } from "./unpublished-sizing.ts";

@@ -19,7 +19,7 @@ export const lowMemory = defineRule({
     small: message`${"role"} is limited to ${"limit"} of memory, but Milvus' sizing tool recommends ${"least"}`,
   },
   examples: {
-    wrong: `${standalone}; standalone { memory 4Gi } >`,
+    wrong: `${standalone}; standalone { cpu 2; memory 4Gi } >`,
     right: "standalone { memory 2Gi }",
   },
   check({ deployment, origins, nameOf, report }) {

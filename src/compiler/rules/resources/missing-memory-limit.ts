@@ -25,8 +25,8 @@ export const missingMemoryLimit = defineRule({
     inFile: message`${"subject"} no memory limit`,
   },
   examples: {
-    wrong: `${standalone} >`,
-    right: `${standalone}; standalone { memory 8Gi..16Gi } >`,
+    wrong: `${standalone}; standalone { cpu 2 } >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi..16Gi } >`,
   },
   check({ deployment, origins, written, report }) {
     const groups = new Map(deployment.components.map((one) => [one.group, one]));
@@ -35,18 +35,11 @@ export const missingMemoryLimit = defineRule({
       const { name, group, requirements } = component;
       const { request, limit } = requirements.memory;
       const at = sizePath(component, "memory");
-      const least = publishedMemoryBytes(deployment, component);
+      const least = publishedSizeOf(deployment, component)?.memoryBytes;
       if (origins.get(at)?.kind === "default") {
         if (least === undefined || (limit ?? 0) >= least) continue;
-        const { role, resourceGroup } = component;
-        const statement = resourceGroup === undefined ? statementOf(deployment, group) : role;
         const words = written(["components", name]);
-        unset.push({
-          statement,
-          group: resourceGroup,
-          words,
-          setting: `memory ${formatAmount(least)}`,
-        });
+        unset.push(placeSetting(deployment, component, words, `memory ${formatAmount(least)}`));
         continue;
       }
       if (request === undefined || limit !== undefined) continue;
@@ -60,12 +53,9 @@ export const missingMemoryLimit = defineRule({
       });
     }
     if (unset.length === 0) return;
-    const names = unset.map(({ statement, group }) =>
-      nameInGroup(statement.replace(/^storage |\(.*/g, ""), group),
-    );
     report("unset", {
       at: [],
-      params: { components: listed(names) },
+      params: { components: nameComponents(unset) },
       fixes: [
         edit("write the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
       ],
@@ -96,20 +86,39 @@ export const missingMemoryLimit = defineRule({
   },
 });
 
-/** The smallest published memory size for a component. Undefined if there is none, as for consoles. */
-function publishedMemoryBytes(
+/** Returns a setting with the statement that it goes into. */
+export function placeSetting(
+  deployment: Deployment,
+  { role, group, resourceGroup }: Component,
+  words: ComponentSetting["words"],
+  setting: string,
+): ComponentSetting {
+  const statement = resourceGroup === undefined ? statementOf(deployment, group) : role;
+  return { statement, group: resourceGroup, words, setting };
+}
+
+export function nameComponents(settings: readonly ComponentSetting[]): string {
+  return listed(
+    settings.map(({ statement, group }) =>
+      nameInGroup(statement.replace(/^storage |\(.*/g, ""), group),
+    ),
+  );
+}
+
+/** The smallest published size for a component. Undefined if there is none, as for consoles. */
+export function publishedSizeOf(
   { dependencies, milvusVersion, mode }: Deployment,
   { product, role }: Component,
-): number | undefined {
+): { readonly memoryBytes: number; readonly cpuMillicores: number } | undefined {
   if (product === "milvus") {
     // Skip roles that are absent or idle in this Milvus version.
     const line = lineOf(milvusVersion);
     const name = role as RoleName;
     const isActive = line.roles[mode].includes(name) && !isIdle(name, line);
-    return isActive ? smallestRoleSizes(name).memoryBytes : undefined;
+    return isActive ? smallestRoleSizes(name) : undefined;
   }
   const kind = dependencies.find((dependency) => dependency.product === product)?.kind;
   // Use MinIO's sizes for every object store, because none are published for the others.
   const published = productOf(kind === "objects" ? "minio" : product);
-  return published?.sizeFor?.(smallestFootprint, mode).memoryBytes;
+  return published?.sizeFor?.(smallestFootprint, mode);
 }

@@ -22,8 +22,8 @@ export const defaultRootPassword = defineRule({
     unset: message`Milvus ${"version"} cannot set the password of root: change it after the first start`,
   },
   examples: {
-    wrong: `${withoutLogin}; standalone { memory 8Gi }; authorization on >`,
-    right: `${standalone}; standalone { memory 8Gi } >`,
+    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, report }) {
     const { authorization, milvusVersion: version, name } = deployment;

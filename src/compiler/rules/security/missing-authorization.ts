@@ -27,8 +27,8 @@ export const missingAuthorization = defineRule({
     outside: message`authorization is off, and ${"door"} lets clients in from outside`,
   },
   examples: {
-    wrong: `${withoutLogin}; standalone { memory 8Gi } >`,
-    right: `${standalone}; standalone { memory 8Gi } >`,
+    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi } >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, targets, written, place, report }) {
     if (deployment.authorization) return;

@@ -1,6 +1,6 @@
 import type { Deployment } from "../../model/schema.ts";
 import { settingOf } from "../../read/view.ts";
-import { standalone, withoutStores } from "../examples.ts";
+import { standalone, withoutObjects } from "../examples.ts";
 import { edit, replaced, withBlock, withSettings } from "../fixes.ts";
 import { clientLogin, componentsByName, literalOf, loginIn, statementOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -22,8 +22,8 @@ export const plaintextCredentials = defineRule({
     known: message`${"component"} uses its well-known default user and password`,
   },
   examples: {
-    wrong: `${withoutStores}; standalone { memory 8Gi }; storage woodpecker, minio { memory 4Gi } >`,
-    right: `${standalone}; standalone { memory 8Gi } >`,
+    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi } >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, nameOf, origins, place, written, report }) {
     for (const { kind, product, password } of plaintextLogins(deployment)) {

@@ -13,9 +13,9 @@ export const secretInConfig = defineRule({
   source: "milvus-io/milvus-helm#411; zilliztech/milvus-helm#140, #128, #296",
   messages: { literal: message`"${"key"}" holds a secret in plain text` },
   examples: {
-    wrong: `${standalone}; standalone { memory 8Gi }; config { etcd.auth.password "something" } >`,
+    wrong: `${standalone}; standalone { cpu 2; memory 8Gi }; config { etcd.auth.password "something" } >`,
     right:
-      `${standalone}; standalone { memory 8Gi }; ` +
+      `${standalone}; standalone { cpu 2; memory 8Gi }; ` +
       'config { etcd.auth.password secret "etcd" "password" } >',
   },
   check({ deployment, report }) {

@@ -1,7 +1,7 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { authorityKey } from "../../catalog/components/cloud-stores.ts";
 import { mismatchedPort } from "../dependencies/tls-port-mismatch.ts";
-import { withoutStores } from "../examples.ts";
+import { withoutObjects } from "../examples.ts";
 import { externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -16,11 +16,11 @@ export const unencryptedCredentials = defineRule({
   messages: { clear: message`the connection to ${"external"} is not encrypted` },
   examples: {
     wrong:
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; ` +
+      `${withoutObjects}; ` +
       'external s3 "s3.example.com:9000" { bucket "data"; region "r"; ' +
       'credentials secret "s" } >',
     right:
-      `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; ` +
+      `${withoutObjects}; ` +
       'external s3 "s3.example.com:443" { bucket "data"; region "r"; credentials secret "s" } >',
   },
   check({ deployment, report }) {

@@ -3,11 +3,11 @@ import { findKey, isReadBy, normalizeKey } from "../../catalog/configuration.ts"
 import { hasFeature } from "../../catalog/version.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { keyPath } from "../configuration/conflicting-config-keys.ts";
-import { withoutStores } from "../examples.ts";
+import { withoutObjects } from "../examples.ts";
 import { dependencyOf, externalOf, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
-const store = `${withoutStores}; standalone { memory 8Gi }; storage woodpecker; external s3 "s3.example.com:443"`;
+const store = `${withoutObjects}; external s3 "s3.example.com:443"`;
 const settings = 'bucket "data"; region "r"; credentials secret "s"';
 const withTls = [
   "depends_on: { etcd: { condition: service_healthy } }",

@@ -11,7 +11,7 @@ export const disabledDataCheck = defineRule({
   source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
   messages: { off: message`Milvus would start with stores that do not belong together` },
   examples: {
-    wrong: `${standalone}; standalone { memory 8Gi }; data-check off >`,
+    wrong: `${standalone}; standalone { cpu 2; memory 8Gi }; data-check off >`,
     right: "data-check off",
   },
   check({ deployment, report }) {

@@ -1,5 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { standalone } from "../examples.ts";
+import { withoutObjects } from "../examples.ts";
 import { remove } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { lossesOf } from "./losses.ts";
@@ -16,8 +16,8 @@ export const ephemeralData = defineRule({
     lost: message`${"component"} has no persistent disk: ${"what"} would be lost with the container`,
   },
   examples: {
-    wrong: `${standalone}; standalone { memory 8Gi }; storage etcd { disk off } >`,
-    right: `${standalone}; standalone { memory 8Gi }; storage etcd { disk 10Gi } >`,
+    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk off } >`,
+    right: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk 100Gi } >`,
   },
   check({ deployment, report }) {
     for (const { group, component, what } of lossesOf(deployment)) {

@@ -21,9 +21,9 @@ export const missingQueue = defineRule({
   },
   examples: {
     wrong:
-      `${withoutStores}; standalone { memory 8Gi }; storage minio { memory 4Gi; ` +
+      `${withoutStores}; standalone { cpu 2; memory 8Gi }; storage etcd { cpu 1 }, minio { cpu 1; memory 4Gi; ` +
       'credentials secret "minio" } >',
-    right: `${standalone}; standalone { memory 8Gi } >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, origins, report }) {
     const queue = dependencyOf(deployment, "queue");

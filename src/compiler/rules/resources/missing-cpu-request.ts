@@ -1,0 +1,50 @@
+import { formatCpu } from "../../model/quantity.ts";
+import { isKubernetes } from "../../model/queries.ts";
+import { standalone } from "../examples.ts";
+import { edit, withSettings } from "../fixes.ts";
+import { defineRule, message } from "../rule.ts";
+import { nameComponents, placeSetting, publishedSizeOf } from "./missing-memory-limit.ts";
+
+export const missingCpuRequest = defineRule({
+  code: "missing-cpu-request",
+  severity: { development: "off", test: "off", production: "warning" },
+  summary: "a process in production requests no CPU",
+  why: "On a busy Kubernetes node, it gets the smallest share. Milvus exits if it cannot renew its etcd lease in time.",
+  help: "Set `cpu`, or add a `workload` so that milvusc derives it.",
+  source: "stackrox/kube-linter unset-cpu-requirements; zegl/kube-score container-resources",
+  messages: { unset: message`no CPU is requested for ${"components"}` },
+  examples: {
+    wrong: `${standalone}; standalone { memory 8Gi } >`,
+    right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
+  },
+  check({ deployment, targets, written, report }) {
+    // Compose reserves no CPU, and a program without a target may be for Compose.
+    if (targets.length > 0 && !targets.some(isKubernetes)) return;
+    const severity = targets.length === 0 ? "note" : undefined;
+
+    const groups = new Map(deployment.components.map((component) => [component.group, component]));
+    const unset = [...groups.values()].flatMap((component) => {
+      // A limit is also the request, unless there is one.
+      const { limit, request = limit } = component.requirements.cpu;
+      const least = publishedSizeOf(deployment, component)?.cpuMillicores;
+      if (request !== undefined || least === undefined) return [];
+
+      const words = written(["components", component.name]);
+      return placeSetting(deployment, component, words, `cpu ${formatCpu(least)}`);
+    });
+    if (unset.length === 0) return;
+
+    report("unset", {
+      at: [],
+      severity,
+      params: { components: nameComponents(unset) },
+      fixes: [
+        edit("write the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
+      ],
+    });
+  },
+  yaml: {
+    via: "never",
+    reason: "A chart may request CPU by default, which its values do not show.",
+  },
+});

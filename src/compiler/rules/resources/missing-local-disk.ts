@@ -1,0 +1,48 @@
+import { isTrue } from "../../catalog/keys/values.ts";
+import { localFolderBytes } from "../../catalog/milvus/milvus.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
+import { formatAmount, listed, milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+const mappingKeys = [
+  "queryNode.mmap.vectorIndex",
+  "queryNode.mmap.vectorField",
+  "queryNode.mmap.scalarIndex",
+  "queryNode.mmap.scalarField",
+  "queryNode.mmap.mmapEnabled",
+  "queryNode.mmapEnabled",
+];
+
+const mapping = "config { queryNode.mmap.vectorIndex true }; target k8s { }";
+
+export const missingLocalDisk = defineRule({
+  code: "missing-local-disk",
+  severity: "warning",
+  summary: "query nodes map data from disk, and the manifests give them only a small folder",
+  why: "Milvus refuses to load more than fits into that folder, however much memory the node has.",
+  help: "Set `disk` for the query nodes, or add a `workload` so that milvusc derives it.",
+  source: "milvus-io/milvus pkg/util/paramtable/component_param.go (LOCAL_STORAGE_SIZE) @2.6.11",
+  messages: {
+    capped: message`without \`disk\`, the manifests limit the mapped files of ${"components"} to ${"size"}`,
+  },
+  examples: {
+    wrong: `distributed < querynode { memory 128Gi }; ${mapping} >`,
+    right: `distributed < querynode { memory 128Gi; disk 500Gi }; ${mapping} >`,
+  },
+  check({ deployment, targets, report }) {
+    if (!targets.includes("k8s") || deployment.workload !== undefined) return;
+
+    const values = keyValuesOf(deployment);
+    const key = mappingKeys.find((name) => values.has(name) && isTrue(values.get(name)));
+    const names = milvusComponents(deployment)
+      .filter(({ role, volumes }) => role === "querynode" && volumes.length === 0)
+      .map(({ name }) => name);
+    if (key === undefined || names.length === 0) return;
+
+    report("capped", {
+      at: ["configuration", key],
+      params: { components: listed(names), size: formatAmount(localFolderBytes) },
+    });
+  },
+  yaml: { via: "never", reason: "Only the manifests of milvusc have this limit by default." },
+});
