@@ -37,6 +37,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "invalid-passwords placeholder": "the same",
   "committed-passwords tracked": "the same",
   "committed-passwords unignored": "the same",
+  "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
   "partial-effect dedicated": "needs --target: test/targets/effects/advice.test.ts",
   "incompatible-dependency scram": "only YAML has it: test/review/lint/surroundings.test.ts",
   "incompatible-dependency scramIfNewer": "the same",

@@ -115,6 +115,19 @@ describe("who can connect", () => {
     );
   });
 
+  test.each([
+    ["127.0.0.1:19530", "dedicated", true],
+    ["19530", "dedicated; clients namespace prod", true],
+    ["19530", "dedicated; clients namespace prod, shop", false],
+    ["19530", "dedicated", false],
+    ["127.0.0.1:19530", "dedicated; network-policies off", false],
+    ["127.0.0.1:19530", "", false],
+  ])("%s in a namespace with `%s` shuts out all applications: %s", async (port, rest, isShut) => {
+    const body = `expose client ${port}; target k8s { namespace prod ${rest} }`;
+    const warning = "only pods of the namespace prod may connect, but `dedicated` blocks them";
+    expect((await run(body, "check")).errors.includes(warning)).toBe(isShut);
+  });
+
   test("an override file can publish the client port", async () => {
     const files = {
       "compose.override.yaml": 'services: { standalone: { ports: ["19530:19530"] } }',

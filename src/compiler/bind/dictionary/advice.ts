@@ -30,6 +30,9 @@ export function adviceFor(answer: Answer, question: Question): Translation {
     if (name === "storage" && question.stores.includes(store))
       notes.add(`Merge it with the \`${store}\` that \`storage\` lists already.`);
     if (isForAllTargets(path)) notes.add("Helm and the operator read `target k8s` too.");
+    const block = /^target (helm|operator)$/.exec(path[0] ?? "")?.[1];
+    if (block && question.targets.includes("k8s") && !question.targets.includes(block))
+      notes.add(`That works only with \`--target ${block}\`: the manifests of \`k8s\` ignore it.`);
   }
   const statement = merged(paths.map((path) => path.slice(shared)));
   const rest = [`\`${statement}\`.`, ...notes].join(" ");

@@ -22,6 +22,7 @@ export function checkReach(input: Resolved, table: ReachTable): readonly Diagnos
   const report = createReport(reachCodes, log.add);
 
   checkBlocked(input, table, report);
+  checkClosedNamespace(input, table, report);
   checkRoutes(input, table, report);
   checkMonitors(input, table, report);
 
@@ -40,6 +41,24 @@ function checkBlocked(input: Resolved, table: ReachTable, report: ReachReport): 
       report("blocked-traffic", "outbound", { at, help, params: { filter, service: endText(to) } });
     else report("blocked-traffic", "inbound", { at, help, params: { door, name: endText(to) } });
   }
+}
+
+function checkClosedNamespace({ origins }: Resolved, table: ReachTable, report: ReachReport): void {
+  const { closedNamespace: namespace, client } = table;
+  if (namespace === undefined) return;
+
+  const sources = entrancesTo(table, client.name, client.port).map(({ from }) => from);
+  const areAllInside = sources.every(
+    (from) => from.kind === "pods" && from.namespace === namespace,
+  );
+  if (sources.length === 0 || !areAllInside) return;
+
+  report("blocked-traffic", "closed", {
+    at: origins.placeOf(["targets", "k8s", "namespace"]),
+    params: { namespace },
+    why: "In a dedicated namespace, the network policies let other pods connect only to DNS.",
+    help: "Remove `dedicated`, or let another namespace in: see `milvusc explain clients`.",
+  });
 }
 
 function checkRoutes(input: Resolved, table: ReachTable, report: ReachReport): void {
