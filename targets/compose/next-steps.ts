@@ -58,6 +58,18 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   ];
 }
 
+/** Returns what the file on standard output needs. */
+export function prerequisites({ deployment }: Resolved): readonly string[] {
+  const layout = layOut(deployment);
+  const names = [...requiredVariables(layout), ...generatedVariables(layout)];
+  const empty: Folder = { folder: ".", read: () => undefined, exists: () => false };
+  const needs = [
+    ...(names.length === 0 ? [] : [`Set ${names.join(", ")} in .env`]),
+    ...fileSteps(deployment, empty),
+  ];
+  return needs.map((need) => `Before: ${need}`);
+}
+
 const mainFiles = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
 type Folder = Pick<Written, "folder" | "read" | "exists">;

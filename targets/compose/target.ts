@@ -24,6 +24,7 @@ import {
   generatedVariables,
   generationCommands,
   nextSteps,
+  prerequisites,
   requiredVariables,
 } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
@@ -38,6 +39,7 @@ export const compose: Target = {
   reach: (input, _form, project) => reachOf(layOut(input.deployment), project),
   size,
   nextSteps,
+  prerequisites,
   emit: (input, form) => {
     const layout = layOut(input.deployment, form);
     const { content, extended } = composeFile(layout);

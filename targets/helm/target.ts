@@ -17,7 +17,10 @@ import {
 } from "../../src/compiler/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
-import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
+import {
+  kubernetesSteps,
+  prerequisiteLines,
+} from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
@@ -90,6 +93,7 @@ export const helm: Target = {
     const own = ownValuesIn(layout);
     return [...programValues(layout).settingsIn(own), ...logSettings(own)];
   },
+  prerequisites: (input) => prerequisiteLines(layoutOf(input)),
   nextSteps: (input, written) => {
     const layout = layoutOf(input);
     // Only its owner can upgrade a parent chart.

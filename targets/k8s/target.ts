@@ -11,7 +11,10 @@ import {
   instructions,
 } from "../../src/compiler/emit/kubernetes/header.ts";
 import { type Layout, layOut, publicationsOf } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
+import {
+  kubernetesSteps,
+  prerequisiteLines,
+} from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
@@ -46,6 +49,7 @@ export const k8s: Target = {
     const { deployment } = layoutOf(input.deployment);
     return quotaLines(deployment, manifestPods(deployment));
   },
+  prerequisites: (input) => prerequisiteLines(layoutOf(input.deployment)),
   nextSteps: (input, written) => {
     const layout = layoutOf(input.deployment);
     const { component } = layout.client;

@@ -24,7 +24,10 @@ import {
   instructions,
 } from "../../src/compiler/emit/kubernetes/header.ts";
 import { logClaimObjects } from "../../src/compiler/emit/kubernetes/log-files.ts";
-import { kubernetesSteps } from "../../src/compiler/emit/kubernetes/next-steps.ts";
+import {
+  kubernetesSteps,
+  prerequisiteLines,
+} from "../../src/compiler/emit/kubernetes/next-steps.ts";
 import {
   type KubernetesObject,
   withMetadata,
@@ -115,6 +118,7 @@ export const operator: Target = {
   size: (input) => installationSize(layoutOf(input)),
   split: (input, old) => splitValues(programValues(layoutOf(input)), old),
   ownSettings: (input) => programValues(layoutOf(input)).settingsIn(ownValuesIn(layoutOf(input))),
+  prerequisites: (input) => prerequisiteLines(layoutOf(input)),
   nextSteps: (input, written) => {
     const layout = layoutOf(input);
     return kubernetesSteps(written, layout, {

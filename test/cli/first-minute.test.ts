@@ -270,3 +270,34 @@ describe("the emitted files", () => {
       expect(files[".env.example"]).toContain(lines);
   });
 });
+
+describe("a build to standard output", () => {
+  const files = {
+    "cluster.mvs": `cluster a standalone < milvus 2.6.27; authorization on { root secret "root" }
+      tls server { certificate secret "c" }; config { common.security.managementMetricsOnly true } >`,
+  };
+
+  test.each([
+    ["compose", "Set ROOT_PASSWORD in .env", "secrets/c/tls.key"],
+    ["k8s", "kubectl create namespace a", "Secret root"],
+    ["helm", "kubectl create namespace a", "Secret root"],
+    ["operator", "kubectl create namespace a", "Secret root"],
+  ])("for %s ends with four lines", async (target, first, second) => {
+    const { errors } = await milvusc(["build", "--target", target], { files });
+    const lines = errors.slice(errors.indexOf("Access: ")).trimEnd().split("\n");
+    expect(lines).toEqual(
+      ["with a login", first, second, "--out"].map((part) => expect.stringContaining(part)),
+    );
+  });
+
+  test("may be saved for two targets before a folder is built", async () => {
+    const saved = { ...files };
+    for (const target of ["compose", "k8s"])
+      saved[`${target}.yaml`] = (await milvusc(["build", "--target", target], { files })).output;
+    const { exit, errors } = await milvusc(["build", "--target", "k8s", "--out", "k8s"], {
+      files: saved,
+    });
+    expect(exit).toBe(0);
+    expect(errors).not.toMatch(/at risk|no Milvus/);
+  });
+});

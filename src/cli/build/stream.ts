@@ -3,13 +3,13 @@ import type { Host } from "../../base/host/host.ts";
 import type { Built } from "../../index.ts";
 import { exitCodes, UsageError } from "../command.ts";
 
-export function writeOutput(
+export async function writeOutput(
   host: Host,
-  { files: [main, ...rest] }: Built,
+  { files: [main, ...rest], outputs: [output] }: Built,
   names: readonly string[],
   targetCount: number,
-): number {
-  if (main === undefined || names.length > 1 || targetCount > 1)
+): Promise<number> {
+  if (main === undefined || output === undefined || names.length > 1 || targetCount > 1)
     throw new UsageError(
       names.length > 1
         ? `cannot write ${names.length} clusters to standard output: ${names.join(", ")}`
@@ -17,11 +17,20 @@ export function writeOutput(
       "Select one with --cluster NAME and --target NAME, or write all with --out DIR.",
     );
   host.writeOutput(main.text);
-  // Nobody sees the header of piped output.
-  if (main.leftOut !== undefined) host.writeError(`milvusc: ${main.leftOut}\n`);
-  if (rest.length > 0) {
-    const others = rest.map(({ path }) => path).join(", ");
-    host.writeError(`milvusc: not written: ${others}. Use --out DIR to write all files.\n`);
-  }
+
+  // The header has scrolled away, or gone into a pipe.
+  const { accessLine } = await import("../../compiler/emit/reach/lines.ts");
+  const { resolved, target } = output;
+  const others = rest.map(({ path }) => path).join(", ");
+  const files =
+    rest.length > 0
+      ? `not written: ${others}. Use --out DIR to write all files.`
+      : "add --out DIR to write into a folder, and to see how to start the cluster.";
+  const lines = [
+    accessLine(target.reach(resolved, "stream"), resolved.deployment),
+    ...(target.prerequisites?.(resolved) ?? []),
+    main.leftOut ?? `Files:  ${files}`,
+  ];
+  host.writeError(`${lines.join("\n")}\n`);
   return exitCodes.success;
 }

@@ -148,5 +148,5 @@ async function printOutput(call: Call): Promise<number> {
   }
   const chosen = selectClusters(built.resolved, call.value("cluster"));
   const names = chosen.map(({ deployment }) => deployment.name);
-  return writeOutput(host, built, names, targets.length);
+  return await writeOutput(host, built, names, targets.length);
 }

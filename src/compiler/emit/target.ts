@@ -72,6 +72,8 @@ export interface Target extends TargetSummary {
   ownSettings?(input: Resolved): readonly { readonly name: string; readonly path: KeyPath }[];
   /** What the user does after `build --out`, one line for each step. Empty if there is nothing to say. */
   nextSteps?(input: Resolved, written: Written): readonly string[];
+  /** What must exist before the file on standard output is started, in at most two lines. */
+  prerequisites?(input: Resolved): readonly string[];
   /** Default images of charts, which the emitted files do not mention, as `{ repository, tag }`. */
   chartImages?(input: Resolved): readonly Yaml[];
 }

@@ -83,7 +83,10 @@ export async function compareFolder(
       : (await searching()).findEarlier(request, output, accountedFor);
     if (!("stamp" in found)) newClusters.push({ ...found, name });
     else if (!(await recover(found, output)))
-      newClusters.push({ name, doubt: "its earlier files deploy no Milvus" });
+      newClusters.push({
+        name,
+        doubt: `its earlier files in ${folderText(found.folder)} could not be compared`,
+      });
     // Earlier files were found, so the result "new" is dropped, unless it reports harm to the user's application.
     else
       for (const one of own)

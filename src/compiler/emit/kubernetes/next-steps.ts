@@ -9,7 +9,7 @@ import { type InstallStep, printAction, printSteps } from "../steps.ts";
 import type { Written } from "../target.ts";
 import { lookLine } from "./header.ts";
 import { type Layout, printKubectl } from "./layout.ts";
-import { listFirstSteps, listRequiredObjects } from "./requirements.ts";
+import { listFirstSteps, listRequiredObjects, namespaceSteps } from "./requirements.ts";
 import { waitLines } from "./waiting.ts";
 
 interface Installation {
@@ -81,6 +81,16 @@ function gitOpsSteps(
       ? [`Before: see the warning above. ${manualPage} has the steps for ${name}.`]
       : []),
     "Then:   commit and push",
+  ];
+}
+
+/** Returns the first steps in short, for the file on standard output. That file has no Namespace. */
+export function prerequisiteLines(layout: Layout): readonly string[] {
+  const titles = listRequiredObjects(layout).map(({ title }) => title);
+  const creation = `Create: ${titles.join(", ")}. The commands are at the top of the output.`;
+  return [
+    ...printSteps(namespaceSteps(layout), layout.context),
+    ...(titles.length === 0 ? [] : [creation]),
   ];
 }
 

@@ -103,8 +103,8 @@ export async function compareWithEarlier(
   // The commands that move data need the old files, so the user is first told to get those back.
   const procedure = restoreStep(host, earlier, lost, folder);
   const differences = value
-    // Other clusters in the old folder would look deleted.
-    .filter(({ before, after }) => before !== undefined && after !== undefined)
+    // Other clusters in the old folder would look deleted, and the files of other targets replaced.
+    .filter(({ before, after }) => before?.target === earlier.stamp.target && after !== undefined)
     .map((difference) => ({
       ...difference,
       procedure: difference.rank === "data" || difference.procedure ? procedure : undefined,
