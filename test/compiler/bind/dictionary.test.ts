@@ -304,6 +304,15 @@ test("a setting in grammar/pod-fields.ts has an `operatorKey` exactly if the ope
   );
 });
 
+test.each(["claims { existing standalone old }", "existingClaim old"])(
+  "the answer to `%s` says that manifests would ignore it",
+  (setting) => {
+    const helpBeside = (other) => answerTo(`target k8s { ${setting} }; ${other}`).help;
+    expect(helpBeside("")).toContain("only with `--target helm`");
+    expect(helpBeside("target helm { }")).not.toContain("only with");
+  },
+);
+
 test("explain reads the dictionary", () => {
   expect(searchText(["node", "pool"], {})).toContain("place COMPONENT { node-label KEY VALUE }");
   expect(searchText(["loadBalancerIP"], {})).toContain("service.loadBalancerIP");

@@ -44,9 +44,9 @@ export const secretInVariable = defineRule({
     address: message`${"name"} contains an address with a password`,
   },
   examples: {
-    wrong: `${standalone}; standalone { memory 8Gi; variables { AWS_SECRET_ACCESS_KEY "something" } } >`,
+    wrong: `${standalone}; standalone { cpu 2; memory 8Gi; variables { AWS_SECRET_ACCESS_KEY "something" } } >`,
     right:
-      `${standalone}; standalone { memory 8Gi; variables { HTTPS_PROXY "http://proxy:3128"; ` +
+      `${standalone}; standalone { cpu 2; memory 8Gi; variables { HTTPS_PROXY "http://proxy:3128"; ` +
       'NO_PROXY "172.16.0.0/12,etcd" } } >',
   },
   check({ deployment, written, report }) {
