@@ -27,7 +27,7 @@ export function productionStarter(mode: Mode, target: string, targetBlock: strin
   const expose = isCompose
     ? `Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
   expose client 127.0.0.1:19530`
-    : `Pods of all namespaces can connect, with a login. To limit that, see \`milvusc explain clients\`.
+    : `Pods of all namespaces can connect, with a login. \`clients namespace NAME\` in \`target\` limits that.
   expose client 19530`;
 
   return `// Milvus for production, in ${mode === "standalone" ? "one process" : "several processes"}.

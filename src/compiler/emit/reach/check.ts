@@ -57,7 +57,7 @@ function checkClosedNamespace({ origins }: Resolved, table: ReachTable, report: 
     at: origins.placeOf(["targets", "k8s", "namespace"]),
     params: { namespace },
     why: "In a dedicated namespace, the network policies let other pods connect only to DNS.",
-    help: "Remove `dedicated`, or let another namespace in: see `milvusc explain clients`.",
+    help: "Remove `dedicated`, or let another namespace in: see `milvusc explain kubernetes`.",
   });
 }
 

@@ -20,6 +20,8 @@ export const missingCpuRequest = defineRule({
   check({ deployment, targets, written, report }) {
     // Compose reserves no CPU, and a program without a target may be for Compose.
     if (targets.length > 0 && !targets.some(isKubernetes)) return;
+    // The components do not show what own values request.
+    if (JSON.stringify(deployment.ownValues ?? {}).includes('"cpu":')) return;
     const severity = targets.length === 0 ? "note" : undefined;
 
     const groups = new Map(deployment.components.map((component) => [component.group, component]));
