@@ -5,6 +5,7 @@ import * as net from "node:net";
 import { hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startScript } from "./script.ts";
 
 export interface Limits {
   readonly seconds: number;
@@ -23,7 +24,7 @@ export interface Limits {
 }
 
 /** Each tool and script gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
-export const toolVariables = { KUBERC: "off" } as const;
+const toolVariables = { KUBERC: "off" } as const;
 
 export interface Ended {
   /** `missing`: the program is not installed. `late` and `long`: it was ended at a limit. */
@@ -42,6 +43,7 @@ export interface Machine {
   answers(host: string, port: number): Promise<boolean>;
   /** Runs a program without a shell. */
   run(program: string, words: readonly string[], limits: Limits): Promise<Ended>;
+  readonly startScript: typeof startScript;
   /** The flags of an x86 processor. */
   flags(): readonly string[] | undefined;
   pageSize(): number | undefined;
@@ -73,6 +75,8 @@ export function createMachine(searched: string): Machine {
     wait: (seconds) => sleep(seconds * 1000),
     answers,
     run: (program, words, limits) => run(program, words, searched, limits),
+    startScript: (text, words, folder, variables) =>
+      startScript(text, words, folder, { ...toolVariables, ...variables }),
     flags: () => /^flags\s*: (.*)/m.exec(read("/proc/cpuinfo") ?? "")?.[1]?.split(" "),
     pageSize: () =>
       Number(/^KernelPageSize: *(\d+)/m.exec(read("/proc/self/smaps") ?? "")?.[1]) * 1024 ||

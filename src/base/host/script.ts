@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { shellWord } from "../text/shell.ts";
-import { toolVariables } from "./machine.ts";
 
 export interface RunningScript {
   /** Returns the next line of both streams, or undefined after the last one. */
@@ -33,7 +32,7 @@ export function startScript(
   const start = `exec 2>&1; milvusc() { ${self} "$@"; }; . ${shellWord(file)}`;
   const child = spawn("sh", ["-c", start, "script.sh", ...words], {
     cwd: folder,
-    env: { ...process.env, ...toolVariables, ...variables },
+    env: { ...process.env, ...variables },
     stdio: ["pipe", "pipe", "ignore"],
   });
   // A script that has ended says why in its output.

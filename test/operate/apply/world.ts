@@ -38,6 +38,8 @@ export class World {
   /** Gets each call and its number. `lost` and `killed` happen after the call has taken effect. */
   fault: (call: string, index: number) => "refused" | "lost" | "ctrl-c" | "killed" | undefined =
     () => undefined;
+  /** No real script runs here. A test that reaches one sets this. */
+  startScript;
   #processId = 100;
 
   constructor(text, files = {}) {
@@ -151,6 +153,7 @@ export class World {
       now: () => this.time,
       wait: async (seconds) => this.pass(seconds),
       answers: async () => true,
+      startScript: this.startScript,
       temporaryFolder: () => "/tmp/run",
       realPath: (path) => path,
       statusOf: (path) =>

@@ -1,5 +1,5 @@
 import { layOutRelease } from "../../../../targets/helm/layout.ts";
-import { type RunningScript, startScript } from "../../../base/host/script.ts";
+import type { RunningScript } from "../../../base/host/script.ts";
 import { Failure, Interruption } from "../../running/tools.ts";
 import { renderUpgradeScript } from "../../scripts/scripts.ts";
 import { scriptName } from "../../scripts/upgrade/commands.ts";
@@ -38,7 +38,7 @@ export async function runScript(
   if (needsChart) await findChart(installer.tools, layOutRelease(built.resolved, "helm"));
   if (interruption.aborted) throw new Interruption();
 
-  const script = startScript(procedure.script, procedure.words, host.cwd, {
+  const script = environment.machine.startScript(procedure.script, procedure.words, host.cwd, {
     ...reader.variables,
     PATH: host.variable("PATH"),
     MILVUSC_APPLY: command,
