@@ -38,6 +38,7 @@ const comparedClusters: Readonly<Record<string, readonly string[]>> = {
     "mutual-tls/secure",
     "oldest-line/old",
     "one-container/tiny",
+    "own-names/shop",
     "rare-settings/shared",
     "resource-groups/shop",
     "seaweedfs/shop",
