@@ -9,6 +9,7 @@ import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
 import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
 import { renderTemplate } from "../../src/compiler/emit/template.ts";
+import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { formatAmount } from "../../src/compiler/model/quantity.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
@@ -40,6 +41,9 @@ export const compose: Target = {
   size,
   nextSteps,
   prerequisites,
+  // Compose resolves `extends` to the services of the stream.
+  formToRead: ({ deployment }) =>
+    checkScriptFormOf(deployment) === "extends" ? "stream" : "files",
   emit: (input, form) => {
     const layout = layOut(input.deployment, form);
     const { content, extended } = composeFile(layout);

@@ -78,7 +78,9 @@ await withClusters(() => {
     const services = (await cluster.containers()).map((line) => line.split(" ")[0]);
     expect(services.sort()).toEqual(["meta", "milvus", "milvus_minio", "web"]);
 
-    await run("docker compose up -d --wait && milvusc doctor");
+    expect(await run("docker compose up -d --wait && milvusc doctor")).not.toContain(
+      "unset-variable",
+    );
     expect(await run("milvusc apply --dry-run")).toContain("nothing changes");
     await smoke(place, "--check");
   });

@@ -9,12 +9,7 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
-import {
-  generated,
-  mergedFormOf,
-  sideOf,
-  type YamlFolder,
-} from "../../review/changes/files/snapshot.ts";
+import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import type { TargetEntry } from "../../review/changes/platform.ts";
 import { realFolder } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
@@ -94,8 +89,8 @@ async function mergeMainFile(
   const target = await (
     targetEntries.find(({ name }) => name === output.target) as TargetEntry
   ).load();
-  const form = mergedFormOf(output.resolved, target);
-  if (form === "files") return [main];
+  const form = target.formToRead?.(output.resolved);
+  if (form !== "stream") return [main];
 
   const sourceOf = (): string => readStamp(main.text)?.source ?? output.resolved.deployment.file;
   const files = produce(output.resolved, target, { toolVersion, form, sourceOf });

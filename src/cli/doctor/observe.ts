@@ -4,6 +4,7 @@ import type { Machine } from "../../base/host/machine.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { isWithin } from "../../compiler/read/paths.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { subjectOf } from "../../operate/doctor/analyse.ts";
@@ -308,8 +309,13 @@ async function startedFrom(
   const isRead = used.every((one) => read?.includes(host.realPath(one)));
   const sources = isHere && !isNamed && !isRead ? sourcesAt(used) : [];
   const values = pathsIn("environment_file");
+  // The variables of an application that includes the file win over those beside it.
+  const inner = deployment?.files.folder ?? folder;
+  const isIncluded = !isHere && isWithin(inner, folder.replaceAll("\\", "/"));
+  const outer = isIncluded ? sourcesAt([paths.join(folder, ".env")]) : [];
+  const usual = outer.length > 0 ? [...sourcesAt([paths.join(inner, ".env")]), ...outer] : [];
   const envFiles = values.every((one) => one === paths.join(folder, ".env"))
-    ? []
+    ? usual
     : sourcesAt(values);
   if (sources.length > 0) return await readDeployment(call, sources, envFiles);
   if (envFiles.length === 0 || deployment === undefined || deployment.files.builtFrom)

@@ -60,6 +60,8 @@ export interface Target extends TargetSummary {
    * written. Must not throw once the deployment has passed the rules and `supports`.
    */
   emit(input: Resolved, form?: Form): readonly Artifact[];
+  /** The form in which to read output that is not on the disk. By default, "files". */
+  formToRead?(input: Resolved): Form;
   /** Who reaches what with the files of this form, after own values and the application's files. */
   reach(input: Resolved, form?: Form, project?: MergedProject): ReachTable;
   /** The header's line on containers and memory, if the sum of the components is not true of this target. */

@@ -10,7 +10,13 @@ export const composeTerms: readonly Term[] = [
     words: "| volumes data",
     note: 'Remove it, or set a folder with `target compose { data all "./volumes" }`.',
   },
-  { words: "| container_name hostname", in: "role storage attu", write: 'ROLE > alias "$NAME"' },
+  {
+    words: "| container_name",
+    in: "role storage attu",
+    write: 'ROLE > alias "$NAME"',
+    note: "That is a host name. `container-name` in `target compose` names the container.",
+  },
+  { words: "| hostname", in: "role storage attu", write: 'ROLE > alias "$NAME"' },
   {
     words: "| depends_on",
     write: "CLIENT > after $NAME",

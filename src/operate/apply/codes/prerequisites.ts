@@ -86,6 +86,11 @@ export const prerequisiteRefusals = {
     why: "The container that publishes this port would not start.",
     help: "Free the port, or choose another one with `expose`.",
   },
+  "occupied-container-name": {
+    summary: "another container has the name that `container-name` gives",
+    why: "Docker would refuse the new container, after Compose has removed the old one.",
+    help: "Choose another name, or rename the other container.",
+  },
   "too-few-processors": {
     summary: "a CPU limit is above the engine's number of processors",
     why: "Docker refuses to create such a container.",

@@ -18,6 +18,7 @@ import {
   type Project,
   readServices,
 } from "./project.ts";
+import { refuseRivals } from "./renames.ts";
 
 export interface HostPort {
   readonly port: number;
@@ -28,7 +29,7 @@ export interface HostPort {
 export const portRemedy = "Choose a free port with `expose`.";
 
 export const remoteMountRemedy =
-  "Remove `data-check-script file` from the program. " +
+  "Change `data-check-script file` to `extends`. " +
   "Copy other files to the engine's host, and write their absolute paths.";
 
 /** Returns the services for which the steps create or start a container. */
@@ -52,6 +53,7 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
   const mounted = findRemoteMounts(project, starting);
   return {
     refusals: [
+      ...refuseRivals(project, comparison.inventory, comparison.leftovers),
       ...refuseTakenPorts(comparison, listeners ?? []),
       ...missingObjects,
       ...refuseProcessors(project, starting),

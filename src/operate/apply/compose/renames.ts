@@ -84,7 +84,7 @@ export function refuseRivals(
     .filter((container) => !removedFirst.includes(container))
     .filter((container) => services.some((service) => isInTheWay(container, service)))
     .map(({ name }) => ({
-      code: "foreign-project",
+      code: "occupied-container-name",
       reason: `another container has the name ${name}`,
       remedy: [
         "Choose another `container-name`, or rename that container:",

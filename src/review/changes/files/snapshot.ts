@@ -11,8 +11,7 @@ import { once } from "../../../base/text/once.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
 import { type OutputFile, plain } from "../../../compiler/emit/artifact.ts";
 import type { Stamp } from "../../../compiler/emit/stamp.ts";
-import type { Form, Target } from "../../../compiler/emit/target.ts";
-import { checkScriptFormOf } from "../../../compiler/model/data-check.ts";
+import type { Target } from "../../../compiler/emit/target.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
 import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
@@ -89,14 +88,9 @@ export function readingOf({
   return state === "read" ? reading : undefined;
 }
 
-/** Returns the form in which to read output that is not on the disk. Compose makes the stream out of `extends`. */
-export function mergedFormOf({ deployment }: Resolved, { name }: Target): Form {
-  return name === "compose" && checkScriptFormOf(deployment) === "extends" ? "stream" : "files";
-}
-
 /** Generates a deployment's YAML files as trees, without printing them. */
 export function filesFor(resolved: Resolved, target: Target, prefix = ""): readonly YamlFile[] {
-  return target.emit(resolved, mergedFormOf(resolved, target)).flatMap((artifact) => {
+  return target.emit(resolved, target.formToRead?.(resolved)).flatMap((artifact) => {
     if (artifact.kind !== "yaml") return [];
     const text = artifact.header.map((line) => `# ${line}\n`).join("");
     return fileOf({ name: prefix + artifact.path, text }, artifact.documents.map(plain));

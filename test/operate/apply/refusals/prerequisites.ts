@@ -143,6 +143,12 @@ export const prerequisiteExamples: readonly Example[] = [
     },
   },
   {
+    code: "occupied-container-name",
+    when: "another project has a container of that name",
+    program: compose.replace("target compose {", "$& container-name standalone milvus;"),
+    prepare: ({ docker }) => docker.add("milvus", {}),
+  },
+  {
     code: "too-few-processors",
     when: "a program for a server runs on a laptop",
     program: program("compose", "standalone { cpu ..8 }"),
