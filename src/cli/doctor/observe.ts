@@ -148,6 +148,7 @@ async function onKubernetes(
     files,
     view,
     token,
+    logs: listener.logs,
   });
 
   const [onlyRelease, another] = collected.seen.objects?.releases ?? [];

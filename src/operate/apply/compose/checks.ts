@@ -1,5 +1,6 @@
 /** Finds what would stop `up` halfway, from what the engine and this machine tell. It pulls and creates nothing. */
 
+import { checkFileName } from "../../../../targets/compose/names.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { formatBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
@@ -28,9 +29,12 @@ export interface HostPort {
 
 export const portRemedy = "Choose a free port with `expose`.";
 
-export const remoteMountRemedy =
-  "Change `data-check-script file` to `extends`. " +
-  "Copy other files to the engine's host, and write their absolute paths.";
+/** Returns the next step for mounted files that the engine's host may lack. */
+export function adviseOnMounts(mounted: readonly string[]): string {
+  return mounted.some((path) => path.endsWith(checkFileName))
+    ? "Remove `data-check-script file` from the program."
+    : "Copy these files to the engine's host, and write their absolute paths.";
+}
 
 /** Returns the services for which the steps create or start a container. */
 export function findStarting({ services, containers, replaced }: Comparison): readonly Workload[] {
@@ -67,7 +71,7 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
       ...(mounted.length > 0
         ? [
             "The engine runs on another host or in a virtual machine, " +
-              `and may not see ${listed(mounted)}. ${remoteMountRemedy}`,
+              `and may not see ${listed(mounted)}. ${adviseOnMounts(mounted)}`,
           ]
         : []),
     ],

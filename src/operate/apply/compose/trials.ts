@@ -5,12 +5,12 @@ import { hasSignature } from "../../doctor/evidence/evidence.ts";
 import { whyOf } from "../../running/output.ts";
 import type { Findings } from "../installer.ts";
 import {
+  adviseOnMounts,
   findNewPorts,
   findRemoteMounts,
   findStarting,
   type HostPort,
   portRemedy,
-  remoteMountRemedy,
 } from "./checks.ts";
 import type { Comparison } from "./comparison.ts";
 import { listImages, pullMissingImages } from "./images.ts";
@@ -47,7 +47,10 @@ export async function tryOnEngine(project: Project, comparison: Comparison): Pro
     ended.errors.split("\n").find((line) => /error/i.test(line)) ?? whyOf(engine.program, ended);
   if (/bind source path does not exist|statfs /.test(error)) {
     const reason = `the engine's host does not have ${listed(mounted)}`;
-    return { ...passed, refusals: [{ code: "remote-mount", reason, remedy: [remoteMountRemedy] }] };
+    return {
+      ...passed,
+      refusals: [{ code: "remote-mount", reason, remedy: [adviseOnMounts(mounted)] }],
+    };
   }
   if (
     hasSignature(error, "occupied-host-port", "engine") ||

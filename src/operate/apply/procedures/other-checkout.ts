@@ -12,8 +12,9 @@ export function refuseOtherCheckout(
   { history }: Plan,
 ): Refusal | undefined {
   if (history === undefined) return undefined;
-  const { dirname, join, relative, resolve } = host.paths;
-  const program = host.realPath(resolve(host.cwd, built.resolved.origins.placeOf([]).source.name));
+  const { dirname, resolve } = host.paths;
+  const { name } = built.resolved.origins.placeOf([]).source;
+  const program = host.realPath(name) ?? resolve(host.cwd, name);
 
   const folders = listDisks(history.wanted).filter(({ kind }) => kind === "folder");
   for (const { workload, path, source } of folders) {
@@ -23,9 +24,9 @@ export function refuseOtherCheckout(
     if (old === undefined || old.source === source) continue;
 
     const [here, there] = withoutCommonEnd(source, old.source);
-    if (here === "" || !program.startsWith(`${here}/`)) continue;
+    if (!program.startsWith(`${here}/`)) continue;
 
-    const otherProgram = join(there, relative(here, program));
+    const otherProgram = there + program.slice(here.length);
     const step =
       host.kindOf(otherProgram) === "nothing"
         ? "Write the absolute path of that data as `data` in `target compose`."

@@ -10,15 +10,16 @@ import { parsed } from "../../running/output.ts";
 import { readRootPassword } from "../../running/root-password.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
-import { identityOf, nameOf } from "../system.ts";
+import { identityOf, nameOf, systemOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
+import { givesDoubt, type LogChoice, splitLogs } from "./needed-logs.ts";
 import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
 import { routesOf, serviceAt } from "./services.ts";
-import { type Session, timeOf } from "./session.ts";
+import { limits, type Session, timeOf } from "./session.ts";
 
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
 export async function currentContext(
@@ -39,11 +40,12 @@ export interface Request {
   readonly files: Files | undefined;
   readonly view: View | undefined;
   readonly token: string | undefined;
+  readonly logs?: LogChoice | undefined;
 }
 
 export async function observeKubernetes(
   session: Session,
-  { platform, namespace, release, files, view, token }: Request,
+  { platform, namespace, release, files, view, token, logs = "all" }: Request,
 ): Promise<Collected> {
   const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
     readList(session, kind, resource, kubernetesCommands.get, [resource]);
@@ -151,6 +153,7 @@ export async function observeKubernetes(
   const logged = containers
     .filter(({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted")
     .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
+  const { always, onDoubt } = splitLogs(logged, logs);
 
   const ownPods =
     view && isFromProgram(files)
@@ -174,7 +177,7 @@ export async function observeKubernetes(
       rootPasswordOf: ({ name }) =>
         ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
     }),
-    ...logged.map(readLog),
+    ...always.map(readLog),
   ]);
   const failedProbes = containers
     .flatMap(({ probes = [] }) => probes)
@@ -191,9 +194,15 @@ export async function observeKubernetes(
     containers: allPods && containers,
     objects,
     procedure: procedureInNamespace({ locks, workloads: allWorkloads, claims }, release),
+    notLookedAt: session.gaps,
   } as const;
+
+  if (onDoubt.length > 0 && givesDoubt(systemOf(seen, view, undefined))) {
+    session.extend(limits.allSeconds);
+    await Promise.all(onDoubt.map(readLog));
+  }
   return {
-    seen: { ...seen, notLookedAt: session.gaps },
+    seen,
     secrets: secrets.concat(rootPassword?.value ?? []),
     client,
     session,

@@ -131,9 +131,7 @@ function refuseGrowths(errors: readonly (DryRunError & Growth)[]): readonly Refu
       };
 
     const remedy = [
-      "A PVC grows only if it is bound, and its storage class has `allowVolumeExpansion: true`.",
-      "Otherwise write the present size into the program, or copy the data into larger PVCs, with an outage:",
-      "  milvusc apply --move",
+      "Ask the cluster's administrator for `allowVolumeExpansion: true` in the storage class.",
     ];
     return { code: "unexpandable-claim", reason, remedy };
   });
