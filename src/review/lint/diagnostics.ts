@@ -60,6 +60,19 @@ export const projectCodes = defineCodes({
   },
 });
 
+const installing = (chart: string) => `# deploy/values.yaml was built before, for chart 5.0.19.
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: { name: prod }
+spec:
+  destination: { namespace: prod }
+  sources:
+    - repoURL: https://zilliztech.github.io/milvus-helm/
+      chart: milvus
+      targetRevision: ${chart}
+      helm: { valueFiles: [$git/deploy/values.yaml] }
+`;
+
 export const fileCodes = defineCodes({
   "invalid-allow": {
     severity: "warning",
@@ -75,6 +88,21 @@ export const fileCodes = defineCodes({
       wrong: values("# milvusc: allow even-quorum"),
       right: values('# milvusc: allow even-quorum "a trial"', "etcd: { replicaCount: 2 }"),
     },
+  },
+  "mismatched-release": {
+    severity: "error",
+    summary:
+      "a hand-written Application or HelmRelease does not fit the emitted values that it installs",
+    background:
+      "Another chart may ignore some of the values. With another release or namespace, the emitted network " +
+      "policies, Services and backups miss the pods.",
+    source: "milvusc explain gitops",
+    messages: {
+      differs: message`the ${"setting"} is ${"text"} here, but ${"file"} was built for ${"built"}`,
+      bypassed: message`this installs ${"file"} without the patches that were built with it`,
+      selector: message`with ${"file"}, the chart gives Pulsar's Job two keys "nodeSelector", which Kustomize rejects`,
+    },
+    examples: { wrong: installing("5.0.16"), right: installing("5.0.19") },
   },
   "partly-checked": {
     severity: "note",

@@ -23,6 +23,7 @@ import {
 } from "./clusters.ts";
 import { contextOf } from "./context.ts";
 import { fileCodes } from "./diagnostics.ts";
+import { checkInstalledOutput } from "./installed-output.ts";
 import { withoutOwnKeys } from "./own-keys.ts";
 import { isLocal } from "./program.ts";
 import { acrossEnvironments } from "./shared-values.ts";
@@ -76,7 +77,15 @@ export async function lintGroups(
 ): Promise<readonly LintResult[]> {
   const run = { ...plan, sources: [...new Set(groups.flat())] };
   const deployments = await findDeployments(groups, plan);
-  return acrossEnvironments(deployments.map((found) => ({ ...lintDeployment(found, run), found })));
+  const results = deployments.map((found) => {
+    const result = lintDeployment(found, run);
+    return {
+      ...result,
+      diagnostics: [...result.diagnostics, ...checkInstalledOutput(found)],
+      found,
+    };
+  });
+  return acrossEnvironments(results);
 }
 
 interface Run extends LintPlan {

@@ -28,6 +28,7 @@ import { type JudgedChanges, judgeChangedFiles } from "./edits/account.ts";
 import { newExclusions, treesOfCommit, treesOfFolders } from "./edits/trees.ts";
 import { filesInMemory } from "./files/memory.ts";
 import { type Compared, compare, compareDeleted, compareNew } from "./pairs/compare.ts";
+import { withoutChangesOfPrograms } from "./pairs/installed-output.ts";
 import {
   type MatchedVersions,
   type Matches,
@@ -87,7 +88,12 @@ export async function compareAll(
   const folders = session.cluster === undefined ? ([old.folder, now.folder] as const) : undefined;
   const warnings = [...rest.warnings, ...newExclusions(trees)];
   const judged = await judgeChangedFiles(session, trees, differences, folders);
-  return { ...rest, warnings, ...judged, differences: withoutRepeatedChanges(judged.differences) };
+  return {
+    ...rest,
+    warnings,
+    ...judged,
+    differences: withoutChangesOfPrograms(withoutRepeatedChanges(judged.differences)),
+  };
 }
 
 /** Runs only the steps inputs/ and edits/, for a deployment that the user has named and that is already compared. */

@@ -71,6 +71,8 @@ interface Files {
 }
 
 export interface WholeRelease extends Reading {
+  /** The one of its files that milvusc has written. */
+  readonly emitted?: YamlFile | undefined;
   /** What gives further values and was not read, each by its name: `valuesFrom`, or the path of a file. */
   readonly unread: Readonly<Record<string, unknown>>;
 }

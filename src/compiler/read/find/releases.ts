@@ -8,6 +8,8 @@ import type { Given } from "../view.ts";
 import { explained, YamlProblem } from "../yaml.ts";
 import { fileBeside, leadsTo, releasesIn, takesValues } from "./charts.ts";
 import type { FoundDeployment, Reading, Search, WholeRelease } from "./found.ts";
+import { isGenerated } from "./signs.ts";
+import { readValuesFrom } from "./values-from.ts";
 
 /** `earlier` says what the files are by themselves. */
 export async function releasesWithin(
@@ -24,11 +26,13 @@ export async function releasesWithin(
     const hasFile = search.sources.some(
       (source) => takesValues(release, source) && stateOf(source) !== "foreign",
     );
+    const whole = await wholeRelease(release, search);
+    const hasOutput = whole?.emitted !== undefined && Object.keys(whole.unread).length === 0;
     const own: FoundDeployment | undefined =
-      hasFile && release.values === undefined
+      (hasFile || hasOutput) && release.values === undefined
         ? { state: "values-in-files", sources: [file.source], diagnostics: [] }
         : await readValues(release, file.source, search);
-    if (own) found.push({ ...own, release, whole: await wholeRelease(release, search) });
+    if (own) found.push({ ...own, release, whole });
   }
   return found;
 }
@@ -76,9 +80,10 @@ async function wholeRelease(release: Embedded, search: Search): Promise<WholeRel
   const { installation, publisher, isNamed } = release;
   const { source } = release.at;
   if (publisher === "other") return undefined;
-  const unread: Record<string, unknown> = { ...installation?.references };
+  const referenced = installation && readValuesFrom(installation, search.load);
+  const unread: Record<string, unknown> = { ...referenced?.unread };
   if (!isNamed) unread["the rest of the release"] = installation?.version ?? "";
-  const files: YamlFile[] = [];
+  const files: YamlFile[] = [...(referenced?.files ?? [])];
   for (const layer of installation?.layers ?? [release.values]) {
     // The values are a template, or broken.
     if (layer === undefined || layer instanceof YamlProblem) return undefined;
@@ -88,7 +93,8 @@ async function wholeRelease(release: Embedded, search: Search): Promise<WholeRel
   }
   const reading = await readingOf(files.length > 0 ? files : [fileOf(source, [])], release, search);
   const place = resolveReleaseLocation(release, search);
-  return reading && { ...reading, given: { ...reading.given, place }, unread };
+  const emitted = files.find((file) => isGenerated(file.source));
+  return reading && { ...reading, given: { ...reading.given, place }, unread, emitted };
 }
 
 function valuesFile(path: string, from: SourceFile, search: Search): YamlFile | undefined {

@@ -86,6 +86,11 @@ export function isForOperator(text: string): boolean {
   return /^\ufeff?apiVersion: *["']?milvus\.io\//m.test(text);
 }
 
+/** Whether milvusc wrote the file. */
+export function isGenerated({ text }: SourceFile): boolean {
+  return /^# milvusc:hash /m.test(text);
+}
+
 export function mentionsMilvus(text: string): boolean {
   return mention.test(text);
 }

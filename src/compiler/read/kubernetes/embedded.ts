@@ -79,7 +79,7 @@ function inConfigMap(object: YamlNode): readonly Embedded[] {
 }
 
 function unnamed(node: YamlNode): Embedded {
-  return { at: node.keyAt ?? node.at, isNamed: false, values: fileOf(node), isPart: true };
+  return { at: node.keyAt ?? node.at, isNamed: false, values: parseValues(node), isPart: true };
 }
 
 /** `above` leads from the document to the parent of `node`. */
@@ -164,7 +164,7 @@ function releaseIn(
   const installation = {
     place: releasePlaceOf(node, above),
     layers: [...listed.filter((one) => !parts.includes(one)), ...parts].map(
-      (one) => pathOf(one) ?? fileOf(one),
+      (one) => pathOf(one) ?? parseValues(one),
     ),
     references: Object.fromEntries(references.map(([key, { value }]) => [key, value])),
     version,
@@ -190,7 +190,7 @@ function releaseIn(
     return [{ ...release, publisher: "other" }];
   if (!isOfficial && !reference)
     return parts.length > 0 ? parts.map((one) => ({ ...unnamed(one), installation })) : undefined;
-  return (parts.length > 0 ? parts.map(fileOf) : [undefined]).map((values) => ({
+  return (parts.length > 0 ? parts.map(parseValues) : [undefined]).map((values) => ({
     ...release,
     isNamed: isOfficial,
     publisher: isOfficial ? "milvus" : "unknown",
@@ -201,7 +201,7 @@ function releaseIn(
 }
 
 /** A `|` block is parsed where it stands, with blanks in place of the text before it, so that all places hold. */
-function fileOf(values: YamlNode): Embedded["values"] {
+export function parseValues(values: YamlNode): Embedded["values"] {
   const { source, start, end } = values.at;
   if (values.fields)
     return { source, documents: [{ ...values, keyAt: undefined }], repeatedKeys: [] };

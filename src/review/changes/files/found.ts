@@ -21,7 +21,23 @@ export function deploymentsAmong(found: readonly FoundDeployment[]): readonly Fo
     ({ state, release, sources }) =>
       state !== "foreign" && (release !== undefined || !layers.includes(sources[0].name)),
   );
-  return uniqueBy(own, (deployment) => deployment.release?.installation ?? deployment);
+  return uniqueBy(
+    own.filter((deployment) => !isReferencedConfigMap(deployment, found)),
+    (deployment) => deployment.release?.installation ?? deployment,
+  );
+}
+
+/** Whether these are values in a ConfigMap that a HelmRelease has read through `valuesFrom`. */
+function isReferencedConfigMap(
+  { release, whole }: FoundDeployment,
+  all: readonly FoundDeployment[],
+): boolean {
+  const own = whole?.files[0]?.documents[0]?.at;
+  if (own === undefined || release?.installation) return false;
+
+  return all
+    .flatMap((other) => (other.release?.installation && other.whole?.files) || [])
+    .some(({ source, documents }) => source === own.source && documents[0]?.at.start === own.start);
 }
 
 /** One snapshot for each Milvus cluster of the files. */

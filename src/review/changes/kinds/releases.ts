@@ -1,8 +1,9 @@
 /**
  * Defines the kinds of change that Flux or Argo CD causes when it manages the Helm release of Milvus. They depend on
- * the tool's own settings and not only on what is deployed. So each `find` here is empty, and ../releases/ reports
- * them.
+ * the tool's own settings and not only on what is deployed. So most have an empty `find`, and ../releases/
+ * reports them.
  */
+import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import { defineChange } from "../kind.ts";
 
 const values = "{ cluster: { enabled: false }, minio: { mode: standalone MORE} }";
@@ -72,4 +73,56 @@ export const replacedObjects = defineChange({
   find: () => [],
 });
 
-export const releaseChanges = [prunedClaim, replacedObjects, reinstalledRelease];
+function withPulsar(more: string): string {
+  const plain = values.replace(" MORE", " ");
+  return application("").replace(plain, `{ pulsarv3: { enabled: true${more} } }`);
+}
+
+export const changedJob = defineChange({
+  code: "changed-job",
+  rank: "refused",
+  summary: "a Job of the chart changes under Argo CD",
+  why: "Argo CD applies Pulsar's setup Jobs at each sync. Kubernetes cannot change a Job, so the sync fails.",
+  help: "After the merge, delete both Jobs, and sync again. A program with `gitops argo-cd` has them replaced.",
+  source: "apache/pulsar-helm-chart templates/pulsar-cluster-initialize.yaml",
+  example: {
+    target: "helm",
+    before: withPulsar(""),
+    after: withPulsar(", pulsar_metadata: { tolerations: [{ operator: Exists }] }"),
+  },
+  find: () => [],
+});
+
+const changedTool = defineChange({
+  code: "changed-gitops-tool",
+  rank: "refused",
+  summary: "the folder of a Helm release loses the files with which Argo CD or Flux installs it",
+  why: "Argo CD may prune all pods of the release. Flux would no longer update it.",
+  help: "Undo the change, or first stop the tool from syncing this folder.",
+  source: "milvusc explain gitops",
+  example: {
+    target: "helm",
+    before: "standalone < milvus 2.6.27; target helm { gitops argo-cd } >",
+    after: "standalone < milvus 2.6.27 >",
+  },
+  find({ before, after }) {
+    const tool = before.target === "helm" ? gitOpsToolIn(before.files) : undefined;
+    if (tool === undefined || tool === gitOpsToolIn(after.files)) return [];
+
+    const causes = [
+      ["targets", "helm", "gitops"],
+      ["targets", "k8s", "gitops"],
+    ] as const;
+    return [
+      { object: gitOpsNames[tool], message: "no longer finds the chart in the folder", causes },
+    ];
+  },
+});
+
+export const releaseChanges = [
+  changedJob,
+  changedTool,
+  prunedClaim,
+  replacedObjects,
+  reinstalledRelease,
+];

@@ -28,6 +28,7 @@ import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
 import { type ChartClaim, chartClaimsOf, isKeptByHelm, syncOptionsOf } from "./claims.ts";
 import { editsOfObject, type ObjectEdits } from "./edits.ts";
+import { findChangedJobs, withoutStepOfTool } from "./syncing.ts";
 
 /** A comparison, with the old and the new version of the tool's object: a HelmRelease or an Application. */
 interface ComparedRelease extends Comparison {
@@ -38,7 +39,7 @@ interface ComparedRelease extends Comparison {
 /**
  * `helmChanges` are the changes that a plain `helm upgrade` would make. This adds the changes that the tool causes, and
  * corrects the explanations that do not hold for the tool. `unexplained` in the result lists the edited fields whose
- * effect is unknown. Without a tool on both sides, the changes are returned as they are.
+ * effect is unknown.
  */
 export function withGitOpsEffects(
   [earlier, later]: readonly (Installation | undefined)[],
@@ -46,8 +47,12 @@ export function withGitOpsEffects(
   helmChanges: readonly Change[],
 ): ObjectEdits {
   const [old, now] = [earlier?.object, later?.object];
+  const synced = [
+    ...findChangedJobs(later, comparison),
+    ...helmChanges.map((change) => withoutStepOfTool(change, comparison)),
+  ];
   if (old === undefined || now === undefined)
-    return { changes: helmChanges, warnings: [], unexplained: [] };
+    return { changes: synced, warnings: [], unexplained: [] };
   const release = { ...comparison, old, now };
   const edits = editsOfObject(old, now, "chart");
   const isSameToolAndServer = serverOf(old) === serverOf(now) && kindOf(old) === kindOf(now);
@@ -58,7 +63,7 @@ export function withGitOpsEffects(
     ...edits.changes,
     ...(removal ? reinstallation(release, removal) : []),
     ...(isArgo(now) ? changedSyncOptions(release) : []),
-    ...helmChanges.map((change) => withToolExplanation(change, release, deleted)),
+    ...synced.map((change) => withToolExplanation(change, release, deleted)),
   ];
   const worstFirst = (one: Change, other: Change) =>
     ranks.indexOf(other.rank) - ranks.indexOf(one.rank);

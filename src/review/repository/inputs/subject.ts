@@ -110,7 +110,8 @@ function outputsOf(tree: Tree, snapshot: Snapshot, program: ProgramSubject): rea
   const subjectOf = (emitted: readonly string[], nodes: readonly YamlNode[]): Subject => ({
     ...program,
     main:
-      emitted.find((path) => /[\\/](?:kustomization|milvus|values|compose)\.yaml$/.test(path)) ??
+      emitted.find((path) => /[\\/]kustomization\.yaml$/.test(path)) ??
+      emitted.find((path) => /[\\/](?:milvus|values|compose)\.yaml$/.test(path)) ??
       source,
     emitted,
     nodes,

@@ -97,6 +97,6 @@ export function withoutRepeatedChanges(differences: readonly Difference[]): read
   });
 }
 
-function isSameChange(one: Change, other: Change): boolean {
+export function isSameChange(one: Change, other: Change): boolean {
   return one.code === other.code && one.object === other.object && one.message === other.message;
 }

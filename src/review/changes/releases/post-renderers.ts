@@ -1,0 +1,65 @@
+/** Judges an edit of the patches in `postRenderers` of a HelmRelease. */
+
+import { isSame } from "../../../compiler/read/fields.ts";
+import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
+import { documentsInside, type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import type { ObjectEdits } from "./edits.ts";
+
+/** Returns the edits with only a warning for the patches that milvusc asks for, which let pods stop gracefully. */
+export function explainPostRenderers(
+  edits: ObjectEdits,
+  installations: readonly (Installation | undefined)[],
+): ObjectEdits {
+  const unexplained = edits.unexplained.filter(({ key }) => key !== "spec.postRenderers");
+  const [before, after] = installations.map(listOtherParts);
+  if (unexplained.length === edits.unexplained.length || !isSame(before, after)) return edits;
+
+  const warning =
+    "`spec.postRenderers` of the HelmRelease changes: pods restart if they get another time to stop";
+  return { ...edits, unexplained, warnings: [...edits.warnings, warning] };
+}
+
+function listOtherParts(installation: Installation | undefined): readonly unknown[] {
+  return itemsAt(installation?.node, "postRenderers")
+    .flatMap((renderer) => entriesAt(renderer, "kustomize"))
+    .flatMap(([key, field]) =>
+      key === "patches" ? itemsAt(field).filter((item) => !isHarmless(item)) : field,
+    )
+    .map(({ value }) => value);
+}
+
+function isHarmless(item: YamlNode): boolean {
+  const text = get(item, "patch");
+  const patches = text ? documentsInside(text) : [];
+  const isKnown = textAt(item, "target", "kind") === "Job" ? isAboutNodes : isAboutStopping;
+  return (
+    patches.length > 0 &&
+    patches.every(
+      (patch) => patch.items?.every(isKnown) ?? leavesIn(patch).every(isTimeoutOrSelector),
+    )
+  );
+}
+
+function isAboutNodes(operation: YamlNode): boolean {
+  return /\/(?:nodeSelector|tolerations)$/.test(String(textAt(operation, "path")));
+}
+
+const delay = /^\{"preStop":\{"exec":\{"command":\["sleep","\d+"\]\}\}\}$/;
+
+/** For an operation of a JSON patch. */
+function isAboutStopping(operation: YamlNode): boolean {
+  const [field, value] = [
+    textAt(operation, "path")?.split("/").at(-1),
+    get(operation, "value")?.value,
+  ];
+  if (field === "terminationGracePeriodSeconds") return typeof value === "number";
+  return field === "lifecycle" && delay.test(JSON.stringify(value));
+}
+
+/** For a value of a strategic merge. */
+function isTimeoutOrSelector({ path }: Leaf): boolean {
+  return /^(?:apiVersion|kind|metadata\.name|.*\.terminationGracePeriodSeconds)$/.test(
+    path.join("."),
+  );
+}

@@ -1,0 +1,78 @@
+/** How a sync of Argo CD or Flux differs from the commands in the header of the emitted files. */
+
+import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
+import { isArgo } from "../../../compiler/read/kubernetes/tool-object.ts";
+import { get } from "../../../compiler/read/node.ts";
+import { changeOf } from "../compare.ts";
+import type { Change } from "../kind.ts";
+import { changedJob } from "../kinds/releases.ts";
+import type { Comparison } from "../pair.ts";
+
+/** Returns the change without the step that the tool of the setting `gitops` takes itself. */
+export function withoutStepOfTool(change: Change, { after }: Comparison): Change {
+  const tool = gitOpsToolIn(after.files);
+  if (tool === undefined) return change;
+
+  const { needsManualStep, help, helpForProgram, ...automatic } = change;
+  if (change.code === "changed-patch") {
+    const message = change.message.replace("must run again", "changes");
+    return {
+      ...automatic,
+      object: "a patch of the chart",
+      message,
+      why: "The patch is a part of the pods' definition.",
+    };
+  }
+  // PVCs and the namespace are never pruned.
+  if (change.code === "left-in-place" && !/claim|pvc|namespace/i.test(change.object))
+    return {
+      ...automatic,
+      message: `is removed if ${gitOpsNames[tool]} prunes`,
+      why: "The files no longer have it.",
+    };
+  return change;
+}
+
+/** The values in the pods of Pulsar's Jobs (templates/*-cluster-initialize.yaml of pulsar 2.7.8 and 3.3.0). */
+const jobInputs = [
+  ["pulsar_metadata"],
+  ["images", "bookie"],
+  ["images", "imagePullSecrets"],
+  ["zookeeper", "replicaCount"],
+  ["bookkeeper", "metadata"],
+  ["initContainer"],
+  ["extraInitCommand"],
+];
+
+/** Argo CD and Kustomize always render the chart as for a first installation, with the Jobs that set Pulsar up. */
+export function findChangedJobs(
+  installation: Installation | undefined,
+  { before, after, isOtherInstallation }: Comparison,
+): readonly Change[] {
+  if (installation === undefined || isOtherInstallation) return [];
+  const { object, node } = installation;
+  const isRenderedAnew = object
+    ? isArgo(object)
+    : /kustomization\.ya?ml$/.test(node.at.source.name);
+  if (!isRenderedAnew) return [];
+
+  const edited = after.workloads
+    .filter(
+      ({ product, name }) =>
+        product === "pulsar" && before.workloads.some((old) => old.name === name),
+    )
+    .flatMap(({ name }) => jobInputs.map((path) => [name, ...path]))
+    .find((path) => !isSame(get(before.root, ...path)?.value, get(after.root, ...path)?.value));
+  if (edited === undefined) return [];
+
+  return [
+    changeOf(changedJob, {
+      object: "Jobs bookie-init and pulsar-init",
+      message: `cannot change, but ${edited.join(".")} does`,
+      at: node.at,
+      causes: [],
+    }),
+  ];
+}

@@ -1,0 +1,113 @@
+/** Checks a hand-written release of Argo CD, Flux or the like against the emitted values that it installs. */
+
+import { createReport } from "../../base/diagnostics/define.ts";
+import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
+import type { FoundDeployment, WholeRelease } from "../../compiler/read/find/found.ts";
+import { isGenerated } from "../../compiler/read/find/signs.ts";
+import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
+import { bodyOf } from "../../compiler/read/kubernetes/tool-object.ts";
+import { entriesAt, get, type YamlNode } from "../../compiler/read/node.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
+import { fileCodes } from "./diagnostics.ts";
+
+/** What the tool's file repeats of the program. `setting` is the word in `target helm`. */
+interface Copy {
+  readonly setting: "chart" | "release" | "namespace";
+  readonly text: string | undefined;
+  readonly node: YamlNode | undefined;
+  /** False if the tool may still arrive at the right value. */
+  readonly isCertain: boolean;
+}
+
+const placeholder = /\{\{|\$\{/;
+
+export function checkInstalledOutput({
+  release,
+  whole,
+  sources: [source],
+}: FoundDeployment): readonly Diagnostic[] {
+  if (!release?.installation || !whole?.emitted || isGenerated(source)) return [];
+  const output = whole.reader.read([whole.emitted], {}).value;
+  if (output === undefined) return [];
+
+  const log = createCollector();
+  const report = createReport(fileCodes, log.add);
+  const file = whole.emitted.source.name;
+
+  for (const { setting, text, node, isCertain } of listCopies(release.installation, whole)) {
+    const built = resolvedOf(setting === "chart" ? output.chart : output.place[setting]);
+    if (text === undefined || built === undefined || text === built || placeholder.test(text))
+      continue;
+
+    const forRunning = `But if the cluster runs already, write \`${setting} ${text}\` into \`target helm\`.`;
+    report("mismatched-release", "differs", {
+      at: node?.at ?? release.at,
+      params: { setting, text, file, built },
+      severity: isCertain ? "error" : "warning",
+      help: setting === "chart" ? `Write ${built} here.` : `Write ${built} here. ${forRunning}`,
+    });
+  }
+
+  const warning = { at: release.at, params: { file }, severity: "warning" } as const;
+  if (gitOpsToolIn(output.files)) {
+    const help = "Install its folder instead: see `milvusc explain gitops`.";
+    report("mismatched-release", "bypassed", { ...warning, help });
+  }
+
+  const runsKustomize =
+    /kustomization\.ya?ml$/.test(source.name) || get(release.installation.node, "chart", "spec");
+  if (
+    runsKustomize &&
+    entriesAt(output.root, "pulsarv3", "pulsar_metadata", "nodeSelector").length > 0
+  ) {
+    const help =
+      "Write `gitops argo-cd` or `gitops flux`, and install the folder: see `milvusc explain gitops`.";
+    report("mismatched-release", "selector", { ...warning, help });
+  }
+  return log.diagnostics;
+}
+
+function listCopies(
+  { node, object, place, version }: Installation,
+  { given }: WholeRelease,
+): readonly Copy[] {
+  const body = object && bodyOf(object);
+  const chart = version.replace(/^(?:milvus-|[v=])(?=\d)/, "");
+  const isExact = /^\d+\.\d+\.\d+$/.test(chart);
+  // For a chart in Git or behind `chartRef`, only a tag tells the version.
+  const isElsewhere = !isExact && (get(node, "path") ?? get(node, "chartRef")) !== undefined;
+
+  return [
+    {
+      setting: "chart",
+      text: isElsewhere ? undefined : chart || "*",
+      node:
+        get(node, "targetRevision") ??
+        get(node, "chart", "spec", "version") ??
+        get(node, "version"),
+      isCertain: isExact,
+    },
+    {
+      setting: "release",
+      text: place.release,
+      node:
+        get(node, "helm", "releaseName") ??
+        get(node, "releaseName") ??
+        get(body, "metadata", "name"),
+      isCertain: true,
+    },
+    {
+      setting: "namespace",
+      text: given.place?.namespace,
+      node:
+        get(node, "helm", "namespace") ??
+        get(node, "targetNamespace") ??
+        get(node, "namespace") ??
+        get(body, "spec", "destination", "namespace") ??
+        get(body, "metadata", "namespace"),
+      // An overlay can move a HelmRelease into another namespace.
+      isCertain: place.namespace !== undefined,
+    },
+  ];
+}

@@ -1,0 +1,44 @@
+/** What `diff` does for a hand-written release of Argo CD or Flux that installs the output of a program. */
+
+import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { worstRank } from "../../changes/compare.ts";
+import type { Difference } from "../../changes/difference.ts";
+import { isSameChange } from "./variants.ts";
+
+/** An edit of the program changes such a release too. It is reported and accepted once, for the program. */
+export function withoutChangesOfPrograms(
+  differences: readonly Difference[],
+): readonly Difference[] {
+  return differences.map((difference) => {
+    const program = findProgramOf(difference, differences);
+    if (program === undefined) return difference;
+
+    const own = difference.changes.filter(
+      (change) => !program.changes.some((other) => isSameChange(change, other)),
+    );
+    if (own.length === difference.changes.length) return difference;
+
+    const note = `the changes of cluster ${program.cluster}${own.length > 0 ? ", and these" : ""}`;
+    return { ...difference, changes: own, rank: worstRank(own), note };
+  });
+}
+
+function findProgramOf(
+  release: Difference,
+  differences: readonly Difference[],
+): Difference | undefined {
+  const values = release.after?.found?.whole?.emitted?.source;
+  const stamp = values && readStamp(values.text);
+  if (values === undefined || stamp === undefined) return undefined;
+
+  const [program, namesake] = differences
+    .filter(
+      ({ after, cluster, target }) =>
+        after?.resolved && cluster === stamp.cluster && target === stamp.target,
+    )
+    .filter(
+      ({ after }) =>
+        !after?.baseFolder || values.name.replaceAll("\\", "/").startsWith(after.baseFolder.prefix),
+    );
+  return namesake === undefined ? program : undefined;
+}
