@@ -23,6 +23,7 @@ import {
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
 import { patchesOf, valuesFile } from "./header.ts";
+import { streamingSection } from "./names.ts";
 import { withRepeatedLogin } from "./stores.ts";
 
 const kustomizationKind = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
@@ -166,7 +167,7 @@ function helmRelease(layout: Installation, configMap: string): Yaml {
  * must stay as users of milvusc 0.11 have copied it from the manual, with the streaming nodes last.
  */
 function rolePatches(layout: Installation): readonly Yaml[] {
-  const rankOf = (role: string) => Number(role.startsWith("streamingnode"));
+  const rankOf = (role: string) => Number(role.startsWith(streamingSection.toLowerCase()));
   return patchesOf(layout).map(({ deployments, podField }) => {
     const roles = deployments
       .map((name) => name.slice(layout.fullName.length + 1))

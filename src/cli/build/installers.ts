@@ -1,6 +1,7 @@
-/** A quick look for an object of Argo CD or Flux that installs an output folder. It decides only what `build` advises. */
+/** A quick look for an object of Argo CD or Flux that installs an output folder. Only advice depends on it. */
 
-import { type Host, HostError } from "../../base/host/host.ts";
+import { listEntries } from "../../base/host/entries.ts";
+import type { Host } from "../../base/host/host.ts";
 import type { GitOpsTool } from "../../compiler/model/gitops.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 
@@ -24,6 +25,9 @@ export function findInstallerNear(
     .flatMap((path) => listPaths(host, path))
     .filter((path) => /\.ya?ml$/.test(path));
 
+  const overlay = contentOf(host, resolve(output, "../kustomization.yaml"));
+  const isOverlaid = overlay?.split(/[^\w.-]+/).includes(host.paths.basename(output));
+
   for (const file of files) {
     const text = contentOf(host, file) ?? "";
     const [tool] = apiGroups.find(([, group]) => group.test(text)) ?? [];
@@ -33,7 +37,12 @@ export function findInstallerNear(
     const kustomization = contentOf(host, resolve(file, "../kustomization.yaml")) ?? "";
     const values = host.paths.relative(dirname(file), resolve(output, "values.yaml"));
     const words = kustomization.split(/[\s"',=[\]]+/);
-    if (namesFolder(text, output) || words.includes(values.replaceAll("\\", "/"))) return tool;
+    if (
+      namesFolder(text, output) ||
+      (isOverlaid && namesFolder(text, dirname(output))) ||
+      words.includes(values.replaceAll("\\", "/"))
+    )
+      return tool;
   }
   return undefined;
 }
@@ -47,11 +56,6 @@ function namesFolder(text: string, folder: string): boolean {
 }
 
 function listPaths(host: Host, folder: string): readonly string[] {
-  try {
-    const names = host.kindOf(folder) === "directory" ? host.list(folder) : [];
-    return names.map((name) => host.paths.join(folder, name));
-  } catch (error) {
-    if (error instanceof HostError) return [];
-    throw error;
-  }
+  const entries = host.kindOf(folder) === "directory" ? listEntries(host, folder) : [];
+  return entries.map(([name]) => host.paths.join(folder, name));
 }

@@ -8,6 +8,7 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
+import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
@@ -37,7 +38,7 @@ import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
 import { stepsOfApply } from "./refusal.ts";
-import { withGitOpsEffects } from "./releases/effects.ts";
+import { judgeRelease } from "./releases/judge.ts";
 import type { ReportedRemoval } from "./reported.ts";
 import type { Rebuild } from "./shell.ts";
 import { findHarmlessScripts } from "./start-scripts.ts";
@@ -190,15 +191,15 @@ async function compareCluster(
     ...harmlessReasons,
     ...findHarmlessScripts(old.value, now.value),
   ]);
-  const installations = [before, after].map(({ found }) => found?.release?.installation);
-  const applied = withGitOpsEffects(installations, comparison, viewChanges);
+  const applied = await judgeRelease([before, after], comparison, viewChanges);
   const risks =
     worstRank(applied.changes) === "data"
       ? []
       : await risksOfRelease([before, old.value], [after, now.value]);
   const unexplained = applied.unexplained.map(unexplainedChange);
   const ofChart = unseenChartChange([before, old.value], [after, now.value]);
-  const ranked = isBuiltOnBothSides ? applied.changes.map(withHintAtApply) : applied.changes;
+  const canApply = isBuiltOnBothSides && !gitOpsToolIn(now.value.files);
+  const ranked = canApply ? applied.changes.map(withHintAtApply) : applied.changes;
   const changes = [...risks, ...unexplained, ...ranked, ...ofChart].toSorted(
     (first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank),
   );

@@ -255,7 +255,6 @@ const others: Readonly<Record<string, string>> = {
     "name-override": "«name-override other»",
     "fullname-override": "«fullname-override other»",
     "node-disk": "«node-disk on»",
-    gitops: "gitops «argo-cd|flux»",
     "gitops repository": 'gitops flux { «repository "https://charts.example.com"» }',
     parent: '«parent "shop"»',
     values: '«values "./a"»',
@@ -264,6 +263,8 @@ const others: Readonly<Record<string, string>> = {
     "etcd-chart": "«etcd-chart v6»",
     "claims existing": "«claims { existing minio old }»",
   }),
+  "target k8s gitops": "storage pulsar(3); target k8s { gitops «argo-cd|flux» }",
+  "target helm gitops": "target helm { gitops «argo-cd|flux» }",
   "target helm omit": 'target helm { «omit etcd.replicaCount "1"» }',
   "target operator omit": 'target operator { «omit spec.components.standalone.replicas "1"» }',
   ...inBlock("", {
@@ -314,6 +315,8 @@ export const forChecksOnly = [
   ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} out`),
   // It changes the commands, and no object: see test/cli/context.test.ts.
   ...["compose", "k8s", "helm", "operator"].map((name) => `target ${name} context`),
+  // It changes the header and the next steps: see test/review/repository/gitops.test.ts.
+  "target operator gitops",
 ];
 
 /** The files that `config file` can name. */
@@ -376,6 +379,7 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
 /** Values for an argument that the values of its type do not suit, by path and argument. */
 export const argumentValues: Readonly<Record<string, readonly string[]>> = {
   "standby-of address cluster": ["first", "p"],
+  "target helm gitops repository url": ['"https://a.example.com"', '"oci://b.example.com/x"'],
   "standby-of address url": ['"https://b.example.com:443"', '"https://c.example.com:443"'],
   "passwords keys": ["minio.accessKey", "spec.dependencies.storage.inCluster.values.accessKey"],
   "chart chart": ["5.0.4", "5.0.5"],

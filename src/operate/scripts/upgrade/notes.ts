@@ -1,7 +1,9 @@
 /** Writes the notes in an upgrade plan: prerequisites, manual steps and side effects. */
+
 import { findKey } from "../../../compiler/catalog/configuration.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { lineName, lineOf, lines } from "../../../compiler/catalog/version.ts";
+import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { listed, milvusComponents } from "../../../compiler/rules/queries.ts";
@@ -151,4 +153,18 @@ function keyNotes(before: Deployment, after: Deployment): readonly string[] {
     .map(({ key }) => key)
     .filter((key) => !left.includes(key) && !isRenamed(key));
   return gone.length === 0 ? [] : [`Milvus ${after.milvusVersion} no longer has ${listed(gone)}.`];
+}
+
+/** Returns what a cluster on Kubernetes needs around the steps, if Argo CD or Flux installs it. */
+export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly string[] {
+  const [first, last] = [versions[0]?.view, versions.at(-1)?.view];
+  if (first?.place.namespace === undefined) return [];
+
+  const chart = last?.chart?.text;
+  const needsChart = chart !== first.chart?.text && gitOpsToolIn(first.files) === undefined;
+  const copy = needsChart ? `write ${chart} into your \`targetRevision\` or HelmRelease, ` : "";
+  return [
+    `With Argo CD or Flux, first suspend it, and run \`export SUSPENDED=1\`. Before the last step, ${copy}add the ` +
+      "`allow` that `milvusc diff` asks for, build, commit and push. Only then resume it. See `milvusc explain gitops`.",
+  ];
 }

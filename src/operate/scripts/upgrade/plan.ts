@@ -16,6 +16,7 @@ import { loadPlatform } from "../../platforms/index.ts";
 import { withoutContext } from "../kubernetes/workloads.ts";
 import { handOver } from "./handover.ts";
 import { createCopyingJob, type UpgradeJob } from "./job.ts";
+import { gitOpsNotes } from "./notes.ts";
 import { type Compile, ownValueNotes, rewrite, sameClusterIn } from "./rewrite.ts";
 import { findBasicObstacle, findObstacle } from "./rolling.ts";
 import { createRollingJob } from "./rolling-job.ts";
@@ -112,7 +113,7 @@ export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan
   if (!isRolling || platform.rolling === undefined)
     return {
       ...heading,
-      notes: obstacle === undefined ? [rollingHint] : [],
+      notes: [...(obstacle === undefined ? [rollingHint] : []), ...gitOpsNotes(versions)],
       steps: stepsFor(versions, platform, options),
       job: createCopyingJob(context),
     };
@@ -120,7 +121,8 @@ export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan
   const rollingContext = { ...request, ...context, rolling: platform.rolling, before, after };
   const job = createRollingJob(rollingContext);
   const steps = rollingSteps(rollingContext, job, options);
-  return { ...heading, notes: rollingNotes(before, after, platform), steps, job };
+  const notes = [...rollingNotes(before, after, platform), ...gitOpsNotes(versions)];
+  return { ...heading, notes, steps, job };
 }
 
 const rollingHint =

@@ -106,7 +106,7 @@ const changedTool = defineChange({
     after: "standalone < milvus 2.6.27 >",
   },
   find({ before, after }) {
-    const tool = before.target === "helm" ? gitOpsToolIn(before.files) : undefined;
+    const tool = before.chart ? gitOpsToolIn(before.files) : undefined;
     if (tool === undefined || tool === gitOpsToolIn(after.files)) return [];
 
     const causes = [

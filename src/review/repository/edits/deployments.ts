@@ -29,6 +29,7 @@ import {
   pairInputs,
   rootsOf,
 } from "./edits.ts";
+import { selectEditsOfFolder } from "./gitops-folder.ts";
 import { removedLinksTo } from "./links.ts";
 import { weighEditsOf } from "./weights.ts";
 
@@ -119,11 +120,11 @@ export async function withEdits(
     const objects = pairs.flatMap((pair) => editsOfControllers(trees[1], pair));
     return {
       ...deployment,
-      edits: [
+      edits: selectEditsOfFolder(trees, deployment, [
         ...all.filter((edit) => !isCompared(edit)).map((edit) => limitedToSearch(edit)),
         ...objects.flatMap(({ edits }) => edits),
         ...(pairs.length > 0 ? removedLinksTo(trees, old) : []),
-      ],
+      ]),
       roots: uniqueBy(
         pairs.filter(deploysMilvusItself).flatMap((pair) => rootsOf(trees, pair)),
         (root) => JSON.stringify(root),

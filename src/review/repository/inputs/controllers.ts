@@ -102,6 +102,8 @@ function ofDocument(tree: Tree, file: string, node: YamlNode): readonly Controll
   const idOf = (body: YamlNode) => `${kind} ${tree.idOf(file)} ${textAt(body, "metadata", "name")}`;
   if (!kind?.startsWith("Application")) {
     const source = get(node, "spec");
+    // The name of a chart in a repository is no folder, even if a folder has that name.
+    if (textAt(source, "chart", "spec", "sourceRef", "kind") === "HelmRepository") return [];
     const path = get(source, "path") ?? get(source, "chart", "spec", "chart");
     const key = kind === "HelmRelease" ? "spec.chart.spec.chart" : "spec.path";
     const own = { ...plain, id: idOf(node), object: { node }, body: node, isRecursive: true };

@@ -1,5 +1,6 @@
 /** Makes inputs (see input.ts) of the ConfigMaps, Secrets and other objects to which a deployment refers. */
 
+import { isGenerated } from "../../../compiler/read/find/signs.ts";
 import { dataOf } from "../../../compiler/read/kubernetes/manifests.ts";
 import { isObject, titleOf } from "../../../compiler/read/kubernetes/objects.ts";
 import { type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
@@ -176,6 +177,9 @@ export function generatedBy(
       if (own.length === 0) return [];
       const read = (file: string) => {
         files.push(tree.beside(path, file));
+        // Emitted values are compared as a part of the release.
+        const source = tree.source(tree.beside(path, file));
+        if (source && isGenerated(source) && subject.read.has(tree.beside(path, file))) return [];
         return leavesOfFile(tree, tree.beside(path, file));
       };
       const textsAt = (key: string) =>

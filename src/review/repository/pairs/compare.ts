@@ -15,7 +15,7 @@ import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
-import { placeInOwnFolders } from "./out-folders.ts";
+import { placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
 
 type Program = readonly Resolved[];
 
@@ -78,6 +78,9 @@ async function withBaseFolders(
   }
   // Between files and a program, `placeInOwnFolders` returns a string (the reason) if both use the same folder.
   if ("prefix" in before) {
+    const clusterOutputs = placeAtInstalledOutput(session, before, after as Program);
+    if (clusterOutputs) return { before, after, clusterOutputs };
+
     const separateFolders = await placeInOwnFolders(
       session,
       before,
@@ -134,7 +137,7 @@ function withMoveWarning(difference: Difference): Difference {
   const [from, to] = [before.baseFolder, after.baseFolder].map(({ prefix }) =>
     folderText(prefix.slice(0, -1) || "."),
   );
-  if (from === to) return difference;
+  if (from === to || before.found?.release) return difference;
   const advice =
     after.target === "compose"
       ? "Git does not move .env and data folders: move them on each host that runs the cluster"

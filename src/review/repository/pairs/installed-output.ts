@@ -3,6 +3,7 @@
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { worstRank } from "../../changes/compare.ts";
 import type { Difference } from "../../changes/difference.ts";
+import { isAtLeastRank } from "../../changes/kind.ts";
 import { isSameChange } from "./variants.ts";
 
 /** An edit of the program changes such a release too. It is reported and accepted once, for the program. */
@@ -16,6 +17,7 @@ export function withoutChangesOfPrograms(
     const own = difference.changes.filter(
       (change) => !program.changes.some((other) => isSameChange(change, other)),
     );
+    if (difference.after?.resolved) return describeReplacement({ ...difference, changes: own });
     if (own.length === difference.changes.length) return difference;
 
     const note = `the changes of cluster ${program.cluster}${own.length > 0 ? ", and these" : ""}`;
@@ -23,15 +25,23 @@ export function withoutChangesOfPrograms(
   });
 }
 
+/** The release has left the files, and was compared with the program. The objects beside it only seem to be new. */
+function describeReplacement(difference: Difference): Difference {
+  const changes = difference.changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
+  const note = changes.length === 0 ? `replaces ${difference.before?.cluster}` : undefined;
+  return { ...difference, changes, rank: worstRank(changes), note };
+}
+
 function findProgramOf(
   release: Difference,
   differences: readonly Difference[],
 ): Difference | undefined {
-  const values = release.after?.found?.whole?.emitted?.source;
+  const values = (release.after?.found ?? release.before?.found)?.whole?.emitted?.source;
   const stamp = values && readStamp(values.text);
   if (values === undefined || stamp === undefined) return undefined;
 
   const [program, namesake] = differences
+    .filter(({ before }) => before?.found === undefined)
     .filter(
       ({ after, cluster, target }) =>
         after?.resolved && cluster === stamp.cluster && target === stamp.target,

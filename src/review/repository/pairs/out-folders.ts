@@ -4,6 +4,7 @@
  */
 
 import type { Files } from "../../../base/host/host.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -60,6 +61,21 @@ export async function placeInOwnFolders(
       baseFolder: countedFrom(folderWith(origin.host, folder, [], session.root, {}), folder),
     })),
   };
+}
+
+/** Returns where the program's files are, if `files` have a release that installs its emitted values. */
+export function placeAtInstalledOutput(
+  { disk, now, root }: Session,
+  files: YamlFolder,
+  program: readonly Resolved[],
+): readonly OutputPlacement[] | undefined {
+  const values = files.found?.whole?.emitted?.source;
+  const stamp = values && readStamp(values.text);
+  const resolved = program.find(({ deployment }) => deployment.name === stamp?.cluster);
+  if (values === undefined || stamp === undefined || resolved === undefined) return undefined;
+
+  const baseFolder = folderWith(now.host, disk.paths.dirname(values.name), [], root, {});
+  return [{ resolved, target: stamp.target, baseFolder }];
 }
 
 interface OutFolder {

@@ -1,0 +1,28 @@
+/** What the folders for Argo CD and Flux must add to the rendered chart. */
+import { expect } from "vitest";
+import { find, type Tree } from "../../targets/k8s/manifests.ts";
+
+export const placed = 'place all { node-label pool "milvus"; tolerate "dedicated" }';
+
+export const statements = [
+  "storage pulsar, minio(4); querynode { stop-timeout 5m }",
+  'storage pulsar { image "apachepulsar/pulsar:2.9.5" }',
+  "storage kafka; attu",
+  "storage woodpecker(4), minio { credentials secret keys }",
+];
+
+export function expectPatches(objects: Tree[], values: string) {
+  const patches = [...values.matchAll(/patch deployment (.*) -p '(.*)'/g)];
+  expect(patches.length).toBeGreaterThan(1);
+  for (const [, names, json] of patches)
+    for (const name of names.split(" "))
+      expect(find(objects, "Deployment", name)).toMatchObject(JSON.parse(json));
+
+  const jobs = objects.filter(({ kind }) => kind === "Job");
+  expect(jobs).toHaveLength(values.includes("pulsar_metadata") ? 2 : 0);
+  for (const { spec } of jobs)
+    expect(spec.template.spec).toMatchObject({
+      nodeSelector: { pool: "milvus" },
+      tolerations: [{ key: "dedicated" }],
+    });
+}

@@ -1,0 +1,223 @@
+/** `build`, `check` and `diff` in a repository whose output Argo CD or Flux installs. */
+import { describe, expect, test, vi } from "vitest";
+import { parseAllDocuments } from "yaml";
+import {
+  application,
+  createProject,
+  handWritten,
+  helmRelease,
+  programWith,
+} from "../../support/gitops.ts";
+import { expectCases, release, values } from "./support.ts";
+
+// Each test runs several commands, with Git.
+vi.setConfig({ testTimeout: 300_000 });
+
+describe.each(Object.entries(handWritten))(
+  "a hand-written release: %s",
+  (way, { tool, files, replacement }) => {
+    const file = Object.keys(files).find((name) => files[name].includes("5.0.19"));
+    const start = (statements = "") =>
+      createProject({ ...files, "cluster.mvs": programWith("", statements) });
+
+    test.each([
+      ["5.0.19", "5.0.16", "error[mismatched-release]: the chart is 5.0.16 here"],
+      ["5.0.19", "5.0.x", "warning[mismatched-release]: the chart is 5.0.x here"],
+      [
+        "releaseName: prod",
+        "releaseName: other",
+        "error[mismatched-release]: the release is other here",
+      ],
+      [
+        "namespace: milvus",
+        "namespace: other",
+        "[mismatched-release]: the namespace is other here",
+      ],
+    ])("check finds %s copied as %s", async (right, wrong, finding) => {
+      const { milvusc, read, write } = await start();
+      expect(await milvusc("check", "--all", ".")).not.toContain("mismatched-release");
+
+      write(file, read(file).replaceAll(right, wrong));
+      expect(await milvusc("check", "--all", ".")).toContain(finding);
+    });
+
+    test("a second proxy, a patch release and a copied stop timeout pass", async () => {
+      const { edit, read, write, review } = await start();
+      edit("cluster.mvs", "2.6.26", "2.6.27; proxy x2; querynode { memory 32Gi }");
+      write(file, read(file).replace("value: 60", "value: 360"));
+      expect(await review()).toBe("passes");
+    });
+
+    test("an `allow` in the program accepts an upgrade", async () => {
+      const { edit, review, read } = await start();
+      edit("cluster.mvs", "2.6.26", "3.0.6");
+      await review();
+      edit(file, "5.0.19", /chart=(\S+)/.exec(read("deploy/prod/values.yaml"))[1]);
+      expect(await review()).toContain("other-milvus-line");
+
+      edit("cluster.mvs", "3.0.6", '3.0.6; allow other-milvus-line "upgraded with a copy"');
+      expect(await review()).toBe("passes");
+    });
+
+    test("Pulsar's Jobs cannot change under Argo CD, and Kustomize rejects their node selector", async () => {
+      const { edit, review, milvusc } = await start("storage pulsar");
+      edit("cluster.mvs", "milvus;", 'milvus; place all { node-label pool "a" };');
+      expect(await review()).toContain(
+        tool === "flux" ? "passes" : "Jobs bookie-init and pulsar-init",
+      );
+      expect((await milvusc("check", "--all", ".")).includes('two keys "nodeSelector"')).toBe(
+        way !== "sources",
+      );
+    });
+
+    test("the switch to the emitted folder passes, and so does the next edit", async () => {
+      const { edit, review, milvusc, writeAll, commit } = await start();
+      edit("cluster.mvs", "milvus;", `milvus; gitops ${tool}`);
+      await milvusc("build");
+      expect(await milvusc("check", "--all", ".")).toContain("without the patches");
+
+      writeAll(replacement);
+      expect(await milvusc("diff", ".", "--against", "main", "--fail-on", "restart")).toMatch(
+        /^0 /,
+      );
+      commit();
+
+      edit("cluster.mvs", "2.6.26", "2.6.27; querynode { memory 32Gi }");
+      expect(await milvusc("build")).not.toContain("kubectl");
+      expect(await review()).toBe("passes");
+    });
+
+    test("build does not advise apply", async () => {
+      expect((await start()).firstBuild).toMatch(/commit and push\n$/);
+    });
+  },
+);
+
+test.each([
+  [
+    "sources",
+    "keeps `directory`",
+    {},
+    {
+      "application.yaml": application.replace(
+        "    path:",
+        "    directory: { include: network-policies.yaml }\n$&",
+      ),
+    },
+    "spec.source.directory",
+  ],
+  [
+    "sources",
+    "names another folder",
+    {},
+    { "application.yaml": application.replace("deploy/prod", "deploy/other") },
+    "spec.source.path",
+  ],
+  [
+    "helmCharts",
+    "lists no folder",
+    {},
+    { "deploy/kustomization.yaml": "resources: []\n" },
+    "data at risk",
+  ],
+  [
+    "helmRelease",
+    "loses a patch",
+    { terminationGracePeriodSeconds: "volumes" },
+    {},
+    "spec.postRenderers",
+  ],
+  [
+    "helmRelease",
+    "renames the HelmRelease",
+    { "name: prod\n": "name: old\n" },
+    {},
+    "uninstalls the release",
+  ],
+])("diff reports a switch from %s that %s", async (way, _, earlier, mistake, finding) => {
+  const { tool, files, replacement } = handWritten[way];
+  const [from = "", to = ""] = Object.entries(earlier).flat();
+  const own = Object.entries<string>(files).map(([name, text]) => [name, text.replace(from, to)]);
+  const { writeAll, milvusc } = await createProject({
+    ...Object.fromEntries(own),
+    "cluster.mvs": programWith(""),
+  });
+
+  writeAll({ ...replacement, ...mistake, "cluster.mvs": programWith(`gitops ${tool}`) });
+  await milvusc("build");
+  const report = await milvusc("diff", ".", "--against", "main", "--fail-on", "outage");
+  expect(report).toMatch(/^1 /);
+  expect(report).toContain(finding);
+});
+
+test("Flux has no reason to upgrade the release at the switch", async () => {
+  const { read } = await createProject({ "cluster.mvs": programWith("gitops flux") });
+  const emitted = parseAllDocuments(read("deploy/prod/helm-release.yaml"))[1].toJS();
+  emitted.spec.chart.spec.sourceRef.name = "milvus";
+  expect(emitted).toEqual(helmRelease);
+});
+
+test("Flux takes the passwords from a Secret, after the values", async () => {
+  const { read, firstBuild } = await createProject({
+    "cluster.mvs": programWith(
+      'gitops flux; passwords "passwords.yaml" minio.accessKey minio.secretKey',
+      "storage minio { credentials given }",
+    ),
+  });
+  expect(firstBuild).toContain("create secret generic prod-passwords");
+  expect(read("deploy/prod/helm-release.yaml")).toMatch(/prod-values.*prod-passwords/s);
+});
+
+test.each(["k8s", "helm", "operator"])(
+  "a build for %s names new Secrets, and ends with the push",
+  async (target) => {
+    const { firstBuild, edit, milvusc } = await createProject({
+      "cluster.mvs": programWith("gitops flux", "", target),
+    });
+    expect(firstBuild).toMatch(/point Flux at the folder deploy\/prod.*commit and push\n$/s);
+
+    edit("cluster.mvs", "2.6.26", "2.6.27");
+    expect(await milvusc("build")).toMatch(/Next:\n {2}Then: +commit and push\n$/);
+    edit(
+      "cluster.mvs",
+      "2.6.27",
+      "2.6.27; storage minio { credentials generated secret prod-minio }",
+    );
+    expect(await milvusc("build")).toMatch(/create secret generic prod-minio.*commit and push\n$/s);
+  },
+);
+
+test("CI stops an edit after which Argo CD would find no chart", async () => {
+  const { edit, review } = await createProject({
+    "cluster.mvs": programWith("gitops argo-cd"),
+    "application.yaml": application,
+  });
+  edit("cluster.mvs", "gitops argo-cd", "");
+  expect(await review()).toContain("no longer finds the chart");
+});
+
+describe("valuesFrom in a render", () => {
+  const render = (name: string, text: string, namespace = "search") =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: ${namespace}}\n` +
+    `data:\n  values.yaml: |\n${text.replace(/^(?=.)/gm, "    ")}---\n` +
+    release(`  valuesFrom: [{kind: ConfigMap, name: ${name}}]\n`, "log: {level: info}\n");
+
+  expectCases({ "all.yaml": render("values-1", values) }, [
+    ["another hash", { "all.yaml": render("values-2", values) }, "counted"],
+    [
+      "a patch release",
+      { "all.yaml": render("values-2", values.replace("2.6.27", "2.6.28")) },
+      "passes",
+    ],
+    [
+      "another bucket",
+      { "all.yaml": render("values-2", values.replace("mode:", "bucketName: b, mode:")) },
+      "moved-objects",
+    ],
+    [
+      "a namesake in another namespace",
+      { "all.yaml": render("values-1", values, "other") },
+      "moved-objects",
+    ],
+  ]);
+});
