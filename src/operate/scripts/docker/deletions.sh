@@ -45,6 +45,7 @@ delete_moved_data() (
   state=$(state_of_roles)
   [ "$state" = running ] || abort "Milvus is not running, so the old data may be all that you have. Nothing was deleted."
   records=$(docker volume ls --quiet --filter "label=milvusc.moved=$project")
+  is_kept=
   for record in $records; do
     location=$(docker volume inspect --format '{{index .Labels "milvusc.location"}}' "$record")
     at_move=$(docker volume inspect --format '{{index .Labels "milvusc.fingerprint"}}' "$record")
@@ -59,9 +60,10 @@ delete_moved_data() (
       echo "The old data in $location is deleted."
     else
       echo "$location stays, because it has changed since the move, or a container mounts it."
-      echo "If you need none of its rows, delete it yourself, and run this command again."
+      is_kept=yes
     fi
   done
+  [ -z "$is_kept" ] || abort "Old data stays. If you need none of its rows, delete it yourself, and run this command again."
 )
 
 # The new name comes first, so that a half-deleted copy does not pass for a complete one.

@@ -75,10 +75,20 @@ test.each([
   const host = machine({ ...move, old: { ...move.old, "upgrade.sh": deletion } });
   host.succeed(asApply("sh move.sh"));
   host.succeed(between);
-  host.run(asApply("sh upgrade.sh delete-copy"));
-  expect(host.read(rows), host.log()).toBe(left);
+  const { status } = host.run(asApply("sh upgrade.sh delete-copy"));
+  expect([status, host.read(rows)], host.log()).toEqual([left === "" ? 0 : 1, left]);
   const markers = host.run('cat "$VOLUMES"/a-milvusc-moved-*/labels').output;
   expect(markers.includes("milvusc.location=a_etcd")).toBe(left !== "");
+});
+
+test("nothing is erased beside a writer that has started after the first check", () => {
+  const erasure = plan.old["upgrade.sh"].replace("run_delete_copy ;;", "erase_location a_etcd ;;");
+  const host = machine({ ...plan, old: { ...plan.old, "upgrade.sh": erasure } });
+  const { output } = host.run("sh upgrade.sh delete-copy");
+  expect([output, host.read(rows)]).toEqual([
+    expect.stringContaining("can write to a_etcd"),
+    "5\n",
+  ]);
 });
 
 test("a saved move outdates the record of `apply`, under the highest number of the engine", () => {
