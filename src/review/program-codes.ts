@@ -11,7 +11,7 @@ import { readCodes } from "../compiler/read/diagnostics.ts";
 import { rules } from "../compiler/rules/index.ts";
 import { ruleCodes } from "../compiler/rules/run.ts";
 import { syntaxCodes } from "../compiler/syntax/diagnostics.ts";
-import { changeCodes, refusedCodes, unexplainedCode } from "./changes/diagnostics.ts";
+import { changeCodes, includeCodes, refusedCodes, unexplainedCode } from "./changes/diagnostics.ts";
 import { fileCodes, projectCodes } from "./lint/diagnostics.ts";
 import { targetEntries } from "./targets.ts";
 
@@ -30,7 +30,7 @@ export const afterRules: readonly Group[] = [
   ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
   ["changes to a running cluster", changeCodes],
   ["IR files", irCodes],
-  ["YAML files", { ...readCodes, ...fileCodes, ...projectCodes }],
+  ["YAML files", { ...readCodes, ...fileCodes, ...projectCodes, ...includeCodes }],
 ];
 
 const codesOf = ([, table]: Group): string[] => Object.keys(table);

@@ -70,7 +70,14 @@ async function checkBesidePasswords(text: string): Promise<Found[]> {
   return JSON.parse((await milvusc("check", "a.mvs", "--format", "json")).slice(2)).diagnostics;
 }
 
+async function checkIncluded(text: string): Promise<Found[]> {
+  const files = { "a.mvs": text, "compose.yaml": "name: shop\ninclude: [milvus/compose.yaml]\n" };
+  const { output } = await milvusc(["check", "a.mvs", "--format", "json"], { files });
+  return JSON.parse(output).diagnostics;
+}
+
 async function check(text: string): Promise<Found[]> {
+  if (text.includes('out "milvus"; project')) return await checkIncluded(text);
   if (/out "\."; passwords /.test(text)) return await checkBesidePasswords(text);
   // In the memory host, a lone surrogate represents bytes that are not UTF-8.
   const input = text.replaceAll("\ufffd", "\udc80");

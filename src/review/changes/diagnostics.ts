@@ -116,8 +116,33 @@ export const changeCodes = defineCodes({
   },
 });
 
+/** `check` reports this too, because it needs no earlier output. */
+export const includeCodes = defineCodes({
+  "ignored-project": {
+    severity: "warning",
+    summary: "the Compose file that includes the output does not name the program's project",
+    why: "Volumes are named after the project, so under another name Milvus starts empty.",
+    help: "Write the program's `project` as `name:` at the top of the including file.",
+    source: "milvusc explain application",
+    messages: {
+      other: message`${"file"} includes this cluster, and runs as the project ${"project"}, not ${"ignored"}`,
+      unnamed: message`${"file"} includes this cluster, and takes the project's name from its folder`,
+    },
+    examples: {
+      wrong:
+        "// compose.yaml includes milvus/compose.yaml, and has `name: shop`.\n" +
+        'cluster a standalone < milvus 2.6.27; target compose { out "milvus"; project "wiki" } >',
+      right:
+        'cluster a standalone < milvus 2.6.27; target compose { out "milvus"; project "shop" } >',
+    },
+  },
+});
+
 export const comparisonCodes: readonly string[] = [
   ...Object.keys(changeCodes),
+  ...Object.keys(includeCodes),
+  // Only `apply` can tell whether this `allow` is needed.
+  "foreign-project",
   unexplainedCode,
   ...refusedCodes,
 ];

@@ -8,6 +8,7 @@ import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
 import { generated, type Snapshot } from "../changes/files/snapshot.ts";
 import { destinationsOf, fileOf } from "../guard/destinations.ts";
 import { checkMergedProject } from "../guard/merged-project.ts";
+import { checkProjectName } from "../guard/project-name.ts";
 import { checkTakenNames } from "../guard/taken-names.ts";
 import { hasApplication, readFolder, sourceFrom } from "../repository/files/folders.ts";
 import { targetEntries } from "../targets.ts";
@@ -21,7 +22,11 @@ export async function checkApplications(
   const findings: Diagnostic[] = [];
   for (const cluster of clusters)
     for (const output of await outputsBesideApplications(host, cluster, root))
-      findings.push(...(await checkMergedProject(output)), ...(await checkTakenNames(output)));
+      findings.push(
+        ...(await checkMergedProject(output)),
+        ...(await checkTakenNames(output)),
+        ...(await checkProjectName(output)),
+      );
   return findings;
 }
 

@@ -13,6 +13,7 @@ import { allowancesFor, diagnose } from "../changes/report.ts";
 import type { FolderComparison } from "./compare.ts";
 import type { FileState } from "./file-states.ts";
 import { checkMergedProject, mergedProjectOf } from "./merged-project.ts";
+import { checkProjectName } from "./project-name.ts";
 import type { BuildRequest } from "./request.ts";
 import { checkTakenNames } from "./taken-names.ts";
 import { undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
@@ -52,7 +53,7 @@ export async function verdictOn(
   const projects = new Map<string, MergedProject | undefined>();
   for (const output of new Set(outputs)) {
     diagnostics.push(...(await checkMergedProject(output)));
-    diagnostics.push(...(await checkTakenNames(output)));
+    diagnostics.push(...(await checkTakenNames(output)), ...(await checkProjectName(output)));
     const above = await applicationAbove(output);
     projects.set(`${output.cluster} ${output.target}`, await mergedProjectOf(output));
     if (above?.includes) includers.set(`${output.cluster} ${output.target}`, above.name);

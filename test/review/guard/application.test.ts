@@ -162,6 +162,29 @@ describe("the application includes the output", () => {
     expect(changes[0].message).toBe("the folder ./milvus/one is no longer used");
   });
 
+  test.each([
+    ["", "shop", "note"],
+    ["", "wiki", "warning"],
+    ["name: shop\n", "wiki", "warning"],
+    ["name: wiki\n", "wiki", undefined],
+  ])(
+    "with %j and the project %s, `name:` is asked for in a %s",
+    async (name, project, severity) => {
+      const { host, build } = shop({ "compose.yaml": name + including });
+      const ofBuild = await build(
+        program("", `out "shop/milvus"; project ${project}`),
+        "shop/milvus",
+      );
+      for (const { output, errors } of [ofBuild, await milvuscOn(host, ["check", "c.mvs"])]) {
+        expect(/(\w+)\[ignored-project\]/.exec(output + errors)?.[1]).toBe(severity);
+        expect((output + errors).includes(`Write \`name: ${project}\``)).toBe(
+          severity !== undefined,
+        );
+        expect(errors).not.toContain("Write `project");
+      }
+    },
+  );
+
   test("its project counts, whatever the program says", async () => {
     const { build } = shop({ "compose.yaml": including });
     expect((await build(standalone(), "shop/milvus")).errors).toMatch(

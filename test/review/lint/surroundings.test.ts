@@ -242,3 +242,21 @@ test.each(["restart:\u00a0", "restart\u00a0: "])("a no-break space is named in %
     "no-break",
   );
 });
+
+test.each([
+  ["default", 0],
+  ["front", 1],
+])("each role must reach etcd, also one on the network %s", async (network, times) => {
+  const role = (name, networks) =>
+    `${name}: { image: milvusdb/milvus:v2.6.27, command: [milvus, run, ${name}], networks: [${networks}], ` +
+    'environment: { ETCD_ENDPOINTS: "etcd:2379" } }';
+  const text = `services:
+  etcd: { image: quay.io/coreos/etcd:v3.5.25, command: "etcd --listen-client-urls http://0.0.0.0:2379" }
+  ${role("mixcoord", "default, front")}
+  ${role("proxy", network)}
+networks: { front: {} }
+`;
+  expect(await count({ "compose.yaml": text }, "Add `default` to the `networks` of proxy")).toBe(
+    times,
+  );
+});

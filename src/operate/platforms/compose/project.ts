@@ -19,7 +19,8 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
       `#      target compose { project ${project}; network default { members ${member} } }`,
       "# 2. Build into a subfolder. If the program has `out`, let it name that folder:",
       `#      ${buildCommand(rebuild.files, { ...rebuild.options, out: [folderIn(rebuild, "milvus/")] })}`,
-      `# 3. Add this line at the top of ${file}:`,
+      `# 3. Write these lines at the top of ${file}:`,
+      `#      name: ${project}`,
       "#      include: [milvus/compose.yaml]",
     ],
   };

@@ -4,6 +4,7 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
+import { settingsNamed } from "../../../compiler/model/target-settings.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { FoundChange } from "../kind.ts";
@@ -40,7 +41,10 @@ export async function effectOnApplication(
   const sharesProject =
     above?.view.mode === undefined && isSameResolved(above?.view.place.project, now.place.project);
   const outer = above && sharesProject ? clashesWithApplication(above.view, old, now) : [];
-  const warnings = above ? projectNameWarning(above, now) : [];
+  // guard/project-name.ts reports a `project` that the program has.
+  const isNamed =
+    after.resolved && settingsNamed(after.resolved.deployment, "compose", "project").length > 0;
+  const warnings = above && !isNamed ? projectNameWarning(above, now) : [];
   const foreign = await handWrittenAt(after);
   const view = foreign && (await sideOf(foreign)).view;
   if (foreign === undefined || view === undefined) {
@@ -110,6 +114,7 @@ function projectNameWarning({ name }: OuterApplication, now: ClusterView): reado
   if (written === undefined) return [];
   return [
     `${name} includes this cluster, so it runs in the project ${project}. Commands in its own folder would start ` +
-      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\``,
+      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\`, ` +
+      `and \`name: ${project}\` in ${name}`,
   ];
 }
