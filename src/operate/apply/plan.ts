@@ -19,6 +19,7 @@ import { findOutdatedData, type History, readHistory, type Sides } from "./recor
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
+import { findUndercutVersion, weighVersions } from "./record/versions.ts";
 import {
   confirmableCodes,
   downgradeCodes,
@@ -63,7 +64,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   const overruled = evidence && overruleUnstarted(found, unstarted, evidence, platform);
   const sides = overruled ?? found;
   const presence = measurePresence(sides);
-  const history = evidence && readHistory(evidence, sides);
+  const history = evidence && weighVersions(readHistory(evidence, sides), evidence);
 
   // Where no workload exists, only an object that cannot change is in the way.
   const hasWorkloads = (presence !== "none" && !overruled) || installed.hasOrphanedPods;
@@ -141,8 +142,17 @@ function compareWithHistory(
   const changes =
     presence === "whole" || isNew ? [] : compareSummaries(last, wanted, view, platform);
 
+  const newest = findUndercutVersion(history);
+  const downgrades = newest
+    ? compareSummaries({ ...wanted, milvus: newest }, wanted, view, platform)
+    : [];
+
   const outdated = findOutdatedData(history);
-  const others = changes.filter(
+  const ofData = [
+    ...downgrades.filter(({ code }) => downgradeCodes.includes(code)),
+    ...changes.filter(({ code }) => !newest || !downgradeCodes.includes(code)),
+  ];
+  const others = ofData.filter(
     (change) => !outdated.some(({ object }) => object === change.object),
   );
   return [...outdated, ...others].map((change) =>
@@ -156,7 +166,7 @@ function undoesStart({ code }: Change, history: History | undefined): boolean {
 
   const [ready, wanted] = [history.record?.ready, history.wanted.milvus];
   const wasNewerReady = ready !== undefined && wanted !== undefined && !isAtLeast(wanted, ready);
-  return history.source !== "workloads" || wasNewerReady;
+  return history.source !== "workloads" || wasNewerReady || history.doubt !== undefined;
 }
 
 /** Returns the plan with the results of further checks. */

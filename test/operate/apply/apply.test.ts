@@ -152,7 +152,7 @@ describe.each(targets)("%s", (target) => {
     await expectRefusal(
       world,
       target === "compose"
-        ? /these files run as the project shop/
+        ? /the data is in the project shop/
         : /namespace shop becomes other.*code: data-left-behind/s,
     );
   });

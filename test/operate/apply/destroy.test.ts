@@ -128,6 +128,36 @@ test("a cluster that was never installed is offered no PVC of its neighbour", as
   expect(said).not.toContain("delete");
 });
 
+test("an external volume is not offered for deletion", async () => {
+  const world = new World(program("compose", "", { block: 'data etcd "brought" external' }));
+  world.docker.volumes.set("brought", {});
+  expect((await world.apply()).exit).toBe(0);
+
+  const [command] = /docker volume rm .*/.exec((await world.destroy(["--dry-run"])).output);
+  expect(command).toContain("shop_minio");
+  expect(command).not.toContain("brought");
+});
+
+test("what a stopped project has taken over is not offered for deletion", async () => {
+  const world = installed.compose.copy();
+  const { volumes } = world.docker;
+  const labels = volumes.get([...volumes.keys()].find((name) => name.includes("-record-")));
+  const record = JSON.parse(labels["milvusc.content"]);
+  record.owned.folders = ["/other/left", "/other/taken"];
+  labels["milvusc.content"] = JSON.stringify(record);
+
+  for (const disk of record.cluster.stores.flatMap(({ disks }) => disks))
+    Object.assign(disk, { kind: "folder", source: "/other/taken/etcd" });
+  volumes.set("wiki-milvusc-record-9", {
+    "milvusc.record": "wiki",
+    "milvusc.content": JSON.stringify(record),
+  });
+
+  const { output } = await world.destroy(["--dry-run"]);
+  expect(output).toContain("rm -rf /other/left");
+  expect(output).not.toContain("/other/taken");
+});
+
 test("`rm -rf` names a store's folder only if nothing else is in it", async () => {
   const world = installed.compose.copy();
   const bind = (Source) => ({ Type: "bind", Name: undefined, Source });

@@ -1,10 +1,11 @@
-/** Which checkouts may take over a Compose project that only the cluster's name has named. Git is real. */
+/** Which checkouts may take over a Compose project. Git is real. */
 import { execFileSync, spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import paths from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { createMachine } from "../../../src/base/host/machine.ts";
+import { createNodeHost } from "../../../src/base/host/node.ts";
 import { Checkouts } from "../../../src/operate/apply/record/namesakes.ts";
 
 const top = fs.realpathSync(fs.mkdtempSync(paths.join(tmpdir(), "milvusc-namesakes-")));
@@ -18,14 +19,18 @@ git -C wiki remote add origin git@example.com:team/wiki.git
 git -C job remote add origin https://token@example.com:8443/team/shop
 git clone -q shop fork; git -C fork remote remove origin; commit fork 3
 git clone -q --depth 1 "file://$PWD/fork" shallow
-mkdir plain copy other; echo a >plain/compose.yaml; echo a >copy/compose.yaml; echo b >other/compose.yaml`;
+mkdir plain other shop/prod shop/staging fork/staging
+for folder in shop/prod shop/staging fork/staging; do echo 'cluster dev standalone <>' >$folder/cluster.mvs; done
+cp shop/prod/cluster.mvs shop/prod/test.mvs
+git -C shop worktree add -q ../worktree; cp -R shop/prod shop/staging worktree`;
 execFileSync("sh", ["-ec", setUp], { cwd: top, env });
 
+const written = [{ name: "project" }];
+
 function open(name, compose = []) {
-  const folder = paths.join(top, name);
-  const origins = { placeOf: () => ({ source: { name: `${folder}/cluster.mvs` } }) };
-  const read = (path) =>
-    fs.existsSync(path) ? { text: fs.readFileSync(path, "utf8") } : undefined;
+  const program = paths.join(top, name, name.endsWith(".mvs") ? "" : "cluster.mvs");
+  const folder = paths.dirname(program);
+  const origins = { placeOf: () => ({ source: { name: program } }) };
   const runGit = (words) => {
     const { status, stdout: output } = spawnSync("git", words, { env, encoding: "utf8" });
     return { status, output };
@@ -34,11 +39,11 @@ function open(name, compose = []) {
     name: "dev",
     paths,
     folder,
-    main: { path: `${folder}/compose.yaml`, text: "edited" },
-    built: { resolved: { origins, deployment: { targets: { compose } } }, read },
+    main: { path: `${folder}/compose.yaml` },
+    built: { resolved: { origins, deployment: { targets: { compose } } } },
     engine: { tools: { environment: { machine: createMachine("") } } },
   };
-  return new Checkouts(project, { paths, runGit });
+  return new Checkouts(project, { ...createNodeHost(), runGit });
 }
 
 test.each([
@@ -48,28 +53,47 @@ test.each([
   ["shop", "shallow", true],
   ["job", "shop", true],
 ])("%s after %s: %s, also once that checkout is gone", (name, first, mayTakeOver) => {
-  const recorded = open(first).describe();
+  const recorded = open(first).describe([]);
   for (const folder of [recorded.folder, `${top}/gone`])
-    expect(open(name).refuseNamesake([], { ...recorded, folder }, true).length === 0).toBe(
-      mayTakeOver,
-    );
+    expect(open(name).refuseNamesake([], { ...recorded, folder }).length === 0).toBe(mayTakeOver);
 });
 
 test.each([
-  ["copy", "plain", true],
   ["other", "plain", false],
   ["other", "shop", false],
   ["other", "renamed", true],
 ])("without Git, %s after %s: %s", (name, first, mayTakeOver) => {
-  expect(open(name).refuseNamesake([], open(first).describe(), true).length === 0).toBe(
+  expect(open(name).refuseNamesake([], open(first).describe([])).length === 0).toBe(mayTakeOver);
+});
+
+test.each([
+  ["wiki", "shop", false],
+  ["shop/staging", "shop/prod", false],
+  ["shop/prod/test.mvs", "shop/prod", false],
+  ["worktree/staging", "shop/prod", false],
+  ["worktree/prod", "shop/prod", true],
+  // There, the program has moved.
+  ["fork/staging", "shop/prod", true],
+  ["other", "plain", true],
+  ["other", "shop", true],
+])("with a written project, %s after %s: %s", (name, first, mayTakeOver) => {
+  expect(open(name, written).refuseNamesake([], open(first).describe([])).length === 0).toBe(
     mayTakeOver,
   );
 });
 
-test("a written project takes over, and deleted data has no owner", () => {
-  const recorded = open("shop").describe();
-  expect(open("wiki", [{ name: "project" }]).refuseNamesake([], recorded, true)).toEqual([]);
-  expect(open("wiki").refuseNamesake([], recorded, false)).toEqual([]);
+test("a record of 0.11 tells two programs apart, also once its checkout is gone", () => {
+  execFileSync("sh", ["-ec", "git clone -q shop build; mkdir build/prod"], { cwd: top, env });
+  const { folder, file, marks } = open("build/prod").describe([]);
+  fs.rmSync(`${top}/build`, { recursive: true });
+
+  const refusals = ["shop/prod", "shop/staging"].map((name) =>
+    open(name, written).refuseNamesake([], { folder, file, marks }),
+  );
+  expect(refusals).toMatchObject([
+    [],
+    [{ reason: expect.stringContaining("shop/prod/cluster.mvs") }],
+  ]);
 });
 
 test.each([
@@ -86,6 +110,6 @@ test.each([
     execFileSync("sh", ["-ec", `${commit}; ${script}`], { cwd, env });
     return open(paths.basename(cwd));
   };
-  const recorded = openAfter(first).describe();
-  expect(openAfter(second).refuseNamesake([], recorded, true).length === 0).toBe(mayTakeOver);
+  const recorded = openAfter(first).describe([]);
+  expect(openAfter(second).refuseNamesake([], recorded).length === 0).toBe(mayTakeOver);
 });

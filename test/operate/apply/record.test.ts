@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
+import { milvuscOn } from "../../support/command-line.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 const recordTitle = "ConfigMap milvusc-record-shop";
@@ -112,7 +113,7 @@ describe.each(targets)("%s", (target) => {
   test("the remedy leads back to the version that ran", async () => {
     const world = stop(await installed(base));
     world.clone(withVersion("3.0.6"));
-    const [, version] = /is stopped\. .*`milvus (.*)`/.exec((await world.apply()).errors);
+    const [, version] = /ran last,\s+with\s+`milvus\s(.*)`/.exec((await world.apply()).errors);
     world.clone(withVersion(version));
     expect((await succeed(world)).output).toContain(`${target}: starts again, with its data`);
   });
@@ -123,6 +124,31 @@ describe.each(targets)("%s", (target) => {
     const { exit, said } = await world.apply(["--yes", "--upgrade", "in-place"]);
     expect(exit, said).toBe(0);
     expect(await verdict(stop(world), withVersion("2.4.23"))).toBe("older-milvus");
+  });
+
+  test("in doubt, the newer output comes first, and can be taken back", async () => {
+    const world = stop(await installed(base));
+    world.edit(withVersion("3.0.6"));
+    await milvuscOn(world.host, ["build"]);
+    const advice =
+      /earlier output \S+ has 3.0.6, and the record has 2.6.27 If Milvus 3.0.6 has run/;
+    const say = async (...words) => (await world.apply(words)).errors.replace(/\s+/g, " ");
+    expect(await say("--yes")).toMatch(advice);
+    expect(await say("--yes", "--upgrade", "copy")).toMatch(advice);
+    world.edit(base);
+    expect(await say("--yes", "--upgrade", "in-place")).toMatch(advice);
+
+    world.clone(base);
+    await milvuscOn(world.host, ["build", "--new-cluster"]);
+    await succeed(world);
+  });
+
+  test("in doubt, a ready Milvus settles the version", async () => {
+    const world = await installed(base);
+    world.edit(withVersion("3.0.6"));
+    await milvuscOn(world.host, ["build"]);
+    world.edit(base);
+    expect(await verdict(world)).toBe("");
   });
 
   test("a patch of a stopped cluster says that there is no way back", async () => {
@@ -187,6 +213,49 @@ test.each(["compose", "helm"])(
     expect(await verdict(stop(world), first)).toBe("data-left-behind");
   },
 );
+
+test("in doubt, the label of a Service counts, also after `destroy`", async () => {
+  const world = await installed(program("k8s"));
+  world.kubernetes.patch("Service standalone", {
+    metadata: { labels: { "app.kubernetes.io/version": "v3.0.6" } },
+  });
+  for (const title of ["StatefulSet standalone", "Pod standalone-0"])
+    world.kubernetes.remove(title);
+  expect(await verdict(world, program("k8s", "", { version: "3.0.6" }))).toBe("");
+  expect(await verdict(world, program("k8s"))).toBe("older-milvus");
+
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+  expect(await verdict(world)).toBe("older-milvus");
+});
+
+test("in doubt, an older Milvus that has crashed does not overrule the record", async () => {
+  const world = await installed(program("compose", "", { version: "3.0.6" }));
+  world.docker.containers = (await installed(program("compose"))).docker.containers;
+  world.docker.named("shop-standalone-1").State.Status = "exited";
+  expect(await verdict(world, program("compose"))).toBe("older-milvus");
+
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+  expect(await verdict(world)).toBe("older-milvus");
+});
+
+test("`allow foreign-project` takes a cluster over once", async () => {
+  const world = await installed(program("compose"));
+  const apply = async (file, statements = "") => {
+    world.host.writeFile(
+      file,
+      program("compose", statements).replace("deploy", file.replace(".mvs", "")),
+    );
+    const { output } = await world.apply([file, "--yes", "--format=json"]);
+    return JSON.parse(output)
+      .refusals.map(({ code }) => code)
+      .join();
+  };
+  expect(await apply("a.mvs")).toBe("foreign-project");
+  expect(await apply("a.mvs", 'allow foreign-project "first"')).toBe("");
+  expect(await apply("a.mvs")).toBe("");
+  expect(await apply("b.mvs", 'allow foreign-project "second"')).toBe("");
+  expect(await apply("a.mvs", 'allow foreign-project "first"')).toBe("foreign-project");
+});
 
 test("`allow manual-step` confirms one password", async () => {
   const world = await installed(program("compose"));
@@ -378,9 +447,7 @@ test.each(["querynode", "mixcoord"])(
     const { Config } = world.docker.containers.find(({ Name }) => Name.includes(role));
     Config.Env.push("ETCD_ROOTPATH=other");
     Config.Labels["com.docker.compose.config-hash"] = "edited";
-    expect((await world.apply()).errors).toMatch(
-      /plain commands.*allow data-left-behind for etcd/s,
-    );
+    expect((await world.apply()).errors).toMatch(/by\s+hand.*allow data-left-behind for etcd/s);
     expect(
       await verdict(world, text.replace("<", '< allow data-left-behind for etcd "a typo";')),
     ).toBe("");
@@ -431,10 +498,10 @@ test("the refusal says if plain commands have changed the stores, and not the pr
   const wrong = program("compose", "config { minio.bucketName wrong }");
   const edited = world.copy();
   edited.clone(wrong);
-  expect((await edited.apply()).errors).not.toContain("plain commands");
+  expect((await edited.apply()).errors).not.toContain("installed others");
 
   world.docker.containers = (await installed(wrong)).docker.containers;
-  expect((await world.apply()).errors).toContain("plain commands have installed others");
+  expect((await world.apply()).errors).toContain("installed others");
 });
 
 test("a patch release says whether its rows were compared", async () => {

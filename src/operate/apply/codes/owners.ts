@@ -41,7 +41,7 @@ export const ownerRefusals = {
     why: "Its containers would be replaced, and this Milvus would start on its volumes.",
     help:
       "Give this cluster another `project` in `target compose`. " +
-      "If it is the same cluster, write the present name as its `project`.",
+      'If it is the same cluster, `allow foreign-project "REASON"` lets `apply` take it over once.',
   },
   "foreign-release": {
     summary: "the Helm release of this name has another chart",
@@ -60,7 +60,8 @@ export const ownerRefusals = {
     why: "Volumes carry the project's name, so Milvus would start without its data.",
     help:
       "Write the former name as `project` in `target compose`, or copy the data with `milvusc apply --move`. " +
-      "If a move is unfinished, finish it first.",
+      "With `include`, write that name as `name:` in the including file too. If a move is unfinished, finish it first. " +
+      'To start empty, run `milvusc destroy` under the former name, and write `allow data-left-behind "REASON"`.',
   },
   "network-in-use": {
     summary: "a Docker network must be created anew, and has other containers",

@@ -11,6 +11,7 @@ import { labelOf } from "../../running/docker/objects.ts";
 import { isFromCheckout, listComposeFiles } from "../../running/docker/origin.ts";
 import type { Refusal } from "../installer.ts";
 import { listOwnSources, resolveFolder } from "../record/docker.ts";
+import { refuseOtherName } from "../record/renames.ts";
 import { isStore } from "./leftovers.ts";
 import {
   type EngineContainer,
@@ -58,17 +59,8 @@ export function refuseOtherProject(
   const renamed = outsiders.find(
     (other) => other.project !== name && isMilvus(other.raw) && isFromHere(other, project),
   );
-  if (affected.length === 0 && renamed !== undefined)
-    return [
-      {
-        code: "other-project",
-        reason: `these files run as the project ${renamed.project}, and ${name} would start without its data`,
-        remedy: [
-          `Write \`target compose { project "${renamed.project}" }\`.`,
-          'To start empty, run `milvusc destroy` under the old name, and write `allow data-left-behind "REASON"`.',
-        ],
-      },
-    ];
+  if (affected.length === 0 && renamed?.project !== undefined)
+    return [refuseOtherName(project, renamed.project)];
 
   // Compose knows containers only by their project, so it would replace those of a namesake.
   const foreign = affected.find(({ raw }) => !hasLostFiles(raw, engine.tools.environment.machine));
@@ -138,10 +130,7 @@ export function refuseDataInUse(
         ({ name }): Refusal => ({
           code: "data-in-use",
           reason: `the container ${name}, which is not of the project ${project.name}, has its data in ${source}`,
-          remedy: [
-            "Give this cluster its own `data` in `target compose`.",
-            "If it replaces the other cluster, first remove the containers of that one.",
-          ],
+          remedy: ["Give this cluster its own `data` in `target compose`."],
         }),
       ),
   );
@@ -163,9 +152,11 @@ export function describeTakeOver(
   const elsewhere = containers.filter((container) => !isFromHere(container, project));
   const folder = elsewhere[0]?.folder;
   const isFirstChange = folder !== undefined && elsewhere.length === containers.length;
-  const notes = isFirstChange
-    ? [`The project was started from ${folder}. This checkout takes it over.`]
-    : [];
+  // Unchanged containers keep the name of a folder that has been renamed.
+  const notes =
+    isFirstChange && project.engine.tools.environment.machine.statusOf(folder) !== null
+      ? [`The project was started from ${folder}. This checkout takes it over.`]
+      : [];
 
   const mounts = elsewhere
     .filter(({ service }) => replaced.includes(service))

@@ -71,7 +71,9 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
     differences.some(({ before }) => before?.stamp !== undefined) ||
     folders.some(({ outputs }) => outputs.some(({ states }) => states[0]?.before !== undefined));
   const hasData = plan.history !== undefined && plan.history.existing.length > 0;
-  if (!hasEarlierOutput || hasData || plan.refusals.length > 0) return [];
+  // On this computer, `build` and then a first `apply` is the usual way.
+  const isLocal = plan.history?.survey.checkout?.isLocal;
+  if (!hasEarlierOutput || hasData || isLocal || plan.refusals.length > 0) return [];
   return [
     `earlier output exists, but nothing is installed in ${session.installer.subject}. ` +
       "If the cluster runs elsewhere, name its `context` in the target block.",

@@ -1,19 +1,16 @@
 /** Reads the record beside the data for each plan, and says when a run writes it. record/README.md explains it. */
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import { versionOf } from "../../../review/changes/kinds/versions.ts";
 import { type Command, Failure } from "../../running/tools.ts";
-import {
-  type Destruction,
-  type Installed,
-  nothingInstalled,
-  type OwnData,
-  type Refusal,
-} from "../installer.ts";
+import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses, findUse } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
+import type { NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -31,38 +28,39 @@ export async function readInstalled(session: Session): Promise<Installed> {
   if (before === undefined && steps.length === 0 && refusals.length > 0) return installed;
 
   const isForeign = refusals.some(({ code }) => code === "foreign-project");
-  const namesake = isForeign ? [] : refuseNamesake(survey);
+  const namesake = isForeign || mayTakeOver(session, survey) ? [] : refuseNamesake(survey);
   if (namesake.length > 0) return { ...nothingInstalled, refusals: namesake };
 
   const earlier = await summarizeEarlierOutput(session, survey);
   const isNew = before === undefined && refusals.length === 0;
   return {
     ...installed,
-    refusals: isNew ? refuseRename(session, survey) : refusals,
-    evidence: { survey, earlier },
+    refusals: isNew && survey.checkout ? survey.checkout.refuseRename() : refusals,
+    evidence: { survey, earlier, output: readOutputVersion(session, earlier) },
   };
 }
 
-/** Containers show the rename of a running project, and only its record that of a stopped one. */
-function refuseRename({ built }: Session, { checkout }: Survey): readonly Refusal[] {
-  const former = checkout?.formerProject;
-  if (former === undefined) return [];
+/** Returns whether the program has an `allow foreign-project` that no earlier run has had. */
+export function mayTakeOver({ built }: Session, { record, formerAllows = [] }: Survey): boolean {
+  return built.resolved.deployment.allowances
+    .filter(({ code }) => code === "foreign-project")
+    .some((allowance) => findUse(allowance, record?.allows ?? formerAllows) === undefined);
+}
 
-  const isAllowed = built.resolved.deployment.allowances
-    .filter(({ code, component }) => code === "data-left-behind" && component === undefined)
-    .some((allowance) => findUse(allowance, former.allows) === undefined);
-  if (isAllowed) return [];
+/** The guard does not read earlier output that equals the new files, so `earlier` is then missing. */
+function readOutputVersion(
+  { planned, built }: Session,
+  earlier: Summary | undefined,
+): NamedVersion | undefined {
+  const [output] = planned.plan.folders.flatMap(({ outputs }) => outputs);
+  const { project } = built.view.place;
+  const isSameProject = earlier?.place.project === (project && currentText(project));
 
-  return [
-    {
-      code: "other-project",
-      reason: `these files have run as the project ${former.name}, and the new one would start without its data`,
-      remedy: [
-        `Write \`target compose { project "${former.name}" }\`.`,
-        'To start empty instead, write `allow data-left-behind "REASON"` into the cluster, with a new reason.',
-      ],
-    },
-  ];
+  const isUnchanged = output?.states[0]?.state === "unchanged";
+  const version = earlier ? isSameProject && earlier.milvus : isUnchanged && versionOf(built.view);
+  return version && output
+    ? { version, source: "output", title: `the earlier output ${output.main}` }
+    : undefined;
 }
 
 /** Records the program as what runs on the data. Call it before the first step, so that no kill can hide a start. */
@@ -163,8 +161,13 @@ export async function recordInstalled(
     return;
   }
 
+  // This run deletes the labels, and replaces the record. The output stays, and speaks for itself.
+  const newer = history?.doubt?.newer.find(
+    ({ source }) => source === "record" || source === "label",
+  );
   const milvus =
-    history?.source === "record" ? cluster.milvus : chooseVersion(images, cluster, survey);
+    newer?.version ??
+    (history?.source === "record" ? cluster.milvus : chooseVersion(images, cluster, survey));
   const record = advanceRecord(previous, { ...cluster, milvus }, survey);
   const next = { ...record, owned: joinOwned(data, record.owned) };
   if (!isCurrent(survey.record, next))
@@ -200,16 +203,22 @@ function chooseVersion(
   return versions.at(-1) ?? (isRecorded ? record?.cluster.milvus : cluster.milvus);
 }
 
-function describeStart({ built, request }: Session, { history, difference }: Plan): DataRecord {
+function describeStart(session: Session, { history, difference }: Plan): DataRecord {
   if (history === undefined) throw new Error("the plan was made without the record");
-  const { survey, wanted } = history;
+  const { built, request } = session;
+  const { survey, wanted, last } = history;
   const { allowances } = built.resolved.deployment;
 
   // A rollback or a move puts the same data into new PVCs.
   const isRefilled = request.procedure === "--rollback" || request.procedure === "--move";
   const record = advanceRecord(isRefilled ? survey.record : history.record, wanted, survey);
+  const isUpgrade = last.milvus && wanted.milvus && compareVersions(last.milvus, wanted.milvus) < 0;
+  // The former owner's marks go, or it could take the cluster back unasked.
+  const isTakenOver = mayTakeOver(session, survey) && refuseNamesake(survey).length > 0;
   return {
     ...record,
+    ...(survey.isReady && isUpgrade && { ready: last.milvus }),
+    ...(isTakenOver && { checkout: survey.checkout?.describe() }),
     allows: addUses(record.allows, allowances, difference.changes, wanted),
   };
 }
@@ -218,10 +227,10 @@ function markReady(record: DataRecord): DataRecord {
   return { ...record, ready: record.cluster.milvus, allows: closeUses(record.allows) };
 }
 
-/** Another checkout alone is no reason to write. */
+/** A new commit alone is no reason to write. Another path is, because the program may have moved. */
 function isCurrent(stored: DataRecord | undefined, next: DataRecord): boolean {
   const [old, now] = [stored, next].map((record) =>
-    JSON.parse(JSON.stringify({ ...record, checkout: undefined })),
+    JSON.parse(JSON.stringify({ ...record, checkout: { ...record?.checkout, marks: undefined } })),
   );
   return isSame(old, now);
 }

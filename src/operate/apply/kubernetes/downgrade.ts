@@ -8,6 +8,7 @@ import { known, resolvedOf } from "../../../compiler/read/value.ts";
 import { versionOf as versionOfView } from "../../../review/changes/kinds/versions.ts";
 import { conditionOf, isObserved, type KubeObject } from "../../running/kubernetes/objects.ts";
 import type { Built, Refusal } from "../installer.ts";
+import { NamespaceRecords } from "../record/kubernetes.ts";
 import { downgradeRefusal } from "../refusals.ts";
 import { lacksImage, listStatuses, parsePodSpec, selectPods } from "./checks/pods.ts";
 import { milvusIn, type Namespace } from "./namespace.ts";
@@ -65,11 +66,51 @@ export async function readDowngrade(
   if (newer === undefined) return { refusals: [], isHarmless: false };
 
   const isHeldUp = pods.length > 0 ? !pods.some(hasStarted) : upgraded.every(cannotCreatePods);
-  const isUnpulled = pods.flatMap(listStatuses).some(lacksImage);
   const isHarmless =
-    isHeldUp && (isUnpulled || (await isFirstAttempt(namespace, upgraded, isNewer)));
+    isHeldUp &&
+    !upgraded.some((workload) => hasRolledOut(workload, selectPods(workload, pods))) &&
+    (await isFailedEdit(namespace, { upgraded, pods, isNewer }, versionIn(newer)));
   const refusals = isHarmless ? [] : [downgradeRefusal(`${versionIn(newer)} becomes ${wanted}`)];
   return { refusals, isHarmless };
+}
+
+/** So soon after a StatefulSet, its controller has created its first pods. */
+const creationSeconds = 10;
+
+/** An evicted pod waits as a new one does. The controller still knows that the template has been ready. */
+function hasRolledOut(workload: KubeObject, pods: readonly KubeObject[]): boolean {
+  const { kind, spec, status } = workload;
+  if (spec?.replicas === 0) return false;
+  if (kind === "Deployment")
+    return conditionOf(workload, "Progressing")?.reason === "NewReplicaSetAvailable";
+
+  // The first revision of a StatefulSet is its current one before any pod has started.
+  const createdAt = ({ metadata }: KubeObject): number =>
+    Date.parse(String(metadata.creationTimestamp)) / 1000;
+  const hasFirstPods =
+    workload.metadata.generation === 1 &&
+    pods.every((pod) => createdAt(pod) - createdAt(workload) < creationSeconds);
+  return status?.currentRevision === status?.updateRevision && !hasFirstPods;
+}
+
+interface NewerMilvus {
+  readonly upgraded: readonly KubeObject[];
+  readonly pods: readonly KubeObject[];
+  isNewer(object: KubeObject): boolean;
+}
+
+/** A pending pod proves nothing. Its image must be missing, or `apply` must have begun it and never seen it ready. */
+async function isFailedEdit(
+  namespace: Namespace,
+  newer: NewerMilvus,
+  version: string | undefined,
+): Promise<boolean> {
+  const { record } = await new NamespaceRecords(namespace).survey();
+  const isBegun = record?.cluster.milvus === version && record?.ready !== version;
+  const isUnpulled = newer.pods.flatMap(listStatuses).some(lacksImage);
+
+  if (isBegun && isUnpulled) return true;
+  return (isBegun || isUnpulled) && (await isFirstAttempt(namespace, newer));
 }
 
 /** For a workload without a pod of its template. One that was scaled to 0 may have run. */
@@ -87,8 +128,7 @@ function cannotCreatePods(workload: KubeObject): boolean {
 /** Pods also wait if the newer Milvus ran, and a later edit has stopped it. Then an earlier revision has it too. */
 async function isFirstAttempt(
   namespace: Namespace,
-  upgraded: readonly KubeObject[],
-  isNewer: (object: KubeObject) => boolean,
+  { upgraded, isNewer }: NewerMilvus,
 ): Promise<boolean> {
   const command = namespace.kubectl("get", "replicasets,controllerrevisions", "--output=json");
   const { items } = await namespace.tools.readAs(revisions, command);

@@ -46,7 +46,9 @@ export async function runProcedure(
   session: Session,
   option: ProcedureOption,
 ): Promise<Outcome | undefined> {
-  const namesake = refuseNamesake(await session.installer.records.survey());
+  // The plain `apply` that follows checks this itself, and only it can take a cluster over.
+  const namesake =
+    option === "--upgrade in-place" ? [] : refuseNamesake(await session.installer.records.survey());
   if (namesake.length > 0) return refuse(session, namesake);
 
   const cluster = await readCluster(session);
@@ -62,7 +64,11 @@ export async function runProcedure(
   if (cluster.state.lock?.procedure.isUnfinished) session.installer.lock.followsKilledRun = true;
   const decision = await choice.decide(cluster);
   if (decision.kind === "skip") return await skipProcedure(cluster, option, decision.why);
-  if (decision.kind === "refuse") return refuse(session, [decision.refusal]);
+  if (decision.kind === "refuse") {
+    const { refusal } = decision;
+    const plan = refusal.code === "not-installed" && (await readSettledPlan(cluster, []));
+    return refuse(session, plan ? explainRefusals([refusal], plan) : [refusal]);
+  }
 
   const { procedure } = decision;
   const plan = await readPlan(cluster, procedure);

@@ -7,7 +7,7 @@ import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
 import { rootPasswordKey } from "./passwords.ts";
 
-export const singleUseCodes = ["data-left-behind", "manual-step"];
+export const singleUseCodes = ["data-left-behind", "manual-step", "foreign-project"];
 
 /** Returns whether an earlier run has had this `allow`. */
 export function isUsedUp(allowance: Allowance, history: History | undefined): boolean {

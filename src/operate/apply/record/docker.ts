@@ -4,18 +4,28 @@
  */
 
 import type { Host } from "../../../base/host/host.ts";
+import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { dockerLabelsOf } from "../../../compiler/model/target-settings.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
+import { containerOf } from "../../doctor/collect/inspect.ts";
+import { isMilvus } from "../../doctor/collect/survey.ts";
 import { absolutePath } from "../../doctor/running.ts";
 import { runsOn } from "../../running/docker/info.ts";
-import { projectLabel, type Volume } from "../../running/docker/objects.ts";
+import { isOneOff, projectLabel, type Volume } from "../../running/docker/objects.ts";
 import { failureOf } from "../../running/tools.ts";
-import { isEmittedName } from "../compose/leftovers.ts";
 import type { Project } from "../compose/project.ts";
 import { printCommand } from "../steps/print.ts";
-import { type DataRecord, type Holder, parseRecord, printRecord, requireRecord } from "./format.ts";
+import {
+  type DataRecord,
+  type DiskSummary,
+  type Holder,
+  parseRecord,
+  printRecord,
+  requireRecord,
+} from "./format.ts";
 import { Checkouts } from "./namesakes.ts";
 import { listDisks, type Records, type Survey, withoutOutdated } from "./records.ts";
+import { findIgnoredProject, refuseRename, selectVolumes } from "./renames.ts";
 import { summarizeView } from "./summary.ts";
 
 const recordLabel = "milvusc.record";
@@ -34,9 +44,15 @@ export class ProjectRecords implements Records {
 
   async survey(): Promise<Survey> {
     const { engine, name } = this.#project;
-    const [{ names, records, moves }, containers] = await Promise.all([
+    const ignored = findIgnoredProject(this.#project, this.#checkouts);
+    const listMilvus = async (project: string) =>
+      (await engine.containers(`${projectLabel}=${project}`)).filter(
+        (raw) => isMilvus(raw) && !isOneOff(raw),
+      );
+    const [{ names, records, moves }, containers, ofIgnored] = await Promise.all([
       this.#readVolumes(),
-      engine.containers(`${projectLabel}=${name}`),
+      listMilvus(name),
+      ignored === undefined ? [] : listMilvus(ignored),
     ]);
 
     const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
@@ -46,34 +62,51 @@ export class ProjectRecords implements Records {
     const isForeign = volume !== undefined && !this.#isOwn(volume);
     const moved = moves.flatMap((move) => this.#readLocation(move) ?? []);
     const unmoved = names.filter((other) => !moved.includes(other));
-    const former = volume
-      ? undefined
-      : records.findLast((other) => this.#isFromOurFile(other, unmoved));
+    const roles = containers.map((raw) => containerOf(raw));
     return {
       ...withoutOutdated(record),
       holder,
       isForeign,
       moved,
-      named: names.filter(
-        (other) => other.startsWith(`${name}_`) && isEmittedName(other.slice(name.length + 1)),
+      taken: records
+        .filter((other) => !this.#isOwn(other))
+        .flatMap(({ Labels }) => parseRecord(Labels?.[contentLabel]) ?? [])
+        .flatMap(({ cluster }) => listDisks(cluster).map(({ source }) => source)),
+      named: selectVolumes(names, name),
+      isReady: roles.some(
+        ({ state, health = "healthy" }) => state === "running" && health === "healthy",
       ),
+      tags: roles.map((role) => ({
+        tag: releaseOf(role.image),
+        source: "container",
+        title: `the container ${role.name}`,
+      })),
       find: ({ kind, source }) => {
         const exists = kind === "folder" ? this.#hasFiles(source) : names.includes(source);
         return exists === undefined ? undefined : exists ? [{ name: source }] : [];
       },
       resolveFolder: (path) => resolveFolder(this.#project, path),
       checkout: {
-        formerProject: former && {
-          name: former.Labels?.[recordLabel] ?? "",
-          allows: parseRecord(former.Labels?.[contentLabel])?.allows ?? [],
-        },
-        describe: () => this.#checkouts.describe(),
+        isLocal: sharesFiles(this.#project),
+        describe: () => this.#checkouts.describe(containers),
         refuseNamesake: (hasData) =>
           this.#checkouts.refuseNamesake(
             containers,
-            isForeign ? undefined : record?.checkout,
-            hasData,
+            hasData && !isForeign ? record?.checkout : undefined,
           ),
+        refuseRename: () => {
+          const others = this.#selectFilled(records, unmoved);
+          const hasOwnData = others.some(({ cluster }) => cluster.place.project === name);
+          // A record that shares our data is compared with the program.
+          if (hasOwnData || (isForeign && ignored === undefined)) return [];
+
+          const surroundings = {
+            volumes: unmoved,
+            records: others,
+            hasIgnoredMilvus: ofIgnored.length > 0,
+          };
+          return refuseRename(this.#project, this.#checkouts, surroundings);
+        },
       },
     };
   }
@@ -135,11 +168,13 @@ export class ProjectRecords implements Records {
     );
   }
 
-  /** Whether its project was started from our Compose file, and has data in one of these volumes. */
-  #isFromOurFile({ Labels }: Volume, volumes: readonly string[]): boolean {
-    const record = parseRecord(Labels?.[contentLabel]);
-    if (record?.checkout?.file !== this.#checkouts.file) return false;
-    return listDisks(record.cluster).some(({ source }) => volumes.includes(source));
+  /** Returns the records that have data in one of these volumes, or in a folder. */
+  #selectFilled(records: readonly Volume[], volumes: readonly string[]): readonly DataRecord[] {
+    const exists = ({ kind, source }: DiskSummary): boolean =>
+      kind === "folder" ? this.#hasFiles(source) !== false : volumes.includes(source);
+    return records
+      .flatMap(({ Labels }) => parseRecord(Labels?.[contentLabel]) ?? [])
+      .filter((record) => listDisks(this.#followRename(record).cluster).some(exists));
   }
 
   #describe({ Name }: Volume): Holder {
@@ -166,11 +201,13 @@ export class ProjectRecords implements Records {
 
   /** A checkout may have been renamed with its data folders inside. */
   #followRename(record: DataRecord): DataRecord {
-    const former = record.checkout?.folder;
+    const former = record.checkout && withSlashes(record.checkout.folder);
     if (former === undefined) return record;
 
-    const follow = (path: string): string => {
-      const renamed = this.#checkouts.folder + path.slice(former.length);
+    const follow = (recorded: string): string => {
+      // On Windows, milvusc 0.11 recorded `./C:\shop/volumes`.
+      const path = withSlashes(recorded.replace(/^\.\/(?=[A-Za-z]:\\)/, ""));
+      const renamed = withSlashes(this.#checkouts.folder) + path.slice(former.length);
       const isRenamed = isWithin(path, former) && !this.#hasFiles(path) && this.#hasFiles(renamed);
       return isRenamed ? renamed : path;
     };
@@ -191,15 +228,20 @@ export function listOwnSources(project: Project): readonly string[] {
 
 /** Returns the absolute path of a folder, in the same spelling before and after the engine has created it. */
 export function resolveFolder(project: Project, written: string): string {
-  const { engine, paths, built } = project;
+  const { engine, paths, files } = project;
   const { machine } = engine.tools.environment;
-  const path = absolutePath(written, paths.resolve(built.folder));
+  const path = absolutePath(withSlashes(written), files.folder);
   if (!sharesFiles(project) || !paths.isAbsolute(path)) return path;
 
   let existing = path;
   while (!machine.statusOf(existing) && paths.dirname(existing) !== existing)
     existing = paths.dirname(existing);
-  return paths.join(machine.realPath(existing), paths.relative(existing, path));
+  return withSlashes(paths.join(machine.realPath(existing), paths.relative(existing, path)));
+}
+
+/** The views spell a path of Windows as `C:/shop`. */
+function withSlashes(path: string): string {
+  return /^[A-Za-z]:/.test(path) ? path.replaceAll("\\", "/") : path;
 }
 
 function sharesFiles({ info, engine }: Project): boolean {

@@ -66,8 +66,16 @@ const usedAllow = z.object({
   goal: optionalText,
 });
 
-/** `folder` has the program, and `file` is the emitted Compose file. */
-const checkout = z.object({ folder: z.string(), file: optionalText, marks: texts });
+const checkout = z.object({
+  /** The folder of the program, and the name of its file. */
+  folder: z.string(),
+  program: optionalText,
+  /** The emitted Compose file. */
+  file: optionalText,
+  marks: texts,
+  /** The folders from which Milvus' containers had been started. */
+  origins: z.optional(texts),
+});
 
 const record = z.object({
   format: z.literal(recordFormat),

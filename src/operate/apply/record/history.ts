@@ -12,6 +12,7 @@ export interface Evidence {
   readonly survey: Survey;
   /** What the earlier output deploys. It may never have been applied. */
   readonly earlier: Summary | undefined;
+  readonly output?: NamedVersion | undefined;
 }
 
 export interface History extends Evidence {
@@ -22,10 +23,26 @@ export interface History extends Evidence {
   readonly last: Summary;
   /** What tells the version of Milvus. */
   readonly source: "workloads" | "record" | "output" | "nothing";
+  /** `weighVersions` sets it if a newer Milvus may have run. */
+  readonly doubt?: Doubt;
   /** The volumes, folders and PVCs that exist. */
   readonly existing: readonly string[];
   /** The volumes and folders that have the data from before a move. */
   readonly outdated: readonly string[];
+}
+
+export interface NamedVersion {
+  readonly version: string;
+  readonly source: "record" | "container" | "label" | "output";
+  /** The source as a message names it, such as `the record`. */
+  readonly title: string;
+}
+
+export interface Doubt {
+  /** What the workloads say, or else the record, or else the earlier output. */
+  readonly assumed: string;
+  /** The sources that name a newer version, with the newest first. */
+  readonly newer: readonly [NamedVersion, ...NamedVersion[]];
 }
 
 export interface Sides {

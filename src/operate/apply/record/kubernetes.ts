@@ -1,15 +1,25 @@
 /** Keeps the record in a ConfigMap. No workload names it, and neither Helm nor the operator knows it. */
 import * as z from "zod/mini";
+import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { instanceOf } from "../../doctor/collect/pods.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
-import type { Namespace } from "../kubernetes/namespace.ts";
+import { hasEnded, isReady } from "../kubernetes/checks/pods.ts";
+import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
 import { type DataRecord, printRecord, requireRecord } from "./format.ts";
-import { type Location, type Records, type Survey, withoutOutdated } from "./records.ts";
+import {
+  type ImageTag,
+  type Location,
+  type Records,
+  type Survey,
+  withoutOutdated,
+} from "./records.ts";
 
 const claimSpec = z.object({
   storageClassName: z.optional(z.string()),
   resources: z.object({ requests: z.object({ storage: z.string() }) }),
 });
+
+const labelledKinds = "pods,services,serviceaccounts,networkpolicies.networking.k8s.io";
 
 export class NamespaceRecords implements Records {
   readonly #namespace: Namespace;
@@ -27,9 +37,10 @@ export class NamespaceRecords implements Records {
 
   async survey(): Promise<Survey> {
     const namespace = this.#namespace;
-    const [[stored], { objects, forbidden }] = await Promise.all([
+    const [[stored], { objects, forbidden }, { objects: labelled }] = await Promise.all([
       namespace.find([this.#object]),
       namespace.tryList("persistentvolumeclaims"),
+      namespace.tryList(labelledKinds, `--selector=${instanceLabel}=${namespace.instance}`),
     ]);
     const claims = objects.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
 
@@ -44,6 +55,8 @@ export class NamespaceRecords implements Records {
       ...withoutOutdated(holder && requireRecord(stored.data?.record, holder)),
       moved: [],
       named: [],
+      isReady: labelled.some((object) => isMilvusPod(object) && isReady(object)),
+      tags: labelled.flatMap(readTag),
       find: ({ kind, source }) =>
         kind === "claim" && forbidden.length === 0
           ? selectClaims(claims, source, namespace.instance).map(toLocation)
@@ -57,6 +70,26 @@ export class NamespaceRecords implements Records {
     const input = JSON.stringify({ ...this.#object, data: { record: printRecord(record) } });
     await namespace.tools.read(namespace.kubectl("apply", "-f", "-"), { input });
   }
+}
+
+function isMilvusPod(object: KubeObject): boolean {
+  return object.kind === "Pod" && !hasEnded(object) && milvusIn(object) !== undefined;
+}
+
+/** Only our own labels count: those of the chart have its `appVersion`, whatever the image is. */
+function readTag(object: KubeObject): readonly ImageTag[] {
+  if (object.kind === "Pod") {
+    const image = isMilvusPod(object) && milvusIn(object)?.image;
+    return image ? [{ tag: releaseOf(image), source: "container", title: titleOf(object) }] : [];
+  }
+
+  const [tag, product, manager] = ["version", "name", "managed-by"].map(
+    (key) => object.metadata.labels?.[`app.kubernetes.io/${key}`],
+  );
+  if (tag === undefined || product !== "milvus" || manager !== "milvusc") return [];
+  return [
+    { tag: releaseOf(`milvus:${tag}`), source: "label", title: `the label of ${titleOf(object)}` },
+  ];
 }
 
 /**

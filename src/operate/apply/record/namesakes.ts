@@ -1,125 +1,193 @@
 /**
- * Tells another checkout of a cluster from an unrelated one with the same project name. A "mark" is the hash of
- * something that two checkouts of one repository can share: a commit, or the address of a remote.
+ * Tells another checkout of a program from a "namesake": another program with the same Compose project. Two programs
+ * differ if they are in unrelated repositories, or stand side by side in one.
  */
-import { withoutMonitor } from "../../../base/host/git-command.ts";
 import type { Host } from "../../../base/host/host.ts";
-import { contentHash } from "../../../base/text/hash.ts";
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { settingsNamed } from "../../../compiler/model/target-settings.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
-import { isMilvus } from "../../doctor/collect/survey.ts";
+import { contentOf } from "../../../review/repository/files/sources.ts";
 import { type Inspected, labelOf } from "../../running/docker/objects.ts";
+import { listComposeFiles } from "../../running/docker/origin.ts";
 import type { Project } from "../compose/project.ts";
 import type { Refusal } from "../installer.ts";
 import type { Checkout } from "./format.ts";
+import { findTop, hadOtherRepository, readMarks, searchedCommits } from "./marks.ts";
 
-/** So far back, a checkout looks for the commit of a shallow clone. */
-const searchedCommits = 1000;
+type ProgramPath = Pick<Checkout, "folder" | "program">;
 
 export class Checkouts {
   /** The folder of the program. */
   readonly folder: string;
   /** The emitted Compose file, which need not exist yet. */
   readonly file: string;
+  readonly hasWrittenProject: boolean;
+  readonly #program: string;
   readonly #project: Project;
   readonly #host: Host;
   #marks: string[] | undefined;
 
   constructor(project: Project, host: Host) {
     const { paths, built } = project;
-    const program = paths.resolve(built.resolved.origins.placeOf([]).source.name);
+    const { origins, deployment } = built.resolved;
+    const program = paths.resolve(origins.placeOf([]).source.name);
     this.#project = project;
     this.#host = host;
+    this.#program = paths.basename(program);
     this.folder = this.#realPath(paths.dirname(program));
     this.file = paths.resolve(project.main.path);
+    this.hasWrittenProject = settingsNamed(deployment, "compose", "project").length > 0;
   }
 
-  describe(): Checkout {
+  /** Returns what the record keeps of this checkout. `containers` are those of Milvus. */
+  describe(containers: readonly Inspected[]): Checkout {
     this.#marks ??= readMarks(this.#host, this.folder, 1);
-    return { folder: this.folder, file: this.file, marks: this.#marks };
+    const origins = [...new Set(containers.flatMap((container) => readOrigin(container) ?? []))];
+    return {
+      folder: this.folder,
+      program: this.#program,
+      file: this.file,
+      marks: this.#marks,
+      origins,
+    };
   }
 
-  /** Returns a refusal if the project has only its name in common with this checkout. */
+  /** Returns a refusal if another program has started Milvus' containers, or is recorded for data that exists. */
   refuseNamesake(
     containers: readonly Inspected[],
     recorded: Checkout | undefined,
-    hasData: boolean,
   ): readonly Refusal[] {
-    const { name, built } = this.#project;
-    if (settingsNamed(built.resolved.deployment, "compose", "project").length > 0) return [];
+    const [namesake] = this.#listOwners(containers, recorded).flatMap(
+      (owner) => this.nameIfOther(owner) ?? [],
+    );
+    if (namesake === undefined) return [];
 
-    const folders = containers
-      .filter((container) => isMilvus(container))
-      .flatMap((container) => labelOf(container, "project.working_dir") ?? []);
-    const owners = [...new Set(folders)].map((folder) => ({
-      folder,
-      marks: recorded?.marks ?? [],
-    }));
-    if (owners.length === 0 && recorded && hasData) owners.push(recorded);
-    const [owner] = owners;
-    if (owner === undefined) return [];
-
-    const isReplaced = recorded !== undefined && hasData && this.#replaces(recorded);
-    if (!isReplaced && owners.some((other) => this.#isSame(other))) return [];
-
-    const origin = isReplaced
-      ? "another repository in this folder"
-      : `${owner.folder}, which is no checkout of this repository`;
     return [
       {
         code: "foreign-project",
-        reason: `the project ${name} was started from ${origin}`,
+        reason: `the project ${this.#project.name} belongs to ${namesake}`,
         remedy: [
-          "If that is another cluster, give this one another `project` in `target compose`.",
-          `If it is this one, write \`target compose { project "${name}" }\` to take it over with its data.`,
+          "Give this cluster another `project` in `target compose`.",
+          'Only if it is the same cluster, write `allow foreign-project "REASON"` with a new reason, and run `milvusc apply`.',
         ],
       },
     ];
   }
 
-  /** The CI jobs of several repositories may check out into one folder. The reflog has an amended first commit. */
-  #replaces({ folder, marks }: Checkout): boolean {
-    if (folder !== this.folder) return false;
+  /** Returns the program of this checkout as a message names it, unless that is our program. */
+  nameIfOther(checkout: Checkout): string | undefined {
+    const host = this.#host;
+    const owner = { ...checkout, folder: this.#realPath(checkout.folder) };
+    const { folder, program, marks } = owner;
+    if (folder === this.folder)
+      return hadOtherRepository(host, folder, marks)
+        ? "another repository that was in this folder"
+        : this.#nameIfBeside(owner);
 
-    const ask = (...words: readonly string[]) => askGit(this.#host, folder, words);
-    const [path] = ask("rev-parse", "--show-toplevel").map(normalizeAddress).map(contentHash);
-    const theirs = marks.filter((mark) => mark !== path);
-    const isTheirs = (mark: string): boolean => theirs.includes(mark);
-    if (path === undefined || theirs.length === 0 || this.describe().marks.some(isTheirs))
-      return false;
+    const ours = readMarks(host, this.folder, searchedCommits);
+    const onDisk = readMarks(host, folder, searchedCommits);
+    // `docker compose` may have started the containers from another repository than the recorded one.
+    const isAsRecorded = onDisk.length === 0 || onDisk.some((mark) => marks.includes(mark));
+    const theirs = isAsRecorded ? [...marks, ...onDisk] : onDisk;
+    if (ours.length === 0 || theirs.length === 0) {
+      // A folder that is gone may have been renamed to this one.
+      const isOurs =
+        this.hasWrittenProject ||
+        this.isGone(folder) ||
+        (program === undefined && this.#isWithin(folder, this.folder));
+      return isOurs ? undefined : `a program in ${folder}`;
+    }
+    if (!theirs.some((mark) => ours.includes(mark)))
+      return `another repository, last seen in ${folder}`;
 
-    return !ask("rev-list", "--all", "--reflog", `-${searchedCommits}`)
-      .map(contentHash)
-      .some(isTheirs);
-  }
-
-  #isSame(other: Checkout): boolean {
-    const { paths, folder: output, engine } = this.#project;
-    const folder = this.#realPath(other.folder);
-    if (folder === this.folder || folder === this.#realPath(paths.resolve(output))) return true;
-
-    const ours = new Set(readMarks(this.#host, this.folder, searchedCommits));
-    const onDisk = readMarks(this.#host, folder, searchedCommits);
-    // Plain commands may have started the containers from another repository than the recorded one.
-    const isAsRecorded = onDisk.length === 0 || onDisk.some((mark) => other.marks.includes(mark));
-    const theirs = isAsRecorded ? [...other.marks, ...onDisk] : onDisk;
-    if (ours.size > 0 && theirs.length > 0) return theirs.some((mark) => ours.has(mark));
-
-    // Without Git, a folder that is gone may have been renamed to this one.
-    const isGone = engine.tools.environment.machine.statusOf(folder) === null;
-    return isGone || isWithin(folder, this.folder) || this.#hasSameOutput(folder);
-  }
-
-  /** Whether this is a copy of that folder, which has the program or is where Compose runs. */
-  #hasSameOutput(folder: string): boolean {
-    const { paths, built, main, folder: output } = this.#project;
-    const path = paths.resolve(main.path);
-    const texts = [main.text, built.read(path)?.text];
-
-    return [this.folder, paths.resolve(output)].some((own) => {
-      const theirs = built.read(paths.join(folder, paths.relative(own, path)));
-      return theirs !== undefined && texts.includes(theirs.text);
+    const [ourTop, theirTop] = [findTop(host, this.folder, ours), findTop(host, folder, theirs)];
+    if (ourTop === undefined || theirTop === undefined) return undefined;
+    return this.#nameIfBeside({
+      folder: host.paths.join(ourTop, host.paths.relative(theirTop, folder)),
+      program,
     });
+  }
+
+  isGone(folder: string): boolean {
+    return this.#project.engine.tools.environment.machine.statusOf(folder) === null;
+  }
+
+  /** A program that has moved leaves no file behind that names its cluster or its project. */
+  #nameIfBeside({ folder, program }: ProgramPath): string | undefined {
+    const host = this.#host;
+    const isOurs = folder === this.folder && (program ?? this.#program) === this.#program;
+    if (isOurs || host.kindFollowingLinks(folder) !== "directory") return undefined;
+
+    const { name, built } = this.#project;
+    const names = [name, built.resolved.deployment.name];
+    const files = program ? [program] : host.list(folder).filter((file) => file.endsWith(".mvs"));
+    const path = files
+      .map((file) => host.paths.join(folder, file))
+      .find((file) =>
+        contentOf(host, file)
+          ?.match(/[\w-]+/g)
+          ?.some((word) => names.includes(word)),
+      );
+    return path && `another program, ${path}`;
+  }
+
+  /** Compose keeps the old folder in the labels of an unchanged container, so the record speaks for those it knows. */
+  #listOwners(
+    containers: readonly Inspected[],
+    recorded: Checkout | undefined,
+  ): readonly Checkout[] {
+    const { paths, folder: here } = this.#project;
+    const isRecorded = (origin: string): boolean =>
+      recorded !== undefined &&
+      (this.isGone(origin) ||
+        (recorded.origins?.includes(origin) ??
+          this.#isWithin(recorded.file ?? recorded.folder, origin)));
+
+    const starters = uniqueBy(containers, (container) => readOrigin(container) ?? "").flatMap(
+      (container) => {
+        const origin = readOrigin(container);
+        if (
+          origin === undefined ||
+          isRecorded(origin) ||
+          this.#realPath(origin) === this.#realPath(paths.resolve(here))
+        )
+          return [];
+
+        const program = this.#findProgram(
+          listComposeFiles(container, paths).flatMap((file) => this.#withIncluded(file)),
+        );
+        return { folder: origin, ...program, marks: recorded?.marks ?? [] };
+      },
+    );
+    if (recorded === undefined) return starters;
+
+    // A record of milvusc 0.11 has only the program's folder.
+    const program =
+      recorded.program ?? this.#findProgram(recorded.file ? [recorded.file] : [])?.program;
+    return [{ ...recorded, program }, ...starters];
+  }
+
+  /** Returns the program that the header of an emitted file among these names. */
+  #findProgram(files: readonly string[]): ProgramPath | undefined {
+    const { paths } = this.#host;
+    for (const file of files) {
+      const stamp = readStamp(contentOf(this.#host, file) ?? "");
+      if (stamp?.path === undefined) continue;
+
+      const path = paths.resolve(file.slice(0, -stamp.path.length), stamp.source);
+      return { folder: paths.dirname(path), program: paths.basename(path) };
+    }
+    return undefined;
+  }
+
+  #withIncluded(file: string): readonly string[] {
+    const { paths } = this.#host;
+    const included = contentOf(this.#host, file)?.match(/[\w./-]+\/compose\.yaml/g) ?? [];
+    return [file, ...included.map((path) => paths.resolve(paths.dirname(file), path))];
+  }
+
+  #isWithin(path: string, folder: string): boolean {
+    return !this.#host.paths.relative(folder, path).startsWith("..");
   }
 
   #realPath(path: string): string {
@@ -127,33 +195,6 @@ export class Checkouts {
   }
 }
 
-/** Returns the marks of the repository that has this folder, with its last `commits`. Empty without one. */
-export function readMarks(host: Host, folder: string, commits: number): string[] {
-  const ask = (repository: string, ...words: readonly string[]) => askGit(host, repository, words);
-  const top = ask(folder, "rev-parse", "--show-toplevel");
-  if (top.length === 0) return [];
-
-  const remotes = ask(folder, "config", "--local", "--get-regexp", "^remote\\..*\\.url$").map(
-    (line) => line.replace(/^\S+ (?:file:\/\/)?/, ""),
-  );
-  // A shallow clone lacks the first commit, which a remote on this computer can tell.
-  const roots = [folder, ...remotes.filter((remote) => host.paths.isAbsolute(remote))].flatMap(
-    (repository) => ask(repository, "rev-list", "--max-parents=0", "--first-parent", "HEAD", "--"),
-  );
-  const recent = ask(folder, "rev-list", "--first-parent", `-${commits}`, "HEAD", "--");
-  return [...[...remotes, ...top].map(normalizeAddress), ...roots, ...recent].map(contentHash);
-}
-
-function askGit(host: Host, repository: string, words: readonly string[]): readonly string[] {
-  const result = host.runGit(["-C", repository, ...withoutMonitor, ...words], "");
-  return result?.status === 0 ? result.output.split(/\r?\n/).filter(Boolean) : [];
-}
-
-/** `git@example.com:shop/app.git` and `https://token@example.com/shop/app` are one repository. */
-function normalizeAddress(address: string): string {
-  return address
-    .replace(/^[\w+]+:\/\/(?:[^/]*@)?([^/:]+)(?::\d+)?/, "$1")
-    .replace(/^(?:[^/]*@)?([^/:]+):\/?/, "$1/")
-    .replace(/\/*(?:\.git)?\/*$/, "")
-    .toLowerCase();
+function readOrigin(container: Inspected): string | undefined {
+  return labelOf(container, "project.working_dir");
 }

@@ -21,8 +21,14 @@ export interface Survey {
   readonly isForeign?: boolean;
   /** The volumes and folders that a move has copied elsewhere. */
   readonly moved: readonly string[];
+  /** The volumes and folders in which other projects have their data, by their records. */
+  readonly taken?: readonly string[];
   /** The volumes that are named after this cluster, whatever its program says now. */
   readonly named: readonly string[];
+  /** Whether a container of Milvus passes its health check. */
+  readonly isReady: boolean;
+  /** The tags of Milvus' image that containers have, and that the labels of other objects name. */
+  readonly tags: readonly ImageTag[];
   /** Returns what exists of a disk. Undefined if that cannot be seen from here. */
   find(disk: Pick<DiskSummary, "kind" | "source">): readonly Location[] | undefined;
   /** Returns the absolute path of a folder in the files, without links. */
@@ -31,11 +37,18 @@ export interface Survey {
   readonly checkout?: {
     describe(): Checkout;
     refuseNamesake(hasData: boolean): readonly Refusal[];
-    /** Another project that was started from the same Compose file, and whose data still exists. */
-    readonly formerProject:
-      | { readonly name: string; readonly allows: readonly UsedAllow[] }
-      | undefined;
+    /** For a project without containers. */
+    refuseRename(): readonly Refusal[];
+    /** Whether the engine runs on this computer. */
+    readonly isLocal: boolean;
   };
+}
+
+export interface ImageTag {
+  readonly tag: string;
+  readonly source: "container" | "label";
+  /** Such as `the label of Service standalone`. */
+  readonly title: string;
 }
 
 /** A volume, a folder with files, or a PVC. */

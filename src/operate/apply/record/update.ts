@@ -2,6 +2,7 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
 import type { OwnData } from "../installer.ts";
 import { type DataRecord, type DiskSummary, recordFormat, type Summary } from "./format.ts";
 import { listDisks, type Survey } from "./records.ts";
@@ -54,12 +55,14 @@ export function joinOwned(...all: readonly OwnData[]): Owned {
 }
 
 /** Returns what the record owns, as far as it still exists. Somebody else may take a name that has become free. */
-export function keepExisting({ record, isForeign, moved, find }: Survey): Owned {
+export function keepExisting({ record, isForeign, moved, taken = [], find }: Survey): Owned {
   if (record === undefined || isForeign) return joinOwned();
 
   // The old data of a move is a copy, which `--delete-copy` deletes.
   const remains = (kind: DiskSummary["kind"]) => (source: string) =>
-    find({ kind, source })?.length !== 0 && !moved.includes(source);
+    find({ kind, source })?.length !== 0 &&
+    !moved.includes(source) &&
+    !taken.some((path) => isWithin(path, source));
   const { claims, volumes, folders } = record.owned;
   return {
     claims,

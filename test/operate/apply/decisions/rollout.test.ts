@@ -1,5 +1,6 @@
 /** Which pods `apply` replaces on Kubernetes, when it stops waiting, and when it allows an older Milvus. */
 
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { known } from "../../../../src/compiler/read/value.ts";
 import { readDowngrade } from "../../../../src/operate/apply/kubernetes/downgrade.ts";
@@ -214,31 +215,60 @@ describe("the operator", () => {
   });
 });
 
+const record = JSON.parse(readFileSync(new URL("../record-1.json", import.meta.url), "utf8"));
+
 test.each([
-  ["pending", 1, true],
-  ["pending", 2, false],
-  ["misnamed", 2, true],
-  ["crashing", 1, false],
-  ["ready", 1, false],
+  ["pending", 1, "apply", "unfinished", true],
+  ["pending", 1, "apply", "the first", true],
+  ["pending", 1, "apply", "finished", false],
+  ["pending", 1, "kubectl", "unfinished", false],
+  ["pending", 2, "apply", "unfinished", false],
+  ["misnamed", 2, "apply", "unfinished", true],
+  ["misnamed", 1, "kubectl", "unfinished", true],
+  ["misnamed", 1, "kubectl", "finished", false],
+  ["misnamed", 2, "kubectl", "unfinished", false],
+  ["crashing", 1, "apply", "unfinished", false],
+  ["ready", 1, "apply", "unfinished", false],
 ])(
-  "a newer Milvus that is %s, with %i revisions, can be undone: %s",
-  async (state, count, isHarmless) => {
+  "a newer Milvus that is %s, with %i revisions by %s, whose rollout is %s, can be undone: %s",
+  async (state, count, tool, rollout, isHarmless) => {
     const spec = {
       containers: [
         { name: "main", image: "milvusdb/milvus:v2.6.27", args: ["milvus", "run", "standalone"] },
       ],
     };
-    const workload = { ...etcd, spec: { template: { spec } } };
+    const workload = { ...structuredClone(etcd), spec: { template: { spec } } };
+    if (rollout !== "unfinished") {
+      workload.status.currentRevision = "new";
+      Object.assign(workload.metadata, {
+        generation: 1,
+        creationTimestamp: ago(rollout === "finished" ? 500 : 6),
+      });
+    }
     const pod = { ...structuredClone(members(`new ${state}`)[0]), spec };
     if (pod.status.phase === "Pending") pod.status.containerStatuses[0].restartCount = 0;
+    pod.metadata.creationTimestamp = ago(5);
     const revision = {
       metadata: { ownerReferences: [{ uid: "etcd" }] },
       data: { spec: workload.spec },
     };
     const readAs = () => ({ items: Array(count).fill(revision) });
 
+    const cluster = { ...record.cluster, milvus: tool === "apply" ? "2.6.27" : "2.6.20" };
+    const data = { record: JSON.stringify({ ...record, cluster, ready: "2.6.20" }) };
+    const withRecord = {
+      withLabels: (object) => object,
+      find: ([object]) => [{ ...object, data }],
+      tryList: () => ({ objects: [], forbidden: [] }),
+    };
+
     const view = { milvus: known("2.6.20"), workloads: [] };
-    const downgrade = await readDowngrade({ view }, namespaceWith({ readAs }), [workload], [pod]);
+    const downgrade = await readDowngrade(
+      { view },
+      namespaceWith({ readAs }, withRecord),
+      [workload],
+      [pod],
+    );
     expect([downgrade.isHarmless, downgrade.refusals.length]).toEqual([
       isHarmless,
       isHarmless ? 0 : 1,

@@ -1,0 +1,54 @@
+/**
+ * The rule for the version of the data: unless a ready Milvus settles it, the newest version that any source names may
+ * have run. `docker compose`, `kubectl` and `helm` bypass the record, so no single source is trusted.
+ */
+import { releaseOf } from "../../../compiler/catalog/images.ts";
+import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { readImageVersion } from "../procedures/state.ts";
+import type { Evidence, History, NamedVersion } from "./history.ts";
+import { findValidRecord, isDeleted } from "./records.ts";
+
+/** Returns the history with a `doubt`, if a source names a newer version than it has. */
+export function weighVersions(history: History, { output }: Evidence): History {
+  const { survey, source, last, record } = history;
+  const assumed = last.milvus;
+  const hasWorkloads = source === "workloads";
+  const isSettled = hasWorkloads ? survey.isReady || record?.isRestored : isDeleted(last, survey);
+  if (assumed === undefined || isSettled) return history;
+
+  const named = [...listInstalledVersions(history), ...(output ? [output] : [])];
+  // The installer knows whether the containers of its workloads have ever started.
+  const isLeftToInstaller = (version: string): boolean =>
+    hasWorkloads &&
+    named.some((other) => other.source === "container" && other.version === version);
+  const [newest, ...others] = named
+    .filter(({ version }) => compareVersions(version, assumed) > 0 && !isLeftToInstaller(version))
+    .sort((first, second) => compareVersions(second.version, first.version));
+  if (newest === undefined) return history;
+
+  // Output may only have been built. A label was installed, so that upgrade needs no further consent.
+  const milvus = newest.source === "label" && !hasWorkloads ? newest.version : assumed;
+  return { ...history, last: { ...last, milvus }, doubt: { assumed, newer: [newest, ...others] } };
+}
+
+function listInstalledVersions({ survey, wanted }: History): readonly NamedVersion[] {
+  // The tag of an own image need not be the version of Milvus.
+  const wantedTags = wanted.workloads.flatMap(({ product, image }) =>
+    product === "milvus" && image ? releaseOf(image) : [],
+  );
+  const readVersion = (tag: string): string | undefined =>
+    wantedTags.includes(tag) ? wanted.milvus : readImageVersion(`milvus:${tag}`);
+
+  const tagged = survey.tags.flatMap(({ tag, source, title }) => {
+    const version = readVersion(tag);
+    return version === undefined ? [] : { version, source, title };
+  });
+  const version = findValidRecord(survey)?.cluster.milvus;
+  return version ? [{ version, source: "record", title: "the record" }, ...tagged] : tagged;
+}
+
+/** Returns the newest version that may have run, if the program has an older one. */
+export function findUndercutVersion({ doubt, wanted }: History): string | undefined {
+  const newest = doubt?.newer[0].version;
+  return newest && wanted.milvus && compareVersions(wanted.milvus, newest) < 0 ? newest : undefined;
+}
