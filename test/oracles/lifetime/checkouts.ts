@@ -17,6 +17,7 @@ const { MILVUSC_LAST_RELEASE, MILVUSC_PROGRAM } = process.env;
 const built = MILVUSC_PROGRAM ?? (await import("../../support/built.ts")).program;
 
 export abstract class Checkouts {
+  readonly abilities = ["scripts"] as const;
   readonly hasLastRelease = MILVUSC_LAST_RELEASE !== undefined;
   /** The project or the namespace. */
   readonly name: string;
@@ -70,8 +71,9 @@ export abstract class Checkouts {
     return this.#run(line === "build" ? line : `${line} --yes`, this.folder, options);
   }
 
-  plan(program: Program): Promise<Result> {
+  plan(program: Program, commit?: number): Promise<Result> {
     const folder = this.#nextFolder();
+    if (commit !== undefined) cpSync(join(this.root, String(commit)), folder, { recursive: true });
     this.#write(folder, program);
     return this.#run("apply --dry-run", folder, {});
   }

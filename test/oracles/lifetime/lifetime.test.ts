@@ -8,13 +8,13 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runs } from "../../generator/runs.ts";
+import { registry } from "../../operate/apply/lifetime/program.ts";
 import {
-  formerFaults,
+  listFormerFaults,
   renderTally,
   runSequence,
   sequences,
-} from "../../operate/apply/lifetime/commands.ts";
-import { registry } from "../../operate/apply/lifetime/program.ts";
+} from "../../operate/apply/lifetime/sequences.ts";
 import { versions } from "../../operate/apply/lifetime/site.ts";
 import { commandOrThrow } from "../../support/command.ts";
 import { isThere, oracleFolder, run, withOracle } from "../support.ts";
@@ -71,7 +71,7 @@ function testSequences(target, count: number, Site): void {
     seed: seed + target.length,
     numRuns,
   });
-  for (const [number, sequence] of [...drawn, ...formerFaults].entries()) {
+  for (const [number, sequence] of [...drawn, ...listFormerFaults(["scripts"])].entries()) {
     if (ONLY !== undefined && !ONLY.split(",").includes(String(number))) continue;
 
     test.concurrent(`sequence ${number}`, { timeout: hour }, async ({ expect }) => {

@@ -1,13 +1,12 @@
 /**
- * The sequences of commands in the life of a cluster. After each command, three promises hold:
+ * The commands in the life of a cluster. After each command, three promises hold:
  * the verdict on an edit depends neither on the checkout nor on whether the cluster runs; no row is lost, except by a
  * rollback, a restore or a new `allow`; and a printed remedy leads from each refusal to a Milvus with its rows.
  */
 import assert from "node:assert/strict";
-import fc from "fast-check";
-import { isOlder, Model, raise, seriesOf } from "./model.ts";
-import { type Site, versions } from "./site.ts";
-import { User } from "./user.ts";
+import { isOlder, type Model, raise, seriesOf } from "./model.ts";
+import { type Ability, versions } from "./site.ts";
+import type { User } from "./user.ts";
 
 interface Kind {
   readonly weight: number;
@@ -15,12 +14,13 @@ interface Kind {
   /** It touches only the checkout. */
   readonly isLocal?: boolean;
   readonly isForCompose?: boolean;
+  readonly needs?: Ability;
   when?(model: Model, variant: string): boolean;
   run(user: User, variant: string): unknown;
 }
 
-const isRunning = (model: Model) => model.state === "running";
-/** Nothing can tell what ran on data that has neither containers nor a record, so no harmful edit is tried there. */
+export const isRunning = (model: Model) => model.state === "running";
+/** Without containers and a current record, only the output of the installed commit tells what ran. */
 const isKnown = (model: Model) => model.installed !== undefined && !model.isUnknown;
 const canUpgrade = (model: Model) =>
   isKnown(model) && model.installed.program.version !== versions.at(-1);
@@ -41,6 +41,7 @@ function editAndRun(user: User, what: string, line: string): Promise<void> {
 function upgrade(method: string, weight: number): Kind {
   return {
     weight,
+    needs: method === "in-place" ? undefined : "scripts",
     variants: ["patch", "series"],
     when: canUpgrade,
     run: (user, by) => editAndRun(user, by, `apply --upgrade ${method}`),
@@ -49,7 +50,7 @@ function upgrade(method: string, weight: number): Kind {
 
 /** Kills a command at one of its steps. The user then goes on in one of four ways. */
 async function kill(user: User, line: string): Promise<void> {
-  const { model, site, choice } = user;
+  const { model, choice } = user;
   user.checkOut(model.installed);
   if (line === "apply --rollback") user.edit({ version: model.copies.at(-1).program.version });
   else if (line !== "destroy") edit(user, line === "apply --move" ? "place" : "patch");
@@ -59,7 +60,7 @@ async function kill(user: User, line: string): Promise<void> {
   if (outcome === "done") return;
 
   const sequel = outcome === "killed" ? ["again", "clone", "apply", "back"][choice % 4] : "again";
-  if (sequel === "clone") site.clone(true);
+  if (sequel === "clone") user.clone(true);
   if (sequel === "back" && line === "apply --upgrade copy") {
     user.checkOut(model.installed);
     await user.pursue("apply --rollback");
@@ -76,8 +77,33 @@ function findRestoringCommit({ backup, installed = backup }: Model) {
   return saved.place === ran.place ? backup : undefined;
 }
 
+/** Builds an edit of the installed commit, and installs it with the commands that `build` prints. */
+async function installByHand(user: User, what: string): Promise<void> {
+  const { model, site } = user;
+  user.checkOut(model.installed);
+  edit(user, what);
+  assert.equal((await user.run("build")).outcome, "done");
+  await site.plain("up", site.commit());
+  model.isRecorded &&= what === "setting";
+  await user.noteStart();
+}
+
+/** Changes what is around the installed program, and applies it. */
+function rearrange(weight: number, change: (user: User) => void): Kind {
+  return {
+    weight,
+    needs: "folders",
+    when: (model) => model.installed !== undefined,
+    run(user) {
+      user.checkOut(user.model.installed);
+      change(user);
+      return user.pursue("apply");
+    },
+  };
+}
+
 /** A command with a rare condition has a high weight, so that it often runs once it can. */
-const kinds: Record<string, Kind> = {
+export const kinds: Record<string, Kind> = {
   write: { weight: 1, isLocal: true, when: isRunning, run: (user) => user.checkRows() },
   edit: { weight: 3, isLocal: true, variants: ["setting", "patch", "series", "place"], run: edit },
   build: {
@@ -90,7 +116,7 @@ const kinds: Record<string, Kind> = {
     weight: 3,
     isLocal: true,
     variants: ["with output", "without output"],
-    run: ({ site }, variant) => site.clone(variant === "with output"),
+    run: (user, variant) => user.clone(variant === "with output"),
   },
   "older commit": {
     weight: 6,
@@ -136,7 +162,12 @@ const kinds: Record<string, Kind> = {
       await user.pursue("apply --rollback");
     },
   },
-  move: { weight: 3, when: isKnown, run: (user) => editAndRun(user, "place", "apply --move") },
+  move: {
+    weight: 3,
+    needs: "scripts",
+    when: isKnown,
+    run: (user) => editAndRun(user, "place", "apply --move"),
+  },
   "delete the copy": {
     weight: 4,
     when: (model) => isKnown(model) && (model.hasMoved || model.upgradedFrom !== undefined),
@@ -148,6 +179,7 @@ const kinds: Record<string, Kind> = {
     run: (user) => user.pursue("destroy"),
   },
   kill: {
+    needs: "scripts",
     weight: 5,
     variants: ["apply", "destroy", "apply --upgrade copy", "apply --move", "apply --rollback"],
     when: (model, line) =>
@@ -182,18 +214,47 @@ const kinds: Record<string, Kind> = {
     },
   },
 
-  "plain up": {
-    weight: 2,
-    variants: ["setting", "patch"],
+  rename: rearrange(4, ({ model, site }) => {
+    site.rename(`shop-${model.nextNumber()}`);
+    model.isRenamed = true;
+  }),
+  include: rearrange(3, (user) => user.include(undefined)),
+  namesake: {
+    weight: 3,
+    needs: "folders",
+    variants: ["beside", "unrelated"],
     when: (model) => model.installed !== undefined,
-    async run(user, what) {
-      const { model, site } = user;
-      user.checkOut(model.installed);
-      edit(user, what);
-      assert.equal((await user.run("build")).outcome, "done");
-      await site.plain("up", site.commit());
-      model.isRecorded &&= what === "setting";
-      await user.noteStart();
+    async run({ model, site, choice, count }, where) {
+      const line = ["apply", "destroy", "apply --upgrade in-place"][choice % 3];
+      const { codes } = await site.runNamesake(line, model.installed.program, where);
+      assert.deepEqual(codes, ["foreign-project"], "a second program gets the cluster");
+      count(`refusal ${codes}`);
+    },
+  },
+  evict: {
+    weight: 8,
+    needs: "eviction",
+    when: isRunning,
+    async run(user) {
+      user.site.drain(true);
+      await user.checkDowngrade();
+      user.site.drain(false);
+    },
+  },
+
+  "plain up": {
+    weight: 4,
+    variants: ["setting", "patch", "series"],
+    when: (model) => model.installed !== undefined,
+    run: installByHand,
+  },
+  "plain upgrade": {
+    weight: 3,
+    variants: ["stop", "down"],
+    when: canUpgrade,
+    async run(user, command) {
+      await installByHand(user, "series");
+      await kinds.plain.run(user, command);
     },
   },
   plain: {
@@ -211,116 +272,3 @@ const kinds: Record<string, Kind> = {
     },
   },
 };
-
-/** With these, the last release leaves something that this one must read. */
-const oldKinds = ["upgrade copy", "rollback", "move", "destroy", "backup"];
-
-function createCommand(
-  name: string,
-  choice: number,
-  variant?: string,
-): fc.AsyncCommand<Model, User> {
-  const { when, run, isLocal } = kinds[name];
-  const title = variant === undefined ? name : `${name} (${variant})`;
-  return {
-    toString: () => title,
-
-    check(model) {
-      const { steps, length, oldSteps } = model;
-      if (steps.length >= length || steps.at(-1) === name) return false;
-      if (steps.length < oldSteps && !oldKinds.includes(name)) return false;
-      return when?.(model, variant) ?? true;
-    },
-
-    async run(model, user) {
-      const { installed } = model;
-      user.site.log(`## ${title}`);
-      user.count(`command ${name}`);
-      user.choice = choice;
-      await run(user, variant);
-
-      // A start has looked at the rows already.
-      if (!isLocal && isRunning(model) && model.installed === installed) await user.checkRows();
-      // A cluster that runs is the easy case, so a quarter of its states will do.
-      if (!isLocal && (!isRunning(model) || choice < 15)) await user.checkGuard();
-      model.steps.push(name);
-      if (!isRunning(model)) model.oldSteps = 0;
-    },
-  };
-}
-
-export interface Sequence {
-  readonly commands: Iterable<fc.AsyncCommand<Model, User>>;
-  readonly length: number;
-  readonly oldSteps: number;
-}
-
-/** Returns sequences of these lengths. More commands are drawn, because many cannot run in their turn. */
-export function sequences(
-  target: Site["target"],
-  lengths: readonly number[],
-): fc.Arbitrary<Sequence> {
-  const weighted = Object.entries(kinds)
-    .filter(([, { isForCompose }]) => !isForCompose || target === "compose")
-    .map(([name, { weight, variants = [undefined] }]) => ({
-      weight,
-      arbitrary: fc
-        .tuple(fc.nat(59), fc.constantFrom(...variants))
-        .map(([choice, variant]) => createCommand(name, choice, variant)),
-    }));
-
-  return fc.noBias(
-    fc.record({
-      commands: fc.commands([fc.oneof(...weighted)], { maxCommands: 400, size: "max" }),
-      length: fc.constantFrom(...lengths),
-      oldSteps: fc.constantFrom(0, 0, 0, 0, 0, 0, 1, 2, 3),
-    }),
-  );
-}
-
-/** Returns the sequence of these commands, such as `upgrade copy (patch), destroy`. */
-function parseSequence(text: string): Sequence {
-  const commands = text.split(", ").map((title) => {
-    const [name, variant] = title.split(/ \(|\)/);
-    return createCommand(name, 0, variant);
-  });
-  return { commands, length: commands.length, oldSteps: 0 };
-}
-
-/** Each of these has once lost or hidden rows, or led to a remedy that failed. */
-export const formerFaults = [
-  "upgrade copy (series), rollback, apply an edit (patch), rollback",
-  "move, destroy, older commit, move",
-  "upgrade copy (patch), plain (wipe), apply, rollback",
-  "edit (setting), apply, older commit, move",
-].map(parseSequence);
-
-/** Installs a cluster, and runs the sequence. At its end, `apply` must lead to a Milvus with its rows. */
-export async function runSequence(
-  { commands, length, oldSteps }: Sequence,
-  site: Site,
-  tally: Map<string, number>,
-): Promise<void> {
-  const model = new Model();
-  model.length = 1 + length;
-  model.oldSteps = site.hasLastRelease ? oldSteps : 0;
-  const user = new User(model, site, (event) => tally.set(event, (tally.get(event) ?? 0) + 1));
-
-  user.edit({});
-  await user.pursue("apply");
-  model.steps.push("apply");
-
-  await fc.asyncModelRun(() => ({ model, real: user }), commands);
-
-  model.oldSteps = 0;
-  site.log("## the last apply");
-  if (kinds.apply.when(model) || !model.isRecorded) await kinds.apply.run(user);
-}
-
-/** Returns how often each command, refusal and remedy really ran. */
-export function renderTally(tally: ReadonlyMap<string, number>): string {
-  return [...tally]
-    .sort()
-    .map(([event, times]) => `${String(times).padStart(5)} ${event}\n`)
-    .join("");
-}

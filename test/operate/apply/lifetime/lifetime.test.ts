@@ -2,34 +2,51 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSample, patience, runs } from "../../../generator/runs.ts";
-import { formerFaults, renderTally, runSequence, sequences } from "./commands.ts";
-import { InMemory } from "./in-memory.ts";
+import { Namespace } from "./namespace.ts";
+import { Project } from "./project.ts";
+import { listFormerFaults, renderTally, runSequence, sequences } from "./sequences.ts";
 
-test(
-  "no order of commands loses a row, changes a verdict, or ends in a dead end",
-  patience,
-  async () => {
+const onCompose = [
+  "apply --upgrade copy: done",
+  "apply --rollback: done",
+  "apply --move: done",
+  "refusal foreign-project",
+  'remedy "name the project": works',
+];
+const onKubernetes = ["command evict", "destroy: done"];
+
+test.each([
+  ["compose", 20, () => new Project(), onCompose],
+  ["k8s", 8, () => new Namespace("k8s"), onKubernetes],
+  ["helm", 8, () => new Namespace("helm"), onKubernetes],
+])(
+  "%s: no order of commands loses a row, changes a verdict, or ends in a dead end",
+  { timeout: 3 * patience.timeout },
+  async (target, count, createSite, events) => {
     const tally = new Map();
-    const property = fc.asyncProperty(sequences("compose", [10]), async (sequence) => {
-      const site = new InMemory();
+    const lengths = isSample ? [5] : [10];
+    const property = fc.asyncProperty(sequences(target, lengths), async (sequence) => {
+      const site = createSite();
       await runSequence(sequence, site, tally).catch((cause) => {
         throw new Error(site.lines.join("\n"), { cause });
       });
     });
-    // A sequence takes about a second, so `npm test` draws only one.
-    const options = runs(20, ...formerFaults);
-    await fc.assert(
-      property,
-      isSample ? { ...options, numRuns: formerFaults.length + 1 } : options,
-    );
+    // `npm test` draws as many sequences as a whole run, but shorter ones.
+    const faults = listFormerFaults(createSite().abilities);
+    const { numRuns, ...options } = runs(count, ...faults);
+    await fc.assert(property, {
+      ...options,
+      numRuns: isSample ? faults.length + count : numRuns,
+      endOnFailure: process.env.SHRINK === undefined,
+    });
 
     if (process.env.RUNS) process.stderr.write(renderTally(tally));
-    const expected = [
-      "apply --upgrade copy: done",
-      "apply --rollback: done",
-      "apply --move: done",
-      "dry run of a harmful edit, removed",
-    ];
-    expect([...tally.keys()]).toEqual(expect.arrayContaining(expected));
+    expect([...tally.keys()]).toEqual(
+      expect.arrayContaining([
+        ...events,
+        "dry run of a harmful edit, removed",
+        "dry run beside newer output",
+      ]),
+    );
   },
 );

@@ -1,5 +1,5 @@
 /** What a user knows of a cluster: its rows, and what ran on them. It shares no code with the product. */
-import { type Program, versions } from "./site.ts";
+import { type Ability, type Program, versions } from "./site.ts";
 
 export interface Commit {
   readonly id: number;
@@ -16,11 +16,16 @@ export interface Saved extends Commit {
   readonly rows: readonly Row[];
 }
 
-export type Hazard = "older" | "series" | "place" | "login";
+export type Hazard = "older" | "series" | "place" | "login" | "project";
 
 export class Model {
   /** The program in the checkout. */
   program: Program = { version: versions[0], place: 0, setting: 0 };
+  /** The version in the checkout's output, which may never have run. */
+  outputVersion: string | undefined;
+  /** An application includes the output, and takes the project's name from its folder. */
+  isNamedByFolder = false;
+  isRenamed = false;
   /** What ran last on the data. Undefined if there is no data. */
   installed: Commit | undefined;
   readonly commits: Commit[] = [];
@@ -44,6 +49,7 @@ export class Model {
   /** How many of the first commands the last release runs. */
   oldSteps = 0;
   length = 10;
+  abilities: readonly Ability[] = [];
   #count = 0;
 
   nextNumber(): number {
@@ -52,6 +58,13 @@ export class Model {
 
   get isUnknown(): boolean {
     return this.installed !== undefined && this.state === "removed" && !this.isRecorded;
+  }
+
+  /** Whether the record or the output may name another version than the data has, and no ready Milvus corrects it. */
+  get isInDoubt(): boolean {
+    const { installed, outputVersion, state, isUnknown } = this;
+    if (installed === undefined || state === "running") return false;
+    return isUnknown || isOlder(installed.program.version, outputVersion);
   }
 
   get newPlace(): number {
@@ -73,6 +86,7 @@ export class Model {
     else if (seriesOf(version) !== seriesOf(ran.version)) hazards.push("series");
     if (place !== ran.place && !isAllowed) hazards.push("place");
     if (hasLogin) hazards.push("login");
+    if (this.isNamedByFolder && this.isRenamed) hazards.push("project");
     return hazards;
   }
 }

@@ -1,14 +1,25 @@
 /** Reads the remedies in what a command has printed, as a user would. A code alone leads nowhere. */
-import type { Model } from "./model.ts";
+import { isOlder, type Model } from "./model.ts";
 import type { Program, Result } from "./site.ts";
 
 export interface Remedy {
   readonly name: string;
   /** Each edit is one of the refused program. */
-  readonly steps: readonly { line: string; edit?: Partial<Program>; takeOver?: string }[];
+  readonly steps: readonly {
+    line: string;
+    edit?: Partial<Program>;
+    takeOver?: string;
+    project?: string;
+    dropsOutput?: boolean;
+  }[];
 }
 
 const optionPattern = /--(?:upgrade (?:copy|rolling|in-place)|rollback|move|delete-copy)/g;
+
+/** Returns what follows the cause of a refusal. */
+export function readAdvice(said: string): string {
+  return said.slice(said.search(/^(?:refused|error)\b/m)).replace(/^refused.*/gm, "");
+}
 
 /** Returns the ways on from the command `line`. A failure has none, unless a kill came before it. */
 export function readRemedies(
@@ -21,10 +32,21 @@ export function readRemedies(
   const isDeclined = /because a new location has files|Milvus is not running, so the /.test(said);
   if (outcome === "failed" && !isDeclined) throw new Error(`\`${line}\` has failed`);
 
-  const text = said.slice(said.search(/^(?:refused|error)\b/m)).replace(/^refused.*/gm, "");
+  const text = readAdvice(said);
   const ran = model.installed?.program;
   const remedies: Remedy[] = [];
   const offer = (name: string, ...steps: Remedy["steps"]) => remedies.push({ name, steps });
+
+  const project = /`name: (.*?)`/.exec(text)?.[1];
+  if (project) return [{ name: "name the project", steps: [{ line, project }] }];
+
+  const [, newest, start] = /If Milvus (\S+) has run.*`milvusc (apply.*?)`/.exec(text) ?? [];
+  if (newest) {
+    offer("start the newest", { line: start, edit: { version: newest } });
+    if (/--new-cluster/.test(text) && isOlder(ran.version, newest))
+      offer("take the output back", { line, dropsOutput: true });
+    return remedies;
+  }
 
   if (/program that ran last|Undo the edit, and run `milvusc apply`/.test(text))
     return [{ name: "apply what ran last", steps: [{ line: "apply", edit: ran }, { line }] }];
@@ -34,15 +56,21 @@ export function readRemedies(
 
   for (const option of new Set(text.match(optionPattern))) {
     const step = { line: `apply ${option}` };
-    if (step.line !== line) offer(option, step, ...(option === "--delete-copy" ? [{ line }] : []));
+    if (!model.abilities.includes("scripts") && !option.endsWith("in-place"))
+      offer("do without the script", { line: "apply", edit: ran });
+    else if (step.line !== line)
+      offer(option, step, ...(option === "--delete-copy" ? [{ line }] : []));
   }
+
+  if (/explain other-milvus-line/.test(text))
+    offer("--upgrade in-place", { line: "apply --upgrade in-place" });
 
   for (const [, version] of text.matchAll(/`milvus ([\d.]+)`/g))
     offer("write the named version", { line, edit: { version } });
   if (/Write the installed version/.test(text))
     offer("write the installed version", { line, edit: { version: ran.version } });
   if (
-    /leave the data where it is|Undo the change|commit that has the move|Change only the version/.test(
+    /explain data-left-behind|Undo the change|commit that has the move|Change only the version/.test(
       text,
     )
   )
@@ -52,7 +80,7 @@ export function readRemedies(
 
   // The model knows no rows but the present ones, so it gives them up only for an empty location.
   const isEmpty = target === "compose" && model.program.place >= model.newPlace;
-  if (/allow data-left-behind /.test(text) && isEmpty)
+  if (/(?:allow|explain) data-left-behind|explain outdated-data/.test(text) && isEmpty)
     offer("allow", { line: "apply", edit: { allow: `reason ${model.nextNumber()}` } });
 
   // A second cluster is beyond the model. The first one must still be usable.

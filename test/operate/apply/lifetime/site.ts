@@ -36,7 +36,11 @@ export interface RunOptions {
   readonly isLastRelease?: boolean;
 }
 
+/** `scripts` are upgrades with a copy, rollbacks and moves. The others have their methods in `Site`. */
+export type Ability = "scripts" | "folders" | "eviction";
+
 export interface Site {
+  readonly abilities: readonly Ability[];
   readonly target: "compose" | "k8s" | "helm";
   readonly hasLastRelease: boolean;
   now(): number;
@@ -50,13 +54,22 @@ export interface Site {
 
   /** `line` is a command such as `apply --move`. */
   milvusc(line: string, options?: RunOptions): Promise<Result>;
-  /** Returns the result of a dry run of this program, in a clone without output. */
-  plan(program: Program): Promise<Result>;
+  /** Returns the result of a dry run of this program, in a clone without output or with that of `commit`. */
+  plan(program: Program, commit?: number): Promise<Result>;
   plain(command: PlainCommand, commit: number): Promise<void>;
   backUp(): Promise<void>;
   restore(): Promise<void>;
   /** Returns what the running stores hold, with that of Milvus first, and then adds a row to each. */
   readAndWrite(row: string): Promise<readonly Store[]>;
+
+  /** Renames the folder of the checkout. */
+  rename?(name: string): void;
+  /** Writes an application's Compose file that includes the output, with this `name:`. */
+  include?(name: string | undefined): void;
+  /** Runs a command for a second program with the same names, in this repository or in another. */
+  runNamesake?(line: string, program: Program, where: "beside" | "unrelated"): Promise<Result>;
+  /** Evicts Milvus, whose next pod finds no node until the drain ends. */
+  drain?(isDrained: boolean): void;
 }
 
 /** Returns the result of a run. One that was killed has no exit code. */

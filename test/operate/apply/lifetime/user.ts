@@ -1,7 +1,7 @@
 /** A user who runs commands, follows the printed remedies, and compares each result with the model. */
 import assert from "node:assert/strict";
 import { type Commit, type Hazard, isOlder, type Model, raise, type Saved } from "./model.ts";
-import { readRemedies } from "./remedies.ts";
+import { readAdvice, readRemedies } from "./remedies.ts";
 import { type Program, type Result, type RunOptions, type Site, versions } from "./site.ts";
 
 const refusalCodes: Record<Hazard, readonly string[]> = {
@@ -9,6 +9,7 @@ const refusalCodes: Record<Hazard, readonly string[]> = {
   series: ["other-milvus-line"],
   place: ["data-left-behind", "outdated-data", "immutable-field", "refused-claim"],
   login: ["first-start-setting"],
+  project: ["other-project"],
 };
 
 const mostRemedies = 5;
@@ -38,8 +39,19 @@ export class User {
 
   checkOut({ id, program }: Commit): void {
     this.model.program = program;
+    this.model.outputVersion = program.version;
     this.site.log(`check out: ${JSON.stringify(program)}`);
     this.site.checkOut(id);
+  }
+
+  clone(hasOutput: boolean): void {
+    if (!hasOutput) this.model.outputVersion = undefined;
+    this.site.clone(hasOutput);
+  }
+
+  include(name: string | undefined): void {
+    this.model.isNamedByFolder = name === undefined;
+    this.site.include(name);
   }
 
   /** Returns the result of one command, which must agree with the model. */
@@ -52,6 +64,7 @@ export class User {
     const isCertain = !model.isInterrupted && result.outcome !== "killed";
     if (line === "apply" && isCertain) this.#checkVerdict(model.program, result);
     if (result.outcome === "killed") model.isInterrupted = true;
+    if (result.outcome === "done" && line === "build") model.outputVersion = model.program.version;
     if (result.outcome !== "done" || line === "build") return result;
 
     if (line === "apply --delete-copy") [model.copies, model.hasMoved] = [[], false];
@@ -70,6 +83,7 @@ export class User {
     const { model, site } = this;
     model.installed = { id: site.commit(), program: model.program };
     model.commits.push(model.installed);
+    model.outputVersion = model.program.version;
     model.state = "running";
     model.isInterrupted = false;
     await this.checkRows();
@@ -94,7 +108,8 @@ export class User {
   /** Plans one harmful edit from a new clone. */
   async checkGuard(): Promise<void> {
     const { model, site } = this;
-    if (model.installed === undefined || model.isUnknown || this.isOnLastRelease) return;
+    if (model.installed === undefined || this.isOnLastRelease) return;
+    if (model.isUnknown) return await this.checkDowngrade(model.installed.id);
 
     const { program } = model.installed;
     const edits = [
@@ -113,10 +128,33 @@ export class User {
     this.count(`dry run of a harmful edit, ${model.state}`);
   }
 
-  #checkVerdict(program: Program, { outcome, codes }: Result): void {
+  /** Plans the last older version that has run, from a new clone or beside the output of a commit. */
+  async checkDowngrade(commit?: number): Promise<void> {
+    const { commits, installed } = this.model;
+    const older = commits.findLast(({ program }) =>
+      isOlder(program.version, installed.program.version),
+    );
+    if (older === undefined) return;
+
+    const edited = { ...installed.program, version: older.program.version };
+    this.#checkVerdict(edited, await this.site.plan(edited, commit));
+    this.count(commit === undefined ? "dry run of a downgrade" : "dry run beside newer output");
+  }
+
+  #checkVerdict(program: Program, { outcome, codes, said }: Result): void {
+    const { installed, isInDoubt, state } = this.model;
+    const advised = /`milvus ([\d.]+)`/.exec(readAdvice(said).trim().split("\n")[0])?.[1];
+    assert(
+      !advised || !isOlder(advised, installed.program.version),
+      "the first advice is a downgrade",
+    );
+
     const hazards = this.model.listHazards(program);
-    const verdict = `the ${this.model.state} cluster gets the verdict "${[outcome, ...codes]}"`;
-    if (hazards.length === 0) assert(outcome === "done", `${verdict} on a harmless program`);
+    const verdict = `the ${state} cluster gets the verdict "${[outcome, ...codes]}"`;
+    if (hazards.length === 0) this.count("harmless apply");
+    if (outcome === "refused" && isInDoubt && /unknown which Milvus/.test(said)) {
+      if (hazards.length === 0) this.count(`false stop: ${codes}`);
+    } else if (hazards.length === 0) assert(outcome === "done", `${verdict} on a harmless program`);
     else {
       const expected = hazards.flatMap((hazard) => refusalCodes[hazard]);
       const isRefused = codes.some((code) => expected.includes(code));
@@ -127,8 +165,17 @@ export class User {
   /** A remedy may hold only under a condition, as in "to go back". If it is refused too, the next one is tried. */
   async #reach(line: string, options: RunOptions, path: readonly string[]): Promise<boolean> {
     const { model, site } = this;
-    const { program, installed, copies, hasMoved } = model;
-    const attempt = JSON.stringify([line, options, program, installed, copies.length, hasMoved]);
+    const { program, installed, copies, hasMoved, outputVersion, isNamedByFolder } = model;
+    const attempt = JSON.stringify([
+      line,
+      options,
+      program,
+      installed,
+      copies.length,
+      hasMoved,
+      outputVersion,
+      isNamedByFolder,
+    ]);
     if (path.includes(attempt) || path.length > mostRemedies) return false;
 
     const result = await this.run(line, options);
@@ -140,8 +187,10 @@ export class User {
       site.log(`remedy: ${name}`);
 
       let isReached = true;
-      for (const { line, edit, takeOver } of steps) {
+      for (const { line, edit, takeOver, project, dropsOutput } of steps) {
         if (!isReached) break;
+        if (project) this.include(project);
+        if (dropsOutput) this.clone(false);
         this.edit({ ...program, allow: program.allow, ...edit });
         isReached = await this.#reach(line, { takeOver }, [...path, attempt]);
       }

@@ -2,22 +2,13 @@
  * A Compose project in memory. `apply` and `destroy` run as they are, but no script does. For a procedure, the dry run
  * decides, and this file then does what the plan says, without any check of its own.
  */
+import { posix } from "node:path";
 import { parse } from "yaml";
-import { run } from "../../../../src/cli/run.ts";
 import { Docker } from "../docker.ts";
-import { World } from "../world.ts";
+import { Checkout } from "./checkout.ts";
 import { renderCluster } from "./program.ts";
-import {
-  type PlainCommand,
-  type Program,
-  type Result,
-  type RunOptions,
-  type Site,
-  type Store,
-  toResult,
-} from "./site.ts";
+import type { PlainCommand, Program, Result, RunOptions, Site, Store } from "./site.ts";
 
-const ownFiles = { "deploy/.env": "MILVUS_ROOT_PASSWORD=made-up-value\n" };
 const composeFile = "deploy/compose.yaml";
 const marker = "shop-milvusc-job-1";
 
@@ -30,7 +21,7 @@ class Engine extends Docker {
   >();
 
   get milvus() {
-    const container = this.named("shop-standalone-1");
+    const container = this.named(`${this.project}-standalone-1`);
     const isRunning = container?.State.Status === "running";
     return (
       container && {
@@ -45,8 +36,9 @@ class Engine extends Docker {
     const copy = this.copies.get(/(\S+):\/from:ro/.exec(words.join(" "))?.[1]);
     if (copy) return `${copy.time} ${copy.stateTime} ${copy.state}`;
 
-    const output = super.run(words, options);
-    const job = this.named("shop-standalone-owner-1");
+    const isCompose = words[0] === "compose" && !words.includes("version");
+    const output = isCompose ? this.#compose(words, options) : super.run(words, options);
+    const job = this.named(`${this.project}-standalone-owner-1`);
     if (job) job.State = { ...job.State, Status: "exited", ExitCode: 0, Health: undefined };
 
     if (words.includes("up") && this.milvus?.isRunning) {
@@ -55,6 +47,20 @@ class Engine extends Docker {
       this.stores.set(volume, { rows, starts: [...starts, version] });
     }
     return output;
+  }
+
+  /** An application has no services of its own here, so it changes only the project's name and its folder. */
+  #compose(words, options) {
+    const { world } = this;
+    const application = parse(world.read(".", "compose.yaml") ?? "");
+    this.folder = posix.join(world.host.cwd, application ? "." : "deploy");
+    this.project = application ? (application.name ?? posix.basename(this.folder)) : "shop";
+
+    const [input] = (options.input ?? world.read(".", composeFile)).split("\n---\n");
+    if (words.includes("--no-consistency")) return input;
+    if (words.includes("--format=json"))
+      return JSON.stringify({ ...parse(input, { merge: true }), name: this.project });
+    return super.run(words, { ...options, input });
   }
 
   up(input: string): void {
@@ -70,81 +76,66 @@ class Engine extends Docker {
   }
 }
 
-export class InMemory implements Site {
+export class Project extends Checkout implements Site {
   readonly target = "compose";
-  readonly hasLastRelease = false;
-  readonly lines: string[] = [];
-  readonly #world = new World("", ownFiles);
-  readonly #engine = new Engine(this.#world);
-  readonly #commits: Record<string, string>[] = [];
+  readonly abilities = ["scripts", "folders"] as const;
+  readonly #engine = new Engine(this.world);
   #backup: Store;
 
   constructor() {
-    this.#world.docker = this.#engine;
+    super();
+    this.world.docker = this.#engine;
+    this.ownFiles["deploy/.env"] = "MILVUS_ROOT_PASSWORD=made-up-value\n";
   }
 
-  now(): number {
-    return ++this.#world.time * 1000;
-  }
-
-  log(line: string): void {
-    this.lines.push(line);
-  }
-
-  edit(program: Program): void {
+  protected render(program: Program): string {
     const data = program.place === 0 ? "" : `data standalone "data-${program.place}"`;
     const target = `target compose { out "deploy"; project shop; ${data} }`;
-    this.#world.edit(
-      renderCluster(program, "embedded-etcd", ["expose client off", "data-check off", target]),
-    );
+    return renderCluster(program, "embedded-etcd", ["expose client off", "data-check off", target]);
   }
 
-  commit(): number {
-    return this.#commits.push(this.#world.host.files()) - 1;
+  rename(name: string): void {
+    this.folder = `/home/${name}`;
+    this.clone(true);
   }
 
-  checkOut(commit: number): void {
-    this.#world.clone("", this.#commits[commit]);
+  include(name: string | undefined): void {
+    this.ownFiles["compose.yaml"] = `${name ? `name: ${name}\n` : ""}include: [${composeFile}]\n`;
+    this.clone(true);
   }
 
-  clone(hasOutput: boolean): void {
-    const files = this.#world.host.files();
-    this.#world.clone(files["cluster.mvs"], hasOutput ? files : ownFiles);
+  async runNamesake(line: string, program: Program, where: string): Promise<Result> {
+    const present = this.commit();
+    const first = Object.entries(this.commits[present]).map(([path, text]) => [
+      `${this.folder}/${path}`,
+      text,
+    ]);
+    const folder = where === "beside" ? `${this.folder}/staging/shop` : "/home/wiki/shop";
+    this.open({ ...Object.fromEntries(first), "cluster.mvs": this.render(program) }, folder);
+
+    const result = await super.milvusc(line);
+    this.checkOut(present);
+    return result;
   }
 
   async milvusc(line: string, { killAt }: RunOptions = {}): Promise<Result> {
-    const world = this.#world;
-    world.time += 1;
-    if (line === "build")
-      return this.#toResult(line, { exit: await run(["build"], world.host), said: "" });
-
-    const [command, ...words] = line.split(" ");
     if (/copy|rolling|rollback|move/.test(line)) {
-      const plan = this.#toResult(line, await world.apply([...words, "--dry-run"]));
+      const plan = await this.run(`${line} --dry-run`);
       if (plan.outcome !== "done") return plan;
       if (!plan.said.includes("Nothing to do for"))
         return { ...plan, outcome: await this.#carryOut(line, plan.said, killAt) };
     }
 
-    world.fault = (call) =>
+    this.world.fault = (call) =>
       killAt && /^docker (?:compose up|stop)/.test(call) ? "killed" : undefined;
-    const result = this.#toResult(line, await world[command]([...words, "--yes"]));
-    world.fault = () => undefined;
+    const result = await super.milvusc(line);
+    this.world.fault = () => undefined;
     return killAt && result.outcome === "failed" ? { ...result, outcome: "killed" } : result;
-  }
-
-  async plan(program: Program): Promise<Result> {
-    const commit = this.commit();
-    this.clone(false);
-    this.edit(program);
-    const result = this.#toResult("apply --dry-run", await this.#world.apply(["--dry-run"]));
-    this.checkOut(commit);
-    return result;
   }
 
   async plain(command: PlainCommand, commit: number): Promise<void> {
     const engine = this.#engine;
-    if (command === "up" || command === "undo") engine.up(this.#commits[commit][composeFile]);
+    if (command === "up" || command === "undo") engine.up(this.commits[commit][composeFile]);
     else if (command === "stop") engine.stop();
     else engine.containers = [];
 
@@ -157,9 +148,11 @@ export class InMemory implements Site {
 
   async restore(): Promise<void> {
     const engine = this.#engine;
-    engine.up(this.#world.read(".", composeFile));
+    engine.up(this.world.read(".", composeFile));
     engine.stop();
     engine.stores.set(engine.milvus.volume, this.#backup);
+    for (const labels of engine.volumes.values())
+      labels["milvusc.content"] &&= labels["milvusc.content"].replace("{", '{"isRestored":true,');
   }
 
   async readAndWrite(row: string): Promise<readonly Store[]> {
@@ -169,11 +162,6 @@ export class InMemory implements Site {
     const store = stores.get(milvus.volume);
     stores.set(milvus.volume, { ...store, rows: [...store.rows, row] });
     return [store];
-  }
-
-  #toResult(line: string, { exit, said }): Result {
-    this.log(`$ milvusc ${line}\n${said}`);
-    return toResult(exit, said);
   }
 
   async #carryOut(
@@ -204,10 +192,10 @@ export class InMemory implements Site {
       return "killed";
     }
 
-    const earlier = this.#world.read(".", composeFile);
+    const earlier = this.world.read(".", composeFile);
     this.clone(false);
-    await run(["build"], this.#world.host);
-    const text = this.#world.read(".", composeFile);
+    await this.run("build");
+    const text = this.world.read(".", composeFile);
     if (line === "apply --move") this.#move(findVolume(earlier), findVolume(text));
 
     // A run that changes nothing writes the record.
@@ -218,7 +206,7 @@ export class InMemory implements Site {
 
   #copy(version: string, state: string): void {
     const { volumes, copies, stores, milvus } = this.#engine;
-    const time = this.#world.now();
+    const time = this.world.now();
     volumes.set(`shop-${version}`, {});
     copies.set(`shop-${version}`, {
       store: stores.get(milvus.volume),
@@ -232,7 +220,7 @@ export class InMemory implements Site {
     const { copies, stores, milvus } = this.#engine;
     const copy = Object.assign(copies.get(`shop-${version}`), {
       state,
-      stateTime: this.#world.now(),
+      stateTime: this.world.now(),
     });
     stores.set(milvus.volume, copy.store);
   }
