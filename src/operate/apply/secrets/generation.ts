@@ -62,7 +62,10 @@ function refuseLost(
   return {
     code: "lost-secret",
     reason: `the cluster already uses a secret that is missing here (${describeKeys(session, lost)})`,
-    remedy: [session.installer.secrets.recovery],
+    remedy: [
+      session.installer.secrets.recovery,
+      "If the values are lost, `milvusc explain passwords` shows how to reset them.",
+    ],
   };
 }
 

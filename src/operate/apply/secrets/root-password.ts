@@ -93,7 +93,13 @@ async function planRequested(
 
   // Without authentication, only the change itself can test a password.
   if ((await connectAs(session, undefined)).kind !== "login") return { isSettled: true, step };
-  if (await isAccepted(session, password)) return alreadySet;
+
+  if (await isAccepted(session, password)) {
+    // A killed run may have set the password, but not kept it for the next change.
+    const isKept =
+      !session.installer.secrets.lastPassword || former.some((known) => known === password.value);
+    return isKept ? alreadySet : { isSettled: true, step };
+  }
 
   for (const present of former)
     if ((await connectAs(session, `root:${present}`)).kind !== "login")
