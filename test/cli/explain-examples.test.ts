@@ -76,7 +76,17 @@ async function checkIncluded(text: string): Promise<Found[]> {
   return JSON.parse(output).diagnostics;
 }
 
+async function checkBesideOutput(text: string): Promise<Found[]> {
+  const program =
+    'cluster prod standalone < milvus 2.6.27; target helm { out "deploy"; chart 5.0.19 } >';
+  const host = createMemoryHost({ files: { "a.mvs": program, "application.yaml": text } });
+  await milvuscOn(host, ["build", "a.mvs"]);
+  const { output } = await milvuscOn(host, ["check", "application.yaml", "--format", "json"]);
+  return JSON.parse(output).diagnostics;
+}
+
 async function check(text: string): Promise<Found[]> {
+  if (text.startsWith("# deploy/values.yaml")) return await checkBesideOutput(text);
   if (text.includes('out "milvus"; project')) return await checkIncluded(text);
   if (/out "\."; passwords /.test(text)) return await checkBesidePasswords(text);
   // In the memory host, a lone surrogate represents bytes that are not UTF-8.

@@ -25,6 +25,8 @@ export const refusedCodes: readonly string[] = [
   "refused-claim",
   "dropped-section",
   "missing-secret",
+  "changed-job",
+  "changed-gitops-tool",
 ];
 
 /**

@@ -165,6 +165,7 @@ export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly strin
   const copy = needsChart ? `write ${chart} into your \`targetRevision\` or HelmRelease, ` : "";
   return [
     `With Argo CD or Flux, first suspend it, and run \`export SUSPENDED=1\`. Before the last step, ${copy}add the ` +
-      "`allow` that `milvusc diff` asks for, build, commit and push. Only then resume it. See `milvusc explain gitops`.",
+      "`allow` that `milvusc diff` asks for, build, commit and push. Only then resume it. " +
+      "See `milvusc explain gitops`.",
   ];
 }

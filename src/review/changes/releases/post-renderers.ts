@@ -22,7 +22,11 @@ export function explainPostRenderers(
 
 function listOtherParts(installation: Installation | undefined): readonly unknown[] {
   return itemsAt(installation?.node, "postRenderers")
-    .flatMap((renderer) => entriesAt(renderer, "kustomize"))
+    .flatMap((renderer) =>
+      get(renderer, "kustomize", "patches")
+        ? entriesAt(renderer, "kustomize")
+        : entriesAt(renderer),
+    )
     .flatMap(([key, field]) =>
       key === "patches" ? itemsAt(field).filter((item) => !isHarmless(item)) : field,
     )

@@ -3,8 +3,13 @@
 import { gitOpsOf } from "../../../compiler/model/gitops.ts";
 import { bodyOf } from "../../../compiler/read/kubernetes/tool-object.ts";
 import { get, itemsAt } from "../../../compiler/read/node.ts";
-import type { ComparedDeployment } from "./deployments.ts";
-import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
+import type { Difference } from "../../changes/difference.ts";
+import type { DeploymentSide, InputEdit, OldAndNewFileTrees } from "./edits.ts";
+
+interface ComparedDeployment {
+  readonly difference: Difference;
+  readonly sides: readonly [old: DeploymentSide, now: DeploymentSide];
+}
 
 /** The folder needs no second source, and names the namespace of each object. */
 const unusedFields = /(?:^|\.)spec\.(?:source\.(?:ref$|directory\.)|destination\.namespace$)/;

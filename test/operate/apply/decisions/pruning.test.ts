@@ -75,6 +75,8 @@ test("each kind in the goldens is looked for", () => {
       ...readFileSync(new URL(path, folder), "utf8").matchAll(/^apiVersion: (.+)\nkind: (.+)/gm),
     ])
     .filter(([, , kind]) => !["Kustomization", "Namespace", "Milvus"].includes(kind))
+    // Only Flux installs these.
+    .filter(([, apiVersion]) => !apiVersion.includes("fluxcd.io"))
     .map(([, apiVersion, kind]) => nameResource({ apiVersion, kind }));
   expect(resources).toContain("grpcroutes.gateway.networking.k8s.io");
   expect(resources.filter((resource) => !emittedResources.includes(resource))).toEqual([]);
