@@ -87,7 +87,7 @@ describe("data is at risk", () => {
       files,
     });
     expect(exit).toBe(0);
-    expect(output).toContain("a, compose: outage\nwarning: with --target helm, data is at risk");
+    expect(output).toContain("a, compose: refused\nwarning: with --target helm, data is at risk");
     expect(output).not.toContain("--target k8s");
   });
 });

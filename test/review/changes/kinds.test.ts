@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { changeKinds } from "../../../src/review/changes/compare.ts";
 import type { ChangeKind } from "../../../src/review/changes/kind.ts";
+import { rankInDiff } from "../../../src/review/changes/refusal.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { built, diffOn } from "./support.ts";
@@ -48,7 +49,7 @@ describe.each([...new Set(changeKinds.map(({ rank }) => rank))])("%s", (rank) =>
     const { changes, text } = await compared(kind);
     if (isUpdate) golden.set(kind.code, text);
     expect(changes.map(({ code }) => code)).toContain(kind.code);
-    expect(changes[0].rank).toBe(rank);
+    expect(changes[0].rank).toBe(rankInDiff(kind));
     expect(text).toBe(golden.get(kind.code));
     for (const text of [kind.why, kind.help ?? "."]) expect(text).toMatch(/\.$/);
   });

@@ -117,7 +117,7 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(S(etcd("etcd.infra.svc«.clusterset.local»")), "data"),
   edit(D("storage etcd(«3|5»)"), "data", [
     "helm operator",
-    "outage",
+    "refused",
     "etcd's chart adds the new members to the running cluster",
   ]),
   edit(S("storage etcd«(3)»"), "data"),

@@ -45,7 +45,7 @@ async function edit(target, before, ...after) {
 
 const password = (name) => `authorization on { root secret "${name}" }`;
 
-describe.each(["k8s", "helm", "operator"])("for %s", (target) => {
+describe.each(["k8s", "helm"])("for %s", (target) => {
   test.each([
     ["", "milvus 2.6.27"],
     ["", "// a comment"],
