@@ -12,13 +12,13 @@
   pass_filenames: false
   verbose: true
 
-# Checks each deployment that a changed file belongs to. Any other file passes in silence.
-# Without file names it checks all deployments, so `always_run` would defeat a user's `exclude`.
+# Checks each deployment that a changed or deleted file belongs to. Any other file passes in silence.
 - id: milvusc-check-yaml
   name: milvusc check (YAML)
   description: check Compose files, manifests, Helm values and resources that deploy Milvus
   entry: milvusc check --against HEAD --tracked --related
   language: node
+  always_run: true
   require_serial: true
   verbose: true
 

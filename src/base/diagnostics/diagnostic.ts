@@ -63,6 +63,8 @@ export interface Diagnostic {
   readonly group?: string | undefined;
   /** Where an open port is published. With a further or wider binding, `--against` calls the finding new. */
   readonly bindings?: readonly HostBinding[] | undefined;
+  /** Hashes of the values that the finding is about. With another one, `--against` calls the finding new. */
+  readonly subjects?: readonly string[] | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

@@ -101,10 +101,12 @@ export const check: Command = {
     "check a cluster for production": "milvusc check --as production cluster.mvs",
     "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
-  run: (call) => checkFiles(call.operands.length > 0 ? call : retyped(call, { operands: ["."] })),
+  run: checkFiles,
 };
 
-async function checkFiles(call: Call): Promise<number> {
+async function checkFiles(typed: Call): Promise<number> {
+  const hasNamedPaths = typed.operands.length > 0;
+  const call = hasNamedPaths ? typed : retyped(typed, { operands: ["."] });
   if (call.has("fix") && call.operands.includes("-"))
     throw new UsageError("--fix cannot change standard input");
   if (call.has("unsafe-fixes") && !call.has("fix"))
@@ -122,6 +124,7 @@ async function checkFiles(call: Call): Promise<number> {
   const outcome = await checkChanges(request, {
     against: call.value("against"),
     isRelated: call.has("related"),
+    hasNamedPaths,
     isTracked: call.has("tracked"),
     compile,
     compileOld: (files, sources) => compileOnly(call, files, sources),

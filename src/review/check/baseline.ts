@@ -31,6 +31,7 @@ export function oldFindings(
           // A finding has a label for each further role with the same mistake.
           earlier.labels.length >= finding.labels.length &&
           hasAllBindings(earlier, finding) &&
+          hasAllSubjects(earlier, finding) &&
           matches(earlier.primary, finding.primary),
       );
       if (partner === undefined) continue;
@@ -46,6 +47,10 @@ function hasAllBindings(earlier: Diagnostic, { bindings = [] }: Diagnostic): boo
       (old) => old.port === port && (old.address === undefined || old.address === address),
     ),
   );
+}
+
+function hasAllSubjects(earlier: Diagnostic, { subjects = [] }: Diagnostic): boolean {
+  return subjects.every((subject) => earlier.subjects?.includes(subject));
 }
 
 function identityOf({ code, severity, harm, component, message, primary }: Diagnostic): string {

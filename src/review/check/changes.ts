@@ -9,15 +9,20 @@ import { mayBeCompose, mayDeployMilvus } from "../../compiler/read/find/signs.ts
 import { uncheckedNote } from "../lint/unread.ts";
 import { contentOf, isInside } from "../repository/files/sources.ts";
 import { oldFindings } from "./baseline.ts";
+import { withBindings } from "./bindings.ts";
 import { type CheckOutcome, type Compile, checkPaths } from "./check.ts";
+import { hookNamesChangedFiles } from "./hook-config.ts";
 import type { CheckRequest } from "./run.ts";
 import { Scope } from "./scope.ts";
+import { withProgramSubjects, withYamlSubjects } from "./subjects.ts";
 
 export interface ChangeOptions {
   readonly against: string | undefined;
   readonly isTracked: boolean;
   /** The paths are changed files, which stand for their YAML deployments. */
   readonly isRelated: boolean;
+  /** False if the paths are only the default, the current folder. */
+  readonly hasNamedPaths: boolean;
   readonly compile: Compile;
   /** For the files of the commit. It fixes nothing. */
   readonly compileOld: Compile;
@@ -34,10 +39,24 @@ export async function checkChanges(
   named: CheckRequest,
   options: ChangeOptions,
 ): Promise<ComparedOutcome> {
-  const { against, isTracked, isRelated, compile, compileOld } = options;
+  const { against, isTracked, isRelated, hasNamedPaths } = options;
+  const [compile, compileOld] = [
+    notingSubjects(options.compile),
+    notingSubjects(options.compileOld),
+  ];
   const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;
   const base = against === undefined ? undefined : baseCommitOf(host, against);
-  const plain = { ...named, host, mayBeEmpty: isTracked || isRelated };
+
+  // pre-commit names no deleted file. Those are added below, from the commit.
+  const hasNoChangedFile =
+    isRelated && !hasNamedPaths && named.isInHook && hookNamesChangedFiles(host);
+  const plain: CheckRequest = {
+    ...named,
+    host,
+    paths: hasNoChangedFile ? [] : named.paths,
+    mayBeEmpty: isTracked || isRelated,
+    annotate: (finding, view) => withYamlSubjects(withBindings(finding, view), view),
+  };
   const request = isRelated ? relatedRequest(plain) : plain;
   const { scope } = request;
 
@@ -65,8 +84,7 @@ export async function checkChanges(
   const now = hasMissed ? await checkPaths({ ...request, scope: widened(before) }, compile) : first;
 
   const mayMove = (from: SourceFile, to: SourceFile): boolean =>
-    host.kindOf(from.name) === "nothing" ||
-    commit.kindOf(to.name) === "nothing" ||
+    (host.kindOf(from.name) === "nothing" && commit.kindOf(to.name) === "nothing") ||
     [...before.units, ...now.units].some(
       (unit) => unit.includes(from.name) && unit.includes(to.name),
     ) ||
@@ -81,6 +99,16 @@ export async function checkChanges(
     ...now,
     diagnostics: [...now.diagnostics, ...notes],
     old: oldFindings(now.diagnostics, before.diagnostics, mayMove),
+  };
+}
+
+function notingSubjects(compile: Compile): Compile {
+  return async (files, sources) => {
+    const compiled = await compile(files, sources);
+    const diagnostics = compiled.diagnostics.map((finding) =>
+      withProgramSubjects(finding, compiled.clusters),
+    );
+    return { ...compiled, diagnostics };
   };
 }
 

@@ -1,5 +1,7 @@
 /** What `check` is asked for, what all its steps share, and what they count. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
+import type { View } from "../../compiler/read/view.ts";
 import type { FileChoice } from "../repository/deployments/options.ts";
 import type { Projects } from "../repository/files/projects.ts";
 import type { Sources } from "../repository/files/sources.ts";
@@ -14,6 +16,8 @@ export interface CheckRequest {
   readonly mayBeEmpty?: boolean;
   /** Limits the result to the YAML deployments that some files belong to. */
   readonly scope?: Scope | undefined;
+  /** Adds to a finding of YAML files what a comparison with a commit needs. */
+  readonly annotate?: (finding: Diagnostic, view: View | undefined) => Diagnostic;
   /** Set if `host` has the files of a commit. */
   readonly commit?: { readonly id: string; readonly disk: Host; isIgnored(path: string): boolean };
   readonly flags: FileChoice["flags"] & {

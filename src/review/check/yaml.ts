@@ -20,7 +20,6 @@ import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
-import { withBindings } from "./bindings.ts";
 import { isMinor, withPortsTogether } from "./minor.ts";
 import type { Tally, YamlRun } from "./run.ts";
 import { templateNote, withSharedNotes } from "./unchecked.ts";
@@ -85,7 +84,9 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     const isNamedBy = (...about: [Parameters<typeof isFor>[0], string | undefined]) =>
       isFor(...about, view);
     const kept = mergeRepeats(projects.applyAllows(shown, sources[0], isNamedBy), view);
-    return withPortsTogether(kept, sources[0].name).map((finding) => withBindings(finding, view));
+    return withPortsTogether(kept, sources[0].name).map(
+      (finding) => run.annotate?.(finding, view) ?? finding,
+    );
   });
   const namesOf = (some: readonly LintResult[]) => [
     ...new Set(

@@ -328,3 +328,112 @@ test("a changed file whose name starts with a dash is no option", async () => {
   expect(await runHook("check-yaml", "--fail-on", "data")).toMatch(/^1 error\[loopback-external\]/);
   expect(await runHook("check-yaml", "--strct")).toContain("has no option --strct");
 });
+
+describe("a warning with the same message", () => {
+  const balancer = "type: LoadBalancer, annotations: { scheme: internal }";
+  const values = `image: { all: { tag: v2.6.27 } }\nlog: { level: info }\nservice: { ${balancer} }\n`;
+  const resource = `apiVersion: milvus.io/v1beta1
+kind: Milvus
+metadata: { name: shop }
+spec:
+  config: { log: { level: info } }
+  components:
+    image: milvusdb/milvus:v2.6.27
+    standalone: { serviceType: LoadBalancer, serviceAnnotations: { scheme: internal } }
+`;
+  const manifests = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: milvus }
+spec:
+  selector: { matchLabels: { app: milvus } }
+  template:
+    metadata: { labels: { app: milvus } }
+    spec:
+      containers:
+        - name: milvus
+          image: milvusdb/milvus:v2.6.27
+          args: [milvus, run, standalone]
+          env:
+            - { name: ETCD_ENDPOINTS, value: "etcd.example.com:2379" }
+            - { name: MINIO_ADDRESS, value: "s3.example.com:9000" }
+            - { name: LOG_LEVEL, value: info }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: milvus, annotations: { scheme: internal } }
+spec: { type: LoadBalancer, selector: { app: milvus }, ports: [{ port: 19530 }] }
+`;
+  const balanced = `cluster shop standalone <
+  milvus 2.6.27
+  config { log.level info }
+  target k8s { service load-balancer; annotate service standalone "scheme" "internal" }
+>
+`;
+
+  test.each([
+    ["values.yaml", values],
+    ["resource.yaml", resource],
+    ["manifests.yaml", manifests],
+    ["cluster.mvs", balanced],
+  ])(
+    "in %s is new for another load balancer, and old for another log level",
+    async (name, text) => {
+      commit({ [name]: text });
+      stage({ [name]: text.replace("internal", "internet-facing") });
+      expect(codesIn(await runHook("check"))).toContain("missing-authorization");
+
+      stage({ [name]: text.replace("info", "warn") });
+      expect(await runHook("check")).toMatch(/^0 checked .*\nalready in HEAD/);
+    },
+  );
+
+  test("is new for a second way in", async () => {
+    commit({ "values.yaml": values });
+    stage({ "values.yaml": `${values}ingress: { enabled: true }\n` });
+    expect(codesIn(await runHook("check"))).toContain("missing-authorization");
+  });
+
+  test("is new for a wider address in a program", async () => {
+    commit({ "cluster.mvs": program.replace("2379", "10.0.0.5:2379") });
+    stage({ "cluster.mvs": program });
+    expect(codesIn(await runHook("check"))).toEqual(["exposed-store"]);
+  });
+
+  test("is new if a password loses its default", async () => {
+    const withPassword = (rest) =>
+      compose.replace(
+        /image: .*minio.*/,
+        `$&\n    environment: [MINIO_ROOT_USER=minioadmin, "MINIO_ROOT_PASSWORD=\${PASSWORD${rest}}"]`,
+      );
+    commit({ "compose.yaml": withPassword(":-minioadmin") });
+    stage({ "compose.yaml": withPassword(":?") });
+    expect(codesIn(await runHook("check-yaml"))).toEqual(["credential-mismatch"]);
+  });
+
+  test("is new in a new file, and in another file than the deleted one", async () => {
+    commit({ "a/compose.yaml": open, "b/compose.yaml": compose });
+    stage({ "a/compose.yaml": compose, "prod/compose.yaml": open });
+    expect(codesIn(await runHook("check-yaml"))).toEqual(["exposed-metrics"]);
+
+    for (const folder of ["a", "prod"]) repository.remove(folder);
+    stage({ "b/compose.yaml": open });
+    expect(codesIn(await runHook("check-yaml"))).toEqual(["exposed-metrics"]);
+  });
+});
+
+test.each([
+  ["", "a/.env", ["missing-authorization"]],
+  ["", "notes.txt", []],
+  [", pass_filenames: false", "notes.txt", ["loopback-external"]],
+])("with the YAML hook%s, a commit that only deletes %s shows %j", async (more, name, codes) => {
+  commit({
+    ".pre-commit-config.yaml": `repos: [{ hooks: [{ id: milvusc-check-yaml${more} }] }]\n`,
+    "a/compose.yaml": compose.replace("127.0.0.1:19530", `\${ADDRESS:-0.0.0.0}:19530`),
+    "a/.env": "ADDRESS=127.0.0.1\n",
+    "b/compose.yaml": broken,
+    "notes.txt": "a\n",
+  });
+  repository.remove(name);
+  stage();
+  expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
+});

@@ -91,11 +91,18 @@ export const missingAuthorization = defineRule({
         report("open", { at: port.at, see, component: role.component, severity: "warning", help });
       }
 
-      const [wayIn] = unguarded.length > 0 ? doorsIn(context) : [];
+      const [wayIn, ...furtherWays] = unguarded.length > 0 ? doorsIn(context) : [];
       if (wayIn === undefined) return;
 
       const help = `Set \`${switchKey}\` to true, and change the password of root. See \`milvusc explain passwords\`.`;
-      report("outside", { at: wayIn.at, params: { door: wayIn.door }, severity: "warning", help });
+      const see = furtherWays.map(({ at }) => ({ span: at, message: "and here" }));
+      report("outside", {
+        at: wayIn.at,
+        see,
+        params: { door: wayIn.door },
+        severity: "warning",
+        help,
+      });
     },
   },
 });
