@@ -53,6 +53,8 @@ function helmStores(documents, text) {
     )[0];
   // MinIO's chart gives these only to the PVC of a single server, which is an object of its own.
   delete values.minio?.persistence?.annotations;
+  // The strategy of a Deployment is no part of its pods.
+  delete values.minio?.DeploymentUpdate;
   return ["etcd", "minio", "pulsar", "pulsarv3", "kafka"]
     .filter((name) => values[name]?.enabled)
     .map((name) => [name, { command, ...pick(values, [name, "global"]) }]);
@@ -61,6 +63,7 @@ function helmStores(documents, text) {
 /** The operator installs a Helm release for each dependency, and upgrades it if `inCluster` changes. */
 function operatorStores(objects) {
   const { metadata, spec } = objects.find(({ kind }) => kind === "Milvus");
+  delete spec.dependencies.storage?.inCluster?.values?.DeploymentUpdate;
   return Object.entries(spec.dependencies)
     .filter(([, { inCluster }]) => inCluster)
     .map(([name, { inCluster, type }]) => [

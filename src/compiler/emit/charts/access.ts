@@ -105,6 +105,14 @@ function allPorts({ endpoints }: Component): readonly ServicePort[] {
     .map((endpoint) => ({ endpoint, port: endpoint.port }));
 }
 
+/** The chart's MinIO gives its console a fixed port only if the program exposes it. */
+function listeningPorts(component: Component, layout: Installation): readonly ServicePort[] {
+  const exposed = exposedPorts(component, layout).map(({ endpoint }) => endpoint.name);
+  return allPorts(component).filter(
+    ({ endpoint: { name } }) => name !== "console" || exposed.includes(name),
+  );
+}
+
 /** A Service for exposed ports, and one for each alias. */
 function ownServices(component: Component, layout: Installation): readonly KubernetesObject[] {
   const ports = exposedPorts(component, layout);
@@ -117,7 +125,7 @@ function ownServices(component: Component, layout: Installation): readonly Kuber
       ? []
       : [innerService(exposedName(component, layout), component, ports, layout, annotations)]),
     ...ownAliases(component, layout).map((alias) =>
-      innerService(alias, component, allPorts(component), layout),
+      innerService(alias, component, listeningPorts(component, layout), layout),
     ),
   ];
 }

@@ -105,6 +105,12 @@ function flags({ command = [] }: Component, names: readonly string[]): Variable[
   });
 }
 
+/**
+ * By default, a second pod starts first, and on another node waits for the disk for ever. `type: Recreate` would be
+ * rejected where server-side apply has taken the Deployment over, because its old `rollingUpdate` stays.
+ */
+const stopBeforeStart = { maxSurge: 0, maxUnavailable: 1 };
+
 function minio(store: Store, layout: Installation): Values {
   const { component } = store;
   const { count, login } = component;
@@ -116,6 +122,7 @@ function minio(store: Store, layout: Installation): Values {
   return {
     mode: count > 1 ? "distributed" : "standalone",
     replicas: count > 1 ? count : undefined,
+    DeploymentUpdate: count > 1 ? undefined : stopBeforeStart,
     image: imageValues(component),
     existingSecret,
     accessKey: plainCredential(user),

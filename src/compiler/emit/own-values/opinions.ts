@@ -117,6 +117,10 @@ function storeSwitch(leaf: Leaf, { key, component, section, layout, canPin }: Su
     case "tls.enabled":
     case "useIAM":
       return opinionIf(true, leaf);
+    // Half of the user's strategy and half of ours may allow no update at all.
+    case "DeploymentUpdate.maxSurge":
+    case "DeploymentUpdate.maxUnavailable":
+      return { ...opinionIf(true, leaf), yieldsTo: [[...section, "DeploymentUpdate"]] };
     case "affinity.anti_affinity":
       return opinionIf(leaf.value === false, leaf);
     case "gracePeriod":

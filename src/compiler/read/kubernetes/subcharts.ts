@@ -74,6 +74,7 @@ export const besideStorePods: readonly string[] = [
   ...["type", "annotations", "nodePort", "nodePorts", "loadBalancerIP"].map(
     (key) => `service.${key}`,
   ),
+  "DeploymentUpdate",
   "ingress",
   "pdb",
   "podDisruptionBudget",
