@@ -71,6 +71,12 @@ test.each(
       overridden("", { ".env": "export COMPOSE_PROJECT_NAME='p' # mine" }),
       "minio(1) a-bucket files volume:p_objects",
     ],
+    [overridden("", { ".env": "A=1\rCOMPOSE_PROJECT_NAME=p\r" }), usual[1]],
+    [overridden("", { ".env": "# a\rCOMPOSE_PROJECT_NAME=p\r" }), usual[1]],
+    [
+      overridden("", { ".env": 'A="1"\rCOMPOSE_PROJECT_NAME=p\r' }),
+      "minio(1) a-bucket files volume:p_objects",
+    ],
     [`${compose}    external: true\n`, "minio(1) a-bucket files volume:objects"],
     [
       { "compose.yaml": compose, ".env": "COMPOSE_FILE=compose.yaml:b.yaml", "b.yaml": "name: b" },

@@ -79,15 +79,18 @@ function variableValue(
   );
 }
 
+/** Also matches a comment. As in Compose, a carriage return ends neither that nor a value without quotes. */
 const assignment =
-  /^([ \t\ufeff]*(?:export[ \t]+)?)([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|(.*)))/gm;
+  /#[^\n]*|^([ \t\ufeff]*(?:export[ \t]+)?)([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\n]*)))/gm;
 
 /** Reads `.env` or an `env_file` (compose-spec/compose-go dotenv/parser.go). Values can use earlier lines. */
 export function readVariables(source: SourceFile, outer: Environment = new Map()): Environment {
   const variables = new Map<string, Variable>();
   const visible = new Map(outer);
   for (const match of source.text.matchAll(assignment)) {
-    const [, before = "", name = "", double, single, bare] = match;
+    const [, before = "", name, double, single, bare] = match;
+    if (name === undefined) continue;
+
     const start = match.index + before.length;
     const at = spanOf(source, start, start + name.length);
     const text =
