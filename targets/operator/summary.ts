@@ -22,6 +22,7 @@ const codes = defineCodes({
       keys: message`the operator needs the keys "${"user"}" and "${"password"}" in Secret ${"secret"}`,
       literal: message`the operator reads the credentials of ${"external"} only from a Secret`,
       login: message`the operator cannot read the etcd password from a Secret`,
+      address: message`the operator cannot write etcd's IPv6 address into Milvus' configuration`,
       encrypted: message`the operator cannot check Pulsar over TLS, so Milvus would never start`,
       removed: message`the operator ignores ${"key"} and sets the addresses of dependencies itself`,
       disk: message`the operator gives a standalone a PVC only if its queue runs inside it`,

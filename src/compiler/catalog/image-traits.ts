@@ -81,3 +81,9 @@ export function lacksProgram(image: string, program: string): boolean {
       return false;
   }
 }
+
+/**
+ * GPU images that have CUDA 11, and a Milvus that needs CUDA 12 (milvus-io/milvus#50025, #50237). #50250 has fixed
+ * that in June 2026. Only the reported releases are listed.
+ */
+export const brokenGpuReleases: readonly string[] = ["2.6.16-gpu", "2.6.17-gpu"];

@@ -128,6 +128,8 @@ describe("Milvus' own checks", () => {
     ["2.6.27", "quotaAndLimits.limits.topK 3000000000", ""],
     ["2.6.27", "common.clusterID 8", "error config-value-out-of-range"],
     ["2.6.27", "proxy.maxShardNum 32", "warning conflicting-config-keys"],
+    ["2.5.27", "common.ttMsgEnabled false", "warning conflicting-config-keys"],
+    ["2.5.27", "common.ttMsgEnabled true", ""],
     ["2.6.27", "rootCoord.dmlChannelNum 4", ""],
     ["2.6.27", "msgChannel.chanNamePrefix.cluster my-partition", conflict],
     ["2.6.27", 'trace.otlp.endpoint "otel:4317"', "warning conflicting-config-keys"],

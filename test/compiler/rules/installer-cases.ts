@@ -23,8 +23,11 @@ const withSecret = (keys, namespace) =>
   `${needs(`storage: { ${external}, secretRef: s3 }`).replace("search", "search, namespace: ai")}---
 ${object("Secret s3", `stringData: { ${keys} }`).replace("s3", `s3, namespace: ${namespace}`)}`;
 
+const tolerant = "{ tolerations: [{ operator: Exists }] }";
+
 export const wrong = {
   "unknown-chart-key": [
+    needs("etcd: { inCluster: { values: { rootPath: shop } } }"),
     values("etcd: { persistence: { storageClassName: fast } }"),
     alone("standalone: { persistence: { size: 20Gi } }"),
     alone("standalone: { persistence: { persistentVolumeClaim: { accessMode: ReadWriteMany } } }"),
@@ -99,6 +102,7 @@ export const wrong = {
     values("etcd: { resources: { memory: 2Gi } }"),
   ],
   "malformed-value": [
+    needs('etcd: { external: true, endpoints: ["[fd00::1]:2379"] }'),
     values("etcd: { image: { repository: mirror.example.com/milvusdb/etcd } }"),
     values("etcd: { persistence: { size: 20 } }"),
     values("minio: { persistence: { subPath: /minio } }"),
@@ -138,6 +142,11 @@ export const wrong = {
     resource("components: { image: v2.6.27 }"),
   ],
   "missing-value": [
+    queue(`pulsar: { enabled: true, broker: ${tolerant}, bookkeeper: ${tolerant} }`),
+    values(`pulsarv3: { broker: ${tolerant} }`),
+    needs(
+      `msgStreamType: pulsar, pulsar: { inCluster: { chartVersion: pulsar-v2, values: { broker: ${tolerant} } } }`,
+    ),
     needs("storage: { external: true, endpoint: s3.eu-west-1.amazonaws.com:443, secretRef: s3 }"),
     needs(
       "storage: { external: true, type: MinIO, endpoint: core.windows.net:443, secretRef: s3 }",
@@ -200,6 +209,7 @@ export const wrong = {
 };
 
 export const right = [
+  values(`pulsarv3: { broker: ${tolerant}, pulsar_metadata: ${tolerant} }`),
   needs(
     "storage: { external: true, type: S3, endpoint: storage.googleapis.com:443, secretRef: s3 }",
   ),

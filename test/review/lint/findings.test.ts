@@ -241,3 +241,12 @@ test("an address from outside the files is noted, and nothing is said about it",
     "note partly-checked «valueFrom»",
   );
 });
+
+test("a Milvus that reads no user.yaml is not told to use one", async () => {
+  const mount = "volumes: [./user.yaml:/milvus/configs/user.yaml]";
+  const files = overridden(`milvus: { image: milvusdb/milvus:v2.3.2, ${mount} }`, {
+    "user.yaml": "log: { level: warn }",
+  });
+  const { help } = (await checked(files)).find(({ code }) => code === "ignored-config-file");
+  expect(help).toMatch(/^Use variables/);
+});

@@ -280,6 +280,14 @@ export const relations: readonly Relation[] = [
     source: params,
   },
   {
+    keys: ["common.ttMsgEnabled"],
+    holds: (isEnabled) => !/^(?:false|f|0)$/i.test(isEnabled),
+    demand: "time ticks must be on, except in a target of Milvus-CDC",
+    why: "Up to 2.5, Milvus then refuses writes, and no collection loads. Later releases replicate without this key.",
+    isTolerated: true,
+    source: "pkg/mq/msgstream/mq_msgstream.go; zilliztech/milvus-operator#129",
+  },
+  {
     keys: ["kafka.saslUsername", "kafka.saslPassword"],
     when: [["mq.type", "kafka"]],
     holds: (user, password) => (user === "") === (password === ""),

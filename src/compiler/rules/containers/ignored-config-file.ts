@@ -103,11 +103,14 @@ function helpFor(context: LintContext, path: string): string | undefined {
   const {
     view,
     roles: [role],
+    version = stableVersion,
   } = context;
   if (isForEtcd(context, path))
     return storeOf(view, "metadata")?.placement === "inside"
       ? `It is a file for the embedded etcd: set the variable ETCD_CONFIG_PATH to ${path}.`
       : "It is a file for the embedded etcd, which this Milvus does not run. Remove the mount.";
+  if (!hasFeature(version, "settingsFile")) return undefined;
+
   const taken = role?.mounts.some((one) => isWithin("/milvus/configs/user.yaml", one.path));
   return taken ? "Move its keys into /milvus/configs/user.yaml." : undefined;
 }

@@ -240,6 +240,14 @@ const traps: readonly Trap[] = [
   },
   {
     in: ["operator"],
+    at: /^dependencies\.etcd\.endpoints\.\*$/,
+    when: ({ text }) => text.startsWith("["),
+    says: "has an IPv6 address, which the operator writes into YAML without quotes",
+    help: "Use a host name.",
+    why: "The operator fails to write Milvus' configuration, and deploys no Milvus.",
+  },
+  {
+    in: ["operator"],
     at: /^dependencies\.pulsar\.endpoint$/,
     when: ({ text, above }) =>
       above.isOn("external") && text !== "" && !/^[^/]+:\d+$|\$/.test(text),

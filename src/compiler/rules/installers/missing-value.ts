@@ -4,6 +4,7 @@ import { ofKind } from "../../read/kubernetes/objects.ts";
 import { get } from "../../read/node.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace } from "../pods.ts";
 import { defineFileRule } from "../rule.ts";
+import { isEmitted } from "../view-queries.ts";
 import { values } from "../yaml-examples.ts";
 import { versionTraps } from "./operator-traps.ts";
 import { type Found, isOn, messages, reportTraps, setting, type Trap } from "./traps.ts";
@@ -37,9 +38,33 @@ function apiOfEndpoint({ text }: Found): string | undefined {
   return objectApiAt(text.toLowerCase().replace(/^\w+:\/\/|[:/].*/g, ""));
 }
 
+/** Only the chart of Pulsar 3 reads `pulsar_metadata.tolerations` (zilliztech/milvus-helm#124). */
+function isPulsar2({ view, scope }: Found): boolean {
+  if (view.chart)
+    return view.workloads.some(({ name, values }) => name === "pulsar" && values === scope);
+  return (
+    view.values?.value("dependencies", "pulsar", "inCluster", "chartVersion")?.text === "pulsar-v2"
+  );
+}
+
 const waits = "The operator's own test of the store fails, so it never deploys Milvus.";
 
 const traps: readonly Trap[] = [
+  {
+    in: ["pulsar"],
+    at: /^(?:zookeeper|bookkeeper|broker)\.tolerations$/,
+    // `build` reports this for a program.
+    when: (found) =>
+      found.node.items?.length &&
+      !isEmitted(found.node.at) &&
+      (isPulsar2(found) || found.scope.items("pulsar_metadata", "tolerations").length === 0),
+    says: "does not reach the two Jobs that set Pulsar up",
+    help: (found) =>
+      isPulsar2(found)
+        ? "The chart of Pulsar 2 has no key for them. Keep a node without taints, or use Pulsar 3 for a new cluster."
+        : "Before the first installation, write the same list into Pulsar's `pulsar_metadata.tolerations`.",
+    why: "If all nodes have taints, the Jobs stay Pending, and a new Pulsar never starts.",
+  },
   {
     in: ["chart"],
     at: /^minio\.enabled$/,

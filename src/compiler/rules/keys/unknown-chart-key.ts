@@ -9,6 +9,9 @@ const mayBeSilo =
   "MinIO's chart ignores the key. Operators after 1.3.8 may install a new store with Silo's chart, " +
   "whose keys milvusc does not know.";
 
+const operatorHelp =
+  "See the values of the store's own chart. Keys of milvus.yaml belong in `spec.config`.";
+
 export const unknownChartKey = defineFileRule({
   code: "unknown-chart-key",
   severity: "warning",
@@ -27,12 +30,13 @@ export const unknownChartKey = defineFileRule({
   },
   check({ view, report }) {
     const known = view.chart && lastKnownChartBefore(view.chart.text);
+    const generalHelp = view.chart ? undefined : operatorHelp;
     for (const { path, at, meant } of view.ignored)
       report(known === undefined ? "unread" : "newer", {
         why: !view.chart && path[0] === "storage" ? mayBeSilo : undefined,
         at,
         params: { key: path.join("."), known: known ?? "" },
-        help: meant && `Did you mean \`${meant}\`?`,
+        help: meant ? `Did you mean \`${meant}\`?` : generalHelp,
         dataWarning: meant && isDataField(meant) ? dataWarnings.takesEffect : undefined,
       });
   },

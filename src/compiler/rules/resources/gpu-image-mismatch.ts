@@ -1,6 +1,8 @@
+import { brokenGpuReleases } from "../../catalog/image-traits.ts";
 import { releaseOf } from "../../catalog/images.ts";
-import { hasFeature } from "../../catalog/version.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";
+import type { Workload } from "../../read/view.ts";
 import { write } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -16,25 +18,51 @@ export function withGpuSuffix(image: string, hasGpu: boolean): string {
   return hasGpu ? `${plain}${ending}` : plain;
 }
 
+function hasBrokenImage({ image }: Workload): boolean {
+  return brokenGpuReleases.includes(releaseOf(currentText(image)));
+}
+
+function brokenAdvice(version: string): { why: string; help: string } {
+  return {
+    why: "Milvus exits at each start, because it cannot load libcudart.so.12.",
+    help: `Use Milvus ${lineOf(version).newest}.`,
+  };
+}
+
 export const gpuImageMismatch = defineRule({
   code: "gpu-image-mismatch",
   severity: "warning",
-  summary: "a Milvus image does not match the `gpu` setting",
+  summary: "a Milvus image does not match the `gpu` setting, or its own CUDA",
   why: "An image without GPU support cannot build GPU indexes.",
   help: "Remove `image`: milvusc selects the image that fits `gpu`.",
   source:
-    "milvus-io/milvus deployments/docker/gpu/standalone/docker-compose.yml; milvus-io/milvus#34220",
+    "milvus-io/milvus deployments/docker/gpu/standalone/docker-compose.yml; milvus-io/milvus#34220, #50025",
   messages: {
     plain: message`image ${"image"} cannot use the GPU of ${"role"}`,
+    broken: message`image ${"image"} lacks the CUDA library that its Milvus needs`,
     surplus: message`${"image"} is made for a GPU, but ${"role"} has none`,
   },
   examples: {
     wrong: 'standalone { gpu 1; image "milvusdb/milvus:v2.6.27" }',
     right: 'standalone { gpu 1; image "milvusdb/milvus:v2.6.27-gpu" }',
   },
-  check({ deployment, nameOf, report }) {
+  check({ deployment, nameOf, written, report }) {
     const { milvusVersion } = deployment;
     if (!hasFeature(milvusVersion, "gpu")) return;
+
+    const broken = milvusComponents(deployment).find(({ image }) =>
+      brokenGpuReleases.includes(releaseOf(image)),
+    );
+    if (broken !== undefined) {
+      const at = ["components", broken.name, "image"] as const;
+      report("broken", {
+        at: written(at) ? at : ["milvusVersion"],
+        params: { image: broken.image },
+        ...brokenAdvice(milvusVersion),
+      });
+      return;
+    }
+
     const usesGpu = milvusComponents(deployment).some((one) => one.requirements.gpu !== undefined);
     for (const { name, role, image, requirements } of milvusComponents(deployment)) {
       const release = releaseOf(image);
@@ -59,11 +87,21 @@ export const gpuImageMismatch = defineRule({
     needs: ["version"],
     // An installer gives all roles one image, so one finding is enough.
     unless: ({ component }, { workloads }) =>
-      workloads.every(({ limits }) => !limits.gpu) &&
-      workloads.some((one) => one.isInstalled && one.component === "querynode") &&
-      component !== "querynode",
+      workloads.some(hasBrokenImage) ||
+      (workloads.every(({ limits }) => !limits.gpu) &&
+        workloads.some((one) => one.isInstalled && one.component === "querynode") &&
+        component !== "querynode"),
     // An installer's own image is no statement of the program, which would choose one that fits.
     check({ roles, version, spell, report }) {
+      const broken = roles.find(hasBrokenImage);
+      if (broken !== undefined && version !== undefined)
+        report("broken", {
+          at: broken.image?.at ?? broken.at,
+          params: { image: currentText(broken.image) },
+          harm: "start",
+          ...brokenAdvice(version),
+        });
+
       const role = roles.find(
         ({ isInstalled, image, limits, component }) =>
           isInstalled &&
