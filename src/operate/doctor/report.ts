@@ -54,6 +54,9 @@ function describeGaps(why: string, subjects: readonly string[]): string {
   return `${why}: ${subjects.length} checks were not made, such as ${subjects[0]}`;
 }
 
+/** Whoever has changed a Secret expects a new password, and must learn at once how to set it. */
+const passwordCodes = ["unusable-root-password", "public-root-password"];
+
 /** Returns the verdict on a cluster without errors, with a line for each finding and one for what is unknown. */
 export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string {
   const { diagnostics, checks, address } = diagnosis;
@@ -62,10 +65,10 @@ export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string 
   const where = address ? `Clients connect to ${plain(address)}. ` : "";
 
   const lines = [
-    ...diagnostics.map(
-      ({ severity, code, message }) =>
-        `${paint(style, severity, `${severity}[${code}]`)}: ${plain(message)}`,
-    ),
+    ...diagnostics.flatMap(({ severity, code, message, help }) => [
+      `${paint(style, severity, `${severity}[${code}]`)}: ${plain(message)}`,
+      ...(help && passwordCodes.includes(code) ? [`  ${plain(help)}`] : []),
+    ]),
     ...(unknown ? [`unknown: ${plain(unknown.text)}`] : []),
     paint(style, "strong", verdict(diagnosis)),
     `${where}\`milvusc doctor\` reads all logs, and shows each check.`,
