@@ -67,10 +67,14 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
   ];
 
   const path = `${out}/compose.yaml`;
+  const has = (key: string): boolean => get(view.files[0]?.documents[0], key) !== undefined;
+  const top = [
+    ...(has("name") ? [] : [`  name: "${project}"`]),
+    ...(has("include") ? [] : [`  include: [${path}]`]),
+  ];
   const advice = [
-    ...(get(view.files[0]?.documents[0], "include") === undefined
-      ? [`Add this line at the top of ${file}:`, `  include: [${path}]`]
-      : [`Add this item to \`include\` in ${file}:`, `  - ${path}`]),
+    ...(top.length > 0 ? [`At the top of ${file}, add:`, ...top] : []),
+    ...(has("include") ? [`To \`include\` in ${file}, add:`, `  - ${path}`] : []),
     `In each service that connects to http://${service}:19530, add:`,
     `  depends_on: {${plain.mode === "standalone" ? service : "balancer"}: {condition: service_healthy}}`,
     ...(network === "default"

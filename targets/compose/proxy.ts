@@ -3,13 +3,10 @@
  * reach the containers, so each service names what it reaches directly.
  */
 import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { keepsDefaultExceptions, privateRanges } from "../../src/compiler/model/http-proxy.ts";
 import type { Component } from "../../src/compiler/model/schema.ts";
 import { defaultNames, hostNameOf } from "../../src/compiler/model/service-names.ts";
-import { keepsDefaultExceptions } from "../../src/compiler/rules/networks/proxied-peers.ts";
 import type { Layout } from "./layout.ts";
-
-/** Docker's and Podman's networks are in these ranges. Milvus connects to its roles, and to itself, by address. */
-const privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
 
 /** Go reads `NO_PROXY` first, and curl `no_proxy`. A component's own list replaces both. */
 export function proxyExceptions(component: Component, layout: Layout): readonly [string, Yaml][] {

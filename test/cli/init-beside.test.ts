@@ -33,6 +33,13 @@ test.each([
   expect(built.files["compose.yaml"]).toBeUndefined();
 });
 
+test("a file without a name gets that of its folder, so that its volumes stay", async () => {
+  const { errors } = await milvusc(["init"], {
+    files: { "compose.yaml": plain.replace("name: shop", "") },
+  });
+  expect(errors).toContain('  name: "work"\n  include: [milvus/compose.yaml]');
+});
+
 test("beside a Milvus, init leads to import, and keeps away from its project", async () => {
   const application = `${plain}  db: {image: "milvusdb/milvus:v2.6.27"}\n`;
   const { files, errors } = await milvusc(["init"], { files: { "compose.yml": application } });

@@ -8,7 +8,7 @@ export interface Rename {
 }
 
 export function findRenames(before: View, after: View): readonly Rename[] {
-  if (before.target !== "compose" || after.target !== "compose") return [];
+  if (before.place.project === undefined || after.place.project === undefined) return [];
 
   return before.workloads.flatMap((old) => {
     const now = findOnly(after, nameInProgram(old));

@@ -27,7 +27,7 @@ test("no two endpoints of an accepted cluster share address and port", patience,
 });
 
 test(
-  "a used port is used: the same program with a second `expose` for it has an error",
+  "on Compose, the same program with a second `expose` for a used port has an error",
   patience,
   () => {
     fc.assert(
@@ -42,7 +42,10 @@ test(
         );
         for (const { port, address } of publications) {
           const place = address === undefined ? `${port}` : `${address}:${port}`;
-          const entries = [...cluster.entries, entry("expose", metrics, place)];
+          const entries = [
+            ...cluster.entries.filter(({ name }) => name !== "target"),
+            entry("expose", metrics, place),
+          ];
           const checked = compileProgram(printProgram({ clusters: [{ ...cluster, entries }] }));
           expect(isAccepted(checked), place).toBe(false);
         }

@@ -1,26 +1,15 @@
-import { isLoopback, isMilvus } from "../../model/queries.ts";
-import type { Component, Deployment } from "../../model/schema.ts";
-import { hostNameOf } from "../../model/service-names.ts";
-import { append, writeWithin } from "../fixes.ts";
 import {
-  componentsByName,
-  isForCompose,
-  listed,
-  literalOf,
-  partsOf,
-  variableOf,
-} from "../queries.ts";
+  exceptionVariables,
+  headlessName,
+  keepsDefaultExceptions,
+  listProxied,
+  type Peer,
+} from "../../model/http-proxy.ts";
+import { isLoopback } from "../../model/queries.ts";
+import type { Component } from "../../model/schema.ts";
+import { append, writeWithin } from "../fixes.ts";
+import { isForCompose, listed, variableOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-
-/** The proxy variables for each protocol. Go uses the first non-empty one, and treats gRPC as HTTPS. */
-const proxies = {
-  grpc: ["HTTPS_PROXY", "https_proxy"],
-  http: ["HTTP_PROXY", "http_proxy"],
-} as const;
-const exceptions = ["NO_PROXY", "no_proxy"];
-
-/** The private IP ranges that containers and pods get their addresses from. */
-const privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
 
 export const proxiedPeers = defineRule({
   code: "proxied-peers",
@@ -48,7 +37,7 @@ export const proxiedPeers = defineRule({
 
       const known = exceptionsOf(component);
       if (known === undefined) continue;
-      const left = proxied(component, deployment, isForCompose(targets))
+      const left = listProxied(component, deployment, isForCompose(targets))
         .map(({ proxy, peers }) => ({
           proxy,
           peers: peers.filter((one) => !bypassesProxy(one, known)),
@@ -66,7 +55,7 @@ export const proxiedPeers = defineRule({
       const names = [...wanted].filter((one) => !known.entries.includes(one)).join(",");
       const pathOf = (name: string) => ["components", component.name, "variables", name] as const;
       if (known.written === undefined) {
-        const isEmpty = exceptions.some((name) => written(pathOf(name)) !== undefined);
+        const isEmpty = exceptionVariables.some((name) => written(pathOf(name)) !== undefined);
         const add = append("set `NO_PROXY`", `; NO_PROXY "${names}"`);
         report("bare", { at: pathOf(first.proxy), params, fixes: isEmpty ? [] : [add] });
       } else {
@@ -95,100 +84,6 @@ export const proxiedPeers = defineRule({
   },
 });
 
-/** Something that a role connects to. */
-interface Peer {
-  readonly name: string;
-  /** In the form that NO_PROXY expects. */
-  readonly addresses: readonly string[];
-  /** Undefined for Milvus roles, which connect to each other by container address. */
-  readonly component?: string;
-}
-
-/** Returns whether Compose gives its usual NO_PROXY to a role that has a proxy of its own, and would fail without it. */
-export function keepsDefaultExceptions(component: Component, deployment: Deployment): boolean {
-  const isAllowed = deployment.allowances.some(({ code }) => code === "proxied-peers");
-  const hasOwnList = exceptions.some((name) => variableOf(component, name) !== undefined);
-  if (!isMilvus(component) || isAllowed || hasOwnList) return false;
-
-  return proxied(component, deployment, true).some(({ peers }) => peers.length > 0);
-}
-
-const healthCheck: Peer = {
-  name: "its health check",
-  addresses: ["localhost"],
-  component: "localhost",
-};
-
-/** Lists the peers for each proxy variable that is set. Skips external services, which may need the proxy. */
-function proxied(
-  component: Component,
-  deployment: Deployment,
-  isOnCompose: boolean,
-): readonly { readonly proxy: string; readonly peers: readonly Peer[] }[] {
-  const ofRole = (["grpc", "http"] as const).flatMap((appProtocol) => {
-    const proxy = proxies[appProtocol].find((name) => isSet(component, name));
-    return proxy === undefined || !isMilvus(component)
-      ? []
-      : [{ proxy, peers: peersOf(component, deployment, appProtocol) }];
-  });
-
-  // Compose runs the check inside the container. Unlike Go, curl also sends `localhost` to the proxy.
-  const { inside } = component.health;
-  const usesCurl =
-    inside.kind === "http" || (inside.kind === "exec" && inside.command[0] === "curl");
-  const isCheckProxied = isOnCompose && usesCurl && isSet(component, "http_proxy");
-  return isCheckProxied ? [{ proxy: "http_proxy", peers: [healthCheck] }, ...ofRole] : ofRole;
-}
-
-function isSet(component: Component, name: string): boolean {
-  const value = variableOf(component, name);
-  return value !== undefined && literalOf(value) !== "";
-}
-
-function peersOf(
-  component: Component,
-  deployment: Deployment,
-  appProtocol: keyof typeof proxies,
-): readonly Peer[] {
-  const dependencies = new Map<string, Peer>();
-  // Roles connect to each other at the addresses that they register in etcd, even within one process.
-  const milvus = deployment.mode === "standalone" ? "itself" : "other roles";
-  const registered = appProtocol === "grpc" ? [{ name: milvus, addresses: privateRanges }] : [];
-  for (const { from, to, endpoint } of deployment.connections) {
-    const target = from === component.name ? componentsByName(deployment).get(to) : undefined;
-    const protocol = target?.endpoints.find(({ name }) => name === endpoint)?.appProtocol;
-    if (target === undefined || protocol !== appProtocol) continue;
-    // Skip Pulsar: we do not know whether the client for its web service honours the proxy variables.
-    if (target.product !== "milvus" && target.product !== "pulsar")
-      dependencies.set(to, {
-        name: to,
-        addresses: namesOf(target, component, deployment),
-        component: to,
-      });
-  }
-  return [...registered, ...dependencies.values()];
-}
-
-/** The host names that a role uses for a component: one name, or one for each member. */
-function namesOf(
-  { name, count }: Component,
-  { variables }: Component,
-  deployment: Deployment,
-): readonly string[] {
-  const isEach = variables.some(({ value }) =>
-    partsOf(value).some((part) => part.kind === "each" && part.component === name),
-  );
-  const host = hostNameOf(name, deployment);
-  if (!isEach || host !== name) return [host];
-  const members = Array.from({ length: count }, (_, member) => `${name}-${member}`);
-  return [...members, headlessName(name)];
-}
-
-/** The headless Service: the parent domain of the members of a StatefulSet. */
-function headlessName(name: string): string {
-  return `${name}-headless`;
-}
-
 interface Exceptions {
   readonly written?: { readonly name: string; readonly text: string };
   readonly entries: readonly string[];
@@ -196,7 +91,7 @@ interface Exceptions {
 
 /** Parses NO_PROXY. Returns undefined if its value is not a literal. */
 function exceptionsOf(component: Component): Exceptions | undefined {
-  for (const name of exceptions) {
+  for (const name of exceptionVariables) {
     const value = variableOf(component, name);
     if (value === undefined || value === "") continue;
     if (typeof value !== "string") return undefined;

@@ -83,6 +83,11 @@ export const procedureRefusals = {
     why: "The old files do not fit the new store, or milvusc cannot reach that store.",
     help: "Move the collections with a backup.",
   },
+  "renamed-service": {
+    summary: "an upgrade or a rollback would also rename a Compose service",
+    why: "The script finds the containers and their data by the names in the program.",
+    help: "Change the version first, and `service-name` in a second `apply`.",
+  },
   "missing-output": {
     summary: "a move on Compose lacks the compose.yaml from which the cluster runs",
     why: "The move stops and reads the old containers through that file.",

@@ -1,5 +1,7 @@
 /** Plans the procedure of an option such as `--upgrade copy`, shows it, asks, and has its script run. */
 
+import { nameInProgram } from "../../../compiler/read/groups.ts";
+import { findRenames } from "../../../review/changes/renames.ts";
 import { loadTarget } from "../../scripts/upgrade/plan.ts";
 import type { ProcedureOption } from "../flow/request.ts";
 import { isAgreed, refuse, type Session } from "../flow/session.ts";
@@ -72,6 +74,9 @@ export async function runProcedure(
 
   const { procedure } = decision;
   const plan = await readPlan(cluster, procedure);
+  const rename = refuseRename(cluster, procedure, plan);
+  if (rename) return refuse(session, [rename]);
+
   const shown = await describePlan(cluster, procedure, plan);
   const { output, report, request } = session;
   report.plan = shown;
@@ -177,6 +182,25 @@ async function describePlan(
     notes: [...base.notes, ...ofState, ...procedure.notes],
     removed: procedure.deleted ?? base.removed,
     steps: procedure.steps.map((description) => ({ action: "script", description })),
+  };
+}
+
+/** A move has the old files, and decides this itself. */
+function refuseRename(
+  { built }: Cluster,
+  { name }: Procedure,
+  plan: Plan | undefined,
+): Refusal | undefined {
+  const [rename] = plan?.installedView ? findRenames(plan.installedView, built.view) : [];
+  if (rename === undefined || name === "move") return undefined;
+
+  const { old, now } = rename;
+  return {
+    code: "renamed-service",
+    reason: `the ${name} cannot also rename the service ${old.name} to ${now.name}`,
+    remedy: [
+      `Write \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\` until the ${name} is done.`,
+    ],
   };
 }
 

@@ -34,7 +34,11 @@ function create(service, fields = {}, state = {}) {
       Entrypoint: entrypoint,
       Cmd: command,
       Env: Object.entries(environment).map((pair) => pair.join("=")),
-      Labels: { "com.docker.compose.project": "shop", "com.docker.compose.service": service },
+      Labels: {
+        ...fields.labels,
+        "com.docker.compose.project": "shop",
+        "com.docker.compose.service": service,
+      },
     },
     HostConfig: {
       SecurityOpt: security_opt,

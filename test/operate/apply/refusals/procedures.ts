@@ -148,6 +148,13 @@ export const procedureExamples: readonly Example[] = [
     command: "apply --move --yes",
   },
   {
+    code: "renamed-service",
+    when: "one edit has a new version and a new name",
+    installed: at("2.5.27"),
+    program: at("2.6.27").replace("target compose {", "$& service-name etcd meta;"),
+    command: upgrade,
+  },
+  {
     code: "missing-output",
     when: "a new clone moves the data",
     installed: compose,
