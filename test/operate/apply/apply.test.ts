@@ -192,7 +192,10 @@ describe.each(targets)("%s", (target) => {
       );
     const world = await installed(text("first-k3y-Zq"));
     world.clone(text("second-k3y-Xv"));
-    const { said } = await world.apply();
+    expect((await world.apply(["--format=json"])).said).not.toMatch(/k3y/);
+
+    world.clone(text("second-k3y-Xv").replace("; allow", '; allow manual-step "test"; allow'));
+    const { said } = await world.apply(["--dry-run"]);
     expect(said).toMatch(/SERVICE_TOKEN: changes \(not shown\)/);
     expect(said).not.toMatch(/k3y/);
   });
