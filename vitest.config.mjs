@@ -26,7 +26,7 @@ const slow = [
   "properties/{fixes,own-values,upgrades}",
   "review/changes/{agreement,alarms,edits,files,hand-written,manual-steps,migration,one-way-in,ranks,sharing}",
   "review/guard/{application,lost-output,plain-diff}",
-  "review/import/{accounts,adoption,compose,kubernetes,left-behind,limits,refusals}",
+  "review/import/{accounts,adoption,compose,in-place,kubernetes,left-behind,limits,refusals}",
   "review/lint/{names,program,refused,values}",
   "review/merged/sweep",
   "review/repository/*",

@@ -1,5 +1,6 @@
 /** What a user does after a build: set variables, start, connect. */
 
+import { fileOptions } from "../../src/base/text/compose.ts";
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
 import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
 import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
@@ -31,7 +32,8 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const folder =
     includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
   const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
-  const up = enter + printAction(composeUp, contextOf(deployment, "compose"));
+  const upWords = [...composeUp.slice(0, 2), ...fileOptions(includedBy), ...composeUp.slice(2)];
+  const up = enter + printAction(upWords, contextOf(deployment, "compose"));
   const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
   const generated = selectUnset(generatedVariables(layout), written);
   const [first, ...rest] = [...generationCommands(generated, written), up];

@@ -48,6 +48,8 @@ const top = (network: object) => ({
 });
 const ready = `for i in $(seq 180); do docker exec ${project}_milvus curl -fs localhost:9091/healthz && break; sleep 1; done`;
 
+const milvusCommand = `docker inspect -f '{{.Config.Cmd}}' ${project}_milvus`;
+
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 
 function start(cluster: Cluster, file: string, text: string) {
@@ -84,7 +86,51 @@ const refusedFiles = {
   "the object store has a script": { minio: { command: undefined, entrypoint: script }, milvus },
 };
 
+/** Own names for all services, two volumes and a folder. */
+const ownNames = inVolumes(
+  {
+    app: { image: "debian:12-slim", command: "sleep infinity", depends_on: ["milvus"] },
+    etcd: { container_name: `${project}-meta` },
+    minio: { ...services.minio, container_name: `${project}-objects` },
+    milvus: { ...services.milvus, volumes: ["./data:/var/lib/milvus"] },
+  },
+  { ...named, volumes: { meta: null, objects: null } },
+)
+  .replace("- etcd:/etcd", "- meta:/etcd")
+  .replace(/(?<=^ {2}| - |: |\/\/)(etcd|minio)(?=:?$|:\d)/gm, "shop-$1");
+
 await withClusters(() => {
+  test("after --in-place, Compose and apply both switch, and the application keeps its container", {
+    timeout: 1_200_000,
+  }, async () => {
+    const cluster = new Cluster(`cluster ${project}`);
+    const application = () =>
+      cluster.shell(
+        `docker compose exec -T app bash -c ': </dev/tcp/milvus/19530' && docker compose ps -q app`,
+      );
+    try {
+      await start(cluster, "docker-compose.yml", ownNames);
+      await smoke(direct, "--keep");
+      const id = await application();
+
+      for (const byApply of [true, false]) {
+        const report = await cluster.shell("milvusc import docker-compose.yml --in-place 2>&1");
+        const forward = byApply ? "milvusc apply --yes" : /To switch: +(.*)/.exec(report)[1];
+        await cluster.shell(`${forward} && ${ready}`);
+        expect(await cluster.shell(milvusCommand)).toContain("data-check");
+        await smoke(direct, "--check");
+        expect(await application()).toBe(id);
+
+        await cluster.shell(`${/To go back: +(.*)/.exec(report)[1]} && ${ready}`);
+        expect(await cluster.shell(milvusCommand)).not.toContain("data-check");
+        await smoke(direct, "--check");
+        expect(await application()).toBe(id);
+      }
+    } finally {
+      await cluster.remove();
+    }
+  });
+
   test.each([
     ["folders", "docker-compose.yml", standalone(services, top({ name: project }))],
     ["named volumes", "compose.yaml", inVolumes(services, top({ driver: "bridge" }))],
@@ -101,34 +147,32 @@ await withClusters(() => {
         await start(cluster, file, text);
         await smoke(place, "--keep");
         const started = await application();
-        const report = await cluster.shell(`milvusc import ${file} --out cluster.mvs 2>&1`);
-        const [forward, back] = commandsIn(report);
+        await cluster.shell(`milvusc import ${file} --out cluster.mvs --script switch.sh`);
 
         // Without the passwords, the commands stop before they touch a container.
-        expect((await cluster.tryShell(forward)).errors).toContain("MILVUS_MINIO_");
+        expect((await cluster.tryShell("sh switch.sh")).errors).toContain("MILVUS_MINIO_");
         expect(await running()).toEqual(["app", "etcd", "milvus", "minio"]);
 
         await cluster.shell(
           `printf '%s\\n' MILVUS_MINIO_ACCESS_KEY=shop MILVUS_MINIO_SECRET_KEY=${password} >.env`,
         );
-        await cluster.shell(forward);
-        expect(await running()).toContain("standalone");
-        expect(await running()).not.toContain("milvus");
+        await cluster.shell("sh switch.sh");
+        expect(await cluster.shell(milvusCommand)).toContain("data-check");
         await smoke(place, "--check");
         await smoke({ ...place, port: 21500 }, "--check");
 
-        await cluster.shell(back);
+        await cluster.shell("sh switch.sh back");
         await cluster.shell(ready);
         expect(await running()).toEqual(["app", "etcd", "milvus", "minio"]);
         await smoke(place, "--check");
         expect(await application()).toBe(started);
         expect(await cluster.shell(`cat ${file}`)).toBe(text);
 
-        // The marks of the data check have stayed in the stores meanwhile. This time, a script makes the switch.
+        // The marks of the data check have stayed in the stores meanwhile.
         await cluster.shell(
           `rm cluster.mvs; milvusc import ${file} --out cluster.mvs --script switch.sh && sh switch.sh`,
         );
-        expect(await running()).toContain("standalone");
+        expect(await cluster.shell(milvusCommand)).toContain("data-check");
         await smoke(place, "--check");
       } finally {
         await cluster.remove();
@@ -146,7 +190,7 @@ await withClusters(() => {
 cat >docker-compose.yml <<'END'\n${standalone({ milvus }, named)}END
         ${prepare} docker-compose.yml; docker compose up -d; ${ready}`);
       await smoke(direct, "--keep");
-      const report = await cluster.shell(`milvusc import ${file} --out cluster.mvs 2>&1`);
+      const report = await cluster.shell(`milvusc import ${file} --out cluster.mvs --verbose 2>&1`);
       const [forward, back] = commandsIn(report);
       await cluster.shell(forward);
       await smoke(direct, "--check");
@@ -182,10 +226,10 @@ cat >docker-compose.yml <<'END'\n${standalone({ milvus }, named)}END
         for (const step of steps) await cluster.shell(`${step}\n${ready}`);
         await smoke(direct, "--check");
 
-        const [forward, back] = commandsIn(await cluster.shell(`{ ${again} } 2>&1`));
-        await cluster.shell(forward);
+        await cluster.shell(again.replace("--out", "--script switch.sh --out"));
+        await cluster.shell("sh switch.sh");
         await smoke(direct, "--check");
-        await cluster.shell(`${back}\n${ready}`);
+        await cluster.shell(`sh switch.sh back\n${ready}`);
         await smoke(direct, "--check");
       } finally {
         await cluster.remove();
@@ -203,7 +247,11 @@ cat >docker-compose.yml <<'END'\n${standalone({ milvus }, named)}END
       "sed -i 's/a-bucket/docs/' /milvus/configs/milvus.yaml && exec milvus run standalone",
     ];
     const switchWith = async (again: string) =>
-      commandsIn(await cluster.shell(`rm -f cluster.mvs; { ${again} } 2>&1`));
+      commandsIn(
+        await cluster.shell(
+          `rm -f cluster.mvs; { ${again.replace("--out", "--verbose --out")} } 2>&1`,
+        ),
+      );
     try {
       const text = standalone({ milvus: { ...milvus, command } }, named);
       await start(cluster, "docker-compose.yml", text);
@@ -251,11 +299,11 @@ cat >docker-compose.yml <<'END'\n${standalone({ milvus }, named)}END
       const before = await objects();
       expect(before).toContain("insert_log");
       const report = await cluster.shell(
-        "milvusc import docker-compose.yml --out cluster.mvs 2>&1",
+        "milvusc import docker-compose.yml --out cluster.mvs --verbose 2>&1",
       );
       expect(report).toContain("Milvus DELETES the objects");
       expect((await cluster.tryShell(commandsIn(report)[0])).isGood).toBe(false);
-      expect(await cluster.shell("docker compose logs standalone")).toContain(
+      expect(await cluster.shell("docker compose logs milvus")).toContain(
         "data check: Milvus is not started",
       );
       expect(await objects()).toBe(before);

@@ -10,6 +10,7 @@ async function rebuilt(text: string, target: string, options: ImportOptions): Pr
   const { program = "", report } = await importDeployment([{ name: "old.yaml", text }], options);
   const { files, diagnostics } = await build([{ name: "a.mvs", text: program }], {
     targets: [target],
+    form: "stream",
   });
   expect(files, report + diagnostics.map(({ message }) => message)).not.toEqual([]);
   return files[0]?.text ?? "";

@@ -149,8 +149,10 @@ describe.each(sample)("%s", (fixture, texts) => {
       const place = name === "compose.yaml" ? { project: "shop" } : { namespace: "shop" };
       const release = name === "values.yaml" && { release: "search", chart: "5.0.19" };
       const { program } = await importDeployment(sources, { files, ...place, ...release });
-      // The old names stay as aliases.
-      const statements = program?.replace(/\balias .*/g, "").split(/[\n;{}]/);
+      // The old names stay.
+      const statements = program
+        ?.replace(/\b(?:alias|service-name|container-name) .*/g, "")
+        .split(/[\n;{}]/);
       return statements
         ?.map((one) => one.trim())
         .filter(Boolean)

@@ -226,6 +226,8 @@ export interface Workload {
   /** Memory is in bytes and CPU in cores, as decimal numbers. */
   readonly limits: Resources;
   readonly requests: Resources;
+  /** Missing if the platform names the containers. */
+  readonly containerName?: Value | undefined;
   /** All names under which others can dial it. */
   readonly hosts: readonly string[];
   /** Lines that are added to its /etc/hosts. */

@@ -66,12 +66,12 @@ function lineOf([subjects, text]: Item): string {
 
 const rowWidth = 90;
 
-export function rows(texts: readonly string[]): string[] {
+export function rows(texts: readonly string[], separator = ", "): string[] {
   const lines: string[] = [];
   for (const text of texts) {
     const last = lines.at(-1);
     if (last === undefined || last.length + text.length > rowWidth) lines.push(text);
-    else lines[lines.length - 1] = `${last}, ${text}`;
+    else lines[lines.length - 1] = last + separator + text;
   }
   return lines;
 }

@@ -21,7 +21,7 @@ function portsOf({ workloads }: View): string[] {
 }
 
 /** What applications dial, by the title in the report. */
-function interfaceOf(view: View): Readonly<Record<string, readonly string[]>> {
+export function interfaceOf(view: View): Readonly<Record<string, readonly string[]>> {
   const own = view.workloads.filter(
     ({ product, isTask, component }) =>
       product && !isTask && (product !== "milvus" || component === clientRole(view)),

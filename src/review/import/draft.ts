@@ -10,6 +10,13 @@ export interface Note {
   readonly what: string;
   readonly span?: Span | undefined;
   readonly component?: string | undefined;
+  /** Set for the task of putting a password into a variable. It is never printed. */
+  readonly assignment?: Assignment | undefined;
+}
+
+export interface Assignment {
+  readonly name: string;
+  readonly text: string;
 }
 
 /** Why there is no program, and what to do about it. */

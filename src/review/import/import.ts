@@ -16,6 +16,7 @@ const here: NonNullable<ImportPlan["paths"]> = {
   folder: ".",
   program: "cluster.mvs",
   exists: () => false,
+  read: () => undefined,
   nameOf: ({ name }) => name,
   outFor: (subfolder) => subfolder,
 };
@@ -66,11 +67,18 @@ export async function importFiles(
     ...paths,
     root,
     needsRoot,
+    isInPlace: plan.switchBy === "edit",
     old,
     mainFiles,
     overrides: companions.filter(isYamlName),
   };
   const attempt = { plan, entry, files, paths };
+  if (importer.kind === "adoption" && files.isInPlace) {
+    const help = "Leave it out. The program emits the same values, so your file needs no edit.";
+    return refused({
+      obstacles: [{ what: "--in-place is for Compose files", span: undefined, help }],
+    });
+  }
   if (importer.kind === "adoption") {
     const { adopt } = await import("./adopt/adopt.ts");
     const result = await adopt(withGroupsApart(view), importer, attempt);

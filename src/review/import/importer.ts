@@ -1,10 +1,12 @@
 /** What a target adds to an import. */
 
+import type { SourceFile } from "../../base/text/source.ts";
+import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import type { Given, View } from "../../compiler/read/view.ts";
 import type { TargetEntry } from "../changes/platform.ts";
 import type { Step } from "../changes/step.ts";
 import type { Adopter } from "./adopt/adopter.ts";
-import type { Dialect, Obstacle } from "./draft.ts";
+import type { Assignment, Dialect, Note, Obstacle } from "./draft.ts";
 import type { EntriesOf } from "./ledger.ts";
 
 /** An entry of the registry. A format without an importer can only be checked and compared. */
@@ -25,10 +27,50 @@ export interface Importer extends Dialect {
   ): Workaround;
   /** Everything that the files say, other than the names and variables of workloads and the keys of Milvus. */
   readonly entriesOf: EntriesOf;
-  /** The folder that the switch builds into, relative to that of the old file. The program's `out` names it. */
-  outputFolder(view: View): string;
+  readonly inPlace: InPlace;
   /** The switch from the old files to ours, with its way back. */
   handover(before: View, after: View, files: HandoverFiles, given: Given): Step;
+}
+
+/** The switch in which the old file includes the emitted ones from a subfolder. */
+export interface InPlace {
+  needsOwnFolder(view: View, files: OldFiles): boolean;
+  chooseFolder(view: View, files: OldFiles): string;
+  seenFromBelow(view: View): View;
+  /** Those that show without trying the edit. */
+  obstacles(before: View, after: View, files: OldFiles): readonly Obstacle[];
+  edit(request: EditRequest): Edit | readonly Obstacle[];
+}
+
+export interface EditRequest {
+  readonly before: View;
+  /** The emitted files alone. */
+  readonly after: View;
+  readonly emitted: readonly OutputFile[];
+  readonly folder: string;
+  /** The passwords that the old files have as text. */
+  readonly assignments: readonly Assignment[];
+  readonly files: OldFiles;
+  readonly given: Given;
+  readonly variants: readonly SourceFile[];
+}
+
+export interface EditedFile {
+  /** From the folder of the old files. */
+  readonly path: string;
+  readonly text: string;
+  /** The text that the file has now. */
+  readonly replaces?: string | undefined;
+  readonly isPrivate?: boolean;
+}
+
+export interface Edit {
+  readonly files: readonly EditedFile[];
+  readonly changes: readonly string[];
+  readonly tasks: readonly Note[];
+  /** The commands that switch, and that go back. */
+  readonly forward: string;
+  readonly back: string;
 }
 
 export interface OldFiles {
@@ -45,7 +87,10 @@ export interface OldFiles {
   readonly root?: string | undefined;
   /** A file above the folder was not read for lack of that option. */
   readonly needsRoot: boolean;
+  /** A repeated import should edit the files too. */
+  readonly isInPlace: boolean;
   exists(name: string): boolean;
+  read(name: string): string | undefined;
 }
 
 export interface HandoverFiles extends OldFiles {

@@ -55,6 +55,11 @@ export function successorOf(workload: Workload, before: View, after: View): Work
   return now?.[old?.indexOf(workload) ?? 0] ?? now?.[0];
 }
 
+/** Returns the workloads of the old files whose place the emitted ones take. */
+export function replacedWorkloads(before: View, after: View): Workload[] {
+  return before.workloads.filter(({ component }) => membersOf(after, component).length > 0);
+}
+
 export function membersOf({ workloads }: View, component: string): Workload[] {
   const numberOf = ({ name }: Workload): number => Number(/\d*$/.exec(name)?.[0]);
   return workloads

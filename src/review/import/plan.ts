@@ -2,12 +2,13 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import type { Surroundings } from "../../compiler/read/other-projects.ts";
 import type { Given } from "../../compiler/read/view.ts";
 import type { LoadPlatform } from "../changes/platform.ts";
 import type { Script } from "../changes/procedures/script.ts";
 import type { Imported } from "./imported.ts";
-import type { ImportEntry, OldFiles } from "./importer.ts";
+import type { EditedFile, ImportEntry, OldFiles } from "./importer.ts";
 import type { ScriptAdvice } from "./report.ts";
 
 export interface ImportPlan {
@@ -18,7 +19,7 @@ export interface ImportPlan {
   /** The findings of `check` about the files. */
   check(): Promise<readonly Diagnostic[]>;
   /** Where the files are, for the commands. By default all are in the current folder. */
-  readonly paths?: Pick<OldFiles, "folder" | "program" | "root" | "exists"> & {
+  readonly paths?: Pick<OldFiles, "folder" | "program" | "root" | "exists" | "read"> & {
     nameOf(source: SourceFile): string | undefined;
     /** The value of `out` that names this subfolder of the old file's folder. */
     outFor(subfolder: string): string;
@@ -29,10 +30,29 @@ export interface ImportPlan {
   readonly ownFile?: string | undefined;
   /** Replaces the commands of the switch in the report. The result then has them as a script. */
   readonly scriptAdvice?: ScriptAdvice | undefined;
+  /** `edit` changes the owner's file, and `offer` only names the command for that. Default: `script`. */
+  readonly switchBy?: "script" | "offer" | "edit";
+  /** The command line of this import, to which an offer adds its flag. */
+  readonly command?: string;
+  readonly isBrief?: boolean;
+  /** Files that can be laid over the imported ones, and were not named. */
+  readonly variants?: readonly SourceFile[];
+  /** Another file of the folder deploys a Milvus too. */
+  readonly hasAlternative?: boolean;
+  /** Takes the place of the program that the import would write. */
+  readonly edited?: EditedProgram | undefined;
+}
+
+export interface EditedProgram {
+  readonly resolved: Resolved;
+  /** The subfolder beside the old files that its `out` names, or else `.`. */
+  readonly folder: string;
 }
 
 export interface ImportResult extends Imported {
   readonly script?: Script;
+  /** What an edit writes, other than the program. */
+  readonly files?: readonly EditedFile[];
   /** Set if the program changes nothing. Its findings are then left to `check`. */
   readonly adoption?: { readonly ownFile: SourceFile | undefined };
 }
@@ -46,5 +66,14 @@ export interface Attempt {
 }
 
 export const isYamlName = (name: string): boolean => /\.ya?ml$/.test(name);
+
+/** Returns `prod` for docker-compose.prod.yml, and undefined for a file whose name only says Compose. */
+export function variantOf(path: string | undefined): string | undefined {
+  const words = path
+    ?.toLowerCase()
+    .replace(/.*[\\/]|\.ya?ml$/g, "")
+    .match(/[a-z0-9]+/g);
+  return words?.filter((word) => word !== "docker" && word !== "compose").join("-") || undefined;
+}
 
 export const missing = { problem: "missing", text: "no such file" } as const;

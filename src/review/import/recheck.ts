@@ -4,16 +4,15 @@ import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { produce } from "../../compiler/emit/produce.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import { readView } from "../../compiler/read/read.ts";
 import { withCauseAndAcceptance } from "../changes/difference.ts";
 import { generated } from "../changes/files/snapshot.ts";
 import { isUnaccepted } from "../changes/kind.ts";
-import type { ImportPlan } from "./plan.ts";
+import type { EditedProgram, ImportPlan } from "./plan.ts";
+import { readBack } from "./proven.ts";
 import { compareForSwitch } from "./refusals.ts";
 import { linesOf, section } from "./report.ts";
 import { withGroupsApart } from "./statements/groups.ts";
-import { readBack } from "./switch.ts";
 
 export interface Recheck {
   readonly isSafe: boolean;
@@ -27,7 +26,7 @@ export interface Recheck {
  */
 export async function recheckProgram(
   sources: readonly SourceFile[],
-  cluster: Resolved,
+  { resolved: cluster, folder }: EditedProgram,
   plan: Pick<ImportPlan, "entries" | "loadPlatform" | "given" | "toolVersion">,
 ): Promise<Recheck> {
   const program = cluster.origins.placeOf([]).source;
@@ -50,7 +49,7 @@ export async function recheckProgram(
   if (limits.some(isError)) return notCompared("the program has errors", limits);
 
   const before = withGroupsApart(view);
-  const after = await readBack(produce(cluster, target, plan), entry, before, plan.given);
+  const after = await readBack(produce(cluster, target, plan), entry, before, plan.given, folder);
   const snapshot = generated(cluster, { entry, target }, "");
   const risks = compareForSwitch(before, after, await plan.loadPlatform(entry))
     .filter(({ rank }) => rank === "data")

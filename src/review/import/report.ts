@@ -16,11 +16,13 @@ export interface Report {
   readonly stays: readonly string[];
   readonly changes: readonly string[];
   readonly added: readonly string[];
-  readonly lost: readonly Note[];
+  readonly lost: readonly string[];
   readonly tasks: readonly Note[];
   readonly advice: readonly string[];
   readonly folder: string;
-  readonly handover: Step;
+  readonly handover: Step | undefined;
+  readonly next: readonly string[];
+  readonly isBrief: boolean;
 }
 
 /** The sentences that tell of a script, in place of its commands. */
@@ -42,23 +44,15 @@ export function renderReport(report: Report, advice?: ScriptAdvice): string {
     `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
     ...section("Stays", report.stays),
     ...section("Changes", report.changes),
-    ...section("Added", advice ? summarizeAdded(report.added) : report.added),
-    ...section("Not carried over", linesOf(report.lost)),
+    ...section("Added", report.added),
+    ...section("Not carried over", report.lost),
     ...section("Before you switch", linesOf(report.tasks)),
-    ...section("Note", [...report.advice, ...(handover.notes ?? [])]),
-    ...shown(handover, advice?.forward),
-    ...section("Then", handover.afterwards ?? []),
-    ...(handover.back ? shown(handover.back, advice?.back) : []),
-  ].join("\n");
-}
-
-/** The defaults of milvusc are the same in each import. Only a new memory limit needs the reader's attention. */
-function summarizeAdded(added: readonly string[]): readonly string[] {
-  if (added.length === 0) return [];
-  return [
-    ...added.filter((line) => line.includes("limits.memory")),
-    "the other defaults of milvusc, such as log rotation: the new file shows them",
-  ];
+    ...section("Note", [...report.advice, ...(handover?.notes ?? [])]),
+    ...(handover ? shown(handover, advice?.forward) : []),
+    ...section("Then", handover?.afterwards ?? []),
+    ...(handover?.back ? shown(handover.back, advice?.back) : []),
+    ...section("Next", report.next),
+  ].join(report.isBrief ? "" : "\n");
 }
 
 export function switchScript(handover: Step, folder: string): Script {

@@ -30,7 +30,9 @@ export interface Settled {
 
 /** Settings that may go: they decide nothing about data or logins, or the comparison notices that they are gone. */
 const optional = new Set(
-  "config variables logging expose alias cpu memory restart label attu".split(" "),
+  "config variables logging expose alias service-name container-name cpu memory restart label attu".split(
+    " ",
+  ),
 );
 
 /** Errors that the program accepts, because to follow their help would cut the cluster off from its data. */

@@ -1,141 +1,168 @@
-/** The import of Compose: write the program, emit it, read that back, and report each difference. */
+/** The import of Compose: chooses where the emitted files go and how the owner switches to them, and reports it. */
 
-import { hasErrors, invariant } from "../../base/diagnostics/diagnostic.ts";
-import type { SourceFile } from "../../base/text/source.ts";
-import type { OutputFile } from "../../compiler/emit/artifact.ts";
-import { produce } from "../../compiler/emit/produce.ts";
-import { projectsAround } from "../../compiler/read/other-projects.ts";
-import { readView } from "../../compiler/read/read.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
-import type { Given, View } from "../../compiler/read/view.ts";
+import { hasErrors, isError } from "../../base/diagnostics/diagnostic.ts";
+import type { View } from "../../compiler/read/view.ts";
+import type { Step } from "../changes/step.ts";
 import { accountsOf } from "./accounts.ts";
-import { lostCapacity, unevenComponents } from "./capacity.ts";
-import { decompile } from "./decompile.ts";
 import { newSharedNames, whatChanges, whatStays } from "./differences.ts";
-import type { Obstacle } from "./draft.ts";
-import { commonEntries } from "./entries.ts";
-import type { ImportEntry, Importer } from "./importer.ts";
-import { compareEntries } from "./ledger.ts";
-import { type Attempt, type ImportResult, isYamlName, missing } from "./plan.ts";
-import { inexpressible, movedData, takenByOtherProjects, unsure } from "./refusals.ts";
-import { renderReport, switchScript } from "./report.ts";
-import { settle } from "./settle.ts";
-import { quoted, type Statement, statement } from "./statement.ts";
-import { withGroupsApart } from "./statements/groups.ts";
+import type { Note, Obstacle } from "./draft.ts";
+import type { Edit, Importer } from "./importer.ts";
+import type { Attempt, ImportResult } from "./plan.ts";
+import { folderVariablesOf, type Proven, proveProgram } from "./proven.ts";
+import { inFolder, linesOf, type Report, renderReport, switchScript } from "./report.ts";
 import { movedClients } from "./statements/ports.ts";
-import { unreadObstacles } from "./unread.ts";
+import { shortened, summarizeChanges, summarizeLosses, summarizeStays } from "./summary.ts";
+
+const beforeGoingBack =
+  "If the data check stops Milvus, read its log first: with your old file, Milvus may DELETE objects.";
+
+type Outcome = ImportResult | readonly Obstacle[];
 
 export async function planSwitch(
   before: View,
   importer: Importer,
-  { plan, entry, files, paths }: Attempt,
-): Promise<ImportResult | readonly Obstacle[]> {
-  const { given } = plan;
-  const unclear = [
-    ...importer.obstacles(before, given),
-    ...unreadObstacles(before),
-    ...unevenComponents(before),
-  ];
-  // A copy of the data stops Milvus, so what would be refused after it is reported before.
-  if (unclear.some(({ kind }) => kind !== "unsaved")) return unclear;
+  attempt: Attempt,
+): Promise<Outcome> {
+  const { plan, files } = attempt;
+  const { inPlace } = importer;
+  const isInPlace = plan.switchBy === "edit";
+  const isOffered = plan.switchBy === "offer" && inPlace.needsOwnFolder(before, files);
+  if (!isInPlace && !isOffered) return await planScript(before, importer, attempt, []);
 
-  const name = resolvedOf(before.place.project) ?? "";
-  const written = decompile(before, { name, given, purpose: "import", importer });
-  const obstacles = [...unclear, ...written.obstacles];
-  if (obstacles.length > 0) return obstacles;
-  const target = await entry.load();
-  const out = paths.outFor(importer.outputFolder(before));
-  const cluster = withOut(written.cluster, target.name, out);
-  const program = settle(cluster, { name: files.program, target, view: before });
-  if (program.resolved === undefined)
-    return program.dropped.map((note) => inexpressible(note, before));
+  const folder = plan.edited?.folder ?? inPlace.chooseFolder(before, files);
+  const proven = await proveProgram(before, importer, attempt, folder);
+  if (!("after" in proven))
+    return isInPlace ? proven : await planScript(before, importer, attempt, proven);
 
-  const emitted = produce(program.resolved, target, plan);
-  const after = await readBack(emitted, entry, before, given);
-  const differences = compareEntries(before, after, (view, workload) => [
-    ...(workload ? commonEntries(view, workload) : []),
-    ...importer.entriesOf(view, workload),
-  ]);
-  const risks = [
-    ...movedData(before, after, await plan.loadPlatform(entry)),
-    ...unsure(differences, before, program.covers),
-  ];
-  if (risks.length > 0) return risks;
-  const losses = lostCapacity(before, after);
-  if (losses.length > 0) return losses;
+  const assignments = proven.tasks.flatMap(({ assignment }) => assignment ?? []);
+  const { given, variants = [] } = plan;
+  const edit = inPlace.edit({ ...proven, assignments, files, given, variants });
+  if (!isInPlace) {
+    // The edit will write the passwords.
+    const tasks = "files" in edit ? tasksBeside(edit, proven) : proven.tasks;
+    const next = offerOf(attempt, "files" in edit ? [] : edit);
+    return resultOf({ ...proven, tasks }, attempt, { next });
+  }
+  if (!("files" in edit)) return edit;
+  if (hasErrors(proven.program.diagnostics)) return errorsOf(proven);
 
-  const { surroundings } = plan;
-  const reader = await entry.reader();
-  const projects = surroundings ? projectsAround(before, { ...surroundings, reader }) : [];
-  const clashes = takenByOtherProjects(before, after, projects);
-  if (clashes.length > 0) return clashes;
-
-  const { place = {}, milvus, scripts, external } = given;
-  const hasOptions = [
-    ...Object.values(place),
-    milvus,
-    scripts?.size,
-    external?.length,
-    files.root,
-  ].some(Boolean);
-  const handoverFiles = { ...files, hasOptions, emitted: emitted.map(({ path }) => path) };
-  const handover = importer.handover(before, after, handoverFiles, given);
-  const accounts = accountsOf(differences);
-  const report = renderReport(
-    {
-      stated: [...(given.scripts?.keys() ?? [])],
-      stays: whatStays(before, after),
-      changes: [...whatChanges(before, after), ...accounts.changed],
-      added: accounts.added,
-      lost: [
-        ...written.omitted,
-        ...program.dropped,
-        ...accounts.lost,
-        ...before.unread.map(({ why, at }) => ({ what: `not read: ${why}`, span: at })),
-      ],
-      tasks: [
-        ...written.tasks,
-        ...movedClients(before),
-        ...newSharedNames(before, after),
-        ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
-      ],
-      folder: files.folder,
-      advice: program.advice,
-      handover,
-    },
-    plan.scriptAdvice,
+  const [forward, back] = [edit.forward, edit.back].map((command) =>
+    inFolder(files.folder, [command]).join(" && "),
   );
+  const next = [`To switch:   ${forward}`, `To go back:  ${back}`, beforeGoingBack];
+  const tasks = tasksBeside(edit, proven);
+  return { ...resultOf({ ...proven, tasks }, attempt, { next, edit }), files: edit.files };
+}
+
+/** The emitted files take the place of the old ones. `obstacles` are known to prevent an edit. */
+async function planScript(
+  before: View,
+  importer: Importer,
+  attempt: Attempt,
+  obstacles: readonly Obstacle[],
+): Promise<Outcome> {
+  const { plan, files } = attempt;
+  const proven = await proveProgram(before, importer, attempt, ".");
+  if (!("after" in proven)) return proven;
+
+  const { place = {}, milvus, scripts, external } = plan.given;
+  const options = [...Object.values(place), milvus, scripts?.size, external?.length, files.root];
+  const emitted = proven.emitted.map(({ path }) => path);
+  const handoverFiles = { ...files, hasOptions: options.some(Boolean), emitted };
+  const handover = importer.handover(before, proven.after, handoverFiles, plan.given);
+
+  const toEdit = [...obstacles, ...importer.inPlace.obstacles(before, proven.after, files)];
+  const next = plan.switchBy === "offer" ? offerOf(attempt, toEdit) : [];
+  const showsHandover = next.length === 0 || !plan.isBrief;
   return {
-    program: program.source.text,
-    report,
-    diagnostics: program.diagnostics,
+    ...resultOf(proven, attempt, { next, ...(showsHandover && { handover }) }),
     ...(plan.scriptAdvice && { script: switchScript(handover, files.folder) }),
   };
 }
 
-/** Relative data folders and `.env` count from `out`, so no other folder would have the same data. */
-function withOut(cluster: Statement, target: string, folder: string): Statement {
-  const out = statement(`out ${quoted(folder)}`);
-  const settings = cluster.settings.map((one) =>
-    one.words === `target ${target}` ? { ...one, settings: [out, ...one.settings] } : one,
-  );
-  return { ...cluster, settings };
+function offerOf({ plan, files }: Attempt, obstacles: readonly Obstacle[]): readonly string[] {
+  const [obstacle] = obstacles;
+  if (obstacle === undefined)
+    return [
+      `To let ${files.old[0]} include the program's files, run:`,
+      `  ${plan.command} --in-place`,
+    ];
+
+  return [
+    ...(files.old.length > 0 ? [`--in-place cannot be used: ${linesOf([obstacle])}`] : []),
+    `To write a script that switches, run: ${plan.command} --script switch.sh`,
+  ];
 }
 
-/** Returns the view of our files as if they stood in place of the old ones: with their `.env`, but no overrides. */
-export async function readBack(
-  emitted: readonly OutputFile[],
-  entry: ImportEntry,
-  before: View,
-  given: Given,
-): Promise<View> {
-  const main = before.files[0]?.source as SourceFile;
-  const load: Given["load"] = (file) =>
-    isYamlName(file) ? missing : (given.load?.(file, main) ?? missing);
-  const sources = emitted
-    .filter(({ path }) => isYamlName(path))
-    .map(({ path, text }) => ({ name: path, text }));
-  const { value } = await readView(sources, [entry], { load, milvus: resolvedOf(before.milvus) });
-  invariant(value !== undefined, "emitted files cannot be read");
-  return withGroupsApart(value);
+function tasksBeside(edit: Edit, { tasks }: Proven): readonly Note[] {
+  return [...tasks.filter(({ assignment }) => assignment === undefined), ...edit.tasks];
+}
+
+function errorsOf({ program }: Proven): readonly Obstacle[] {
+  return program.diagnostics.filter(isError).map(({ code, message }) => ({
+    what: `the program has an error: ${message} [${code}]`,
+    span: undefined,
+    help: "Import with --out and without --in-place, and correct the program. Then add --in-place.",
+  }));
+}
+
+interface Ending {
+  readonly next: readonly string[];
+  readonly handover?: Step;
+  readonly edit?: Edit;
+}
+
+function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): ImportResult {
+  const { before, after, program, folder } = proven;
+  const { stays, changes, added, lost } = plan.isBrief ? briefLists(proven) : fullLists(proven);
+  const variables = folder === "." ? [] : folderVariablesOf(before);
+
+  const report: Report = {
+    stated: [...(plan.given.scripts?.keys() ?? [])],
+    stays,
+    changes: [
+      ...changes,
+      ...variables.map((name) => `a relative path in ${name} now starts at ${folder}/`),
+      ...(ending.edit?.changes ?? []),
+    ],
+    added,
+    lost,
+    tasks: [
+      ...proven.tasks,
+      ...movedClients(before),
+      ...newSharedNames(before, after),
+      ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
+    ],
+    folder: files.folder,
+    advice: program.advice,
+    handover: ending.handover,
+    next: ending.next,
+    isBrief: plan.isBrief === true,
+  };
+  return {
+    program: program.source.text,
+    report: renderReport(report, plan.scriptAdvice),
+    diagnostics: program.diagnostics,
+  };
+}
+
+type Lists = Pick<Report, "stays" | "changes" | "added" | "lost">;
+
+function fullLists({ before, after, differences, omitted }: Proven): Lists {
+  const { changed, added, lost } = accountsOf(differences);
+  return {
+    stays: whatStays(before, after),
+    changes: [...whatChanges(before, after), ...changed],
+    added,
+    lost: linesOf([...omitted, ...lost]),
+  };
+}
+
+function briefLists({ before, after, differences, omitted, passwords }: Proven): Lists {
+  return {
+    stays: summarizeStays(before, after),
+    changes: shortened(summarizeChanges([before, after], differences, passwords)),
+    added: [],
+    lost: shortened(summarizeLosses(differences, omitted)),
+  };
 }

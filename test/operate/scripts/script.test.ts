@@ -117,10 +117,11 @@ test("diff writes the script of build, and its JSON is the same with and without
   ]);
 });
 
-test.each(Object.entries(switches))(
+// Beside an application, only the script has the commands.
+test.each(Object.entries(switches).filter(([name]) => !name.includes("application")))(
   "%s: the script has each command of the report",
   async (name, given) => {
-    const { errors } = await importWith(given, []);
+    const { errors } = await importWith(given, ["--verbose"]);
     const printed = [...errors.matchAll(/^ {2}\(set -e\n(.*?)^ {2}\)$/gms)].map(
       ([, lines]) => lines,
     );
@@ -151,7 +152,7 @@ const [compose] = Object.values(switches);
 const out = ["--out", "cluster.mvs"];
 
 test("after an import on a terminal, the same command with --script works", async () => {
-  const first = await importWith(compose, out, { isTerminal: true });
+  const first = await importWith(compose, [...out, "--verbose"], { isTerminal: true });
   expect(first.errors).toContain("run this command again with --script switch.sh");
   expect(first.errors).not.toContain("(set -e");
   const again = (files) => importWith(compose, [...out, "--script", "switch.sh"], { files });

@@ -15,7 +15,7 @@ import { emitted } from "../../generator/compiled.ts";
 import { lastLines, oracleFolder, run } from "../support.ts";
 import { registry } from "./pairs.ts";
 
-const idleImage = `${registry}/idle:1`;
+export const idleImage = `${registry}/idle:1`;
 const programs = [
   "sh",
   "bash",

@@ -173,7 +173,7 @@ function factsOf(project, name) {
     const isItem = /^\d+$/.test(path.at(-1));
     const written = (isItem ? path.slice(0, -1) : path).join(".");
     const key = spellings[written] ?? written;
-    const stated = ["healthcheck", "container_name"].includes(path[0]) && `${path[0]}: `;
+    const stated = path[0] === "healthcheck" && "healthcheck: ";
     // Compose has a long form for these.
     const short = ["ulimits", "extra_hosts", "devices", "gpus", "build", "secrets"].includes(
       path[0],

@@ -125,7 +125,10 @@ withOracle(
         const cwd = realpathSync(at(given.shell));
         const word = (path, from = cwd) => shellWord(relative(from, path));
         const saving = given.isRedirected ? ">" : "--out ";
-        const report = shell(cwd, `milvusc import ${word(file)} ${saving}${word(program)}`);
+        const report = shell(
+          cwd,
+          `milvusc import ${word(file)} --verbose ${saving}${word(program)}`,
+        );
         expect(report.status, report.said).toBe(0);
 
         /** A plain build, with the `--root` that it asks for. */
@@ -135,6 +138,18 @@ withOracle(
           const root = /or add (--root .*)/.exec(first.said)?.[1];
           return root === undefined ? first : shell(from, `${command} ${root}`);
         };
+        // A file with another name gets a subfolder, and the offer to include it.
+        if (given.fileName === "milvus.yml") {
+          const offer = /^ +(milvusc import .* --in-place)$/m.exec(report.said)?.[1];
+          if (offer === undefined) expect(report.said).toMatch(/has a relative path/);
+          else {
+            const { said } = shell(cwd, offer);
+            expect(startedBy(cwd, /To switch: +(.*)/.exec(said)?.[1]), said).toEqual(data);
+            expect(built(cwd).status).toBe(0);
+            expect(startedBy(cwd, /To go back: +(.*)/.exec(said)[1]), said).toEqual(data);
+            return rmSync(home, { recursive: true });
+          }
+        }
         if (given.buildsFirst) {
           const { status, said } = built(cwd);
           if (status === 0)

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { distributed, resource, standalone, variable } from "./files.ts";
-import { imported } from "./support.ts";
+import { imported, scripted } from "./support.ts";
 
 const file = (text) => ({ "docker-compose.yml": text });
 
@@ -51,7 +51,7 @@ test("an option of etcd is kept as a variable", async () => {
 
 test("only the services whose profile is active are started", async () => {
   const text = standalone({ web: { image: "a:1" }, wipe: { image: "a:1", profiles: ["tools"] } });
-  expect((await imported(file(text))).report).toContain("up -d --no-deps web\n");
+  expect((await scripted(file(text))).report).toContain("up -d --no-deps web\n");
 });
 
 test("a node label without a value is kept", async () => {

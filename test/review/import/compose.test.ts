@@ -28,10 +28,7 @@ test.each(Object.entries(composeFiles))(
   async (_, text) => {
     const { program } = await imported(file(text));
     const files = file(text, { "a.mvs": program });
-    const { exit, errors } = await milvusc(
-      ["build", "a.mvs", "--target", "compose", "--out", "."],
-      { files },
-    );
+    const { exit, errors } = await milvusc(["build"], { files });
     expect(exit, errors).toBe(0);
   },
 );
@@ -153,7 +150,7 @@ test.each([
   ["closest program", inVolumes({ minio: { command: "minio server /objects/inner" } })],
   ["only a part of a cluster", distributed("querynode")],
   ["also pass the file that declares it", inVolumes({}, { volumes: {} })],
-  ["needs the name standalone", standalone({ standalone: { image: "shop:1" } })],
+  ["needs the name etcd", standalone({ app: { image: "shop:1", container_name: "etcd" } })],
   ["--bookkeeper-dir", distributed().replace("pulsar standalone", "$& --bookkeeper-dir data/own")],
   ["network_mode", milvus({ network_mode: "service:etcd" })],
   ["start scripts of its own", standalone({ minio: { image: "bitnami/minio:2024" } })],
@@ -176,7 +173,7 @@ test("standard input has no folder that names the project", async () => {
 });
 
 test("--out writes a new file, and never an existing one", async () => {
-  const words = ["import", "it's/docker-compose.yml", "--out", "a.mvs"];
+  const words = ["import", "it's/docker-compose.yml", "--out", "a.mvs", "--verbose"];
   const first = await milvusc(words, { files: { "it's/docker-compose.yml": standalone() } });
   expect(first.files["a.mvs"]).toContain("project its");
   expect(first.errors).toContain("cd -- 'it'\\''s'\n");
@@ -209,10 +206,11 @@ test.each([
   ["another Milvus", inVolumes()],
 ])("the switch builds beside a main file with %s, and leaves that file alone", async (_, main) => {
   const old = { "docker-compose.milvus.yml": standalone(), "docker-compose.yml": main };
-  const { program, report } = await imported(old);
+  const words = ["import", "docker-compose.milvus.yml", "--script", "switch.sh"];
+  const { output: program, errors: report, files: written } = await milvusc(words, { files: old });
   expect(report).toContain("with `-f docker-compose.yml`");
   let files: Record<string, string> = { ...old, "cluster.mvs": program };
-  for (const [line] of report.matchAll(/(?<= milvusc )build .*/g)) {
+  for (const [line] of written["switch.sh"].matchAll(/(?<=^ +milvusc )build cluster.*/gm)) {
     const ran = await milvusc(line.split(" "), { files });
     expect(ran.exit, ran.errors).toBe(0);
     const moved = Object.entries(ran.files).map(([name, text]) => [name.split("/").at(-1), text]);

@@ -141,3 +141,61 @@ export function resource(spec: Tree = {}): string {
     spec: laidOver(base, spec),
   });
 }
+
+/** Milvus under its owner's names, beside an application that has a `minio` of its own. */
+export const application = `# The shop.
+x-limits: &limits {mem_limit: 1g}
+
+# All that runs.
+services:
+  meta:
+    image: quay.io/coreos/etcd:v3.5.25
+    command: >
+      etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379
+      --advertise-client-urls http://meta:2379
+    networks: [shop]
+    volumes:
+    - meta:/etcd
+
+  objects:
+    image: milvusdb/minio:RELEASE.2024-12-18T13-15-44Z
+    command: minio server /objects
+    environment: {MINIO_ROOT_USER: keeper, MINIO_ROOT_PASSWORD: hunter2$$key}
+
+#    ports: [9001:9001]
+    networks: [shop]
+    volumes: [objects:/objects]
+
+  # Vectors
+  vectors:
+    image: milvusdb/milvus:v2.6.27
+    container_name: shop-vectors
+    command: milvus run standalone
+    environment:
+      ETCD_ENDPOINTS: meta:2379
+      MINIO_ADDRESS: objects:9000
+      MINIO_ACCESS_KEY_ID: keeper
+      MINIO_SECRET_ACCESS_KEY: hunter2$$key
+    shm_size: 1g
+    networks: [shop]
+    ports: ["127.0.0.1:19530:19530"]
+    volumes: [./data:/var/lib/milvus]
+    # cpus: 2
+  # The application
+  app:
+    <<: *limits
+    image:   'shop:1'   # pinned
+    networks: [shop]
+    volumes: [objects:/objects:ro]
+    depends_on: [vectors]
+
+  minio: {image: "example/files:1", networks: [shop]}
+
+volumes:
+  meta:
+  objects:
+
+networks:
+  shop:
+    driver: bridge
+`;

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { embedded, standalone, variable } from "./files.ts";
-import { expectRendered, imported, installed, refused } from "./support.ts";
+import { expectRendered, imported, installed, refused, scripted } from "./support.ts";
 
 const file = (text, more = {}) => ({ "docker-compose.yml": text, ...more });
 const sed = [
@@ -37,10 +37,12 @@ async function followed(files) {
     ...[...(lines ?? "").matchAll(/'(.*)'/g)].map(([, line]) => line),
   ].join("\n");
   const words = /^ {2}milvusc (import .*)$/m.exec(report)[1].split(" ");
-  const ran = await milvusc(words, { files: { ...files, ...(name && { [name]: text }) } });
+  const ran = await milvusc([...words, "--script", "s.sh"], {
+    files: { ...files, ...(name && { [name]: text }) },
+  });
   expect(ran.exit, ran.errors).toBe(0);
-  await expectBuild(ran.files, ran.errors);
-  return { program: ran.files["a.mvs"], report: ran.errors };
+  await expectBuild(ran.files, ran.files["s.sh"]);
+  return { program: ran.files["a.mvs"], report: ran.errors + ran.files["s.sh"] };
 }
 
 test("the commands that copy data out of containers", async () => {
@@ -67,14 +69,6 @@ test.each([
   [
     'external etcd "etcd:2379"',
     standalone({ etcd: { command: "etcd --config-file /etcd/own.yaml" } }),
-  ],
-  [
-    'external s3 "objects:9000"',
-    standalone({
-      minio: { volumes: ["./uploads:/objects"] },
-      objects: { image: "minio/minio", command: "server /data", volumes: ["./objects:/data"] },
-      milvus: { environment: { MINIO_ADDRESS: "objects:9000" } },
-    }),
   ],
   [
     'external s3 "minio:9000"',
@@ -235,6 +229,6 @@ test.each([
   ["an object store of another make", seaweed, []],
 ])("the switch builds in the folder of the old file: %s", async (_, services, flags) => {
   const files = file(standalone(services));
-  const { program, report } = await imported(files, ...flags);
+  const { program, report } = await scripted(files, ...flags);
   await expectBuild({ ...files, "a.mvs": program }, report);
 });

@@ -4,12 +4,12 @@ import { parse, stringify } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
 import { values } from "../repository/support.ts";
 import { distributed, inVolumes, standalone } from "./files.ts";
-import { imported, installed, refused } from "./support.ts";
+import { imported, installed, refused, scripted } from "./support.ts";
 
 const main = "docker-compose.yml";
 
 describe("the first command of the switch", () => {
-  const scripted = { milvus: { command: ["sh", "-c", "./prepare; milvus run standalone"] } };
+  const withScript = { milvus: { command: ["sh", "-c", "./prepare; milvus run standalone"] } };
   const override = "services: {etcd: {volumes: [./e:/etcd]}}";
 
   test.each([
@@ -19,7 +19,7 @@ describe("the first command of the switch", () => {
     ["a store that stays", { [main]: standalone() }, ["--external", "minio"]],
     [
       "a start script",
-      { [main]: standalone(scripted) },
+      { [main]: standalone(withScript) },
       [
         "--script-sets",
         "milvus:minio.bucketName=docs",
@@ -28,7 +28,7 @@ describe("the first command of the switch", () => {
       ],
     ],
   ])("stops only an edit that leaves data behind: %s", async (_, old, flags) => {
-    const { program, report } = await imported(old, ...flags);
+    const { program, report } = await scripted(old, ...flags);
     const [command] = /(?<= milvusc )import .* --check$/m.exec(report);
     expect(command).not.toContain("walnut77");
 
@@ -79,19 +79,27 @@ describe("on a network that another project's `minio` is on", () => {
     "shop/compose.yaml": JSON.stringify({ services: { minio: { image: "example/s3" } }, networks }),
   };
 
-  test("import gives its store no such name, and the printed way out works", async () => {
-    expect(await refused({ ...own, ...shop })).toMatch(
-      /shop\/compose.yaml:1: .* minio on the network office.*--external objects/s,
-    );
-    expect((await imported({ ...own, ...shop }, "--external", "objects")).program).not.toContain(
-      "storage minio",
+  const twoProxies = parse(
+    distributed("rootcoord datacoord querycoord proxy proxy querynode datanode indexnode"),
+  );
+  twoProxies.services.proxy4.ports = [];
+  const renamed = { [`vectors/${main}`]: stringify({ ...twoProxies, networks }) };
+
+  test("import gives its store no such name", async () => {
+    const { program, report } = await imported({ ...own, ...shop });
+    expect(program).toContain("service-name minio objects");
+    expect(report).not.toContain("is called");
+  });
+
+  test("import refuses a new name that the other project has", async () => {
+    const rival = shop["shop/compose.yaml"].replace("minio", "proxy");
+    expect(await refused({ ...renamed, "shop/compose.yaml": rival })).toMatch(
+      /shop\/compose.yaml:1: .* proxy on the network office/,
     );
   });
 
   test("import asks for a look if no file shows that project", async () => {
-    expect((await imported(own)).report).toContain(
-      "on the network office is called minio or standalone",
-    );
+    expect((await imported(renamed)).report).toContain("on the network office is called balancer");
   });
 
   test.each(["check", "build"])("`%s` warns of a program whose store joins", async (command) => {
@@ -136,8 +144,10 @@ test.each(["minio 9000", "minio：9000", "minio;9000"])(
 );
 
 test("beside a script, the report has the new memory limits, but not each other default", async () => {
-  const { report } = await imported({ [main]: standalone() }, "--script", "switch.sh");
-  expect(report).toContain("limits.memory 2g");
+  const { errors: report } = await milvusc(["import", main, "--script", "s.sh"], {
+    files: { [main]: standalone() },
+  });
+  expect(report).toContain("new memory limits: etcd 1g, minio 2g");
   expect(report).not.toContain("NO_PROXY");
 });
 

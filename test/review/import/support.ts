@@ -8,12 +8,21 @@ import { milvusc } from "../../support/command-line.ts";
 /** Imports the first file. The program must be formatted. */
 export async function imported(files: Record<string, string>, ...flags: string[]) {
   const { exit, output, errors } = await milvusc(
-    ["import", Object.keys(files)[0] ?? "", ...flags],
+    ["import", Object.keys(files)[0] ?? "", "--verbose", ...flags],
     { files },
   );
   expect(exit, errors).toBe(0);
   expect(format({ name: "a.mvs", text: output }).text).toBe(output);
   return { program: output, report: errors };
+}
+
+/** Imports with `--script`. The text of the script follows the report. */
+export async function scripted(files: Record<string, string>, ...flags: string[]) {
+  const ran = await milvusc(["import", Object.keys(files)[0] ?? "", "--script", "s.sh", ...flags], {
+    files,
+  });
+  expect(ran.exit, ran.errors).toBe(0);
+  return { program: ran.output, report: ran.errors + ran.files["s.sh"] };
 }
 
 /** Returns the reason. Nothing may be written, and each obstacle has a line and a help. */

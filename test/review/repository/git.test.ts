@@ -278,7 +278,7 @@ test.each([
     "a store that stays",
     "compose.yaml",
     withApplication,
-    ["--external", "minio"],
+    ["--external", "minio", "--script", "switch.sh"],
     /a-bucket|(?<=external s3 ")minio/,
   ],
   ["a resource without a namespace", "milvus.yaml", resource, ["--namespace", "search"], /photos/],

@@ -80,7 +80,9 @@ test("an imported file can be deleted, in the same commit or later", async () =>
   edit(compose, /^ {2}web:.*\n.*\n.*\n/m.exec(read(compose))[0], "");
   move(compose, "shop/old.yaml");
   commit();
-  expect(await milvusc("import", "shop/old.yaml", "--out", "shop/shop.mvs")).toMatch(/^0 /);
+  expect(
+    await milvusc("import", "shop/old.yaml", "--out", "shop/shop.mvs", "--script", "switch.sh"),
+  ).toMatch(/^0 /);
   const text = read("shop/old.yaml");
   remove("shop/old.yaml");
   expect(await diff()).toMatch(/^0 shop, compose: outage/);

@@ -88,7 +88,8 @@ const valuesOf = once((source: SourceFile) => {
 function spellingsOf(written: string, kind: SecretRange["kind"]): readonly string[] {
   if (kind === "private") return [];
   // A parser that stumbles over `pa$s1Word` quotes only a part of it.
-  const parts = written.match(/\w[\w.-]{5,}/g) ?? [];
+  // The `Milvus` of `root:Milvus` is public, and is in most names and commands.
+  const parts = (written.match(/\w[\w.-]{5,}/g) ?? []).filter((part) => part !== "Milvus");
   if (kind === "password") return [written.replace(/^\W+/, ""), ...parts];
   const plain = written.trim().replace(/^["']|["']$/g, "");
   const decoded = plain.length % 4 === 0 && /^[A-Za-z\d+/]+={0,2}$/.test(plain) ? atob(plain) : "";

@@ -1,5 +1,6 @@
 /** Hands Compose the files that `up` will read, before the emitted one is on the disk. */
 import * as z from "zod/mini";
+import { fileOptions } from "../../../base/text/compose.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -79,7 +80,7 @@ async function invokeThroughApplication(project: Project): Promise<Invocation | 
   const isWritten = built.files
     .filter(({ path }) => path.endsWith(".yaml"))
     .every(({ path, text }) => built.read(path)?.text === text);
-  if (isWritten) return { command: compose, cwd };
+  if (isWritten) return { command: [...compose, ...fileOptions(built.view.includer)], cwd };
 
   const application = fieldsOf(whole.files[0]?.documents[0]?.value);
   const isMain = (path: string): boolean => paths.resolve(cwd, path) === paths.resolve(main.path);

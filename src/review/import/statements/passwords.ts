@@ -43,8 +43,10 @@ export function fromVariable(draft: Draft, name: string, value: Value): string {
     own === undefined
       ? `put this value into .env as ${name}='…'`
       : `unless you set ${own} already, put its default into .env as ${own}='…'`;
+  const text = variable?.standard ?? resolvedOf(value);
+  const assignment = text ? { name: own ?? name, text } : undefined;
   if (variable === undefined || variable.standard !== undefined)
-    draft.tasks.push({ what, span: value.at });
+    draft.tasks.push({ what, span: value.at, assignment });
   return `env ${own ?? name}`;
 }
 

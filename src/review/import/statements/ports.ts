@@ -9,10 +9,12 @@ import { currentText, known, resolvedOf, variableNamesOf } from "../../../compil
 import { type Port, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import type { Draft, Note } from "../draft.ts";
 import { type Statement, statement } from "../statement.ts";
-import { clientRole, fixedText } from "./values.ts";
+import { clientRole, fixedText, variableOf } from "./values.ts";
 
 export function publications(draft: Draft, plain: Deployment): Statement[] {
   const found = new Map<string, Statement>();
+  // The services whose endpoint can take further ports.
+  const owners = new Map<string, Workload>();
   for (const workload of draft.view.workloads)
     for (const port of hostPorts(draft, workload)) {
       const { component } = workload;
@@ -29,16 +31,35 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
       const endpoint = endpointOf(draft, workload, port, plain);
       const number = fixedText(draft, port.published, what, component);
       const address = fixedText(draft, port.address, what, component);
-      if (endpoint === undefined || found.has(endpoint) || !/^[1-9]\d*$/.test(number ?? ""))
-        continue;
       // Without its address, the port would be open on all of them.
-      if (port.address === undefined || address !== undefined)
-        found.set(endpoint, statement(`expose ${endpoint} ${hostOf(address)}${number}`, port.at));
+      if (endpoint === undefined || (port.address !== undefined && address === undefined)) continue;
+
+      const isExact = !draft.isCheck && !draft.isAdoption;
+      const isRandom = isExact && (port.published === undefined || number === "0");
+      if (!isRandom && !/^[1-9]\d*$/.test(number ?? "")) continue;
+
+      const earlier = found.get(endpoint);
+      const fixed = hostOf(address) + (number ?? "0");
+      if (earlier === undefined) {
+        const words = (isExact && variablePort(port, hostOf(address))) || fixed;
+        found.set(endpoint, statement(`expose ${endpoint} ${words}`, port.at));
+        if (isExact && words === fixed) owners.set(endpoint, workload);
+      } else if (owners.get(endpoint) === workload && !earlier.words.split(" ").includes(fixed)) {
+        const conjunction = earlier.words.includes(" and ") ? "" : "and ";
+        found.set(endpoint, statement(`${earlier.words} ${conjunction}${fixed}`, earlier.at));
+      }
     }
   // In a namespace, `expose client` is the port of a Service, which always exists.
   if (!found.has("client") && draft.view.place.namespace === undefined)
     found.set("client", statement("expose client off"));
   return [...found].sort(([a], [b]) => +(b === "client") - +(a === "client")).map(([, one]) => one);
+}
+
+/** Returns `env NAME PORT` for a port from a variable. Today's value stands in for a missing default. */
+function variablePort({ published }: Port, host: string): string | undefined {
+  const variable = published && variableOf(published);
+  const standard = variable?.standard ?? currentText(published);
+  return variable && /^\d+$/.test(standard) ? `env ${variable.name} ${host}${standard}` : undefined;
 }
 
 /** In the host's own network all ports are open. Only that of clients is kept. */

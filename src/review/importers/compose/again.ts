@@ -10,7 +10,7 @@ import { isConfidential } from "../../import/statements/passwords.ts";
 /** Returns the options of this import. `mask` stands for each password among them. */
 export function repeatOptions(
   { place, milvus, external = [], scripts = new Map() }: Given,
-  { root }: OldFiles,
+  { root }: Pick<OldFiles, "root">,
   mask: string,
 ): string[] {
   const stated = [...scripts].flatMap(([service, settings]) => {

@@ -1,19 +1,19 @@
 /** `target compose { … }` for an imported file: project, data, networks and host names. */
 
-import { isReservedLabel, ownHost } from "../../../../targets/compose/names.ts";
+import { isReservedLabel } from "../../../../targets/compose/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import type { Component, Deployment } from "../../../compiler/model/schema.ts";
-import { defaultNames } from "../../../compiler/model/service-names.ts";
 import { dataPlacesOf } from "../../../compiler/model/target-settings.ts";
-import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { joined, resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
 import type { Mount, Network, View, Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../../import/draft.ts";
-import { membersOf } from "../../import/ledger.ts";
 import { type Maybe, quoted, statement, word } from "../../import/statement.ts";
 import { clientRole, fixedSetting, fixedText, reference } from "../../import/statements/values.ts";
+import { nameStatements, servicesOf } from "./names.ts";
 
 export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   const { view } = draft;
@@ -23,16 +23,24 @@ export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   return statement("target compose", undefined, [
     project !== undefined && statement(`project ${project}`, view.place.project?.at),
     ...plain.components.map((component) => data(draft, component, plain)),
-    !draft.isCheck && statement("data-check-script file"),
+    !draft.isCheck && checkScript(carried),
     !draft.isCheck && selinux(carried),
     ...(draft.isCheck
       ? []
-      : [...networks(draft, carried), ...aliases(view, plain), ...labels(view, plain)]),
+      : [...networks(draft, carried), ...nameStatements(draft, plain), ...labels(view, plain)]),
     !draft.isCheck &&
       restart?.at &&
       restart.text !== "unless-stopped" &&
       fixedSetting(draft, "restart", restart),
   ]);
+}
+
+/** A file that milvusc has written with a mounted script keeps that, because the other form restarts Milvus. */
+function checkScript(services: readonly Workload[]): Maybe {
+  const words = services.flatMap(({ node }) => itemsAt(node, "command"));
+  return statement(
+    `data-check-script ${words.some(({ value }) => isCheckFile(value)) ? "file" : "extends"}`,
+  );
 }
 
 /** One setting labels all folders. It is `private` if a folder has `Z`, because a file with it also has `z`. */
@@ -42,17 +50,27 @@ function selinux(services: readonly Workload[]): Maybe {
   return first && statement(`selinux ${first.label === "Z" ? "private" : "shared"}`, first.at);
 }
 
-/** Our own `backend` is internal, which would cut off an application in the file's network of that name. */
-export function openBackend({ view, isCheck }: Draft): Maybe {
-  const isOpen = view.workloads.some(({ networks }) =>
-    networks.some((one) => one.key === "backend" && !one.isInternal && !one.isExternal),
-  );
-  return isOpen && !isCheck && statement("network backend", undefined, [statement("members all")]);
-}
+/**
+ * Returns a network in place of our `backend` and `frontend`, if the file needs these keys. Our `backend` is internal,
+ * which would cut off an application on it. An application that Milvus was apart from must not reach the stores.
+ */
+export function ownNetwork({ view, isCheck }: Draft): Maybe {
+  if (isCheck) return undefined;
 
-/** In the order of their numbers, which is that of the drives of an object store. */
-function servicesOf(view: View, { name }: Component): readonly Workload[] {
-  return membersOf(view, name).filter(({ product, isTask }) => product && !isTask);
+  const members = [statement("members all")];
+  const networks = view.workloads.flatMap((service) => service.networks);
+  if (
+    networks.some(
+      ({ key, isInternal, isExternal }) => key === "backend" && !isInternal && !isExternal,
+    )
+  )
+    return statement("network backend", undefined, members);
+
+  const isTaken = view.neighbours
+    .flatMap((service) => service.networks)
+    .filter(({ key }) => key === "backend" || key === "frontend")
+    .some(({ key }) => !networks.some((network) => network.key === key));
+  return isTaken && statement("network milvus-backend", undefined, members);
 }
 
 function nameArgument(draft: Draft, value: Value, write = quoted): string | undefined {
@@ -183,30 +201,6 @@ function isPlainNetwork(node: YamlNode | undefined): boolean {
   return entriesAt(node).every(
     ([name, { value }]) => name === "name" || !value || (name === "driver" && value === "bridge"),
   );
-}
-
-function aliases(view: View, plain: Deployment): Maybe[] {
-  const { components } = plain;
-  const taken = new Set(
-    components.flatMap((one) => [one.name, `${one.name}-replicas`, ...defaultNames(one)]),
-  );
-  // A build adds these aliases again.
-  const isEmitted = (host: string): boolean =>
-    host === `${view.place.project?.text.replaceAll("_", "-")}-${clientRole(view)}` ||
-    [...taken].some((name) => host === ownHost(name, plain.name));
-
-  return components
-    .filter((one) => !isMilvus(one) || one.name === clientRole(view))
-    .flatMap((component) =>
-      servicesOf(view, component).flatMap(({ hosts, at }) =>
-        hosts.map((host) => {
-          if (taken.has(host) || isEmitted(host) || !/^(?![\d.]+$)[\w.-]+$/.test(host))
-            return undefined;
-          taken.add(host);
-          return statement(`alias ${component.name} ${word(host)}`, at);
-        }),
-      ),
-    );
 }
 
 /** The labels that all services of a component share. One with an environment variable is left to the report. */

@@ -43,7 +43,6 @@ const fields: ReadonlyMap<string, Field> = new Map([
     "healthcheck",
     coveredBy("healthcheck", "healthcheck: the services get the health checks of milvusc"),
   ],
-  ["container_name", coveredBy("container_name", "container_name: Compose names the containers")],
 ]);
 
 export function entriesOf(view: View, service?: Workload): Entry[] {
@@ -53,9 +52,7 @@ export function entriesOf(view: View, service?: Workload): Entry[] {
       ([key, node]) => fields.get(key)?.(node, service, view) ?? plain(node, [key], service),
     ),
     ...command(service),
-    ...service.hosts
-      .filter((host) => host !== service.component)
-      .map((host) => entryOf(`host name ${host}`, "", service.at)),
+    ...service.hosts.map((host) => entryOf(`host name ${host}`, "", service.at)),
     ...service.networks.map(({ name }) =>
       entryOf(
         `network ${currentText(name)}`,

@@ -8,6 +8,7 @@ import type { Given, View, Workload } from "../../../compiler/read/view.ts";
 import { buildCommand, indented, refuse } from "../../changes/shell.ts";
 import type { Step } from "../../changes/step.ts";
 import type { HandoverFiles, OldFiles } from "../../import/importer.ts";
+import { replacedWorkloads } from "../../import/ledger.ts";
 import { configCommand, isConfigOutput, repeatOptions } from "./again.ts";
 import { handoverScript, lockCommands } from "./handover-script.ts";
 
@@ -35,12 +36,12 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
   const project = shellWord(resolvedOf(before.place.project) ?? "");
   const compose = (all: readonly string[]): string => composeOf(before, all);
   const [oldCompose, newCompose] = [compose(old.map(aside)), compose([ours])];
-  const replaced = before.workloads.filter(({ component }) =>
-    after.workloads.some((one) => one.component === component),
-  );
+  const replaced = replacedWorkloads(before, after);
   const others = [...before.workloads, ...before.neighbours].filter(
     (one) => !replaced.includes(one) && one.count > 0,
   );
+
+  const renamed = replaced.filter((old) => !after.workloads.some(({ name }) => name === old.name));
 
   const gone = listed(replaced.map(({ name }) => name));
   const build = buildCommand([files.program], { target: [before.target], out: ["."] });
@@ -91,7 +92,7 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
       ...aboutFiles({ ...files, old }),
       ...aboutFileList(before, given),
       ...aboutNetworks(before, after),
-      ...aboutOthers(others, replaced, oldCompose),
+      ...aboutOthers(others, renamed, oldCompose),
       ...(after.workloads.some(({ name }) => name === "data-check") ? [withoutCheck] : []),
       `After the switch, never start ${gone} from the old file: two servers would use the same data.`,
     ],
@@ -229,13 +230,13 @@ function aboutNetworks(before: View, after: View): string[] {
 
 function aboutOthers(
   others: readonly Workload[],
-  replaced: readonly Workload[],
+  withNewNames: readonly Workload[],
   compose: string,
 ): string[] {
   if (others.length === 0) return [];
   const awaited = others.flatMap(({ waitsFor = [] }) => waitsFor.map(({ workload }) => workload));
-  const renamed = replaced
-    .filter(({ name, component }) => name !== component && awaited.includes(name))
+  const renamed = withNewNames
+    .filter(({ name }) => awaited.includes(name))
     .map(({ name, component }) => `${component} for ${name}`);
   return [
     "The other services stay in the old file and keep running.",

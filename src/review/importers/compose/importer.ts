@@ -7,9 +7,12 @@ import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { Importer } from "../../import/importer.ts";
 import { block, type Maybe, quoted, statement, word } from "../../import/statement.ts";
-import { openBackend, targetBlock } from "./block.ts";
+import { ownNetwork, targetBlock } from "./block.ts";
 import { entriesOf } from "./entries.ts";
 import { handover } from "./handover.ts";
+import { editInPlace } from "./in-place/edit.ts";
+import { chooseFolder, needsOwnFolder, seenFromBelow } from "./in-place/layout.ts";
+import { obstaclesToEdit } from "./in-place/obstacles.ts";
 import { obstaclesIn, obstaclesOfFiles } from "./obstacles.ts";
 import { workaround } from "./workaround.ts";
 
@@ -19,7 +22,7 @@ export const importer: Importer = {
   workaround,
   statements: (draft, plain) => {
     draft.obstacles.push(...obstaclesIn(draft.view, plain));
-    return [openBackend(draft), targetBlock(draft, plain)];
+    return [ownNetwork(draft), targetBlock(draft, plain)];
   },
   settings: ({ isCheck, view }, service, plain) =>
     isCheck
@@ -32,7 +35,13 @@ export const importer: Importer = {
         ],
   entriesOf,
   forwarded,
-  outputFolder: () => ".",
+  inPlace: {
+    needsOwnFolder,
+    chooseFolder,
+    seenFromBelow,
+    obstacles: obstaclesToEdit,
+    edit: editInPlace,
+  },
   handover,
 };
 

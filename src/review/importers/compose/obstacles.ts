@@ -8,6 +8,7 @@ import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, Store, View, Workload } from "../../../compiler/read/view.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import { serversOf } from "../../import/statements/stores.ts";
+import { keptNamesOf } from "./names.ts";
 
 export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
   const help = "Pass --project NAME, as `docker compose ls` shows it.";
@@ -76,8 +77,9 @@ function missingRoles({ workloads }: View, { components }: Deployment): Obstacle
 }
 
 /** Compose would replace that service by ours, or Milvus would dial it in place of its own store. */
-function takenNames({ neighbours, workloads }: View, { components }: Deployment): Obstacle[] {
-  const ours = components.flatMap(defaultNames);
+function takenNames(view: View, { components }: Deployment): Obstacle[] {
+  const { neighbours, workloads } = view;
+  const ours = components.flatMap((component) => keptNamesOf(view, component));
   return neighbours.flatMap(({ hosts, at }) =>
     hosts
       .filter((host) => ours.includes(host))

@@ -55,8 +55,9 @@ export function workaround(
     ),
     `--out ${pathWord(files.program)}`,
   ].join(" ");
+  const flag = files.isInPlace && !has("unresolved") ? " --in-place" : "";
   const importing = (names: readonly string[]): string =>
-    `milvusc import ${names.map(pathWord).join(" ")} ${options}`;
+    `milvusc import ${names.map(pathWord).join(" ")} ${options}${flag}`;
 
   const steps: Step[] = [];
   if (has("version")) {

@@ -109,6 +109,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     ports: itemsAt(node, "ports").flatMap((one) => portsOf(one, project)),
     limits: { ...resourcesOf(node, project, "limits"), gpu: gpusOf(node) },
     requests: resourcesOf(node, project, "reservations"),
+    containerName: value("container_name"),
     hosts: [...new Set([name, ...hosts.filter(Boolean)])],
     hostsFile: extraHosts(get(node, "extra_hosts"), project),
     networks,

@@ -2,6 +2,7 @@
 
 import type { Files } from "../../../base/host/host.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
+import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { findDeployments } from "../../../compiler/read/find/deployments.ts";
 import { mayBeCompose } from "../../../compiler/read/find/signs.ts";
 import { targetEntries } from "../../targets.ts";
@@ -13,6 +14,8 @@ export interface StartedTogether {
   readonly files: readonly SourceFile[];
   /** The files beside them that amend the same cluster, and were not named. */
   readonly unnamed: readonly SourceFile[];
+  /** Whether another file beside them deploys a Milvus of its own. */
+  readonly hasAlternative?: boolean;
 }
 
 export async function startedTogether(
@@ -39,5 +42,12 @@ export async function startedTogether(
   const files = base === undefined || named.includes(base) ? named : [base, ...named];
   const variants = deployments.filter(({ amended }) => amended === files[0]);
   const unnamed = variants.map(({ sources }) => sources[0]).filter((file) => !files.includes(file));
-  return { files, unnamed };
+  const hasAlternative = deployments.some(
+    ({ sources: [source], amended, view }) =>
+      view?.mode !== undefined &&
+      amended === undefined &&
+      !files.includes(source) &&
+      readStamp(source.text) === undefined,
+  );
+  return { files, unnamed, hasAlternative };
 }

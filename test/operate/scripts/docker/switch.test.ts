@@ -5,7 +5,9 @@ import { machine } from "./machine.ts";
 
 const [given] = Object.values(switches);
 const { files } = await importWith(given, ["--out", "cluster.mvs", "--script", "switch.sh"]);
-const [pasted] = /^ {2}\(set -e\n.*?^ {2}\)$/ms.exec((await importWith(given, [])).errors);
+const [pasted] = /^ {2}\(set -e\n.*?^ {2}\)$/ms.exec(
+  (await importWith(given, ["--verbose"])).errors,
+);
 const docker = '#!/bin/sh\n. "$STAND_INS/markers.sh"; [ "$1" != compose ] || echo "$*"\n';
 
 const prepared = () =>

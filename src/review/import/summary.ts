@@ -1,0 +1,110 @@
+/** The report of a Compose import on one screen. It leaves out only what is known to be routine. */
+
+import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { accountsOf, rows } from "./accounts.ts";
+import { interfaceOf } from "./differences.ts";
+import type { Note } from "./draft.ts";
+import { type Difference, replacedWorkloads } from "./ledger.ts";
+import { linesOf } from "./report.ts";
+
+/** The comparison of the stores has shown that these lead to the same data, and only the cluster reads them. */
+const insideCluster = [
+  /^(?:command|hostname|volumes .*)$/,
+  /^(?:mq\.type|etcd\.endpoints|minio\.address|minio\.port)$/,
+  /^--(?:data-dir|name|advertise-client-urls)$/,
+];
+
+/** These have no effect, or stay in the old file. */
+const idleField = /^(?:version$|x-|expose |networks\..*\.external\b)/;
+
+function isRoutine({ before, after }: Difference): boolean {
+  if (before?.covered ?? after?.covered) return true;
+
+  const isInside = after !== undefined && insideCluster.some((name) => name.test(after.name));
+  if (before === undefined) return isInside || after?.name === "stop_grace_period";
+  if (after === undefined) return idleField.test(before.name);
+  return isInside || after.value.text === `docker.io/${before.value.text}`;
+}
+
+export function summarizeStays(before: View, after: View): string[] {
+  const namesOf = (view: View): Readonly<Record<string, readonly string[]>> => {
+    const { "published ports": ports = [], networks = [] } = interfaceOf(view);
+    const services = view.workloads.map(({ name }) => name);
+    const containers = view.workloads.flatMap(
+      ({ containerName }) => currentText(containerName) || [],
+    );
+    return { services, containers, ports, networks };
+  };
+  const now = namesOf(after);
+  const kept = Object.entries(namesOf(before)).map(
+    ([title, names]) => [title, names.filter((name) => now[title]?.includes(name))] as const,
+  );
+  const data = before.stores.flatMap(({ disks }) =>
+    disks.map(({ source }) => currentText(source) || source.text),
+  );
+
+  const lists = [...kept, ["data", data] as const]
+    .filter(([, names]) => names.length > 0)
+    .map(([title, names]) => `${title} ${[...new Set(names)].join(", ")}`);
+  const project = `project ${currentText(before.place.project)}`;
+  return rows([`Milvus ${currentText(before.milvus)}`, project, ...lists], "; ");
+}
+
+/** `variables` have the passwords that the files had as text, about which the report has a line of its own. */
+export function summarizeChanges(
+  [before, after]: readonly [View, View],
+  differences: readonly Difference[],
+  variables: readonly string[],
+): string[] {
+  const isPassword = (difference: Difference): boolean =>
+    variables.some((name) => difference.after?.value.text === `\${${name}}`);
+  const { changed } = accountsOf(
+    differences.filter((entry) => !isRoutine(entry) && !isPassword(entry)),
+  );
+  const limits = differences.flatMap(({ subject, before: old, after: now }) =>
+    !old && now?.name.endsWith("limits.memory") ? `${subject} ${now.value.text}` : [],
+  );
+  const replaced = replacedWorkloads(before, after);
+  const left = before.workloads.filter((service) => !replaced.includes(service));
+  const added = after.workloads.filter(
+    ({ component, isTask }) => !isTask && !replaced.some((old) => old.component === component),
+  );
+
+  const lists = Object.entries({
+    "new memory limits": limits,
+    "new services": added.map(({ name }) => name),
+    "not in the program": left.map(({ name }) => name),
+  }).flatMap(([title, items]) => (items.length > 0 ? `${title}: ${items.join(", ")}` : []));
+  return [
+    "Milvus restarts once, with the health checks, start order, log rotation and data check of milvusc",
+    ...rows([...changed, ...lists], "; "),
+  ];
+}
+
+export function summarizeLosses(
+  differences: readonly Difference[],
+  others: readonly Note[],
+): string[] {
+  const losses = differences.filter(
+    (entry) => !isRoutine(entry) && entry.after === undefined && entry.before?.value.at,
+  );
+  const fields = losses.filter(({ before }) => before?.idle === undefined);
+  const ofFields = [...groupBy(fields, ({ before }) => before?.name)].map(([name, group]) => {
+    const subjects = listed([...new Set(group.map(({ subject }) => subject))]);
+    return subjects === "" ? `${name}` : `${name} of ${subjects}`;
+  });
+  const ofIdle = [...groupBy(losses, ({ before }) => before?.idle)].flatMap(([why, group]) =>
+    why === undefined ? [] : `${why}: ${group.length}`,
+  );
+  return [...linesOf(others), ...rows([...ofFields, ...ofIdle], "; ")];
+}
+
+const mostLines = 6;
+
+/** Returns the first lines of a long section, and says how many more there are. */
+export function shortened(lines: readonly string[]): readonly string[] {
+  if (lines.length <= mostLines + 1) return lines;
+  return [...lines.slice(0, mostLines), `and ${counted(lines.length - mostLines, "more line")}`];
+}

@@ -1,0 +1,196 @@
+/** `import --in-place`, and the plain import that offers it. test/oracles/import/in-place.test.ts asks Compose. */
+import { expect, test } from "vitest";
+import { milvusc } from "../../support/command-line.ts";
+import { application, distributed, inVolumes, standalone, variable } from "./files.ts";
+import { expectRendered, refused } from "./support.ts";
+
+const main = "docker-compose.yml";
+const app = { image: "shop:1", depends_on: ["milvus"] };
+
+async function run(command, files) {
+  const ran = await milvusc(command.split(" "), { files });
+  expect(ran.exit, ran.errors).toBe(0);
+  return ran;
+}
+
+const inPlace = (files, name = main) => run(`import ${name} --in-place`, files);
+
+const edited = `# The shop.
+x-limits: &limits {mem_limit: 1g}
+
+name: work
+include: [milvus/compose.yaml]
+# All that runs.
+services:
+  # Vectors
+  # The application
+  app:
+    <<: *limits
+    image:   'shop:1'   # pinned
+    networks: [shop]
+    volumes: [objects:/objects:ro]
+    depends_on: [vectors]
+
+  minio: {image: "example/files:1", networks: [shop]}
+
+volumes:
+  objects:
+
+networks:
+  shop:
+    driver: bridge
+`;
+
+test("the report fits one screen, and a build changes nothing", async () => {
+  const { files, errors } = await inPlace({ [main]: application });
+  expectRendered("in-place", `${files["cluster.mvs"]}\n${errors}`);
+  expect(errors.split("\n").length).toBeLessThanOrEqual(24);
+  expect((await run("build", files)).files).toMatchObject(files);
+});
+
+test.each([
+  ["as it is", (text) => text],
+  ["with CRLF and a byte order mark", (text) => `\ufeff${text.replaceAll("\n", "\r\n")}`],
+  ["with four spaces", (text) => text.replace(/^ +/gm, "$&$&")],
+  ["without a last line end", (text) => text.trimEnd()],
+])("all other lines stay: %s", async (_, saved) => {
+  const { files } = await inPlace({ [main]: saved(application) });
+  expect(files[main]).toBe(saved(edited));
+  expect(files[`${main}.before-import`]).toBe(saved(application));
+});
+
+test("written passwords go into a file that Git ignores, and nowhere else", async () => {
+  const { files, errors } = await inPlace({ [main]: application });
+  const holders = Object.keys(files).filter((name) => files[name].includes("hunter2"));
+
+  expect(holders.sort()).toEqual([`${main}.before-import`, "milvus/.env"]);
+  expect(files["milvus/.env"]).toContain("MILVUS_MINIO_SECRET_KEY='hunter2$key'\n");
+  expect(files["milvus/.gitignore"]).toBe("/.env\n");
+  expect(errors).not.toContain("hunter2");
+});
+
+test.each([
+  ["include: [other.yml]\n", "include: [milvus/compose.yaml, other.yml]\n"],
+  ["include:\n- path: other.yml\n", "include:\n- milvus/compose.yaml\n- path: other.yml\n"],
+])("it adds to %j, and leaves no empty section", async (before, after) => {
+  const other = "services: {db: {image: db}}";
+  const { files } = await inPlace({
+    [main]: `name: a\n${before}${standalone()}`,
+    "other.yml": other,
+  });
+  expect(files[main]).toBe(`name: a\n${after}`);
+});
+
+test("what an override file says about Milvus goes into the program", async () => {
+  const override = "docker-compose.override.yml";
+  const { files, errors } = await inPlace({
+    [main]: standalone({ app }),
+    [override]: "services:\n  etcd:\n    volumes: [./milvus/etcd:/etcd]\n",
+  });
+
+  expect(files[override]).toBe("services: {}\n");
+  expect(files["cluster.mvs"]).toMatch(/out "milvus-generated".*data etcd "..\/milvus\/etcd"/s);
+  expect(errors).toContain(`cp ${override}.before-import ${override}`);
+});
+
+test.each([
+  ["keeps /etcd inside the container", standalone({ etcd: { volumes: [] } }), {}],
+  ["querynode4 and querynode5 would be renamed", distributed(), {}],
+  ["DATA has a relative path", standalone(), { ".env": "DATA=./data" }],
+  ["defines the anchor &data", `${standalone().replace("volumes:", "$& &data")}x-a: *data\n`, {}],
+  ["would change the service copy", standalone({ copy: { extends: "minio", image: "a" } }), {}],
+  [
+    "network default has options",
+    standalone({}, { networks: { default: { enable_ipv6: true } } }),
+    {},
+  ],
+  [
+    "db has a volume or network whose key",
+    inVolumes(
+      { db: { image: "db", volumes: ["minio:/data"] } },
+      { volumes: { etcd: null, objects: null, milvus_data: null, minio: null } },
+    ),
+    {},
+  ],
+  [
+    "with docker-compose.prod.yml, the edited file would use other data",
+    standalone(),
+    { "docker-compose.prod.yml": "services: {minio: {volumes: [/prod:/objects]}}" },
+  ],
+])("it writes nothing, and says: %s", async (words, text, more) => {
+  expect(await refused({ [main]: text, ...more }, "--in-place")).toContain(words);
+});
+
+test.each([
+  ["beside an application", standalone({ app })],
+  ["alone", standalone()],
+])("a plain import edits nothing, and its next command works: %s", async (_, text) => {
+  const plain = await run(`import ${main} --out cluster.mvs`, { [main]: text });
+  expect(plain.files).toEqual({
+    [main]: text,
+    "cluster.mvs": expect.stringContaining("service-name standalone milvus"),
+  });
+  await run(`import ${main} --out cluster.mvs --check`, plain.files);
+
+  const next = await run(/milvusc (import .*)/.exec(plain.errors)[1], plain.files);
+  expect(next.files).toEqual((await inPlace({ [main]: text })).files);
+  const script = await run(`import ${main} --out cluster.mvs --script switch.sh`, plain.files);
+  expect(script.files["cluster.mvs"]).toContain('out "."');
+});
+
+test("an edited program is used if it keeps the data and the version", async () => {
+  const { files } = await run(`import ${main} --out cluster.mvs`, { [main]: standalone({ app }) });
+  const withEdit = (from, to) => ({
+    ...files,
+    "cluster.mvs": files["cluster.mvs"].replace(from, to),
+  });
+
+  const harmless = withEdit("client 19530", "client 19531");
+  expect((await inPlace(harmless)).files["milvus/compose.yaml"]).toContain("19531:19530");
+  const script = ["import", main, "--out", "cluster.mvs", "--script", "switch.sh"];
+  expect(await milvusc(script, { files: harmless })).toMatchObject({ exit: 2 });
+
+  for (const harmful of [withEdit("volumes/etcd", "other"), withEdit("2.6.27", "2.6.26")]) {
+    const ran = await milvusc(["import", main, "--in-place"], { files: harmful });
+    expect([ran.exit, ran.files]).toEqual([1, harmful]);
+  }
+});
+
+test("a second run changes nothing, and works again after going back", async () => {
+  const { files } = await inPlace({ [main]: application });
+  const again = await milvusc(["import", main, "--in-place"], { files });
+  expect([again.exit, again.files]).toEqual([1, files]);
+  expect(again.errors).toContain("already generated");
+
+  expect((await inPlace({ ...files, [main]: application })).files).toEqual(files);
+});
+
+test("two Compose files become two programs that do not collide", async () => {
+  const prod = "docker-compose.prod.yml";
+  const first = await inPlace({ [main]: application, [prod]: application });
+  const { files, errors } = await inPlace(first.files, prod);
+
+  expect(errors).toContain(`docker compose -f ${prod} up -d`);
+  expect(files[prod]).toContain("include: [milvus-prod/compose.yaml]");
+  expect((await run("build cluster.mvs prod.mvs", files)).files).toMatchObject(files);
+  for (const command of ["check", "check prod.mvs"])
+    expect((await run(command, files)).errors).not.toMatch(/\[(?:duplicate|shared|unused)-/);
+});
+
+test.each([
+  ["expose client env PORT 127.0.0.1:19530", [`127.0.0.1:${variable("PORT:-19530")}:19530`]],
+  ["expose client 0", ["19530"]],
+  [
+    "expose client 127.0.0.1:1953 and 127.0.0.2:1953",
+    ["127.0.0.1:1953:19530", "127.0.0.2:1953:19530"],
+  ],
+])("ports stay: %s", async (statement, ports) => {
+  const { files } = await inPlace({ [main]: standalone({ milvus: { ports } }) });
+  expect(files["cluster.mvs"]).toContain(statement);
+});
+
+test("Milvus' public login in the application hides no name in the report", async () => {
+  const client = { ...app, environment: ["MILVUS_TOKEN=root:Milvus"] };
+  const { errors } = await inPlace({ "milvus.yml": standalone({ client }) }, "milvus.yml");
+  expect(errors).toContain("docker compose -f milvus.yml up -d");
+});
