@@ -7,10 +7,10 @@ const [compose, k8s, helm] = ["compose", "k8s", "helm"].map((target) => program(
 const podOf = (container) => ({ template: { spec: { containers: [container] } } });
 const deletesClaims = { spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted: "Delete" } } };
 
-/** Lets the containers come from the checkout /other, with the data in its folder deploy/volumes. */
-function startInOtherCheckout(world): void {
-  for (const [path, text] of Object.entries(world.host.files()))
-    world.host.writeFile(`/other/${path}`, text);
+/** Lets the containers come from the checkout /other, which has these files, and the data in deploy/volumes. */
+function startInOtherCheckout(world, files): void {
+  world.clone(program("compose", "", { block: 'project shop; data all "./volumes"' }));
+  for (const [path, text] of Object.entries(files)) world.host.writeFile(`/other/${path}`, text);
   world.docker.volumes.clear();
 
   for (const { Config, Mounts } of world.docker.containers) {
@@ -58,11 +58,15 @@ export const dataExamples: readonly Example[] = [
     code: "data-left-behind",
     when: "the data is in a folder of another checkout",
     installed: compose,
+    prepare: (world) => startInOtherCheckout(world, world.host.files()),
+  },
+  {
+    code: "data-left-behind",
+    when: "that checkout no longer has the program",
+    installed: compose,
     prepare(world) {
-      startInOtherCheckout(world);
-      const block = 'project shop; data all "./volumes"';
-      const others = Object.entries(world.host.files()).filter(([path]) => path.includes("other/"));
-      world.clone(program("compose", "", { block }), Object.fromEntries(others));
+      const { "cluster.mvs": _, ...output } = world.host.files();
+      startInOtherCheckout(world, output);
     },
   },
   {

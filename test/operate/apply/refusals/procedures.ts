@@ -1,4 +1,5 @@
 /** The examples of src/operate/apply/codes/procedures.ts. */
+import { milvuscOn } from "../../../support/command-line.ts";
 import { program } from "../world.ts";
 import { addCopy, addLock, down, type Example } from "./example.ts";
 
@@ -31,6 +32,17 @@ export const procedureExamples: readonly Example[] = [
     installed: k8s,
     program: program("k8s", "", { version: "2.6.26" }),
     prepare: addCopy,
+  },
+  {
+    code: "older-milvus",
+    when: "the cluster is stopped, and the output is newer than the record",
+    installed: at("2.5.27"),
+    program: at("2.6.27"),
+    async prepare(world) {
+      await milvuscOn(world.host, ["build"]);
+      down(world);
+      world.edit(at("2.5.27"));
+    },
   },
   {
     code: "other-milvus-line",
