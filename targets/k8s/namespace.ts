@@ -7,12 +7,7 @@ import {
   isBuiltInNamespace,
   namespaceSteps,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
-import {
-  applyFolder,
-  type InstallStep,
-  printAction,
-  printSteps,
-} from "../../src/compiler/emit/steps.ts";
+import { applyFolder, type InstallStep, printSteps } from "../../src/compiler/emit/steps.ts";
 
 /** The program says that nothing else runs in the namespace. */
 export function isDedicated({ options }: Layout): boolean {
@@ -63,10 +58,10 @@ export function listSteps(layout: Layout): readonly InstallStep[] {
   const start: InstallStep = { label: "Start", action: applyFolder };
   if (!isShared(layout)) return [start];
 
-  const list = printAction(["kubectl", "get", "-k", ".", "--ignore-not-found"], layout.context);
-  const action = `${list}      (lists what exists, and would be changed)`;
+  const action = ["kubectl", "get", "-k", ".", "--ignore-not-found"];
+  const why = "lists what exists, and would be changed";
   const warning =
     "`kubectl delete -k .` would delete the whole namespace, also for other applications.";
   const notes = namespaceObjects(layout).length === 0 ? [] : [warning];
-  return [{ label: "Before", action, notes }, start];
+  return [{ label: "Before", action, why, notes }, start];
 }

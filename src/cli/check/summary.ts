@@ -6,7 +6,7 @@ import type { Tally } from "../../review/check/run.ts";
 
 export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
-  const { lacksCluster, templates = [], open = 0 } = tally;
+  const { lacksCluster, templates = [], open = 0, closed } = tally;
   const checked = [
     programs > 0 && counted(programs, "program") + (lacksCluster ? " with no cluster" : ""),
     deployments > 0 && `${counted(deployments, "deployment")} in ${counted(files, "YAML file")}`,
@@ -19,6 +19,7 @@ export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): str
     open > 0 &&
       `${counted(open, "cluster is", "clusters are")} open to other hosts without a login`,
     unchecked > 0 && `${counted(unchecked, "file")} could not be checked`,
+    closed > 0 && `${counted(closed, "folder")} could not be read`,
     foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
     excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
@@ -28,6 +29,6 @@ export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): str
 }
 
 /** Whether the line is needed without any finding, because silence would be taken for an all-clear. */
-export function hasGaps({ skipped, lacksCluster = false, templates = [] }: Tally): boolean {
-  return skipped > 0 || lacksCluster || templates.length > 0;
+export function hasGaps({ skipped, closed, lacksCluster = false, templates = [] }: Tally): boolean {
+  return skipped + closed > 0 || lacksCluster || templates.length > 0;
 }

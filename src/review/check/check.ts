@@ -57,6 +57,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     if (result.skipped === 0 && !(scope && folder.listing.hasPrograms))
       wholeFolders.push(folder.path);
     tally.skipped += result.skipped ?? 0;
+    if (!folder.wantsYaml) tally.closed += folder.listing.closed.length;
     programs.push(...(result.programs ?? []));
   }
 

@@ -50,6 +50,8 @@ export interface Tally {
   excluded: number;
   /** Deployments in YAML files that lie beside programs, and were not asked for. */
   skipped: number;
+  /** Folders beside programs that could not be searched, and that Git does not ignore. */
+  closed: number;
   /** The programs are empty, or have only templates. */
   lacksCluster?: boolean;
   /** The templates that no checked cluster extends, so that no rule has seen them. */
@@ -67,5 +69,6 @@ export function emptyTally(): Tally {
     foreign: 0,
     excluded: 0,
     skipped: 0,
+    closed: 0,
   };
 }
