@@ -163,7 +163,7 @@ export function programWith(
   mode = "distributed",
 ) {
   return `cluster prod ${mode} <
-  milvus 2.6.26
+  ${statements.startsWith("milvus ") ? "" : "milvus 2.6.26"}
   ${statements}
   target ${target} { out "deploy/prod"; namespace milvus; ${settings} }
 >

@@ -5,12 +5,12 @@ import { find } from "../../targets/k8s/manifests.ts";
 import { addDefinitions, findApiServer, newest } from "../api-server.ts";
 import { isThere, lastLines, run, withOracle } from "../support.ts";
 import { expectPatches, placed, statements } from "./patches.ts";
-import { findHelms, objectsIn } from "./render.ts";
+import { findHelms, objectsIn, placeOf } from "./render.ts";
 
 function findTools() {
   if (!isThere("flux") || !process.env.MILVUSC_CRDS)
     return { reason: "needs flux, and its definitions in MILVUSC_CRDS" };
-  const [helms, server] = [findHelms(), findApiServer({ ...newest, port: 16563 })];
+  const [helms, server] = [findHelms(), findApiServer({ ...newest, port: 16693 })];
   const reason = helms.reason ?? server.reason;
   return reason ? { reason } : { oracle: { helm: helms.oracle[0], server: server.oracle } };
 }
@@ -49,7 +49,7 @@ withOracle("flux", findTools, ({ helm, server }) => {
     const { spec, metadata } = find(objects, "HelmRelease", "prod");
     expect(find(objects, "HelmRepository", spec.chart.spec.sourceRef.name).spec.url).toBe(url);
     const values = find(objects, "ConfigMap", spec.valuesFrom[0].name).data["values.yaml"];
-    const chart = helm.charts.get(spec.chart.spec.version);
+    const chart = placeOf(values, helm).chart;
     shell(
       `${helm.program} template ${spec.releaseName} ${chart} --namespace ${metadata.namespace} -f - >all.yaml`,
       values,

@@ -20,8 +20,9 @@ withOracle("helm", findHelms, ([tool]) => {
         "cluster.mvs": programWith(`gitops argo-cd; ${placed}`, statement),
         "deploy/kustomization.yaml": "{ resources: [prod], labels: [{ pairs: { team: search } }] }",
       });
+      const [, version] = /version: (.*)/.exec(read("deploy/prod/kustomization.yaml"));
       // Kustomize pulls no chart that is here.
-      cpSync(tool.charts.get("5.0.19"), join(top, "deploy/prod/charts/milvus-5.0.19/milvus"), {
+      cpSync(tool.charts.get("5.0.19"), join(top, `deploy/prod/charts/milvus-${version}/milvus`), {
         recursive: true,
       });
       const { stdout, stderr } = run(

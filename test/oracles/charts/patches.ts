@@ -6,9 +6,8 @@ export const placed = 'place all { node-label pool "milvus"; tolerate "dedicated
 
 export const statements = [
   "storage pulsar, minio(4); querynode { stop-timeout 5m }",
-  'storage pulsar { image "apachepulsar/pulsar:2.9.5" }',
   "storage kafka; attu",
-  "storage woodpecker(4), minio { credentials secret keys }",
+  "milvus 3.0.6; storage woodpecker(4), minio { credentials secret keys }",
 ];
 
 export function expectPatches(objects: Tree[], values: string) {

@@ -24,13 +24,13 @@ async function findings(input, options) {
 const values = "image: { all: { tag: v2.6.27 } }\n";
 const image = "image: milvusdb/milvus:v2.6.27";
 
-test.each(Object.entries({ ...readCodes, ...fileCodes }))(
-  "the examples of %s show it",
-  async (code, { examples }) => {
-    expect((await checked(examples.wrong)).map((one) => one.code)).toEqual([code]);
-    expect(await findings(examples.right)).not.toMatch(/error|warning/);
-  },
-);
+// test/cli/explain-examples.test.ts builds the file that this code needs.
+const { "mismatched-release": _, ...ofOneFile } = { ...readCodes, ...fileCodes };
+
+test.each(Object.entries(ofOneFile))("the examples of %s show it", async (code, { examples }) => {
+  expect((await checked(examples.wrong)).map((one) => one.code)).toEqual([code]);
+  expect(await findings(examples.right)).not.toMatch(/error|warning/);
+});
 
 test.each([
   ["warning exposed-metrics «9091:9091»", overridden("milvus: { ports: [9091:9091] }")],

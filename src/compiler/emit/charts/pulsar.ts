@@ -47,22 +47,20 @@ export function pulsarValues(layout: Installation): Yaml {
 
 /**
  * Returns where the two Jobs may run: the fields for the values, and those that a patch of `gitops` adds. Pulsar 3's
- * chart writes `nodeSelector` twice, which Kustomize rejects, and Pulsar 2's has neither key.
+ * chart writes `nodeSelector` twice, which Kustomize rejects.
  */
 export function jobPlacement(
   layout: Installation,
 ): Record<"values" | "patched", Readonly<Record<string, Yaml>>> {
-  const { deployment, target, options, chart, pulsar } = layout;
+  const { deployment, target, options } = layout;
   const [first] = slotsOf(layout, "messages");
   if (first === undefined) return { values: {}, patched: {} };
 
   const { nodeSelector, tolerations } = placement(first.component, options);
   const canPatch = target === "helm" && gitOpsOf(deployment, target) !== undefined;
-  if (!canPatch) return { values: { nodeSelector, tolerations }, patched: {} };
-
-  return chart.reads(pulsar, "pulsar_metadata", "tolerations")
+  return canPatch
     ? { values: { tolerations }, patched: { nodeSelector } }
-    : { values: {}, patched: { nodeSelector, tolerations } };
+    : { values: { nodeSelector, tolerations }, patched: {} };
 }
 
 export function processCount(
