@@ -20,6 +20,7 @@ const slow = [
   "compiler/syntax/limits",
   "docs/recipe*",
   "operate/apply/{apply,destroy,properties,record,summary}",
+  "operate/apply/refusals/refusals",
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",

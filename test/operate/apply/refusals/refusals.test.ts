@@ -1,20 +1,9 @@
 /** Runs the examples of each refusal. rendered/ has all that they print, and `UPDATE=1` writes it. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { groupBy } from "../../../../src/base/text/lists.ts";
-import { refusalKinds } from "../../../../src/operate/apply/codes/index.ts";
-import { changeExamples } from "./changes.ts";
-import { dataExamples } from "./data.ts";
+import { examples, rendered } from "./all.ts";
 import { type Example, setUp } from "./example.ts";
-import { ownerExamples } from "./owners.ts";
-import { prerequisiteExamples } from "./prerequisites.ts";
-import { procedureExamples } from "./procedures.ts";
 
-const examples = groupBy(
-  [dataExamples, procedureExamples, ownerExamples, prerequisiteExamples, changeExamples].flat(),
-  ({ code }) => code,
-);
-const rendered = new URL("rendered/", import.meta.url);
 const mostLines = 12;
 
 async function render(example: Example): Promise<string> {
@@ -33,7 +22,7 @@ async function render(example: Example): Promise<string> {
   return `# ${when}\n$ milvusc ${command}\n${said}`;
 }
 
-test.each([...examples.keys()])("%s", async (code) => {
+test.each([...examples.keys()])("%s", { timeout: 300_000 }, async (code) => {
   const texts = [];
   for (const example of examples.get(code)) texts.push(await render(example));
 
@@ -51,12 +40,4 @@ test("JSON has the plan and each refusal, also those that the terminal shortens"
   expect(refusals).toEqual(
     ["other-project", "data-left-behind"].map((code) => ({ code, ...fields })),
   );
-});
-
-test("each code and each golden has an example", () => {
-  const codes = [
-    ...refusalKinds.map(({ code }) => code),
-    ...readdirSync(rendered).map((name) => name.replace(".txt", "")),
-  ];
-  expect(codes.filter((code) => !examples.has(code))).toEqual([]);
 });

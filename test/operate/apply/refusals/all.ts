@@ -1,0 +1,14 @@
+import { groupBy } from "../../../../src/base/text/lists.ts";
+import { changeExamples } from "./changes.ts";
+import { dataExamples } from "./data.ts";
+import { ownerExamples } from "./owners.ts";
+import { prerequisiteExamples } from "./prerequisites.ts";
+import { procedureExamples } from "./procedures.ts";
+
+/** The examples of each code. */
+export const examples = groupBy(
+  [dataExamples, procedureExamples, ownerExamples, prerequisiteExamples, changeExamples].flat(),
+  ({ code }) => code,
+);
+
+export const rendered = new URL("rendered/", import.meta.url);
