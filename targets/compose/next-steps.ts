@@ -118,6 +118,9 @@ function variableSteps(layout: Layout, written: Folder): readonly string[] {
   const names = selectUnset(requiredVariables(layout), written);
   if (names.length === 0) return [];
   const [file, example] = [".env", ".env.example"].map((name) => shown(name, written));
+  // `apply` refuses before it writes any file.
+  if (!written.exists(".env.example")) return [`Set ${names.join(", ")} in ${file}`];
+
   // A copy would overwrite the values of an application in the same folder.
   return written.exists(".env")
     ? [`Add ${names.join(", ")} to ${file}, as in ${example}`]

@@ -171,7 +171,7 @@ describe.each(targets)("%s", (target) => {
     await expectRefusal(
       world,
       target === "compose"
-        ? /set ROOT_PASSWORD/
+        ? /Set ROOT_PASSWORD in deploy\/\.env/
         : /Secret root is missing.*create secret generic root/s,
     );
 

@@ -1,8 +1,13 @@
 /** What the doctor reads and prints after an `apply` that changes nothing. */
 import { expect, test } from "vitest";
+import { givesDoubt } from "../../../src/operate/doctor/collect/needed-logs.ts";
+import { givenOf, readFileView } from "../../../src/operate/doctor/files.ts";
 import { renderReport, renderSummary } from "../../../src/operate/doctor/report.ts";
+import { runningView } from "../../../src/operate/doctor/running.ts";
+import { systemOf } from "../../../src/operate/doctor/system.ts";
 import { examine, summary } from "./cluster.ts";
 import { reply } from "./milvus.ts";
+import { savedNames, savedText } from "./support.ts";
 
 const options = { logs: "needed" };
 const style = { colour: false, ascii: false };
@@ -17,6 +22,17 @@ test.each([
 ])("if %s, %d logs are read", async (_, count, situation) => {
   expect(countLogs(await examine(situation))).toBe(count);
 });
+
+test.each(savedNames.filter((name) => /^(?:ready|unwritable|unresponsive|damaged)/.test(name)))(
+  "the real cluster %s gives doubt unless it is ready",
+  async (name) => {
+    const seen = JSON.parse(savedText(name));
+    const given = givenOf(seen.files, undefined);
+    const file = seen.files && (await readFileView(seen.files, given)).value;
+    const running = seen.objects ? undefined : runningView(seen, file, given);
+    expect(givesDoubt(systemOf(seen, file, running))).toBe(!name.startsWith("ready"));
+  },
+);
 
 test("the verdict of the data check is read, although all answers are good", async () => {
   const found = await examine({
