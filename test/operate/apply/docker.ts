@@ -106,7 +106,7 @@ export class Docker {
     for (const [name, service] of fault ? chosen.slice(0, -1) : chosen)
       for (let number = 1; number <= (service.scale ?? service.deploy?.replicas ?? 1); number += 1)
         this.#up(
-          `${this.project}-${name}-${number}`,
+          service.container_name ?? `${this.project}-${name}-${number}`,
           name,
           service,
           words.includes("--force-recreate"),

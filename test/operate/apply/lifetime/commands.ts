@@ -214,6 +214,19 @@ export const kinds: Record<string, Kind> = {
     },
   },
 
+  "name the service": {
+    weight: 6,
+    isForCompose: true,
+    needs: "names",
+    variants: ["milvus", "db", "standalone"],
+    when: (model, service) =>
+      isKnown(model) && service !== (model.installed.program.service ?? "standalone"),
+    run(user, service) {
+      user.checkOut(user.model.installed);
+      user.edit({ service });
+      return user.pursue("apply");
+    },
+  },
   rename: rearrange(4, ({ model, site }) => {
     site.rename(`shop-${model.nextNumber()}`);
     model.isRenamed = true;

@@ -11,6 +11,7 @@ const onCompose = [
   "apply --rollback: done",
   "apply --move: done",
   "refusal foreign-project",
+  "command name the service",
   'remedy "name the project": works',
 ];
 const onKubernetes = ["command evict", "destroy: done"];

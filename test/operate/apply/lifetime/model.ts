@@ -20,7 +20,7 @@ export type Hazard = "older" | "series" | "place" | "login" | "project";
 
 export class Model {
   /** The program in the checkout. */
-  program: Program = { version: versions[0], place: 0, setting: 0 };
+  program: Program = { version: versions[0], place: 0, setting: 0, service: undefined };
   /** The version in the checkout's output, which may never have run. */
   outputVersion: string | undefined;
   /** An application includes the output, and takes the project's name from its folder. */

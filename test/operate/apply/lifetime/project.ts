@@ -2,6 +2,7 @@
  * A Compose project in memory. `apply` and `destroy` run as they are, but no script does. For a procedure, the dry run
  * decides, and this file then does what the plan says, without any check of its own.
  */
+import assert from "node:assert/strict";
 import { posix } from "node:path";
 import { parse } from "yaml";
 import { Docker } from "../docker.ts";
@@ -20,8 +21,16 @@ class Engine extends Docker {
     { store: Store; time: string; state: string; stateTime: string }
   >();
 
+  get #servers() {
+    return this.containers.filter(
+      ({ Config }) =>
+        Config.Labels["com.docker.compose.project"] === this.project &&
+        Config.Cmd?.includes("standalone"),
+    );
+  }
+
   get milvus() {
-    const container = this.named(`${this.project}-standalone-1`);
+    const container = this.#servers[0];
     const isRunning = container?.State.Status === "running";
     return (
       container && {
@@ -38,6 +47,7 @@ class Engine extends Docker {
 
     const isCompose = words[0] === "compose" && !words.includes("version");
     const output = isCompose ? this.#compose(words, options) : super.run(words, options);
+    assert(this.#servers.length <= 1, "two servers share a disk");
     const job = this.named(`${this.project}-standalone-owner-1`);
     if (job) job.State = { ...job.State, Status: "exited", ExitCode: 0, Health: undefined };
 
@@ -63,7 +73,11 @@ class Engine extends Docker {
     return super.run(words, { ...options, input });
   }
 
+  /** As `build` says, the container of a renamed service goes first. */
   up(input: string): void {
+    const { services } = parse(input);
+    for (const server of this.#servers)
+      if (!services[server.Config.Labels["com.docker.compose.service"]]) this.remove(server);
     this.run(["compose", "up"], { input });
   }
 
@@ -78,7 +92,7 @@ class Engine extends Docker {
 
 export class Project extends Checkout implements Site {
   readonly target = "compose";
-  readonly abilities = ["scripts", "folders"] as const;
+  readonly abilities = ["scripts", "folders", "names"] as const;
   readonly #engine = new Engine(this.world);
   #backup: Store;
 
@@ -90,7 +104,9 @@ export class Project extends Checkout implements Site {
 
   protected render(program: Program): string {
     const data = program.place === 0 ? "" : `data standalone "data-${program.place}"`;
-    const target = `target compose { out "deploy"; project shop; ${data} }`;
+    const { service = "off" } = program;
+    const names = `service-name standalone ${service}; container-name standalone ${service === "db" ? "db" : "off"}`;
+    const target = `target compose { out "deploy"; project shop; ${names}; ${data} }`;
     return renderCluster(program, "embedded-etcd", ["expose client off", "data-check off", target]);
   }
 

@@ -51,6 +51,9 @@ export function readRemedies(
   if (/program that ran last|Undo the edit, and run `milvusc apply`/.test(text))
     return [{ name: "apply what ran last", steps: [{ line: "apply", edit: ran }, { line }] }];
 
+  if (/`service-name/.test(text))
+    return [{ name: "keep the name", steps: [{ line, edit: { service: ran.service } }] }];
+
   const takeOver = /TAKE_OVER=(\w+)/.exec(text)?.[1];
   if (takeOver) offer("take the lock over", { line, takeOver });
 

@@ -9,6 +9,8 @@ export interface Program {
   readonly place: number;
   /** A value whose change only restarts Milvus. */
   readonly setting: number;
+  /** The name of Milvus' service on Compose. `db` also names its container. */
+  readonly service?: string;
   readonly hasLogin?: boolean;
   /** The reason of `allow data-left-behind`. */
   readonly allow?: string;
@@ -36,8 +38,8 @@ export interface RunOptions {
   readonly isLastRelease?: boolean;
 }
 
-/** `scripts` are upgrades with a copy, rollbacks and moves. The others have their methods in `Site`. */
-export type Ability = "scripts" | "folders" | "eviction";
+/** `scripts` are upgrades with a copy, rollbacks and moves. `names` is `service`. The others are in `Site`. */
+export type Ability = "scripts" | "folders" | "eviction" | "names";
 
 export interface Site {
   readonly abilities: readonly Ability[];
