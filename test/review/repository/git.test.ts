@@ -249,6 +249,17 @@ test("a new cluster on the folders of another is a warning", async () => {
 
 const withApplication = inVolumes({ app: { image: "example/app:1", volumes: ["./uploads:/u"] } });
 
+test("the commit of `import --in-place` passes, and is not told to move or find anything", async () => {
+  write("mall/docker-compose.yml", withApplication);
+  write("mall/.env", "THEME=dark\n");
+  commit();
+  expect(await milvusc("import", "mall/docker-compose.yml", "--in-place")).toMatch(/^0 /);
+
+  const result = await diff("mall");
+  expect(result).toMatch(/^0 mall, compose: outage/);
+  expect(result).not.toContain("warning");
+});
+
 test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
   "an imported program is compared with %s, which stays for the application",
   async (name) => {

@@ -12,6 +12,14 @@ import { type ClusterView, type Comparison, checksData, comparisonOf } from "../
 import { changedNames, isSameDisk } from "../stores.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
+/** Whether new files go into a subfolder beside a hand-written file, as those that it includes after `import` do. */
+export function isBelowHandWritten(after: Snapshot, before: Snapshot): boolean {
+  const [outer, inner] = [before.baseFolder?.prefix, after.baseFolder?.prefix];
+  if (before.stamp || before.resolved || outer === undefined || inner === undefined) return false;
+
+  return inner !== outer && inner.startsWith(outer);
+}
+
 /** Warns if a new compose.yaml makes Compose ignore a file such as docker-compose.yml. */
 export async function hiddenFileWarnings(
   after: Snapshot,
@@ -19,7 +27,7 @@ export async function hiddenFileWarnings(
 ): Promise<readonly string[]> {
   const hides = (await after.entry.reader()).mainFiles?.slice(1) ?? [];
   const hidden = earlier
-    .filter(({ folder }) => folder === after.folder)
+    .filter((old) => old.folder === after.folder && !isBelowHandWritten(after, old))
     .flatMap(sourcesOf)
     .flatMap(({ name }) => (hides.includes(baseName(name)) ? name : []));
   if (hidden.length === 0) return [];

@@ -39,6 +39,8 @@ export interface YamlFolder {
   readonly found?: FoundDeployment;
   /** What flags and the project file say about a file. */
   readonly factsOf?: (source: SourceFile) => FileFacts;
+  /** The file that includes these, if the folder has no `path` from which to find it. */
+  readonly includer?: string;
   /** Set if the files come from a Git commit. */
   readonly isCommit?: boolean;
   has(path: string): boolean;
@@ -199,7 +201,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
           cluster,
           folder,
           companions,
-          includer: includer?.name,
+          includer: includer?.name ?? baseFolder?.includer,
           projects: await projectsNear(snapshot, view),
           missingEnv: reader.companions?.includes(".env") ? missingEnvOf(snapshot) : undefined,
         };

@@ -220,6 +220,12 @@ const movedFiles = defineChange({
   },
   find({ before, after }) {
     if (before.folder === after.folder || before.target !== after.target) return [];
+    // An included file still gets the variables and the overrides of the folder that includes it.
+    const [oldHome, newHome] = [before, after].map(({ includer }) =>
+      includer?.replace(/[^/]*$/, ""),
+    );
+    if (newHome === before.folder || oldHome === after.folder) return [];
+
     // .env is rarely in Git. If the data depends on it, it must move even if it is not on this machine.
     const needed = variablesOf(before).length > 0 ? [".env"] : [];
     const left = [...new Set([...needed, ...(before.companions ?? [])])].filter(

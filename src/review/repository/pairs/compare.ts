@@ -9,6 +9,7 @@ import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import type { Commit } from "../../../base/host/host.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { asDeleted, type Difference } from "../../changes/difference.ts";
+import { isBelowHandWritten } from "../../changes/files/neighbours.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
 import { targetEntries } from "../../targets.ts";
@@ -138,6 +139,8 @@ function withMoveWarning(difference: Difference): Difference {
     folderText(prefix.slice(0, -1) || "."),
   );
   if (from === to || before.found?.release) return difference;
+  if (after.target === "compose" && isBelowHandWritten(after, before)) return difference;
+
   const advice =
     after.target === "compose"
       ? "Git does not move .env and data folders: move them on each host that runs the cluster"

@@ -4,6 +4,7 @@
  */
 
 import type { Files } from "../../../base/host/host.ts";
+import type { Load } from "../../../base/text/source.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
@@ -12,7 +13,8 @@ import { snapshotsIn } from "../../changes/files/folder.ts";
 import { type Snapshot, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import type { OutputPlacement } from "../../changes/files/versions.ts";
 import { folderWith } from "../files/folders.ts";
-import { isInside } from "../files/sources.ts";
+import { includersIn } from "../files/includers.ts";
+import { contentOf, isInside } from "../files/sources.ts";
 import type { Session, SideReader } from "../session.ts";
 
 export interface SeparateFolders {
@@ -58,9 +60,32 @@ export async function placeInOwnFolders(
     clusterOutputs: outs.map(({ resolved, target, folder }) => ({
       resolved,
       target,
-      baseFolder: countedFrom(folderWith(origin.host, folder, [], session.root, {}), folder),
+      baseFolder: countedFrom(
+        withIncluder(origin.host, folderWith(origin.host, folder, [], session.root, {})),
+        folder,
+      ),
     })),
   };
+}
+
+/** Returns the output folder with the file above that includes it, if any, and with the variables of both. */
+function withIncluder(host: Files, output: YamlFolder): YamlFolder {
+  const { join, basename } = host.paths;
+  const parent = join(output.prefix, "..");
+  const includer = includersIn(host, parent)
+    .map((name) => join(parent, name).replaceAll("\\", "/"))
+    .find((path) => contentOf(host, path)?.includes(`${basename(output.prefix)}/compose.yaml`));
+  const { load: loadOwn } = output.given;
+  if (includer === undefined || loadOwn === undefined) return output;
+
+  // The last line for a variable wins, as the including project does.
+  const texts = [output.prefix, parent].flatMap(
+    (folder) => contentOf(host, join(folder, ".env")) ?? [],
+  );
+  const envFile = { name: join(parent, ".env"), text: texts.join("\n") };
+  const load: Load = (path, from) =>
+    path === ".env" && texts.length > 0 ? envFile : loadOwn(path, from);
+  return { ...output, includer, given: { ...output.given, load } };
 }
 
 /** Returns where the program's files are, if `files` have a release that installs its emitted values. */
