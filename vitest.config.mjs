@@ -21,6 +21,7 @@ const slow = [
   "docs/recipe*",
   "operate/apply/{apply,destroy,properties,record,summary}",
   "operate/apply/refusals/refusals",
+  "operate/apply/{lifetime/passwords,secrets/secrets}",
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",
