@@ -41,6 +41,8 @@ export const programCodes: readonly string[] = [
   ...afterRules.flatMap(codesOf),
   unexplainedCode,
   ...refusedCodes,
+  // A refusal of `apply` that an `allow` lifts.
+  "foreign-project",
 ];
 
 /**

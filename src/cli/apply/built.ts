@@ -7,6 +7,7 @@ import { toolVersion } from "../../base/version.ts";
 import { produce } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
+import { assignment } from "../../operate/doctor/files.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
 import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
@@ -109,7 +110,8 @@ async function readOutput(
   const { resolved, target, main } = output;
 
   const compose = target === "compose" ? await readDeployment(call, mainFile, envFiles) : undefined;
-  const present = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
+  const folder = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
+  const present = withProjectName(folder, host.variable("COMPOSE_PROJECT_NAME"));
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
   const snapshot = generated(resolved, { entry, target: await entry.load() }, "", present);
   const { value: view, diagnostics } = await sideOf(snapshot);
@@ -125,6 +127,21 @@ async function readOutput(
   return both.length > 0
     ? await readOutput(call, output, mainFile, both)
     : { snapshot, view, compose };
+}
+
+/** The shell's variable also names the project of an application that includes the output. */
+function withProjectName(folder: YamlFolder, project: string | undefined): YamlFolder {
+  const { loadAbove } = folder;
+  if (!project || loadAbove === undefined) return folder;
+
+  const load: Load = (path, from) => {
+    const file = loadAbove(path, from);
+    if (path !== ".env") return file;
+
+    const { name, text } = "name" in file ? file : { name: path, text: "" };
+    return { name, text: `${text}\n${assignment("COMPOSE_PROJECT_NAME", project)}\n` };
+  };
+  return { ...folder, loadAbove: load };
 }
 
 function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {

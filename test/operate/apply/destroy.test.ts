@@ -129,7 +129,7 @@ test("a cluster that was never installed is offered no PVC of its neighbour", as
 });
 
 test("an external volume is not offered for deletion", async () => {
-  const world = new World(program("compose", "", { block: 'data etcd "brought" external' }));
+  const world = new World(program("compose", "", { block: 'data etcd external "brought"' }));
   world.docker.volumes.set("brought", {});
   expect((await world.apply()).exit).toBe(0);
 

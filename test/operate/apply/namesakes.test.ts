@@ -20,7 +20,7 @@ git -C job remote add origin https://token@example.com:8443/team/shop
 git clone -q shop fork; git -C fork remote remove origin; commit fork 3
 git clone -q --depth 1 "file://$PWD/fork" shallow
 mkdir plain other shop/prod shop/staging fork/staging
-for folder in shop/prod shop/staging fork/staging; do echo 'cluster dev standalone <>' >$folder/cluster.mvs; done
+for folder in plain shop shop/prod shop/staging fork/staging; do echo 'cluster dev standalone <>' >$folder/cluster.mvs; done
 cp shop/prod/cluster.mvs shop/prod/test.mvs
 git -C shop worktree add -q ../worktree; cp -R shop/prod shop/staging worktree`;
 execFileSync("sh", ["-ec", setUp], { cwd: top, env });
@@ -62,6 +62,7 @@ test.each([
   ["other", "plain", false],
   ["other", "shop", false],
   ["other", "renamed", true],
+  ["other", "plain/moved.mvs", true],
 ])("without Git, %s after %s: %s", (name, first, mayTakeOver) => {
   expect(open(name).refuseNamesake([], open(first).describe([])).length === 0).toBe(mayTakeOver);
 });
@@ -80,6 +81,14 @@ test.each([
   expect(open(name, written).refuseNamesake([], open(first).describe([])).length === 0).toBe(
     mayTakeOver,
   );
+});
+
+test("a repository that had no commit at the first `apply` may be renamed", () => {
+  execFileSync("git", ["init", "-q", "young"], { cwd: top, env });
+  const recorded = open("young").describe([]);
+  expect(open("shop", written).refuseNamesake([], recorded)).toHaveLength(1);
+  fs.renameSync(`${top}/young`, `${top}/older`);
+  expect(open("older", written).refuseNamesake([], recorded)).toEqual([]);
 });
 
 test("a record of 0.11 tells two programs apart, also once its checkout is gone", () => {

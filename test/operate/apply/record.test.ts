@@ -3,10 +3,10 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { run } from "../../../src/cli/run.ts";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
-import { milvuscOn } from "../../support/command-line.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 const recordTitle = "ConfigMap milvusc-record-shop";
@@ -129,7 +129,7 @@ describe.each(targets)("%s", (target) => {
   test("in doubt, the newer output comes first, and can be taken back", async () => {
     const world = stop(await installed(base));
     world.edit(withVersion("3.0.6"));
-    await milvuscOn(world.host, ["build"]);
+    await run(["build"], world.host);
     const advice =
       /earlier output \S+ has 3.0.6, and the record has 2.6.27 If Milvus 3.0.6 has run/;
     const say = async (...words) => (await world.apply(words)).errors.replace(/\s+/g, " ");
@@ -139,14 +139,14 @@ describe.each(targets)("%s", (target) => {
     expect(await say("--yes", "--upgrade", "in-place")).toMatch(advice);
 
     world.clone(base);
-    await milvuscOn(world.host, ["build", "--new-cluster"]);
+    await run(["build", "--new-cluster"], world.host);
     await succeed(world);
   });
 
   test("in doubt, a ready Milvus settles the version", async () => {
     const world = await installed(base);
     world.edit(withVersion("3.0.6"));
-    await milvuscOn(world.host, ["build"]);
+    await run(["build"], world.host);
     world.edit(base);
     expect(await verdict(world)).toBe("");
   });
@@ -229,7 +229,7 @@ test("in doubt, the label of a Service counts, also after `destroy`", async () =
 });
 
 test("in doubt, an older Milvus that has crashed does not overrule the record", async () => {
-  const world = await installed(program("compose", "", { version: "3.0.6" }));
+  const world = await installed(program("compose", "", { version: "2.6.28" }));
   world.docker.containers = (await installed(program("compose"))).docker.containers;
   world.docker.named("shop-standalone-1").State.Status = "exited";
   expect(await verdict(world, program("compose"))).toBe("older-milvus");
@@ -245,7 +245,8 @@ test("`allow foreign-project` takes a cluster over once", async () => {
       file,
       program("compose", statements).replace("deploy", file.replace(".mvs", "")),
     );
-    const { output } = await world.apply([file, "--yes", "--format=json"]);
+    const { exit, output, said } = await world.apply([file, "--yes", "--format=json"]);
+    expect(exit === 0 || JSON.parse(output).outcome === "refused", said).toBe(true);
     return JSON.parse(output)
       .refusals.map(({ code }) => code)
       .join();

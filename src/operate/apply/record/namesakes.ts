@@ -68,7 +68,7 @@ export class Checkouts {
         reason: `the project ${this.#project.name} belongs to ${namesake}`,
         remedy: [
           "Give this cluster another `project` in `target compose`.",
-          'Only if it is the same cluster, write `allow foreign-project "REASON"` with a new reason, and run `milvusc apply`.',
+          'Only if it is the same cluster, write `allow foreign-project "REASON"` with a new reason, and apply.',
         ],
       },
     ];
@@ -89,11 +89,12 @@ export class Checkouts {
     // `docker compose` may have started the containers from another repository than the recorded one.
     const isAsRecorded = onDisk.length === 0 || onDisk.some((mark) => marks.includes(mark));
     const theirs = isAsRecorded ? [...marks, ...onDisk] : onDisk;
-    if (ours.length === 0 || theirs.length === 0) {
-      // A folder that is gone may have been renamed to this one.
+    // Before its first commit, a repository has only its path, which a rename changes.
+    const hasMoved = this.isGone(program ? host.paths.join(folder, program) : folder);
+    if (ours.length === 0 || theirs.length === 0 || (theirs.length === 1 && hasMoved)) {
       const isOurs =
         this.hasWrittenProject ||
-        this.isGone(folder) ||
+        hasMoved ||
         (program === undefined && this.#isWithin(folder, this.folder));
       return isOurs ? undefined : `a program in ${folder}`;
     }

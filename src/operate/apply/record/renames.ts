@@ -74,16 +74,28 @@ function isFormerProject(
 }
 
 /** Returns the refusal for a cluster whose data is in the project `former`. */
-export function refuseOtherName({ name, built: { view } }: Project, former: string): Refusal {
+export function refuseOtherName(
+  { name, files, built: { view } }: Project,
+  former: string,
+): Refusal {
   const inIncluder = `\`name: ${former}\` at the top of ${view.includer}`;
   const inProgram = `\`project "${former}"\` in \`target compose\``;
   const edits = [
     ...(view.includer === undefined ? [] : [inIncluder]),
     ...(overriddenProjectName(view) === former ? [] : [inProgram]),
   ];
+  // The variable overrules both files. `files` has those of the shell in `.env` too.
+  const isOverruled = /^(?:export )?COMPOSE_PROJECT_NAME=["']?[\w$]/m.test(
+    files.loaded[".env"]?.text ?? "",
+  );
+  const starter = view.includer ?? "the program";
   return {
     code: "other-project",
-    reason: `the data is in the project ${former}, and ${view.includer ?? "the program"} would start the project ${name} without it`,
-    remedy: [`Write ${edits.join(", and ")}.`],
+    reason: `the data is in the project ${former}, and ${starter} would start the project ${name} without it`,
+    remedy: [
+      isOverruled
+        ? `Set COMPOSE_PROJECT_NAME to ${former}, in your shell and in .env.`
+        : `Write ${edits.join(", and ")}.`,
+    ],
   };
 }

@@ -9,7 +9,7 @@ type Files = Record<string, string>;
 export abstract class Checkout {
   readonly hasLastRelease = false;
   readonly lines: string[] = [];
-  protected readonly world = new World("");
+  readonly world = new World("");
   protected readonly commits: Files[] = [];
   /** The top of the repository. */
   protected folder = "/home/shop";

@@ -74,6 +74,13 @@ export const ownerExamples: readonly Example[] = [
     },
   },
   {
+    code: "foreign-project",
+    when: "a second program has the same cluster name",
+    installed: compose,
+    prepare: ({ host }) => host.writeFile("staging.mvs", compose.replace("deploy", "staging")),
+    command: "apply staging.mvs --yes",
+  },
+  {
     code: "foreign-release",
     when: "an application's release has the name",
     installed: helm,

@@ -1,0 +1,36 @@
+/** The project of an application that includes the output, in the cases that the property does not draw. */
+import { expect, test } from "vitest";
+import { Project } from "./project.ts";
+import { versions } from "./site.ts";
+
+async function install(folder: string): Promise<Project> {
+  const site = new Project();
+  site.edit({ version: versions[0], place: 0, setting: 0 });
+  site.rename(folder);
+  site.include(undefined);
+  expect(await site.milvusc("apply")).toMatchObject({ outcome: "done" });
+  await site.readAndWrite("row");
+  await site.plain("down", 0);
+  return site;
+}
+
+test("a cluster that runs under its folder's name keeps that project", async () => {
+  const site = await install("shop-1");
+  expect((await site.milvusc("apply --dry-run")).said).toContain("starts again, with its data");
+
+  site.rename("shop-2");
+  for (const name of [undefined, "shop"]) {
+    site.include(name);
+    expect((await site.milvusc("apply")).said).toMatch(/refused: .*Write `name: shop-1`/s);
+  }
+
+  site.include("shop-1");
+  await site.milvusc("apply");
+  expect(await site.readAndWrite("next")).toMatchObject([{ rows: ["row"] }]);
+});
+
+test("COMPOSE_PROJECT_NAME in the shell starts no empty project", async () => {
+  const site = await install("shop");
+  site.world.host.variable = (name) => ({ COMPOSE_PROJECT_NAME: "other" })[name];
+  expect((await site.milvusc("apply")).said).toContain("Set COMPOSE_PROJECT_NAME to shop");
+});
