@@ -72,6 +72,8 @@ function argoFiles(
         releaseName,
         namespace,
         valuesFile,
+        // Otherwise the chart writes an Ingress that Kubernetes no longer has, unless Argo CD passes the server's APIs.
+        apiVersions: layout.options.ingress && ["networking.k8s.io/v1/Ingress"],
       },
     ],
     resources: nonEmpty(resources),

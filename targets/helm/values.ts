@@ -27,6 +27,7 @@ import {
   woodpeckerSection,
 } from "./names.ts";
 import { releaseValues } from "./own-values.ts";
+import { withoutRepeatedKeys } from "./repeated-keys.ts";
 import { stores } from "./stores.ts";
 
 /** All values for the program, including keys that this chart version does not read. */
@@ -42,14 +43,18 @@ export const desired = once((layout: Installation): readonly Entry[] => [
   ...metadataEntries(layout, rolePaths),
 ]);
 
+function chartValues(layout: Installation): ReturnType<typeof valuesOf> {
+  return valuesOf(withoutRepeatedKeys(desired(layout), layout), layout.chart);
+}
+
 export const programValues = once((layout: Installation) =>
-  releaseValues(valuesOf(desired(layout), layout.chart), layout),
+  releaseValues(chartValues(layout), layout),
 );
 
 export function values(layout: Installation): Yaml {
   const root = hasOwnSettings(layout.deployment, layout.target)
     ? Object.entries(mergedValues(programValues(layout)) as Record<string, Yaml>)
-    : valuesOf(desired(layout), layout.chart);
+    : chartValues(layout);
   const sections = [...root].map(([key, value]) => {
     const isSection = isValueMap(value) && !(value instanceof Noted);
     return [key, isSection ? noted(value as Yaml, { gap: true }) : value] as const;

@@ -2,7 +2,9 @@
 import { expect } from "vitest";
 import { find, type Tree } from "../../targets/k8s/manifests.ts";
 
-export const placed = 'place all { node-label pool "milvus"; tolerate "dedicated" }';
+export const placed =
+  'place all { node-label pool "milvus"; tolerate "dedicated" }; ' +
+  'label object all owner "a"; annotate object all "example.com/owner" "a"';
 
 export const statements = [
   "storage pulsar, minio(4); querynode { stop-timeout 5m }",

@@ -379,7 +379,7 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
 /** Values for an argument that the values of its type do not suit, by path and argument. */
 export const argumentValues: Readonly<Record<string, readonly string[]>> = {
   "standby-of address cluster": ["first", "p"],
-  "target helm gitops repository url": ['"https://a.example.com"', '"oci://b.example.com/x"'],
+  "gitops repository url": ['"https://a.example.com"', '"oci://b.example.com/x"'],
   "standby-of address url": ['"https://b.example.com:443"', '"https://c.example.com:443"'],
   "passwords keys": ["minio.accessKey", "spec.dependencies.storage.inCluster.values.accessKey"],
   "chart chart": ["5.0.4", "5.0.5"],
