@@ -19,6 +19,8 @@ export const unexplainedCode = "unexplained-change";
 export const refusedCodes: readonly string[] = [
   "other-milvus-line",
   "skipped-merge",
+  "skipped-version",
+  "older-milvus",
   "older-patch",
   "fewer-channels",
   "immutable-field",

@@ -5,22 +5,31 @@ import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
 import { sideOf } from "./files/snapshot.ts";
 import { type Change, ranks } from "./kind.ts";
-import { rankInDiff } from "./refusal.ts";
+import { needsStep, rankInDiff, seriesCodes } from "./refusal.ts";
 
 const gitOpsHelp = "Under Argo CD or Flux, follow `milvusc explain gitops`.";
 
 /** Returns the difference as `diff` reports it. */
 export async function withRefusals(difference: Difference): Promise<Difference> {
   const isRefused = (change: Change): boolean => rankInDiff(change) === "refused";
-  if (!difference.changes.some(isRefused)) return difference;
+  const all = [...difference.changes, ...listRefusedDespiteAllow(difference)];
+  if (!all.some(isRefused)) return difference;
 
   const changes = await Promise.all(
-    difference.changes.map((change) =>
+    all.map((change) =>
       isRefused(change) ? refuse({ ...change, rank: "refused" }, difference) : change,
     ),
   );
   changes.sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
   return { ...difference, changes, rank: worstRank(changes) };
+}
+
+/** `allow data-left-behind` may be meant for another change, so `apply` still refuses a downgrade or a leap. */
+function listRefusedDespiteAllow({ changes, after }: Difference): readonly Change[] {
+  if (after?.resolved === undefined) return [];
+  return changes
+    .filter((change) => change.rank === "data" && change.allowed !== undefined && needsStep(change))
+    .map((change) => ({ ...change, rank: "refused", object: "milvus", allowed: undefined }));
 }
 
 async function refuse(change: Change, { before, after, target }: Difference): Promise<Change> {
@@ -31,7 +40,7 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
   if (acceptance?.isUsedUp === false) return { ...change, allowed: acceptance.reason };
 
   const isProgram = after?.resolved !== undefined;
-  const hasProcedure = isProgram && target !== "compose" && change.code === "other-milvus-line";
+  const hasProcedure = isProgram && target !== "compose" && seriesCodes.includes(change.code);
   const statement = `allow ${allowCodeOf(change)} "REASON"`;
   const addition = isProgram
     ? `\`${statement}\` to the cluster`

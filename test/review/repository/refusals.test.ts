@@ -105,6 +105,18 @@ test("an `allow` accepts no other change", async () => {
   expect(await diff()).toMatch(/^1 /);
 });
 
+test.each([
+  ["2.4.24", "skipped-version"],
+  ["3.0.6", "older-milvus"],
+])("giving up data does not accept the step from %s to 2.6", async (version, code) => {
+  const statements = ["storage kafka", 'allow data-left-behind "the queue is drained"'];
+  await edit("k8s", `milvus ${version}; storage kafka`, ...statements);
+  expect(await diff()).toMatch(new RegExp(`^1 .*allow ${code} "REASON"`, "s"));
+
+  await build("k8s", ...statements, `allow ${code} "restored"`);
+  expect(await diff()).toMatch(/^0 /);
+});
+
 test("an `allow` for one store accepts nothing of another", async () => {
   const allow = 'allow immutable-field for etcd "resized"';
   await edit("k8s", "", "storage etcd { disk 900Gi }", allow);
