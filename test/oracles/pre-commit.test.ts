@@ -223,6 +223,21 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     }
   }, 900_000);
 
+  test("the YAML hook checks a commit that only deletes a file", async () => {
+    const [recipe] = await recipesWith("id: milvusc-check-yaml");
+    const { folder, shell } = await starter("deletion");
+    const ports = `ports: ["\${ADDRESS:-0.0.0.0}:19530:19530"]`;
+    mkdirSync(join(folder, "db"));
+    writeFileSync(join(folder, ".pre-commit-config.yaml"), recipe);
+    writeFileSync(join(folder, "db/compose.yaml"), compose.replace(/ports: \["127.*/, ports));
+    writeFileSync(join(folder, "db/.env"), "ADDRESS=127.0.0.1\n");
+
+    const { text } = await shell(
+      `rm -f .gitignore; commit; ${preCommit} install; rm db/.env; commit`,
+    );
+    expect(text).toContain("warning[missing-authorization]");
+  }, 900_000);
+
   test("the manual's commands for CI pass after `init` and `build`", async () => {
     const [commands] = await recipesWith("--against origin/main");
     const { shell } = await starter("any-ci");

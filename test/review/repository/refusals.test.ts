@@ -1,8 +1,11 @@
 /** The manual's commands for CI stop what `apply` would refuse, and no harmless edit. */
 import { readFileSync, rmSync } from "node:fs";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { createRepository } from "../../support/repository.ts";
 import { release } from "./support.ts";
+
+// The first test loads three commands.
+vi.setConfig({ testTimeout: 120_000 });
 
 const page = readFileSync(
   new URL("../../../docs/existing/hooks-and-ci.md", import.meta.url),

@@ -1,0 +1,61 @@
+/** What the chart makes of our values passes our own `check`, apart from what `check` says of the program too. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { stringify } from "yaml";
+import { isAtLeast } from "../../../src/compiler/catalog/version.ts";
+import { check } from "../../../src/index.ts";
+import { helm } from "../../../targets/helm/target.ts";
+import { compileProgram, emitted, isAccepted, isSupported } from "../../generator/compiled.ts";
+import { oneCluster } from "../../generator/program.ts";
+import { runs } from "../../generator/runs.ts";
+import { printProgram } from "../../generator/tree.ts";
+import { programs } from "../../targets/helm/programs.ts";
+import { withOracle } from "../support.ts";
+import { findHelms, renderRelease } from "./render.ts";
+
+const accepted = [
+  // `log-files { claim shared }` names a PVC that exists.
+  /^undefined-reference: .* PersistentVolumeClaim "shared"/,
+  // Kafka's ZooKeeper has the chart's size. A limit would restart it.
+  /^missing-memory-limit: StatefulSet \S+-zookeeper /,
+];
+
+withOracle("helm", findHelms, ([tool]) => {
+  /** Returns the findings that only the rendered objects have. Undefined if the chart cannot deploy the program. */
+  async function addedFindings(text) {
+    const compiled = compileProgram(text);
+    const [cluster] = compiled.resolved;
+    if (!isAccepted(compiled) || !isSupported(helm, cluster)) return undefined;
+
+    const files = emitted(cluster, helm).filter(({ path }) => path.endsWith(".yaml"));
+    const objects = renderRelease(
+      files.map((file) => file.text),
+      tool,
+    );
+    if (objects === undefined) return undefined;
+
+    const { environment, allowances } = cluster.deployment;
+    const ofProgram = await check([{ name: "main.mvs", text }], { targets: ["helm"] });
+    const known = [...ofProgram, ...allowances].map(({ code }) => code);
+    // Older charts have no value for what the liveness probe asks.
+    if (!isAtLeast(/ chart=(\S+)/.exec(files[0].text)[1], "4.2.38")) known.push("strict-liveness");
+    const rendered = objects.map((object) => stringify(object, { version: "1.1" })).join("---\n");
+    const findings = await check([{ name: "rendered.yaml", text: rendered }], { environment });
+    return findings
+      .filter(({ code, severity }) => severity !== "note" && !known.includes(code))
+      .map(({ code, message }) => `${code}: ${message}`)
+      .filter((finding) => !accepted.some((pattern) => pattern.test(finding)));
+  }
+
+  test("over written and generated programs", async () => {
+    const generated = fc.sample(oneCluster, runs(120)).map((program) => printProgram(program));
+    let count = 0;
+    for (const text of [...Object.values(programs), ...generated]) {
+      const findings = await addedFindings(text);
+      if (findings === undefined) continue;
+      count += 1;
+      expect.soft(findings, text).toEqual([]);
+    }
+    expect(count).toBeGreaterThan(Object.keys(programs).length);
+  }, 1_800_000);
+});
