@@ -138,7 +138,7 @@ await withClusters(() => {
   }, async () => {
     await start("one", "", 'out "."; data all "./data"');
     await write("clone", "", 'out "."; data all "./data"');
-    expect(await plan("clone")).toContain("data is at risk");
+    expect(await plan("clone")).toMatch(/the data is in \S+one\/data,/);
 
     await cluster.shell("mv one two");
     expect(await apply("two")).not.toContain("refused");
@@ -160,10 +160,10 @@ await withClusters(() => {
     await pretend({ Name: "elsewhere", DockerRootDir: "/var/snap/docker/common/var-lib-docker" });
     await write("one", "", 'out "."; data-check-script file');
     const refusal = await plan("one");
-    expect(refusal).toMatch(/may not see .*data-check\.sh/);
 
     const [override] = /^ +services:\n(?:.*security_opt.*\n)+/m.exec(refusal);
     await run("one", `cat >compose.override.yaml <<'END'\n${override}END`);
+    expect(await plan("one")).toMatch(/may not see .*data-check\.sh/);
     expect(await apply("one")).not.toMatch(/refused:|mounts on the engine's host/);
     expect(await cluster.containers()).toHaveLength(3);
     expect(await run("one", "docker inspect $(docker compose ps -q)")).not.toContain(
