@@ -170,8 +170,8 @@ function describeGrowth({ claim, from, to }: Growth): Change {
 }
 
 function describeReplacement(claim: KubeObject): Change {
-  const why = "The PVC was never bound, so it holds no data.";
-  return { ...objectChange(titleOf(claim), "is created again"), why };
+  const why = "Such a PVC holds no data.";
+  return { ...objectChange(titleOf(claim), "never bound, and created again"), why };
 }
 
 function describeRecreation(statefulSet: KubeObject): Change {
