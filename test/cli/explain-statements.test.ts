@@ -48,7 +48,7 @@ test("a product leads to its pages", async () => {
 
 test("explains how to change a password", async () => {
   const { output } = await milvusc(["explain", "authorization", "root"]);
-  expect(output).toContain("\nTo change it in a running cluster:\n  1. Change it in Milvus,");
+  expect(output).toContain("\nTo change it in a running cluster:\n  1. Put the new value");
 });
 
 async function build(statement: string, target: string): Promise<string> {

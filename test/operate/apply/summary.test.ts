@@ -40,9 +40,17 @@ test.each([...examples, ...rankedEdits])("$before becomes $after", async ({ befo
       JSON.stringify(views.map((view) => summarizeView(view, (path) => path))),
     );
 
+    // The record has nothing of a password's value. After the start, the doctor tries the login.
+    const hidesPassword = summaries.every(
+      ({ settings }) => settings["common.security.defaultRootPassword"] === "own",
+    );
+    const expected = listCodes(compareViews(...views, platform).changes).filter(
+      (code) => !hidesPassword || code !== "first-start-setting",
+    );
+
     expect(
       listCodes(compareSummaries(...summaries, views[1], platform)),
       `${entry.name}: ${after}`,
-    ).toEqual(listCodes(compareViews(...views, platform).changes));
+    ).toEqual(expected);
   }
 });
