@@ -11,7 +11,12 @@ const app = { image: "shop:1", depends_on: ["milvus"] };
 
 function onNetwork(key, definition) {
   const member = { networks: [key] };
-  const services = { etcd: member, minio: member, milvus: member, app: { ...app, ...member } };
+  const services = {
+    etcd: member,
+    minio: member,
+    milvus: member,
+    app: { ...app, networks: [key] },
+  };
   return inVolumes(services, { networks: { [key]: definition } });
 }
 
