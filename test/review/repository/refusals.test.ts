@@ -112,8 +112,8 @@ test.each([
   ["2.4.24", "skipped-version"],
   ["3.0.6", "older-milvus"],
 ])("giving up data does not accept the step from %s to 2.6", async (version, code) => {
-  const statements = ["storage kafka", 'allow data-left-behind "the queue is drained"'];
-  await edit("k8s", `milvus ${version}; storage kafka`, ...statements);
+  const statements = ["mixcoord; storage kafka", 'allow data-left-behind "the queue is drained"'];
+  await edit("k8s", `milvus ${version}; mixcoord; storage kafka`, ...statements);
   expect(await diff()).toMatch(new RegExp(`^1 .*allow ${code} "REASON"`, "s"));
 
   await build("k8s", ...statements, `allow ${code} "restored"`);
