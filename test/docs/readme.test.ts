@@ -33,6 +33,22 @@ const split = `cluster prod distributed <
 >
 `;
 
+const application = `services:
+  app: {image: example/app, depends_on: [milvus]}
+  milvus:
+    image: milvusdb/milvus:v2.6.27
+    command: [milvus, run, standalone]
+    environment:
+      ETCD_USE_EMBED: "true"
+      ETCD_DATA_DIR: /var/lib/milvus/etcd
+      COMMON_STORAGETYPE: local
+      DEPLOY_MODE: STANDALONE
+    volumes: [./data:/var/lib/milvus]
+`;
+
+/** Each way in begins in a folder of its own. */
+const waysIn = { "init &&": "new", "--in-place": "shop", "--as production": "production" };
+
 /** What stands in for the programs that would install something, or that need a cluster. */
 const standIns = `npm() { echo "npm $*"; }
 npx() { "$@"; }
@@ -40,13 +56,17 @@ helm() { echo 'image: { all: { tag: v2.6.27 } }'; }
 milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
 
 test("each block is one command line, and all can be pasted in their order", async () => {
-  const [line, second] = blocksIn("mvs");
+  const [line] = blocksIn("mvs");
   writeFileSync(`${terminal.home}/cluster.mvs`, line);
-  writeFileSync(`${terminal.home}/dev.mvs`, second);
+  for (const folder of Object.values(waysIn)) mkdirSync(`${terminal.home}/${folder}`);
+  writeFileSync(`${terminal.home}/shop/docker-compose.yml`, application);
 
   for (const block of blocksIn("sh")) {
     expect(block.trimEnd()).not.toContain("\n");
-    const { isGood, output } = await terminal.paste(`set -o pipefail\n${standIns}\n${block}`);
+    const [, folder = "."] = Object.entries(waysIn).find(([words]) => block.includes(words)) ?? [];
+    const { isGood, output } = await terminal.paste(
+      `cd ${terminal.home}/${folder}; set -o pipefail\n${standIns}\n${block}`,
+    );
     expect(isGood, block + output).toBe(true);
     if (block.includes("build cluster.mvs")) expect(output).toContain("[unpinned-version]");
   }
@@ -54,7 +74,9 @@ test("each block is one command line, and all can be pasted in their order", asy
   const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");
   expect(read("compose/compose.yaml")).toMatch(/^# Size: +16 containers/m);
   expect(read("k8s/kustomization.yaml")).toContain("deployment-querynode.yaml");
-  expect(read("dev/compose.yaml")).toContain("127.0.0.1:19531");
+  expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
+  expect(read("shop/docker-compose.yml")).toContain("milvus/compose.yaml");
+  expect(read("production/deploy/deployment-mixcoord.yaml")).toContain("milvus-root");
   expect(read("shop.mvs")).toContain("namespace search");
 });
 
