@@ -163,6 +163,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/importers": {
     modules: [
       ...reading,
+      "src/compiler/rules/view-queries.ts",
       "src/compiler/catalog/charts",
       "src/compiler/emit",
       "src/review/changes",
@@ -242,6 +243,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/repository": {
     modules: [
       ...finding,
+      "src/base/host/entries.ts",
       "src/compiler/catalog/charts",
       "src/compiler/bind",
       "src/compiler/syntax",
@@ -278,6 +280,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/check": {
     modules: [
       ...finding,
+      "src/compiler/syntax/find.ts",
       "src/compiler/bind",
       "src/compiler/compat",
       "src/compiler/rules",
@@ -316,6 +319,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/operate/doctor/collect": {
     modules: [
       ...reading,
+      "src/compiler/emit/stamp.ts",
       "src/operate/running",
       "src/operate/doctor",
       "src/base/host",

@@ -8,6 +8,8 @@ import { configurationTable } from "./generated/configuration-table.ts";
 import { portKeys } from "./milvus/roles.ts";
 import { compareVersions, hasFeature, isAtLeast, lineName, lines } from "./version.ts";
 
+export const rootPasswordKey = "common.security.defaultRootPassword";
+
 export const keyTypes = [
   "bool",
   "int",
@@ -280,7 +282,7 @@ export function managedKeysOf(
   const conditional: ManagedKey[] = [];
   if (context.rootPassword !== undefined)
     conditional.push({
-      key: "common.security.defaultRootPassword",
+      key: rootPasswordKey,
       statement: "authorization on { root … }",
       help: "Remove the key: `root` in `authorization` already sets this password.",
     });

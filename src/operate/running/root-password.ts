@@ -1,9 +1,9 @@
 /** Reads the password of root from where the program keeps it. */
 
 import type { Ended } from "../../base/host/machine.ts";
+import { rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { resolvedOf, variableNamesOf } from "../../compiler/read/value.ts";
 import { settingOf, type View } from "../../compiler/read/view.ts";
-import { rootPasswordKey } from "../../review/merged/settings.ts";
 import { kinds } from "./kubernetes/kinds.ts";
 import { forbiddenError, oneOrList } from "./kubernetes/reader.ts";
 import { parsed } from "./output.ts";

@@ -3,7 +3,7 @@
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import { normalizeKey } from "../../compiler/catalog/configuration.ts";
+import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { valuesByKey } from "../../compiler/catalog/data-names.ts";
 import { bindings } from "../../compiler/emit/kubernetes/identity.ts";
 import { metadataOf, readSettings } from "../../compiler/emit/kubernetes/settings.ts";
@@ -16,7 +16,7 @@ import { keyText } from "../../compiler/model/value-keys.ts";
 import type { Setting, View } from "../../compiler/read/view.ts";
 import { clientRoleOf } from "./difference.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
-import { givenSettings, rootPasswordKey, tlsKey, tlsState } from "./settings.ts";
+import { givenSettings, tlsKey, tlsState } from "./settings.ts";
 
 interface Need {
   readonly what: string;

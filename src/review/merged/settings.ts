@@ -7,7 +7,7 @@ import {
   settingId,
   statedSettings,
 } from "../../compiler/catalog/charts/stated-settings.ts";
-import { normalizeKey } from "../../compiler/catalog/configuration.ts";
+import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
 import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
 import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
@@ -22,7 +22,6 @@ import { type Comparison, clientRoleOf, type Difference, quoted, rolesOf } from 
 import { isGiven } from "./read-back.ts";
 
 export const authorizationKey = "common.security.authorizationEnabled";
-export const rootPasswordKey = "common.security.defaultRootPassword";
 export const tlsKey = "common.security.tlsMode";
 
 export function settingDifferences(comparison: Comparison): readonly Difference[] {

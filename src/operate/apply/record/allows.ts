@@ -1,11 +1,11 @@
 /** Lets an `allow` accept one change. Its run may be repeated until it has ended well. */
 import { contentHash } from "../../../base/text/hash.ts";
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import type { Allowance } from "../../../compiler/model/schema.ts";
 import { allowanceKey } from "../../../review/changes/allow.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
-import { rootPasswordKey } from "./passwords.ts";
 
 export const singleUseCodes = ["data-left-behind", "manual-step", "foreign-project"];
 

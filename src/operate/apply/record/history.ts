@@ -1,9 +1,10 @@
 /** Answers "what has run on this data?" from the workloads, the real disks, the record and earlier output. */
+
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
-import { rootPasswordKey } from "./passwords.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
 import { summarizeView } from "./summary.ts";
 

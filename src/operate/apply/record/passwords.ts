@@ -1,10 +1,10 @@
 /** What the record keeps of a password: that there is one, and its Secret. Nothing is derived from its value. */
 
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { products } from "../../../compiler/catalog/products.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
 
-export const rootPasswordKey = "common.security.defaultRootPassword";
 export const storePasswordKey = "minio.secretAccessKey";
 
 /** Returns the source of each password that is not a store's public one: `<secret NAME/KEY>`, or else `own`. */

@@ -3,7 +3,7 @@
  * So the kinds of `changes/` compare a record as they compare a cluster that runs.
  */
 import { contentHash } from "../../../base/text/hash.ts";
-import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
+import { normalizeKey, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { currentText, known, type Value } from "../../../compiler/read/value.ts";
 import {
   type Mount,
@@ -24,7 +24,7 @@ import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts"
 import type { Platform } from "../../../review/changes/platform.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
-import { isSameSource, rootPasswordKey, summarizePasswords } from "./passwords.ts";
+import { isSameSource, summarizePasswords } from "./passwords.ts";
 import type { Survey } from "./records.ts";
 
 /** The values of these are stored as they are. All others may be secret. */

@@ -2,11 +2,12 @@
 
 import { createPassword } from "../../../base/host/crypto.ts";
 import { groupBy } from "../../../base/text/lists.ts";
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { hasFeature } from "../../../compiler/catalog/version.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed, Refusal } from "../installer.ts";
 import type { History } from "../record/history.ts";
-import { isSameSource, rootPasswordKey, storePasswordKey } from "../record/passwords.ts";
+import { isSameSource, storePasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
 import { includesKey, listGeneratedKeys, type SecretKey, secretKeyOf } from "./store.ts";
 

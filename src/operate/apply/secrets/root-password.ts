@@ -1,5 +1,6 @@
 /** Decides whether a run sets the password of root. README.md has the rules. */
 
+import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
 import { settingOf } from "../../../compiler/read/view.ts";
 import { identityOf, servesClients } from "../../doctor/system.ts";
@@ -9,7 +10,6 @@ import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { acceptsDefaultPassword, connectAs } from "../procedures/login.ts";
 import { openReader } from "../procedures/reader.ts";
-import { rootPasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
 import { hidePasswords, isRunByScript } from "./generation.ts";
 import {

@@ -1,6 +1,6 @@
 /** Changes the password of root in the cluster's own Milvus. curl gets each password on its standard input. */
 
-import { environmentName } from "../../../compiler/catalog/configuration.ts";
+import { environmentName, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
 import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../compiler/read/view.ts";
@@ -10,7 +10,6 @@ import { Failure } from "../../running/tools.ts";
 import type { Session } from "../flow/session.ts";
 import { listOrigins, requestSeconds } from "../procedures/client.ts";
 import { openReader } from "../procedures/reader.ts";
-import { rootPasswordKey } from "../record/passwords.ts";
 import { hidePasswords } from "./generation.ts";
 
 export const defaultPassword = "Milvus";
