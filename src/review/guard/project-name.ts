@@ -31,7 +31,9 @@ export async function checkProjectName(output: Snapshot): Promise<readonly Diagn
   const at = origins.placeOf(["targets", "compose", "project"]);
   const help = `Write \`name: ${ignored ?? project}\` at the top of ${file}.`;
   if (ignored !== undefined) {
-    const caveat = `If Milvus or your services already have their data in ${project}, write that name in both files instead.`;
+    const caveat =
+      `If Milvus or your services already have their data in ${project}, ` +
+      "write that name in both files instead.";
     const params = { file, project, ignored };
     return [
       diagnosticOf(code, includeCodes[code], "other", { at, params, help: `${help} ${caveat}` }),

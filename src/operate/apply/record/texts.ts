@@ -122,8 +122,10 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
 
   const start = "The cluster is stopped. First start it: apply the program that ran last.";
   const startNewer = [
-    `The cluster is stopped. To start Milvus ${wanted.milvus} without a copy of the data, run \`milvusc apply --upgrade in-place\`.`,
-    `For a copy, and only if no newer Milvus has run, first apply the program that ran last, with \`milvus ${last.milvus}\`.`,
+    `The cluster is stopped. To start Milvus ${wanted.milvus} without a copy of the data, ` +
+      "run `milvusc apply --upgrade in-place`.",
+    "For a copy, and only if no newer Milvus has run, " +
+      `first apply the program that ran last, with \`milvus ${last.milvus}\`.`,
   ];
   const orForget = `Only if this program has run since, or the data is gone, ${describeDismissal(source, history)}`;
   if (code === "other-milvus-line" && source === "record")
@@ -186,7 +188,9 @@ function describeDismissal(source: NamedVersion["source"], { survey }: History):
   if (source === "record") return `delete the record: ${survey.holder?.deletion}`;
   if (source === "output")
     return "delete the generated files, and run `milvusc build --new-cluster`.";
-  return `delete the ${source === "label" ? "objects with that label" : "containers of that version"}, and apply again.`;
+
+  const holders = source === "label" ? "objects with that label" : "containers of that version";
+  return `delete the ${holders}, and apply again.`;
 }
 
 /** The containers of that project were not looked at, so it may be running. */
