@@ -31,7 +31,7 @@ import {
   type Project,
   readServices,
 } from "./project.ts";
-import { findPredecessors } from "./renames.ts";
+import { findPredecessors, hasSuccessor } from "./renames.ts";
 import { writeRunningFile } from "./running-file.ts";
 import type { Wanted } from "./wanted.ts";
 
@@ -105,14 +105,17 @@ export async function compareProject(
   const hasMilvus = containers.some(({ raw }) => isMilvus(raw));
   const isPart = (orphan: EngineContainer): boolean =>
     runsRole(orphan) ? isActive(orphan) || !hasMilvus : isStore(orphan) || isProvablyOurs(orphan);
-  const parts = [...containers, ...orphans.filter(hasComposeName).filter(isPart)];
+  const predecessors = findPredecessors(project, inventory);
+  const parts = [...containers, ...orphans.filter(hasComposeName).filter(isPart)].filter(
+    (part) => !(predecessors.includes(part) && hasSuccessor(part, containers)),
+  );
   const document = writeRunningFile(project, view, parts, inventory.networks);
   const actual = (await readRunning(project, document)).view;
   const leftovers = sortLeftovers(orphans, {
     prunes: project.engine.tools.environment.prunes,
     mode: view.mode,
     withoutDisk: findServicesWithoutDisk(actual, orphans),
-    predecessors: findPredecessors(project, inventory),
+    predecessors,
   });
 
   const detached = nameServices(

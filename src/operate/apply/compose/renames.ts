@@ -1,7 +1,7 @@
 /** Compose takes a renamed service for a new one, and would start it beside its predecessor, on the same disk. */
 
 import { toolText } from "../../../base/text/shell.ts";
-import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { identityOf } from "../../doctor/system.ts";
@@ -35,6 +35,22 @@ export function findPredecessors(
   return containers
     .filter(({ service }) => !project.emitted.includes(service))
     .filter((container) => services.some((service) => precedes(container, service)));
+}
+
+/** Returns whether a plain `up` has created the same server again. The two are then no members of one store. */
+export function hasSuccessor(
+  predecessor: EngineContainer,
+  containers: readonly EngineContainer[],
+): boolean {
+  const describe = (container: EngineContainer) => [
+    identityOf(container).component,
+    container.image,
+    container.mounts
+      .filter(({ kind }) => kind !== "none")
+      .map(({ source }) => source)
+      .sort(),
+  ];
+  return containers.some((container) => isSame(describe(container), describe(predecessor)));
 }
 
 export function readContainerName({ definition }: Workload): unknown {

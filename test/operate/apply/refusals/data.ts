@@ -133,6 +133,17 @@ export const dataExamples: readonly Example[] = [
     },
   },
   {
+    code: "data-in-use",
+    when: "a hand-written service of the project runs on etcd's volume",
+    installed: compose,
+    program: program("compose", "standalone { memory 4Gi }"),
+    prepare({ docker }) {
+      const { Config, Mounts } = docker.named("shop-etcd-1");
+      const labels = { "com.docker.compose.project": "shop", "com.docker.compose.service": "meta" };
+      docker.add("shop-meta-1", labels, { Config, Mounts });
+    },
+  },
+  {
     code: "second-milvus",
     when: "a service of an earlier Compose file still runs",
     installed: compose,
