@@ -47,6 +47,7 @@ test.each([
   [undefined, undefined, "gp2", true],
   ["typo", "typo", "gp2", true],
   ["typo", "typo", undefined, true],
+  ["gp2", "gp2", undefined, true],
   ["gp2", "typo", "gp2", true],
   ["gp2", "gp2", "gp2", false],
   [undefined, "gp2", undefined, false],

@@ -56,16 +56,14 @@ async function selectReplaced(
   const { objects, forbidden } = await namespace.tryList("storageclasses");
   const mayBeDefault = (name: string | undefined): boolean =>
     !name || forbidden.length > 0 || objects.some(({ metadata }) => metadata.name === name);
-  const fits = (claim: KubeObject, { size, storageClass }: DiskRequest): boolean => {
+  const fits = (claim: KubeObject, { size, storageClass, template }: DiskRequest): boolean => {
     const disk = readDisk(claim);
     if (isSmaller(size, disk?.size) || isSmaller(disk?.size, size)) return false;
     return storageClass === undefined
-      ? mayBeDefault(disk?.storageClass)
+      ? template?.storageClass === undefined && mayBeDefault(disk?.storageClass)
       : storageClass === disk?.storageClass;
   };
-  return empty.filter(
-    (request) => hasOtherTemplate(request) || request.claims.some((claim) => !fits(claim, request)),
-  );
+  return empty.filter((request) => request.claims.some((claim) => !fits(claim, request)));
 }
 
 /** The operator does not create a deleted StatefulSet again. */
