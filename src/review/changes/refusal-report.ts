@@ -1,5 +1,6 @@
 /** The last step of `diff`: it ranks what `apply` would refuse, and says how a pull request can accept that. */
 
+import { isKubernetes } from "../../compiler/model/queries.ts";
 import { allowCodeOf, findAcceptance, usedUpHelp } from "./allow.ts";
 import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
@@ -40,7 +41,7 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
   if (acceptance?.isUsedUp === false) return { ...change, allowed: acceptance.reason };
 
   const isProgram = after?.resolved !== undefined;
-  const hasProcedure = isProgram && target !== "compose" && seriesCodes.includes(change.code);
+  const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
   const statement = `allow ${allowCodeOf(change)} "REASON"`;
   const addition = isProgram
     ? `\`${statement}\` to the cluster`
