@@ -92,7 +92,11 @@ const ownNames = inVolumes(
     app: { image: "debian:12-slim", command: "sleep infinity", depends_on: ["milvus"] },
     etcd: { container_name: `${project}-meta` },
     minio: { ...services.minio, container_name: `${project}-objects` },
-    milvus: { ...services.milvus, volumes: ["./data:/var/lib/milvus"] },
+    milvus: {
+      ...services.milvus,
+      environment: { ...services.milvus.environment, ROOTCOORD_DMLCHANNELNUM: "2" },
+      volumes: ["./data:/var/lib/milvus"],
+    },
   },
   { ...named, volumes: { meta: null, objects: null } },
 )

@@ -73,7 +73,7 @@ export function variantOf(path: string | undefined): string | undefined {
     ?.toLowerCase()
     .replace(/.*[\\/]|\.ya?ml$/g, "")
     .match(/[a-z0-9]+/g);
-  return words?.filter((word) => word !== "docker" && word !== "compose").join("-") || undefined;
+  return words?.filter((word) => !/^(?:docker|compose)$/.test(word)).join("-") || undefined;
 }
 
 export const missing = { problem: "missing", text: "no such file" } as const;

@@ -194,3 +194,20 @@ test("Milvus' public login in the application hides no name in the report", asyn
   const { errors } = await inPlace({ "milvus.yml": standalone({ client }) }, "milvus.yml");
   expect(errors).toContain("docker compose -f milvus.yml up -d");
 });
+
+test.each([
+  [standalone({ app }), { ".env": "DATA=/srv" }],
+  [application, {}],
+])("a build between the two imports passes, and points to the second: %#", async (text, more) => {
+  const plain = await run(`import ${main} --out cluster.mvs`, { [main]: text, ...more });
+  const built = await run("build", plain.files);
+  expect(built.errors).toContain("switch to them with `milvusc import --in-place`");
+  expect((await inPlace(built.files)).files[main]).toContain("include: [milvus/compose.yaml]");
+});
+
+test("a distributed cluster with one service for each role keeps its names", async () => {
+  const text = distributed("rootcoord datacoord querycoord proxy querynode datanode indexnode");
+  const { files } = await inPlace({ [main]: text });
+  expect(files["cluster.mvs"]).toMatch(/service-name pulsar queue/);
+  expect(files["cluster.mvs"]).toMatch(/service-name proxy proxy3/);
+});

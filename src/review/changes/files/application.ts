@@ -20,6 +20,7 @@ import type { Step } from "../step.ts";
 import { isSameResolved } from "../stores.ts";
 import { applicationAbove, type OuterApplication } from "./above.ts";
 import { handWrittenAt } from "./folder.ts";
+import { compareWithPredecessor } from "./predecessor.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
 export interface ApplicationEffect {
@@ -48,6 +49,9 @@ export async function effectOnApplication(
   const foreign = await handWrittenAt(after);
   const view = foreign && (await sideOf(foreign)).view;
   if (foreign === undefined || view === undefined) {
+    const succession = old ? undefined : await compareWithPredecessor(after, now, platform);
+    if (succession !== undefined) return succession;
+
     // If the old side comes from Git, the user may have changed the override file in the same edit.
     const inner =
       old && after.baseFolder?.files.length ? clashesWithApplication(old, old, now) : [];

@@ -1,9 +1,9 @@
 /** What keeps Compose from making the switch by itself, after an edit of the owner's file. */
 
 import { listed } from "../../../../base/text/lists.ts";
+import { readStamp } from "../../../../compiler/emit/stamp.ts";
 import { get, spanOfNode } from "../../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../../compiler/read/view.ts";
-import { isEmitted } from "../../../../compiler/rules/view-queries.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { OldFiles } from "../../../import/importer.ts";
 import { replacedWorkloads } from "../../../import/ledger.ts";
@@ -13,7 +13,7 @@ export const viaScript = "Switch with a script: pass --script switch.sh in place
 
 export function obstaclesToEdit(before: View, after: View, files: OldFiles): Obstacle[] {
   const replaced = replacedWorkloads(before, after);
-  const emitted = replaced.find(({ at }) => isEmitted(at));
+  const emitted = replaced.find(({ at }) => readStamp(at.source.text) !== undefined);
   if (emitted !== undefined) {
     const help = "Edit its program, and run `milvusc apply`.";
     return [{ what: "milvusc has already generated this Milvus", span: emitted.at, help }];
