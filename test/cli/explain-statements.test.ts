@@ -34,8 +34,8 @@ Settings:
       name of the custom resource (default: the name of the cluster)
 `);
   const { output } = await milvusc(["explain", "expose"]);
-  expect(output).toContain("Usage:\n  expose WHAT off\n  expose WHAT PORT\n");
-  expect(output).toContain("  PORT  a port such as 19530 or 127.0.0.1:19530\n");
+  expect(output).toContain("Usage:\n  expose WHAT off\n  expose WHAT env VARIABLE PORT\n");
+  expect(output).toContain("  PORT      a port such as 19530 or 127.0.0.1:19530\n");
   expect(output).toContain("\nExample:\n  expose minio.console 127.0.0.1:9001\n");
   expect((await milvusc(["explain", "minio"])).output).toMatch(/^storage: /);
   expect((await milvusc(["explain", "s3"])).output).toMatch(/^external: /);

@@ -8,6 +8,7 @@ import { command, type Ended, lastOf } from "../support/command.ts";
 import {
   type ComposeProject,
   composeFiles,
+  withExtended,
   writeComposeProject,
 } from "../support/compose-project.ts";
 import { differences, losses, readOutput, type Tree } from "./compose-reading.ts";
@@ -61,7 +62,9 @@ export class ComposeChecker {
   #write(one: Resolved, change = (text: string) => text): ComposeProject {
     this.#folders += 1;
     const files = composeFiles(one).map(({ path, text }) => ({ path, text: change(text) }));
-    return writeComposeProject(join(this.#work, String(this.#folders)), files);
+    const project = writeComposeProject(join(this.#work, String(this.#folders)), files);
+    const services = withExtended(project.content.services, files);
+    return { ...project, content: { ...project.content, services } };
   }
 
   #ask({ file }: ComposeProject, ...flags: string[]): Promise<Ended> {

@@ -43,3 +43,12 @@ function writeBelow(folder: string, path: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);
 }
+
+/** Returns the services with the fields that they take from the emitted files through `extends`. */
+export function withExtended(services, files) {
+  const entries = Object.entries(services).map(([name, { extends: base, ...own }]) => {
+    const file = files.find(({ path }) => path === base?.file);
+    return [name, { ...(file && parse(file.text).services[base.service]), ...own }];
+  });
+  return Object.fromEntries(entries);
+}

@@ -30,6 +30,10 @@ function letsOut(subject: Subject, component: string): boolean {
   return !hasNetworks(subject) || open.some(({ members }) => members.includes(component));
 }
 
+function hasHostPorts({ deployment: { targets } }: Subject): boolean {
+  return "compose" in targets || Object.keys(targets).length === 0;
+}
+
 function clientOf({ deployment }: Subject): Publication | undefined {
   // etcd has an endpoint of this name too.
   return deployment.publications.find(
@@ -42,6 +46,7 @@ export const portFaults: readonly Fault[] = [
     name: "the port for clients is published once more, for metrics",
     code: "duplicate-host-port",
     inject(subject) {
+      if (!hasHostPorts(subject)) return undefined;
       const [client, metrics] = [clientOf(subject), hiddenMetrics(subject)];
       if (client === undefined || metrics === undefined) return undefined;
       if (client.address !== undefined && client.address !== "127.0.0.1") return undefined;
@@ -74,7 +79,7 @@ export const portFaults: readonly Fault[] = [
     inject(subject) {
       const etcd = subject.deployment.components.find(({ name }) => name === "etcd");
       if (etcd === undefined || etcd.count === 1 || isPublished(subject, "etcd")) return undefined;
-      if (!letsOut(subject, "etcd")) return undefined;
+      if (!hasHostPorts(subject) || !letsOut(subject, "etcd")) return undefined;
       return added(subject, "expose etcd 127.0.0.1:2379");
     },
   },

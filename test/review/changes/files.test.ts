@@ -141,11 +141,11 @@ describe("what is on the disk", () => {
     );
   });
 
-  test("hiding a file without Milvus is a warning", async () => {
+  test("hiding a file without Milvus is refused", async () => {
     const files = { "c.mvs": S(), "o/docker-compose.yml": "services: { app: { image: shop } }" };
     const { exit, errors } = await milvuscOn(createMemoryHost({ files }), buildWords("c.mvs"));
-    expect(exit).toBe(0);
-    expect(errors).toContain("warning: o/compose.yaml hides o/docker-compose.yml");
+    expect(exit).toBe(1);
+    expect(errors).toContain("o/docker-compose.yml would be hidden");
   });
 });
 

@@ -24,7 +24,7 @@ describe("attach", () => {
       served.map(({ component, endpoint, outside }) => [
         component.name,
         endpoint.name,
-        outside?.port,
+        outside[0]?.port,
       ]),
     ).toEqual([["proxy", "client", 19530]]);
   });

@@ -1,10 +1,12 @@
 /** Compares a deployment with its own emitted files. */
 
-import { parseAllDocuments } from "yaml";
+import { parse, parseAllDocuments, stringify } from "yaml";
 import type { OutputFile } from "../../../src/compiler/emit/artifact.ts";
 import { asDeployed } from "../../../src/compiler/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { isMilvus, shareNetwork } from "../../../src/compiler/model/queries.ts";
+import { nameSettingsOf } from "../../../src/compiler/model/service-names.ts";
+import { withExtended } from "../../support/compose-project.ts";
 import { readCompose } from "./from-compose.ts";
 import { graphOf, withoutAliases } from "./from-ir.ts";
 import { readKubernetes } from "./from-kubernetes.ts";
@@ -38,13 +40,10 @@ function withPublished(wanted: Graph, found: Graph): Graph {
   return { ...found, published: new Set(published) };
 }
 
-export function composeDifferences(
-  one: Resolved,
-  [main]: readonly OutputFile[],
-): readonly string[] {
+export function composeDifferences(one: Resolved, files: readonly OutputFile[]): readonly string[] {
   const { deployment } = one;
   const names = new Set(deployment.components.map(({ name }) => name));
-  const text = withoutAliases(main?.text ?? "", deployment);
+  const text = withoutAliases(withComponentNames(files, deployment), deployment);
   const found = readCompose(text, (name) => names.has(name), isConfigured(one));
   const wanted = graphOf(deployment);
   const ports = new Set(deployment.publications.map(({ port }) => String(port)));
@@ -52,6 +51,25 @@ export function composeDifferences(
     ...shown(differences(named({ ...wanted, edges: new Set(), published: ports }, found), found)),
     ...connections(wanted, found.pairs, deployment),
   ];
+}
+
+/** Returns the main file with what it extends. Each own name, also in an address, becomes the component. */
+function withComponentNames(
+  files: readonly OutputFile[],
+  deployment: Resolved["deployment"],
+): string {
+  const file = parse(files[0].text, { merge: true });
+  const services = withExtended(file.services, files);
+
+  const hosts = new Map();
+  for (const { kind, subject, name } of nameSettingsOf(deployment)) {
+    if (kind !== "service") continue;
+    services[subject] = services[name];
+    delete services[name];
+    hosts.set(subject, "no-such-host").set(services[subject].hostname ?? name, subject);
+  }
+  const text = stringify({ ...file, services }, { lineWidth: 0, aliasDuplicateObjects: false });
+  return text.replace(/[\w-]+(?=:\d+\b)/g, (host) => hosts.get(host) ?? host);
 }
 
 /** Lists required connections that are not allowed, and allowed ones between components without a common network. */

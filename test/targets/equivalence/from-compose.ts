@@ -46,7 +46,8 @@ export function readCompose(
 
 function hostPort(port: Tree): unknown {
   if (typeof port === "object") return port.published;
-  return String(port).split("/")[0]?.split(":").at(-2);
+  const withDefault = String(port).replace(/\$\{\w+:-(\d*)\}/, "$1");
+  return withDefault.split("/")[0]?.split(":").at(-2) || 0;
 }
 
 interface About {

@@ -154,7 +154,9 @@ test("the script looks for the words with which `build --check` refuses an edite
     ...old,
     "compose.yaml": old["compose.yaml"].replace("retries: 9", "retries: 8"),
   };
-  const [, words, refusal] = /edited=\$\(milvusc (.*) 2>&1 \| grep -F '(.*)'/.exec(old["move.sh"]);
+  const [, words, refusal] = /edited=\$\(milvusc (.*) 2>&1 \| grep -F -e '(.*?)'/.exec(
+    old["move.sh"],
+  );
 
   expect((await milvusc(words.split(" "), { files: old })).errors).not.toContain(refusal);
   expect((await milvusc(words.split(" "), { files: edited })).errors).toContain(refusal);
