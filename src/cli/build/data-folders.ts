@@ -50,7 +50,6 @@ function addPaths(host: Host, file: string, paths: readonly string[]): void {
   // A line with `!` says that the user wants the folder in Git.
   const present = (before ?? "").split(/\r?\n/).map((line) => line.replace(/^!/, ""));
   const unlisted = paths.filter((path) => !present.includes(printPattern(path)));
-  if (unlisted.length === 0) return;
 
   const question = [
     "-C",
@@ -58,11 +57,10 @@ function addPaths(host: Host, file: string, paths: readonly string[]): void {
     ...withoutMonitor,
     "check-ignore",
     "--no-index",
-    "--stdin",
-    "-z",
   ];
-  const ignored = host.runGit(question, unlisted.join("\0"))?.output.split("\0");
-  const patterns = unlisted.filter((path) => !ignored?.includes(path)).map(printPattern);
+  const isIgnored = (path: string): boolean =>
+    host.runGit([...question, `./${path}`], "")?.status === 0;
+  const patterns = unlisted.filter((path) => !isIgnored(path)).map(printPattern);
   if (patterns.length === 0) return;
 
   host.writeError(
