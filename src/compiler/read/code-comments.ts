@@ -23,7 +23,7 @@ const cueTokens = /"""[\s\S]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*
 
 /** A comment, a whole heredoc, a quote or a brace. */
 const tokenInCode =
-  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|<<-?([\w-]+)(?=\r?\n)[\s\S]*?(?:\n[ \t]*\1[ \t]*(?=\r?\n)|$)|["{}]/g;
+  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|<<-?([\w-]+)(?=[ \t]*\r?\n)[\s\S]*?(?:\n[ \t]*\1[ \t]*(?=\r?\n)|$)|["{}]/g;
 /** An escape, the start of an interpolation, or the end of the string. */
 const tokenInString = /\\.|\$\$\{|%%\{|[$%]\{|["\n]/g;
 

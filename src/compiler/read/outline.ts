@@ -105,7 +105,7 @@ class Scanner {
   #heredoc(line: string, start: number, to: number): number {
     const [, word] = /<<-?["']?([A-Za-z_][\w-]*)["']?$/.exec(line) ?? [];
     const last =
-      word && new RegExp(`^[ \\t]*${word}\\r?$`, "m").exec(this.#masked.slice(start, to));
+      word && new RegExp(`^[ \\t]*${word}[ \\t]*\\r?$`, "m").exec(this.#masked.slice(start, to));
     if (!last) return start;
     const inner = new Scanner(this.#source, this.#masked, yamlComment);
     this.#top.draft.children.push(inner.scan(start, start + last.index));

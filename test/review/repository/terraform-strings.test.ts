@@ -6,7 +6,7 @@ import { diffOf } from "./support.ts";
 const bucket = 'set {\n    name = "minio.bucketName"\n    value = "photos"\n  }';
 const heredoc = (text, word = "EOT") => `values = [<<-${word}\n${text}\n  ${word}\n  ]`;
 
-describe.each(["\n", "\r\n"])("with the line end %j", (end) => {
+describe.each(["\n", "\r\n", " \n"])("with the line end %j", (end) => {
   async function exitOf(body) {
     const text = `resource "helm_release" "db" {\n  chart = "milvus"\n  ${body}\n}\n`;
     const files = { "main.tf": text.replaceAll("\n", end) };
