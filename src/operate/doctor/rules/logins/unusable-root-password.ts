@@ -4,7 +4,7 @@ import { milvusOf, nameOf } from "../../system.ts";
 export const unusableRootPassword = defineSystemRule({
   code: "unusable-root-password",
   severity: "warning",
-  effect: "none",
+  effect: "replaces",
   mayBeEffect: true,
   summary: "milvusc cannot log in with the password that the program names",
   symptoms: ["`apply` and `doctor` cannot confirm that Milvus works"],
