@@ -1,5 +1,5 @@
 /** Lists a folder for every search. A container's data often belongs to root, and must not end a search. */
-import { type EntryKind, type Files, HostError } from "./host.ts";
+import { type EntryKind, type Files, GitError, HostError } from "./host.ts";
 
 export type FolderEntries = readonly (readonly [name: string, kind: EntryKind])[];
 
@@ -21,7 +21,8 @@ export function listEntries(
       files.list(folder).map((name) => [name, files.kindOf(files.paths.join(folder, name))])
     );
   } catch (error) {
-    if (isNamed || !(error instanceof HostError)) throw error;
+    // A failure of Git says nothing about what a commit has.
+    if (isNamed || error instanceof GitError || !(error instanceof HostError)) throw error;
     onClosed?.(error.message.replace(`${folder}: `, ""));
     return [];
   }

@@ -1,6 +1,7 @@
 /** Finds Compose files with an `include` under any name, such as docker-compose.prod.yml. It loads no YAML parser. */
 
-import { type Files, HostError } from "../../../base/host/host.ts";
+import { listEntries } from "../../../base/host/entries.ts";
+import type { Files } from "../../../base/host/host.ts";
 
 /** Returns the names of the YAML files in a folder that have `include` at their top level. */
 export function includersIn(host: Files, folder: string): readonly string[] {
@@ -11,10 +12,6 @@ export function includersIn(host: Files, folder: string): readonly string[] {
   const isYamlFile = (name: string): boolean =>
     /\.ya?ml$/.test(name) && host.kindFollowingLinks(host.paths.join(folder, name)) === "file";
 
-  try {
-    return host.list(folder).filter(isYamlFile).filter(hasInclude).sort();
-  } catch (error) {
-    if (error instanceof HostError) return [];
-    throw error;
-  }
+  const names = listEntries(host, folder).map(([name]) => name);
+  return names.filter(isYamlFile).filter(hasInclude).sort();
 }
