@@ -1,11 +1,23 @@
 /** `open-management-port` depends on who reaches port 9091, and says the same of a program and of its output. */
 import { expect, test } from "vitest";
 import { build, check } from "../../../src/index.ts";
+import { milvusc } from "../../support/command-line.ts";
 
 const key = "config { common.security.managementMetricsOnly true }";
 
 const severities = (found) =>
   found.filter(({ code }) => code === "open-management-port").map(({ severity }) => severity);
+
+test("an upgrade to 3.0 replaces the key by that of the new series", async () => {
+  const files = {
+    "a.mvs": `cluster a standalone < milvus 2.6.27; authorization on { root secret "root" }; ${key} >`,
+  };
+  const { output, errors } = await milvusc(
+    ["upgrade", "a.mvs", "--to", "3.0.6", "--target", "compose"],
+    { files },
+  );
+  expect(output, errors).toContain("config { common.security.adminAuthEnabled true }");
+});
 
 test.each([
   ["compose", "", ["note"]],

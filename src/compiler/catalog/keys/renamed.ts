@@ -3,13 +3,20 @@
  * pkg/util/paramtable/param_item.go, getWithRaw).
  */
 import { findKey, isReadBy } from "../configuration.ts";
-import { hasFeature, isAtLeast } from "../version.ts";
+import { hasFeature, isAtLeast, lines, managementSwitchOf } from "../version.ts";
 
 /** The new name of a key, if this release reads it. */
 export function newNameOf(version: string, key: string): string | undefined {
   const name = findKey(version, key)?.key.replacedBy;
   const known = name === undefined ? undefined : findKey(version, name)?.key;
   return known !== undefined && isReadBy(version, known) ? known.name : undefined;
+}
+
+/** Returns the key that protects port 9091 in this release, if `key` does that in another series. */
+export function managementKeyFor(version: string, key: string): string | undefined {
+  const own = managementSwitchOf(version)?.key;
+  const isSwitch = lines.some(({ managementSwitch }) => managementSwitch?.key === key);
+  return isSwitch && own !== key ? own : undefined;
 }
 
 /** Whether the old name wins although the new one, `key`, is set to `value`. Milvus takes a default for "not set". */

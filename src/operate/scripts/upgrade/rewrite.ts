@@ -4,6 +4,7 @@ import type { Diagnostic, Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { applyFixes, changeSources } from "../../../base/diagnostics/fix.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../../base/text/source.ts";
 import { findKey, isReadBy } from "../../../compiler/catalog/configuration.ts";
+import { managementKeyFor } from "../../../compiler/catalog/keys/renamed.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import {
@@ -265,7 +266,7 @@ function remedies(
     if (entry === undefined || key === undefined) return [];
     const now = findKey(version, key.name)?.key;
     if (now !== undefined && isReadBy(version, now)) return fixes.map(({ edits }) => edits);
-    const name = now?.replacedBy ?? key.replacedBy;
+    const name = now?.replacedBy ?? key.replacedBy ?? managementKeyFor(version, key.name);
     const next = name === undefined ? undefined : findKey(version, name)?.key;
     return [
       ...(next !== undefined && isReadBy(version, next)
