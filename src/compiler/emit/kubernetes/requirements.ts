@@ -55,9 +55,10 @@ export function isBuiltInNamespace(namespace: string): boolean {
 export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
   const { deployment, options } = layout;
   const create = `${printKubectl(layout)} create`;
+  const isApplied = gitOpsOf(deployment, layout.target) === undefined;
   return [
     ...options.pullSecrets.map((name) => describePullSecret(name, create)),
-    ...deployment.secrets.map((secret) => describeSecret(secret, create)),
+    ...deployment.secrets.map((secret) => describeSecret(secret, create, isApplied)),
     ...describeMountedObjects(deployment.components, create),
   ];
 }
@@ -92,6 +93,7 @@ function describePullSecret(name: string, create: string): RequiredObject {
 function describeSecret(
   { name, purpose, keys }: Deployment["secrets"][number],
   create: string,
+  isApplied: boolean,
 ): RequiredObject {
   const title = `Secret ${name}`;
   const command = `${create} secret generic ${name}`;
@@ -100,7 +102,9 @@ function describeSecret(
     return {
       title,
       isGenerated: true,
-      explanation: `(${purpose}), which \`milvusc apply\` generates. By hand:`,
+      explanation: isApplied
+        ? `(${purpose}), which \`milvusc apply\` generates. By hand:`
+        : `(${purpose}), before the first sync:`,
       lines: [`${values} | ${command} --from-env-file=/dev/stdin`],
     };
   }
