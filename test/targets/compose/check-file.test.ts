@@ -75,7 +75,10 @@ test.each(shapes)("switching replaces only Milvus, in both directions: %s", asyn
 
 test("standard output is one file all the same", async () => {
   const printed = async (block) => await milvusc(toOutput, { files: { "a.mvs": program(block) } });
-  expect(await printed(setting)).toMatchObject({ output: (await printed("")).output, errors: "" });
+  expect(await printed(setting)).toMatchObject({
+    output: (await printed("")).output,
+    errors: expect.stringMatching(/^Access: .*\nFiles: +add --out .*\n$/),
+  });
 });
 
 test("another script gives Milvus another definition, so that `up` replaces its container", async () => {
