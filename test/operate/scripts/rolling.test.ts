@@ -44,7 +44,7 @@ test.each([
   const { exit, output, errors } = await upgrade(text, to, target, "--rolling");
   expect({ exit, output }).toEqual({ exit: 1, output: "" });
   expect(errors).toContain(reason);
-  expect((await plan(text, to, target)).notes).toEqual([]);
+  expect((await plan(text, to, target)).notes.join()).not.toContain("--rolling");
 });
 
 test.each([
@@ -62,7 +62,10 @@ test.each([
 ])("%s has a plan for %s to %s", async (target, text, to, said) => {
   expect((await plan(text, to, target, "--rolling")).notes[0]).toContain(said);
   const usual = await plan(text, to, target);
-  expect(usual).toMatchObject({ rolling: false, notes: [expect.stringContaining("--rolling")] });
+  expect(usual).toMatchObject({
+    rolling: false,
+    notes: [expect.stringContaining("--rolling"), expect.stringContaining("With Argo CD or Flux")],
+  });
 });
 
 test("the groups of a role are replaced together", async () => {

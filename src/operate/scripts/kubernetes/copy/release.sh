@@ -46,7 +46,7 @@ render_chart() (
 patch_chart() (
   mkdir -p "$work/patched"
   cp "$work/chart.yaml" "$work/patched/"
-  { echo 'resources: [chart.yaml]' && sed -n '/^patches:/,$p' "$1/kustomization.yaml"; } \
+  { echo 'resources: [chart.yaml]' && awk '/^patches:/, 0' "$1/kustomization.yaml"; } \
     >"$work/patched/kustomization.yaml"
   kubectl kustomize "$work/patched" >"$work/chart.yaml"
 )
