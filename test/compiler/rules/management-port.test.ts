@@ -19,6 +19,13 @@ test("an upgrade to 3.0 replaces the key by that of the new series", async () =>
   expect(output, errors).toContain("config { common.security.adminAuthEnabled true }");
 });
 
+test("after an edit of the version, the help names the key of the new series", async () => {
+  const [finding] = await check([
+    { name: "a.mvs", text: `cluster a standalone < milvus 3.0.6; ${key} >` },
+  ]);
+  expect(finding.help).toContain("common.security.adminAuthEnabled");
+});
+
 test.each([
   ["compose", "", ["note"]],
   ["compose", 'target compose { join "apps" { members standalone } }', ["warning"]],

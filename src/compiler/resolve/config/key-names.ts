@@ -8,6 +8,7 @@ import type { Span } from "../../../base/text/source.ts";
 import type { Bound } from "../../bind/bound.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
+import { managementKeyFor } from "../../catalog/keys/renamed.ts";
 import { lines, mayHaveNewKeys } from "../../catalog/version.ts";
 import type { DeployContext } from "../context.ts";
 
@@ -41,6 +42,8 @@ export function knownKey(
     report("invalid-config", "key", { at, params, fixes, dataWarning, help });
     return undefined;
   }
+
+  const managementKey = managementKeyFor(milvusVersion, written);
   report("invalid-config", "newer", {
     at,
     params,
@@ -48,7 +51,9 @@ export function knownKey(
     dataWarning,
     severity: "warning",
     why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
-    help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+    help: managementKey
+      ? `To protect port 9091 in this release, write ${managementKey}.`
+      : 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
   });
   // This type accepts any value.
   return { name: written, type: "string-list" };
