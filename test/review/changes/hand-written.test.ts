@@ -106,12 +106,12 @@ test.each([
 });
 
 test.each([
-  ["{ image: app, volumes_from: [other] }", 0],
-  ["{ extends: { file: db/m.yaml, service: milvus } }", 1],
-])("beside the service %s, the first build exits with %d", async (service, exit) => {
+  ["{ image: app, volumes_from: [other] }", false],
+  ["{ extends: { file: db/m.yaml, service: milvus } }", true],
+])("beside the service %s, the first build suspects a Milvus: %s", async (service, isSuspect) => {
   const files = { "a.mvs": standalone(), "docker-compose.yml": `services: { app: ${service} }` };
   const ran = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], { files });
-  expect(ran.exit, ran.errors).toBe(exit);
+  expect([ran.exit, ran.errors.includes("is not followed")], ran.errors).toEqual([1, isSuspect]);
 });
 
 test.each([
