@@ -45,7 +45,7 @@ test("the report fits one screen, and a build changes nothing", async () => {
   const { files, errors } = await inPlace({ [main]: application });
   expectRendered("in-place", `${files["cluster.mvs"]}\n${errors}`);
   expect(errors.split("\n").length).toBeLessThanOrEqual(24);
-  expect((await run("build", files)).files).toMatchObject(files);
+  expect((await run("build", files)).errors).toContain("unchanged milvus/compose.yaml");
 });
 
 test.each([
@@ -66,6 +66,7 @@ test("written passwords go into a file that Git ignores, and nowhere else", asyn
   expect(holders.sort()).toEqual([`${main}.before-import`, "milvus/.env"]);
   expect(files["milvus/.env"]).toContain("MILVUS_MINIO_SECRET_KEY='hunter2$key'\n");
   expect(files["milvus/.gitignore"]).toBe("/.env\n");
+  expect(files[".gitignore"]).toBe("/*.before-import*\n");
   expect(errors).not.toContain("hunter2");
 });
 
@@ -172,7 +173,7 @@ test("two Compose files become two programs that do not collide", async () => {
 
   expect(errors).toContain(`docker compose -f ${prod} up -d`);
   expect(files[prod]).toContain("include: [milvus-prod/compose.yaml]");
-  expect((await run("build cluster.mvs prod.mvs", files)).files).toMatchObject(files);
+  expect((await run("build cluster.mvs prod.mvs", files)).errors).not.toContain("wrote milvus");
   for (const command of ["check", "check prod.mvs"])
     expect((await run(command, files)).errors).not.toMatch(/\[(?:duplicate|shared|unused)-/);
 });

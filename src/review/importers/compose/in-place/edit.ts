@@ -44,7 +44,7 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
   const moved = `passwords are now in ${folder}/.env, which Git ignores: copy it to other checkouts`;
   const unset = `set ${listed(proof.unset)}: Compose now stops without a value`;
   return {
-    files: [...copies, ...emitted, ...passwords, ...edited],
+    files: [...ignoreCopies(files), ...copies, ...emitted, ...passwords, ...edited],
     changes: passwords.length > 0 ? [moved] : [],
     tasks: proof.unset.length > 0 ? [{ what: unset }] : [],
     forward: up,
@@ -138,6 +138,18 @@ function copyNameOf(path: string, text: string, files: OldFiles): string {
   for (let count = 2; files.exists(copy) && files.read(copy) !== text; count += 1)
     copy = `${path}.before-import-${count}`;
   return copy;
+}
+
+/** Returns the `.gitignore` that keeps the copies, with their passwords, out of the next commit. */
+function ignoreCopies({ exists, read }: OldFiles): readonly EditedFile[] {
+  const [path, pattern] = [".gitignore", "/*.before-import*"];
+  const replaces = read(path);
+  const old = replaces ?? "";
+  const isUnreadable = replaces === undefined && exists(path);
+  if (isUnreadable || old.includes(pattern)) return [];
+
+  const separator = old === "" || old.endsWith("\n") ? "" : "\n";
+  return [{ path, replaces, text: `${old}${separator}${pattern}\n` }];
 }
 
 function composeOf({ old, overrides, mainFiles, exists }: OldFiles): string {
