@@ -37,12 +37,13 @@ const exceptions: Readonly<Record<string, string>> = {
   "invalid-passwords placeholder": "the same",
   "committed-passwords tracked": "the same",
   "committed-passwords unignored": "the same",
-  "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
   "partial-effect dedicated": "needs --target: test/targets/effects/advice.test.ts",
+  "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
   "incompatible-dependency scram": "only YAML has it: test/review/lint/surroundings.test.ts",
   "incompatible-dependency scramIfNewer": "the same",
   "ambiguous-host taken": "needs a second project: test/review/guard/foreign-stores.test.ts",
   "ambiguous-host claimed": "needs a second project: test/review/import/replaced.test.ts",
+  "undefined-reference redefined": "needs emitted files: test/review/guard/merged-project.test.ts",
 };
 
 interface Worded {
