@@ -5,7 +5,7 @@
 import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
 import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
 import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import { environmentOf, givenOf } from "../../doctor/files.ts";
 import { runningView } from "../../doctor/running.ts";
@@ -42,7 +42,7 @@ export function writeRunningFile(
   const { keys, networks } = declareNetworks(view, containers, existing);
   for (const container of containers) {
     const workload = listServices(view).find((service) => service.name === container.service);
-    const service = fieldsOf(services[container.service]);
+    const service = withUngenerated(fieldsOf(services[container.service]), container, workload);
     services[container.service] = {
       ...service,
       ...readName(container, workload),
@@ -180,6 +180,22 @@ function readSettingsFile(
 
   configs[settingsName] = { content };
   return { configs: [...others, { source: settingsName, target: settingsPath }] };
+}
+
+/** The doctor's view takes a variable without a value for unchanged. A secret that is not generated yet is one. */
+function withUngenerated(
+  service: Fields,
+  { variables }: EngineContainer,
+  workload: Workload | undefined,
+): Fields {
+  const environment = fieldsOf(service.environment);
+  const actual = Object.entries(variables)
+    .filter(([name]) => /^\$\{\w+:\?/.test(String(environment[name])))
+    .filter(([name]) => resolvedOf(workload?.variables.get(name)?.value) === undefined)
+    .map(([name, value]) => [name, value.replaceAll("$", "$$$$")]);
+  return actual.length === 0
+    ? service
+    : { ...service, environment: { ...environment, ...Object.fromEntries(actual) } };
 }
 
 /** The doctor's view does not compare the variables that milvusc adds, such as `NO_PROXY`. */
