@@ -16,7 +16,10 @@ import {
 } from "../../src/compiler/emit/charts/installation.ts";
 import { jobPlacement } from "../../src/compiler/emit/charts/pulsar.ts";
 import { pulsarJobs } from "../../src/compiler/emit/charts/slots.ts";
-import { neverPruned, replacedWhenChanged } from "../../src/compiler/emit/kubernetes/objects.ts";
+import {
+  keptAnnotations,
+  replacedWhenChanged,
+} from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   isBuiltInNamespace,
   passwordsSecretOf,
@@ -43,10 +46,11 @@ export function gitOpsFiles(
   return [...filesOfTool(layout, repository, resources), ...namespace];
 }
 
-function namespaceFiles({ namespace, options }: Installation): readonly Artifact[] {
+function namespaceFiles(layout: Installation): readonly Artifact[] {
+  const { namespace, options } = layout;
   if (options.choiceOf("namespace") === "existing" || isBuiltInNamespace(namespace)) return [];
 
-  const metadata = { name: namespace, annotations: neverPruned };
+  const metadata = { name: namespace, annotations: keptAnnotations(layout) };
   return [
     yamlFile(wrapperFiles.namespace, [], [{ apiVersion: "v1", kind: "Namespace", metadata }]),
   ];

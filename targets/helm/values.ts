@@ -10,7 +10,7 @@ import {
   storePaths,
 } from "../../src/compiler/emit/charts/metadata.ts";
 import { logClaim } from "../../src/compiler/emit/kubernetes/log-files.ts";
-import { neverPruned } from "../../src/compiler/emit/kubernetes/objects.ts";
+import { keptAnnotations } from "../../src/compiler/emit/kubernetes/objects.ts";
 import { mergedValues } from "../../src/compiler/emit/own-values/merge.ts";
 import { hasOwnSettings } from "../../src/compiler/model/own-values.ts";
 import { dependencyOf } from "../../src/compiler/model/queries.ts";
@@ -117,6 +117,6 @@ function logPersistence(layout: Installation): Yaml {
   if (logFiles === undefined) return { enabled: false };
   const { accessMode: accessModes, storageClass, size } = logClaim(layout) ?? {};
   const persistentVolumeClaim = { existingClaim: logFiles.claim, accessModes, storageClass, size };
-  const annotations = logFiles.claim === undefined ? neverPruned : undefined;
+  const annotations = logFiles.claim === undefined ? keptAnnotations(layout) : undefined;
   return { enabled: true, mountPath: logFiles.path, annotations, persistentVolumeClaim };
 }

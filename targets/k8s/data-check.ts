@@ -4,7 +4,7 @@ import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
 import {
   type KubernetesObject,
-  neverPruned,
+  keptAnnotations,
   object,
 } from "../../src/compiler/emit/kubernetes/objects.ts";
 import { literal } from "../../src/compiler/emit/kubernetes/text.ts";
@@ -33,7 +33,7 @@ export function dataCheckObjects(layout: Layout): readonly KubernetesObject[] {
   if (!hasCheck(deployment)) return [];
   const script = checkScript(deployment, { kind: "k8s", namespace });
   const record = {
-    annotations: neverPruned,
+    annotations: keptAnnotations(layout),
     immutable: true,
     data: { is: storedData(deployment) },
   };

@@ -2,7 +2,10 @@
 
 import { toolText } from "../../src/base/text/shell.ts";
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
-import { type KubernetesObject, neverPruned } from "../../src/compiler/emit/kubernetes/objects.ts";
+import {
+  type KubernetesObject,
+  keptAnnotations,
+} from "../../src/compiler/emit/kubernetes/objects.ts";
 import {
   isBuiltInNamespace,
   namespaceSteps,
@@ -37,7 +40,7 @@ export function namespaceObjects(layout: Layout): readonly KubernetesObject[] {
   const metadata = {
     name: namespace,
     labels: isShared(layout) ? labels : { ...labels, ...levels },
-    annotations: neverPruned,
+    annotations: keptAnnotations(layout),
   };
   return [{ apiVersion: "v1", kind: "Namespace", metadata }];
 }

@@ -160,8 +160,11 @@ function readObjects(namespace: string) {
       `${kind} ${name}`,
       { labels, annotations, ...body },
     ]);
-  const drop = (key: string, value) =>
-    marks.test(key) || assignedFields.test(key) ? undefined : value;
+  const drop = (key: string, value) => {
+    // Kustomize adds empty lines to Pulsar's scripts.
+    if (key === "args") return value.map((text) => text.replace(/\n+/g, "\n"));
+    return marks.test(key) || assignedFields.test(key) ? undefined : value;
+  };
   return JSON.parse(JSON.stringify(Object.fromEntries(objects), drop));
 }
 
@@ -245,7 +248,7 @@ withOracle("argo-cd", find, () => {
     expect(readObjects(site.name)).toEqual(applied);
   });
 
-  test("the switch from a hand-written release replaces no pod", async () => {
+  test("the switch from a hand-written release replaces no pod, except Pulsar's after `sources`", async () => {
     const ways = [handWritten.sources, handWritten.helmCharts];
     const sites = await startAll(
       ways.map(({ files }) => ({
@@ -258,7 +261,10 @@ withOracle("argo-cd", find, () => {
     kubectl(`-n ${sites[0].name} rollout status deployment`);
 
     for (const [index, site] of sites.entries()) {
-      const read = () => identities(site.name, "pod,pvc,svc,rs,controllerrevision");
+      const read = () =>
+        identities(site.name, "pod,pvc,svc,rs,controllerrevision").filter(
+          (name) => ways[index] !== handWritten.sources || !name.startsWith("prod-pulsar"),
+        );
       const before = read();
       site.edit("cluster.mvs", "out ", `${settingFor("helm")}; out `);
       site.writeAll(site.localize(ways[index].replacement));

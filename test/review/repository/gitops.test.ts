@@ -150,6 +150,17 @@ test.each([
   expect(report).toContain(finding);
 });
 
+test("diff warns that the switch from `sources` restarts Pulsar", async () => {
+  const { files, replacement } = handWritten.sources;
+  const { writeAll, milvusc } = await createProject({
+    ...files,
+    "cluster.mvs": programWith("", "storage pulsar"),
+  });
+  writeAll({ ...replacement, "cluster.mvs": programWith("gitops argo-cd", "storage pulsar") });
+  await milvusc("build");
+  expect(await milvusc("diff", ".", "--against", "main")).toContain("Pulsar restarts once");
+});
+
 test("Flux has no reason to upgrade the release at the switch", async () => {
   const { read } = await createProject({ "cluster.mvs": programWith("gitops flux") });
   const emitted = parseAllDocuments(read("deploy/prod/helm-release.yaml"))[1].toJS();

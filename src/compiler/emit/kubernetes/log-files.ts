@@ -5,7 +5,7 @@ import type { Component } from "../../model/schema.ts";
 import type { Yaml } from "../artifact.ts";
 import type { SharedLimits } from "./codes.ts";
 import type { Layout } from "./layout.ts";
-import { type KubernetesObject, neverPruned, object, truncateName } from "./objects.ts";
+import { type KubernetesObject, keptAnnotations, object, truncateName } from "./objects.ts";
 import { storageClassOf } from "./settings.ts";
 
 /** The claim to create. Undefined without `log-files`, and with an existing claim. */
@@ -30,7 +30,7 @@ export function logClaimObjects(owner: string, layout: Layout): readonly Kuberne
   };
   return [
     object("PersistentVolumeClaim", truncateName(owner, "-logs"), layout, {
-      annotations: neverPruned,
+      annotations: keptAnnotations(layout),
       spec,
     }),
   ];

@@ -1,4 +1,5 @@
 /** Helpers that create Kubernetes objects with valid names and labels. */
+import { gitOpsOf } from "../../model/gitops.ts";
 import { markObject, ownerKey } from "../../model/owner-mark.ts";
 import type { Yaml } from "../artifact.ts";
 import type { Layout } from "./layout.ts";
@@ -48,6 +49,12 @@ export const neverPruned = {
   "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
   "kustomize.toolkit.fluxcd.io/prune": "disabled",
 };
+
+/** Returns the annotations of an object that stays when it leaves the files. Argo CD would then report OutOfSync. */
+export function keptAnnotations({ deployment, target }: Layout): Readonly<Record<string, string>> {
+  if (gitOpsOf(deployment, target)?.tool !== "argo-cd") return neverPruned;
+  return { ...neverPruned, "argocd.argoproj.io/compare-options": "IgnoreExtraneous" };
+}
 
 /** Annotations with which each tool deletes a Job and creates it again, because Kubernetes cannot change one. */
 export const replacedWhenChanged = {

@@ -28,7 +28,7 @@ import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
 import { type ChartClaim, chartClaimsOf, isKeptByHelm, syncOptionsOf } from "./claims.ts";
 import { editsOfObject, type ObjectEdits } from "./edits.ts";
-import { findChangedJobs, withoutStepOfTool } from "./syncing.ts";
+import { findChangedJobs, warnAboutSwitch, withoutStepOfTool } from "./syncing.ts";
 
 /** A comparison, with the old and the new version of the tool's object: a HelmRelease or an Application. */
 interface ComparedRelease extends Comparison {
@@ -52,7 +52,11 @@ export function withGitOpsEffects(
     ...helmChanges.map((change) => withoutStepOfTool(change, comparison)),
   ];
   if (old === undefined || now === undefined)
-    return { changes: synced, warnings: [], unexplained: [] };
+    return {
+      changes: synced,
+      warnings: warnAboutSwitch([earlier, later], comparison),
+      unexplained: [],
+    };
   const release = { ...comparison, old, now };
   const edits = editsOfObject(old, now, "chart");
   const isSameToolAndServer = serverOf(old) === serverOf(now) && kindOf(old) === kindOf(now);

@@ -76,3 +76,14 @@ export function findChangedJobs(
     }),
   ];
 }
+
+/** Kustomize adds empty lines to folded texts, such as the start scripts in Pulsar's chart. */
+export function warnAboutSwitch(
+  [earlier, later]: readonly (Installation | undefined)[],
+  { after }: Comparison,
+): readonly string[] {
+  const isSwitch = earlier?.object && isArgo(earlier.object) && !later && gitOpsToolIn(after.files);
+  return isSwitch && after.workloads.some(({ product }) => product === "pulsar")
+    ? ["Pulsar restarts once, because Kustomize adds empty lines to its start scripts"]
+    : [];
+}
