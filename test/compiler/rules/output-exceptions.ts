@@ -13,13 +13,7 @@ export const exceptions = [
     because: "`build` refuses several servers of SeaweedFS, so no such output is ever written",
   },
   {
-    codes: [
-      "duplicate-host-port",
-      "unreachable-port",
-      "exposed-metrics",
-      "exposed-store",
-      "exposed-console",
-    ],
+    codes: ["unreachable-port", "exposed-metrics", "exposed-store", "exposed-console"],
     targets: kubernetes,
     because: "`expose` makes a Service inside Kubernetes, and publishes no port of a host",
   },

@@ -81,7 +81,7 @@ function entriesOf(resolved, target) {
   const objects = others.flatMap(({ documents = [] }) => documents.map(plain));
   const entries = [
     ...leavesIn(main.documents[0]).map(({ path, value }) => [path.join("."), value]),
-    ...objects.map((one) => [`${one.kind} ${one.metadata.name}`, one]),
+    ...objects.map((one) => [`${one.kind} ${one.metadata?.name}`, one]),
     ["patches", main.header.filter((line) => line.startsWith("Then:"))],
     ["place", main.header.filter((line) => line.startsWith("milvusc:place"))],
   ];

@@ -45,7 +45,7 @@ const lostKeys = [
   [/kafka«/, /\.transactionStateLog/, "Milvus uses no transactions"],
   [
     otherStore,
-    /\.(?:resources|components(?=\.\w+$)|podMonitor|pdb|affinity|ingress)\.|\.configData\.(?!managedLedger)|\.(?:gracePeriod|restartPods\w+|service\.type|(?:proxy|autorecovery)\.replicaCount|accessKey|secretKey|existingSecret|useIAM)$/,
+    /\.(?:resources|components(?=\.\w+$)|podMonitor|pdb|affinity|ingress|DeploymentUpdate)\.|\.configData\.(?!managedLedger)|\.(?:gracePeriod|restartPods\w+|service\.type|(?:proxy|autorecovery)\.replicaCount|accessKey|secretKey|existingSecret|useIAM)$/,
     "another store comes with the chart's tuning, not ours",
   ],
   [
