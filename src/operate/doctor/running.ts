@@ -14,6 +14,7 @@ import { reader } from "../../review/readers/compose/reader.ts";
 import { type Environment, interpolate } from "../../review/readers/compose/variables.ts";
 import { environmentOf } from "./files.ts";
 import type { Container, Observations } from "./observations.ts";
+import { identityOf } from "./system.ts";
 
 type Fields = Record<string, unknown>;
 
@@ -118,6 +119,8 @@ function processOf(
     differs(own.restart ?? "no", policy, (one) => one.replace(/:.*/, ""))
   )
     patch.restart = policy;
+  // By this, the reader knows a task that the files no longer have from a server with the same image.
+  if (workload === undefined && identityOf(container).role === "task") patch.restart = "no";
   const labels = Object.entries(container.labels ?? {});
   if (labels.some(([name, value]) => differs(fieldsOf(own.labels)[name], value)))
     patch.labels = { ...fieldsOf(own.labels), ...container.labels };

@@ -188,6 +188,7 @@ export class Docker {
           Cmd: command,
           Env: Object.entries(environment).map((pair) => pair.join("=")),
         },
+        ...(name.endsWith("-owner") && { State: { Status: "exited", ExitCode: 0 } }),
         HostConfig: {
           Memory: amount * 2 ** (unit === "g" ? 30 : 20),
           RestartPolicy: { Name: service.restart },

@@ -83,6 +83,12 @@ test.each([
   );
 });
 
+test("a program that only inherits the name of the project stands beside ours", () => {
+  fs.writeFileSync(`${top}/shop/prod/live.mvs`, "cluster live standalone extends base <>");
+  const recorded = { ...open("shop/prod/live.mvs").describe([]), cluster: "live" };
+  expect(open("shop/staging", written).refuseNamesake([], recorded)).toHaveLength(1);
+});
+
 test("a repository that had no commit at the first `apply` may be renamed", () => {
   execFileSync("git", ["init", "-q", "young"], { cwd: top, env });
   const recorded = open("young").describe([]);

@@ -238,6 +238,19 @@ test("in doubt, an older Milvus that has crashed does not overrule the record", 
   expect(await verdict(world)).toBe("older-milvus");
 });
 
+test("in doubt, the task that a newer Milvus has left counts, and is no second Milvus", async () => {
+  const world = await installed(program("compose"));
+  const newer = await installed(program("compose", "", { version: "3.0.6" }));
+  world.docker.containers = newer.docker.containers;
+  world.docker.remove(world.docker.named("shop-standalone-1"));
+
+  expect(await verdict(world, program("compose"))).toBe("older-milvus");
+  expect((await world.apply()).errors).toMatch(/shop-standalone-owner-1\s+has\s+3.0.6/);
+
+  expect((await world.destroy(["--yes"])).exit).toBe(0);
+  expect(await verdict(world)).toBe("older-milvus");
+});
+
 test("`allow foreign-project` takes a cluster over once", async () => {
   const world = await installed(program("compose"));
   const apply = async (file, statements = "") => {
@@ -257,6 +270,25 @@ test("`allow foreign-project` takes a cluster over once", async () => {
   expect(await apply("b.mvs", 'allow foreign-project "second"')).toBe("");
   expect(await apply("a.mvs", 'allow foreign-project "first"')).toBe("foreign-project");
 });
+
+test.each(["runs", "is stopped"])(
+  "a child that inherits the project does not take over its parent, which %s",
+  async (state) => {
+    const parent = program("compose", "", { block: "project shop" });
+    const child = 'cluster test standalone extends shop < target compose { out "test" } >';
+    const world = await installed(parent);
+    if (state === "is stopped") stop(world);
+
+    world.edit(parent + child);
+    for (const command of ["apply", "destroy"]) {
+      const { errors } = await world[command](["--cluster", "test", "--yes"]);
+      expect(errors).toContain("code: foreign-project");
+    }
+
+    const renamed = parent.replace("cluster shop", "cluster store");
+    expect(await verdict(world, renamed)).toBe("");
+  },
+);
 
 test("`allow manual-step` confirms one password", async () => {
   const world = await installed(program("compose"));

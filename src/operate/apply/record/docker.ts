@@ -6,9 +6,12 @@
 import type { Host } from "../../../base/host/host.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { dockerLabelsOf } from "../../../compiler/model/target-settings.ts";
+import { identify } from "../../../compiler/read/cluster/commands.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
+import { known } from "../../../compiler/read/value.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
 import { isMilvus } from "../../doctor/collect/survey.ts";
+import type { Container } from "../../doctor/observations.ts";
 import { absolutePath } from "../../doctor/running.ts";
 import { runsOn } from "../../running/docker/info.ts";
 import { isOneOff, projectLabel, type Volume } from "../../running/docker/objects.ts";
@@ -45,24 +48,25 @@ export class ProjectRecords implements Records {
   async survey(): Promise<Survey> {
     const { engine, name } = this.#project;
     const ignored = findIgnoredProject(this.#project, this.#checkouts);
-    const listMilvus = async (project: string) =>
-      (await engine.containers(`${projectLabel}=${project}`)).filter(
-        (raw) => isMilvus(raw) && !isOneOff(raw),
-      );
-    const [{ names, records, moves }, containers, ofIgnored] = await Promise.all([
+    const listContainers = async (project: string) =>
+      (await engine.containers(`${projectLabel}=${project}`)).filter((raw) => !isOneOff(raw));
+    const [{ names, records, moves }, ofProject, ofIgnored] = await Promise.all([
       this.#readVolumes(),
-      listMilvus(name),
-      ignored === undefined ? [] : listMilvus(ignored),
+      listContainers(name),
+      ignored === undefined ? [] : listContainers(ignored),
     ]);
+    const containers = ofProject.filter(isMilvus);
 
     const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
     const holder = volume && this.#describe(volume);
     const record =
       holder && this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder));
+    const owner = record?.checkout && { ...record.checkout, cluster: record.cluster.name };
     const isForeign = volume !== undefined && !this.#isOwn(volume);
     const moved = moves.flatMap((move) => this.#readLocation(move) ?? []);
     const unmoved = names.filter((other) => !moved.includes(other));
     const roles = containers.map((raw) => containerOf(raw));
+    const tasks = ofProject.map((raw) => containerOf(raw)).filter(isOwnerTask);
     return {
       ...withoutOutdated(record),
       holder,
@@ -76,10 +80,10 @@ export class ProjectRecords implements Records {
       isReady: roles.some(
         ({ state, health = "healthy" }) => state === "running" && health === "healthy",
       ),
-      tags: roles.map((role) => ({
-        tag: releaseOf(role.image),
+      tags: [...roles, ...tasks].map((container) => ({
+        tag: releaseOf(container.image),
         source: "container",
-        title: `the container ${role.name}`,
+        title: `the container ${container.name}`,
       })),
       find: ({ kind, source }) => {
         const exists = kind === "folder" ? this.#hasFiles(source) : names.includes(source);
@@ -90,10 +94,7 @@ export class ProjectRecords implements Records {
         isLocal: sharesFiles(this.#project),
         describe: () => this.#checkouts.describe(containers),
         refuseNamesake: (hasData) =>
-          this.#checkouts.refuseNamesake(
-            containers,
-            hasData && !isForeign ? record?.checkout : undefined,
-          ),
+          this.#checkouts.refuseNamesake(containers, hasData && !isForeign ? owner : undefined),
         refuseRename: () => {
           const others = this.#selectFilled(records, unmoved);
           const hasOwnData = others.some(({ cluster }) => cluster.place.project === name);
@@ -103,7 +104,7 @@ export class ProjectRecords implements Records {
           const surroundings = {
             volumes: unmoved,
             records: others,
-            hasIgnoredMilvus: ofIgnored.length > 0,
+            hasIgnoredMilvus: ofIgnored.some(isMilvus),
           };
           return refuseRename(this.#project, this.#checkouts, surroundings);
         },
@@ -237,6 +238,12 @@ export function resolveFolder(project: Project, written: string): string {
   while (!machine.statusOf(existing) && paths.dirname(existing) !== existing)
     existing = paths.dirname(existing);
   return withSlashes(paths.join(machine.realPath(existing), paths.relative(existing, path)));
+}
+
+/** `standalone-owner` has the image of its role, and stays if somebody removes only that role's container. */
+function isOwnerTask({ service, image }: Container): boolean {
+  const { product } = identify(service, { image: known(image), command: [] });
+  return product === "milvus" && /-owner(?:-\d+)?$/.test(service);
 }
 
 /** The views spell a path of Windows as `C:/shop`. */

@@ -1,6 +1,6 @@
 /**
  * Tells another checkout of a program from a "namesake": another program with the same Compose project. Two programs
- * differ if they are in unrelated repositories, or stand side by side in one.
+ * differ if they are in unrelated repositories, or stand side by side in one. So do two clusters of one file.
  */
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
@@ -14,7 +14,10 @@ import type { Refusal } from "../installer.ts";
 import type { Checkout } from "./format.ts";
 import { findTop, hadOtherRepository, readMarks, searchedCommits } from "./marks.ts";
 
-type ProgramPath = Pick<Checkout, "folder" | "program">;
+/** Who has started a project: a checkout, and the name of the cluster in its program. */
+export type Owner = Checkout & { readonly cluster?: string | undefined };
+
+type ProgramPath = Pick<Owner, "folder" | "program" | "cluster">;
 
 export class Checkouts {
   /** The folder of the program. */
@@ -55,7 +58,7 @@ export class Checkouts {
   /** Returns a refusal if another program has started Milvus' containers, or is recorded for data that exists. */
   refuseNamesake(
     containers: readonly Inspected[],
-    recorded: Checkout | undefined,
+    recorded: Owner | undefined,
   ): readonly Refusal[] {
     const [namesake] = this.#listOwners(containers, recorded).flatMap(
       (owner) => this.nameIfOther(owner) ?? [],
@@ -75,7 +78,7 @@ export class Checkouts {
   }
 
   /** Returns the program of this checkout as a message names it, unless that is our program. */
-  nameIfOther(checkout: Checkout): string | undefined {
+  nameIfOther(checkout: Owner): string | undefined {
     const host = this.#host;
     const owner = { ...checkout, folder: this.#realPath(checkout.folder) };
     const { folder, program, marks } = owner;
@@ -104,8 +107,8 @@ export class Checkouts {
     const [ourTop, theirTop] = [findTop(host, this.folder, ours), findTop(host, folder, theirs)];
     if (ourTop === undefined || theirTop === undefined) return undefined;
     return this.#nameIfBeside({
+      ...owner,
       folder: host.paths.join(ourTop, host.paths.relative(theirTop, folder)),
-      program,
     });
   }
 
@@ -114,13 +117,14 @@ export class Checkouts {
   }
 
   /** A program that has moved leaves no file behind that names its cluster or its project. */
-  #nameIfBeside({ folder, program }: ProgramPath): string | undefined {
+  #nameIfBeside({ folder, program, cluster }: ProgramPath): string | undefined {
     const host = this.#host;
-    const isOurs = folder === this.folder && (program ?? this.#program) === this.#program;
-    if (isOurs || host.kindFollowingLinks(folder) !== "directory") return undefined;
+    const isOurFile = folder === this.folder && (program ?? this.#program) === this.#program;
+    if (isOurFile) return this.#nameIfSibling(cluster);
+    if (host.kindFollowingLinks(folder) !== "directory") return undefined;
 
     const { name, built } = this.#project;
-    const names = [name, built.resolved.deployment.name];
+    const names = [name, built.resolved.deployment.name, cluster];
     const files = program ? [program] : host.list(folder).filter((file) => file.endsWith(".mvs"));
     const path = files
       .map((file) => host.paths.join(folder, file))
@@ -132,11 +136,19 @@ export class Checkouts {
     return path && `another program, ${path}`;
   }
 
+  /** A child inherits `project`. A cluster that was only renamed is no longer in the file. */
+  #nameIfSibling(cluster: string | undefined): string | undefined {
+    if (cluster === undefined || cluster === this.#project.built.resolved.deployment.name)
+      return undefined;
+
+    const text = contentOf(this.#host, this.#host.paths.join(this.folder, this.#program)) ?? "";
+    const headers = text.matchAll(/(?:^|>)\s*cluster\s+([\w-]+)/gm);
+    const isDeclared = [...headers].some(([, name]) => name === cluster);
+    return isDeclared ? `the cluster ${cluster} of this program` : undefined;
+  }
+
   /** Compose keeps the old folder in the labels of an unchanged container, so the record speaks for those it knows. */
-  #listOwners(
-    containers: readonly Inspected[],
-    recorded: Checkout | undefined,
-  ): readonly Checkout[] {
+  #listOwners(containers: readonly Inspected[], recorded: Owner | undefined): readonly Owner[] {
     const { paths, folder: here } = this.#project;
     const isRecorded = (origin: string): boolean =>
       recorded !== undefined &&
@@ -176,7 +188,7 @@ export class Checkouts {
       if (stamp?.path === undefined) continue;
 
       const path = paths.resolve(file.slice(0, -stamp.path.length), stamp.source);
-      return { folder: paths.dirname(path), program: paths.basename(path) };
+      return { folder: paths.dirname(path), program: paths.basename(path), cluster: stamp.cluster };
     }
     return undefined;
   }
