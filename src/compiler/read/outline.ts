@@ -132,7 +132,9 @@ class Scanner {
     }
     // The dash of a list may stand directly below its key.
     const depth = /^\s*-(?:\s|$)/.test(line) ? indent + 0.5 : indent;
-    const isClosed = ({ bracket, indent: own }: Level) => (bracket ? own > depth : own >= depth);
+    // A template may leave a bracket open. Code never does, and its indentation means nothing.
+    const isClosed = ({ bracket, indent: own }: Level) =>
+      bracket ? own > depth && this.#comment !== undefined : own >= depth;
     while (isClosed(this.#top)) this.#levels.pop();
     for (let column = indent; column < line.length; ) {
       column = this.#token(line, start, column);

@@ -25,6 +25,7 @@ describe.each(["\n", "\r\n", " \n"])("with the line end %j", (end) => {
     `description = "a \\" /* b"\n  ${bucket}`,
     `description = "\${join(" /* ", [for a in { b = "}" } : a])} /*"\n  ${bucket}`,
     `description = "$\${ /*"\n  ${bucket}`,
+    `set {\n name = "ingress.path"\n value = "/*"\n }\n${bucket}`,
     `# serves /*\n  ${bucket}`,
     `// serves /*\n  ${bucket}`,
     'values = ["minio: # the store\\n  bucketName: photos"]',
