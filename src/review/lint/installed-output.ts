@@ -2,13 +2,17 @@
 
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Load } from "../../base/text/source.ts";
 import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
+import { fileBeside } from "../../compiler/read/find/charts.ts";
 import type { FoundDeployment, WholeRelease } from "../../compiler/read/find/found.ts";
 import { isGenerated } from "../../compiler/read/find/signs.ts";
 import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
+import { objectsIn, ofKind } from "../../compiler/read/kubernetes/objects.ts";
 import { bodyOf } from "../../compiler/read/kubernetes/tool-object.ts";
-import { entriesAt, get, type YamlNode } from "../../compiler/read/node.ts";
+import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../compiler/read/node.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
 import { fileCodes } from "./diagnostics.ts";
 
 /** What the tool's file repeats of the program. `setting` is the word in `target helm`. */
@@ -22,11 +26,10 @@ interface Copy {
 
 const placeholder = /\{\{|\$\{/;
 
-export function checkInstalledOutput({
-  release,
-  whole,
-  sources: [source],
-}: FoundDeployment): readonly Diagnostic[] {
+export function checkInstalledOutput(
+  { release, whole, sources: [source] }: FoundDeployment,
+  load: Load | undefined,
+): readonly Diagnostic[] {
   if (!release?.installation || !whole?.emitted || isGenerated(source)) return [];
   const output = whole.reader.read([whole.emitted], {}).value;
   if (output === undefined) return [];
@@ -35,7 +38,11 @@ export function checkInstalledOutput({
   const report = createReport(fileCodes, log.add);
   const file = whole.emitted.source.name;
 
-  for (const { setting, text, node, isCertain } of listCopies(release.installation, whole)) {
+  const copies = [
+    findChartCopy(release.installation, load),
+    ...listPlaceCopies(release.installation, whole),
+  ];
+  for (const { setting, text, node, isCertain } of copies) {
     const built = resolvedOf(setting === "chart" ? output.chart : output.place[setting]);
     if (text === undefined || built === undefined || text === built || placeholder.test(text))
       continue;
@@ -68,26 +75,54 @@ export function checkInstalledOutput({
   return log.diagnostics;
 }
 
-function listCopies(
-  { node, object, place, version }: Installation,
+function findChartCopy({ node, version }: Installation, load: Load | undefined): Copy {
+  const referenced = findReferencedVersion(get(node, "chartRef"), load);
+  const chart = (textAt(referenced) ?? version).replace(/^(?:milvus-|[v=])(?=\d)/, "");
+  const isExact = /^\d+\.\d+\.\d+$/.test(chart);
+  // For a chart in Git or behind `chartRef`, only a tag tells the version.
+  const isElsewhere = !isExact && !referenced && (get(node, "path") ?? get(node, "chartRef"));
+
+  return {
+    setting: "chart",
+    text: isElsewhere ? undefined : chart || "*",
+    node:
+      referenced ??
+      get(node, "targetRevision") ??
+      get(node, "chart", "spec", "version") ??
+      get(node, "version"),
+    isCertain: isExact,
+  };
+}
+
+/** Looks for the OCIRepository or HelmChart in the release's file, and in those of the kustomization beside it. */
+function findReferencedVersion(
+  reference: YamlNode | undefined,
+  load: Load | undefined,
+): YamlNode | undefined {
+  if (reference === undefined) return undefined;
+
+  const { source } = reference.at;
+  const kustomization = fileBeside(source, "kustomization.yaml", load)?.documents[0];
+  const files = [
+    loadYaml(source).value,
+    ...itemsAt(kustomization, "resources").map(({ value }) =>
+      fileBeside(source, String(value), load),
+    ),
+  ].filter((file) => file !== undefined);
+  const object = ofKind(objectsIn(files), textAt(reference, "kind") ?? "").find(
+    (one) => textAt(one, "metadata", "name") === textAt(reference, "name"),
+  );
+
+  const spec = get(object, "spec");
+  return get(spec, "ref", "semver") ?? get(spec, "ref", "tag") ?? get(spec, "version");
+}
+
+function listPlaceCopies(
+  { node, object, place }: Installation,
   { given }: WholeRelease,
 ): readonly Copy[] {
   const body = object && bodyOf(object);
-  const chart = version.replace(/^(?:milvus-|[v=])(?=\d)/, "");
-  const isExact = /^\d+\.\d+\.\d+$/.test(chart);
-  // For a chart in Git or behind `chartRef`, only a tag tells the version.
-  const isElsewhere = !isExact && (get(node, "path") ?? get(node, "chartRef")) !== undefined;
-
   return [
-    {
-      setting: "chart",
-      text: isElsewhere ? undefined : chart || "*",
-      node:
-        get(node, "targetRevision") ??
-        get(node, "chart", "spec", "version") ??
-        get(node, "version"),
-      isCertain: isExact,
-    },
     {
       setting: "release",
       text: place.release,

@@ -81,7 +81,7 @@ export async function lintGroups(
     const result = lintDeployment(found, run);
     return {
       ...result,
-      diagnostics: [...result.diagnostics, ...checkInstalledOutput(found)],
+      diagnostics: [...result.diagnostics, ...checkInstalledOutput(found, plan.load)],
       found,
     };
   });
