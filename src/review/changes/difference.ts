@@ -8,7 +8,6 @@
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
@@ -26,6 +25,7 @@ import {
   sourcesOf,
   withoutFiles,
 } from "./files/snapshot.ts";
+import { canApply } from "./installers.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank, ranks } from "./kind.ts";
 import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
@@ -198,8 +198,8 @@ async function compareCluster(
       : await risksOfRelease([before, old.value], [after, now.value]);
   const unexplained = applied.unexplained.map(unexplainedChange);
   const ofChart = unseenChartChange([before, old.value], [after, now.value]);
-  const canApply = isBuiltOnBothSides && !gitOpsToolIn(now.value.files);
-  const ranked = canApply ? applied.changes.map(withHintAtApply) : applied.changes;
+  const offersApply = isBuiltOnBothSides && canApply(now.value);
+  const ranked = offersApply ? applied.changes.map(withHintAtApply) : applied.changes;
   const changes = [...risks, ...unexplained, ...ranked, ...ofChart].toSorted(
     (first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank),
   );

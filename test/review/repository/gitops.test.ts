@@ -1,6 +1,6 @@
 /** `build`, `check` and `diff` in a repository whose output Argo CD or Flux installs. */
 import { describe, expect, test, vi } from "vitest";
-import { parseAllDocuments } from "yaml";
+import { parseAllDocuments, stringify } from "yaml";
 import {
   application,
   createProject,
@@ -150,6 +150,32 @@ test.each([
   expect(report).toContain(finding);
 });
 
+test.each([
+  ["OCIRepository", "ref: { tag: VERSION }", "release.yaml"],
+  ["OCIRepository", "ref: { semver: VERSION }", "chart.yaml"],
+  ["HelmChart", "chart: milvus, version: VERSION", "chart.yaml"],
+])("check follows `chartRef` to an %s with `%s` in %s", async (kind, spec, file) => {
+  const { chart, ...rest } = helmRelease.spec;
+  const ownRelease = { ...helmRelease, spec: { ...rest, chartRef: { kind, name: "milvus" } } };
+  const files = { "release.yaml": stringify(ownRelease), "chart.yaml": "" };
+  files[file] +=
+    `---\napiVersion: source.toolkit.fluxcd.io/v1\nkind: ${kind}\nmetadata: { name: milvus }\n` +
+    `spec: { ${spec.replace("VERSION", chart.spec.version)} }\n`;
+  const { milvusc, edit } = await createProject({
+    ...files,
+    "kustomization.yaml":
+      "resources: [release.yaml, chart.yaml]\n" +
+      "configMapGenerator: [{ name: prod-values, files: [deploy/prod/values.yaml] }]\n",
+    "cluster.mvs": programWith(""),
+  });
+  expect(await milvusc("check", "--all", ".")).not.toContain("mismatched-release");
+
+  edit(file, "5.0.19", "5.0.16");
+  expect(await milvusc("check", "--all", ".")).toMatch(
+    new RegExp(`^1 .*the chart is 5.0.16 here.*${file}`, "s"),
+  );
+});
+
 test("diff warns that the switch from `sources` restarts Pulsar", async () => {
   const { files, replacement } = handWritten.sources;
   const { writeAll, milvusc } = await createProject({
@@ -197,6 +223,22 @@ test.each(["k8s", "helm", "operator"])(
     expect(await milvusc("build")).toMatch(/create secret generic prod-minio.*commit and push\n$/s);
   },
 );
+
+test.each([
+  ["an upgrade", "milvus 2.6.26", "milvus 3.0.6"],
+  ["an upgrade that loses the queue", "milvus 2.5.27", "milvus 2.6.26"],
+  ["a downgrade", "milvus 3.0.6", "milvus 2.6.26"],
+  ["a larger disk", "storage etcd { disk 10Gi }", "storage etcd { disk 20Gi }"],
+  ["a smaller disk", "storage etcd { disk 20Gi }", "storage etcd { disk 10Gi }"],
+])("with `gitops`, no message about %s advises apply", async (_, before, after) => {
+  const { edit, milvusc } = await createProject({
+    "cluster.mvs": programWith("gitops argo-cd", before, "k8s"),
+  });
+  edit("cluster.mvs", before, after);
+  const report = await milvusc("diff", ".", "--against", "main", "--fail-on", "refused");
+  expect(report).toMatch(/^1 /);
+  expect(report + (await milvusc("build"))).not.toContain("milvusc apply");
+});
 
 test("CI stops an edit after which Argo CD would find no chart", async () => {
   const { edit, review } = await createProject({

@@ -7,6 +7,7 @@ import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import { type Disk, type Store, unreadClausesOf, type View } from "../../../compiler/read/view.ts";
+import { upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
@@ -147,7 +148,7 @@ const movedQueue = defineChange({
       // The default queue differs between release series.
       const upgrade = seriesUpgrade(comparison);
       const helpForProgram = upgrade
-        ? `${keep}. Then run \`milvusc apply --upgrade copy\`.`
+        ? `${keep}. Then run ${upgradeCommand(comparison.after)}.`
         : `${keep}, or ${otherwise}.`;
       return { ...stored, helpForProgram };
     }),
@@ -171,7 +172,7 @@ const movedVolume = defineChange({
     const [from, to] = [versionOf(before), versionOf(after)];
     // Another Milvus version can switch a store to a different chart, and so to a new volume.
     const isUpgrade = after.chart !== undefined && from !== to;
-    const helpForProgram = "`milvusc apply --upgrade copy` shows the edit that keeps the volume.";
+    const helpForProgram = `${upgradeCommand(after)} shows the edit that keeps the volume.`;
     const found = kept.flatMap((store) =>
       unusedDisks(store).map((disk): FoundChange => {
         const { product, disks } = store.after;

@@ -1,4 +1,5 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { settingOf, storeKinds, type View, type Workload } from "../../../compiler/read/view.ts";
@@ -10,8 +11,11 @@ import { claimedBytes, isSameResolved } from "../stores.ts";
 const mixedDataHelp =
   "Do not delete the object to force the change: old and new data would be mixed.";
 
-const growthHelp =
-  "Run `milvusc apply`, which resizes the PVCs while the pods run. For GitOps, see `milvusc explain disks`.";
+function chooseGrowthHelp({ files }: View): string {
+  return gitOpsToolIn(files)
+    ? "Merge first. Then resize the PVCs, and delete the StatefulSet without its pods: see `milvusc explain disks`."
+    : "Run `milvusc apply`, which resizes the PVCs while the pods run. For GitOps, see `milvusc explain disks`.";
+}
 
 const claimFieldsByKey = new Map<string | undefined, "size" | "class">([
   ["size", "size"],
@@ -81,7 +85,7 @@ function changedImmutableFields(
       {
         object: name,
         claimFields: changesOnlyClaims && !isStoreReplaced ? claimFields : undefined,
-        ...(onlyGrows && { helpForProgram: growthHelp }),
+        ...(onlyGrows && { helpForProgram: chooseGrowthHelp(after) }),
         message: changesOnlySize
           ? "the size of its PVCs cannot change in place"
           : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,

@@ -15,6 +15,7 @@ import { versionOf as versionOfImage } from "../../../compiler/read/cluster/clus
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
+import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameImage } from "../stores.ts";
@@ -57,11 +58,10 @@ function requiredStepBetween(old: string, now: string): string | undefined {
 const upgradeHelp =
   "Upgrade in steps. `milvusc apply --upgrade copy` shows the next edit: see `milvusc explain upgrades`.";
 
-/** `apply` cannot install a parent chart. */
 function chooseUpgradeHelp({ after }: Comparison, ofApply: string): string {
-  return after.hasParent
-    ? "`milvusc upgrade --to VERSION` prints the steps: see `milvusc explain scripts`."
-    : ofApply;
+  return canApply(after)
+    ? ofApply
+    : `${upgradeCommand(after)} prints the steps: see \`milvusc explain scripts\`.`;
 }
 
 /** Both versions, if Milvus goes to a later release series. */
@@ -95,7 +95,7 @@ const olderMilvus = defineChange({
   find: (comparison) =>
     findVersionChange(comparison, (old, now) => {
       if (isAtLeast(now, old)) return false;
-      const help = comparison.after.hasParent ? {} : { helpForProgram: downgradeHelp };
+      const help = canApply(comparison.after) ? { helpForProgram: downgradeHelp } : {};
       if (lineName(old) !== lineName(now)) return help;
       const change = formatChangeBetween(now, old);
       return change !== undefined && { ...help, why: `${change}, which ${now} may not read.` };

@@ -6,6 +6,7 @@
 
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
+import { canApply, upgradeCommand } from "../installers.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { seriesUpgrade } from "../kinds/versions.ts";
 import { type Comparison, checksData, overriddenProjectName } from "../pair.ts";
@@ -24,7 +25,7 @@ export function procedureFor(
 ): Step {
   const { before, after, changedStores, isOtherInstallation } = comparison;
   const queue = changedStores.find(({ kind }) => kind === "queue");
-  if (queue && seriesUpgrade(comparison)) return keepQueue(queue.before);
+  if (queue && seriesUpgrade(comparison)) return keepQueue(queue.before, comparison);
   const switching = queueSwitch(comparison, platform);
   if (switching !== undefined) return switching;
   const move = moveFor(comparison, rebuild, platform, oldPlatform);
@@ -61,7 +62,7 @@ export function moveFor(
   if (!isStep(move)) return move;
 
   const staysInPlace = before.target === after.target && before.folder === after.folder;
-  const worksWithApply = move.script !== undefined && staysInPlace && !after.hasParent;
+  const worksWithApply = move.script !== undefined && staysInPlace && canApply(after);
   return editsBeforeCopy(comparison) ?? { ...move, worksWithApply };
 }
 
@@ -70,12 +71,12 @@ export function isStep(move: Step | ProcedureObstacle): move is Step {
 }
 
 /** The new Milvus may have another default queue. */
-function keepQueue({ product }: Store): Step {
+function keepQueue({ product }: Store, { after }: Comparison): Step {
   return {
     title: "An upgrade must keep the queue:",
     commands: [
       `# 1. Keep ${product} in the program. If it was the default, name it in \`storage\`.`,
-      "# 2. Run `milvusc apply --upgrade copy`.",
+      `# 2. Run ${upgradeCommand(after)}.`,
     ],
   };
 }
@@ -93,7 +94,9 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
   if (!isSameResolved(before.milvus, after.milvus))
     return inSteps("An upgrade needs its own rollback.", [
       `Move the data with \`milvus ${before.milvus.text}\`.`,
-      "Change the version, and run `milvusc apply --upgrade copy`.",
+      canApply(after)
+        ? `Change the version, and run ${upgradeCommand(after)}.`
+        : `Run ${upgradeCommand(after)}.`,
     ]);
   const store = kept.find(
     (one) => !isSameResolved(one.before.identity, one.after.identity),

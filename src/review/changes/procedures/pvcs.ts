@@ -6,6 +6,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
+import { canApply } from "../installers.ts";
 import type { Change } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
@@ -103,7 +104,7 @@ export function pvcProcedure(
     .filter(({ name }) => replaced.some(({ workload }) => workload === name))
     .some((workload) => platform.whyNotRecreated?.(comparison.after, workload) !== undefined);
   const shortcut =
-    namesClass && !isFixed && !comparison.after.hasParent
+    namesClass && !isFixed && canApply(comparison.after)
       ? " If the PVCs have this class already, `milvusc apply` is enough."
       : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
