@@ -9,7 +9,7 @@ import { checkPasswordsOf } from "../guard/passwords.ts";
 import { refuseEmptyPipes } from "../repository/files/pipes.ts";
 import { Projects } from "../repository/files/projects.ts";
 import { Sources } from "../repository/files/sources.ts";
-import { checkWithComposeFiles } from "./compose-files.ts";
+import { checkWithComposeFiles, isReportedByProgram } from "./compose-files.ts";
 import { checkOutFolders, countOpenClusters } from "./programs.ts";
 import { type CheckRequest, emptyTally, type Tally } from "./run.ts";
 import { checkFolder, checkNamed } from "./search.ts";
@@ -95,13 +95,16 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
       compiled.clusters,
     );
   }
+
+  const isNews = (finding: Diagnostic): boolean =>
+    !isReportedByProgram(finding, compiled.clusters, ofPrograms);
   return {
     diagnostics: [
       ...ofPrograms,
-      ...outcomes.flatMap(({ diagnostics }) => diagnostics),
+      ...outcomes.flatMap(({ diagnostics }) => diagnostics).filter(isNews),
       ...ofProjects,
     ],
-    minor: outcomes.flatMap(({ minor }) => minor),
+    minor: outcomes.flatMap(({ minor }) => minor).filter(isNews),
     units: outcomes.flatMap(({ units }) => units),
     tally: { ...tally, programs: programs.length, excluded },
     fixStatus: compiled.fixStatus,

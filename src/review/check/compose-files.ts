@@ -1,6 +1,7 @@
 /** A quick look for the user's Compose files near a program. Most have none, and `check` then loads nothing more. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
+import type { Span } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
@@ -23,6 +24,29 @@ export async function checkWithComposeFiles(
 
   const { checkApplications } = await import("./applications.ts");
   return await checkApplications(host, candidates, root);
+}
+
+/**
+ * Whether a finding about a file that includes the output adds nothing to those of the programs. The emitted lines are
+ * their business: they have the `allow` statements, and nobody can edit these lines.
+ */
+export function isReportedByProgram(
+  { code, message, primary, labels }: Diagnostic,
+  clusters: readonly Resolved[],
+  ofPrograms: readonly Diagnostic[],
+): boolean {
+  if (clusters.length === 0) return false;
+
+  const isOutput = ({ source }: Span): boolean => {
+    const stamp = readStamp(source.text);
+    const names = clusters.map(({ deployment }) => deployment.name);
+    return stamp?.target === "compose" && names.includes(stamp.cluster);
+  };
+  const isRepeat = (other: Diagnostic): boolean =>
+    other.code === code &&
+    other.message === message &&
+    other.primary.source.name === primary.source.name;
+  return [primary, ...labels.map(({ span }) => span)].every(isOutput) || ofPrograms.some(isRepeat);
 }
 
 /** Looks in the output folder, or else in that of the program, and above it. */
