@@ -9,7 +9,10 @@ import { contentOf, isInside, topOf } from "../../review/repository/files/source
 import { writeAll } from "../write.ts";
 
 /** Adds each data folder to a .gitignore above it. In the folder itself, that file would count as data. */
-export function ignoreDataFolders(host: Host, { resolved, target, main }: NewFiles): void {
+export function ignoreDataFolders(
+  host: Host,
+  { resolved, target, main }: Omit<NewFiles, "states">,
+): void {
   const { resolve, dirname, relative, join } = host.paths;
   if (target !== "compose") return;
 

@@ -9,6 +9,7 @@ import { importFiles } from "../../review/import/import.ts";
 import type { EditedFile } from "../../review/import/importer.ts";
 import { type ImportResult, variantOf } from "../../review/import/plan.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
+import { ignoreDataFolders } from "../build/data-folders.ts";
 import { type Call, exitCodes, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { defaultName } from "../default-program.ts";
@@ -114,7 +115,7 @@ async function finish(
   imported: ImportResult,
 ): Promise<number> {
   const { host } = call;
-  const { program, adoption, files = [] } = imported;
+  const { program, adoption, built, files = [] } = imported;
   if (program === undefined) {
     await printReport(host, request, imported);
     return exitCodes.errors;
@@ -139,6 +140,10 @@ async function finish(
   const rest = request.plan.isBrief && !adoption ? aboutTheRest(file, imported) : "";
   const written = [aboutProgram(file, program), ...aboutEdit(files)].join(", ");
   host.writeError(`\n${rest}${written}\n${others.map(writtenLine).join("")}`);
+  if (built !== undefined) {
+    const main = host.paths.join(request.plan.paths?.folder ?? ".", built.folder, "compose.yaml");
+    ignoreDataFolders(host, { resolved: built.resolved, target: "compose", main });
+  }
   return exitCodes.success;
 }
 

@@ -53,6 +53,8 @@ export interface ImportResult extends Imported {
   readonly script?: Script;
   /** What an edit writes, other than the program. */
   readonly files?: readonly EditedFile[];
+  /** The cluster whose files an edit writes, and their subfolder. */
+  readonly built?: EditedProgram;
   /** Set if the program changes nothing. Its findings are then left to `check`. */
   readonly adoption?: { readonly ownFile: SourceFile | undefined };
 }

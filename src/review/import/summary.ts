@@ -1,12 +1,13 @@
 /** The report of a Compose import on one screen. It leaves out only what is known to be routine. */
 
 import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { itemsAt } from "../../compiler/read/node.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { accountsOf, rows } from "./accounts.ts";
 import { interfaceOf } from "./differences.ts";
 import type { Note } from "./draft.ts";
-import { type Difference, replacedWorkloads } from "./ledger.ts";
+import { type Difference, type Entry, replacedWorkloads } from "./ledger.ts";
 import { linesOf } from "./report.ts";
 
 /** The comparison of the stores has shown that these lead to the same data, and only the cluster reads them. */
@@ -16,8 +17,8 @@ const insideCluster = [
   /^--(?:data-dir|name|advertise-client-urls)$/,
 ];
 
-/** These have no effect, or stay in the old file. */
-const idleField = /^(?:version$|x-|expose |networks\..*\.external\b)/;
+/** These have no effect, stay in the old file, or have a line of their own. */
+const idleField = /^(?:version$|x-|expose |profiles |networks\..*\.external\b)/;
 
 function isRoutine({ before, after }: Difference): boolean {
   if (before?.covered ?? after?.covered) return true;
@@ -25,7 +26,18 @@ function isRoutine({ before, after }: Difference): boolean {
   const isInside = after !== undefined && insideCluster.some((name) => name.test(after.name));
   if (before === undefined) return isInside || after?.name === "stop_grace_period";
   if (after === undefined) return idleField.test(before.name);
-  return isInside || after.value.text === `docker.io/${before.value.text}`;
+  return (
+    isInside || after.value.text === `docker.io/${before.value.text}` || isSameToday(before, after)
+  );
+}
+
+/** Whether a variable has got today's port as its default, or Milvus takes its old login from the store's variable. */
+function isSameToday(before: Entry, after: Entry): boolean {
+  if (after.name.startsWith("ports "))
+    return after.value.text.replace(/:-\d+\}/, "}") === before.value.text;
+
+  const isLogin = /^minio\.(?:accessKeyID|secretAccessKey)$/.test(after.name);
+  return isLogin && currentText(after.value) === currentText(before.value);
 }
 
 export function summarizeStays(before: View, after: View): string[] {
@@ -72,7 +84,10 @@ export function summarizeChanges(
     ({ component, isTask }) => !isTask && !replaced.some((old) => old.component === component),
   );
 
+  const profiles = replaced.flatMap(({ node }) => itemsAt(node, "profiles"));
+
   const lists = Object.entries({
+    "Milvus now starts without its profile too": [...new Set(profiles.map(({ value }) => value))],
     "new memory limits": limits,
     "new services": added.map(({ name }) => name),
     "not in the program": left.map(({ name }) => name),

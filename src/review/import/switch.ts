@@ -51,7 +51,12 @@ export async function planSwitch(
   );
   const next = [`To switch:   ${forward}`, `To go back:  ${back}`, beforeGoingBack];
   const tasks = tasksBeside(edit, proven);
-  return { ...resultOf({ ...proven, tasks }, attempt, { next, edit }), files: edit.files };
+  const { resolved } = proven.program;
+  return {
+    ...resultOf({ ...proven, tasks }, attempt, { next, edit }),
+    files: edit.files,
+    ...(resolved && { built: { resolved, folder } }),
+  };
 }
 
 /** The emitted files take the place of the old ones. `obstacles` are known to prevent an edit. */
@@ -115,18 +120,21 @@ interface Ending {
 function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): ImportResult {
   const { before, after, program, folder } = proven;
   const { stays, changes, added, lost } = plan.isBrief ? briefLists(proven) : fullLists(proven);
+  // After an edit, no second import can show the rest.
+  const onOneScreen =
+    plan.isBrief && !ending.edit ? shortened : (lines: readonly string[]) => lines;
   const variables = folder === "." ? [] : folderVariablesOf(before);
 
   const report: Report = {
     stated: [...(plan.given.scripts?.keys() ?? [])],
     stays,
     changes: [
-      ...changes,
+      ...onOneScreen(changes),
       ...variables.map((name) => `a relative path in ${name} now starts at ${folder}/`),
       ...(ending.edit?.changes ?? []),
     ],
     added,
-    lost,
+    lost: onOneScreen(lost),
     tasks: [
       ...proven.tasks,
       ...movedClients(before),
@@ -161,8 +169,8 @@ function fullLists({ before, after, differences, omitted }: Proven): Lists {
 function briefLists({ before, after, differences, omitted, passwords }: Proven): Lists {
   return {
     stays: summarizeStays(before, after),
-    changes: shortened(summarizeChanges([before, after], differences, passwords)),
+    changes: summarizeChanges([before, after], differences, passwords),
     added: [],
-    lost: shortened(summarizeLosses(differences, omitted)),
+    lost: summarizeLosses(differences, omitted),
   };
 }

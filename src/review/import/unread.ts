@@ -118,10 +118,10 @@ function cureOf(
     return { help: "Import a copy that names the built image.", kind: "script", workload };
   }
   if (cause?.subject === "volumes_from") return { help: "Write the mounts in `volumes`." };
-  return {
-    help: "Write the value out, as it is when Milvus runs.",
-    kind: cause?.kind === "field" || hasVariable(at) ? "unresolved" : undefined,
-  };
+
+  const help = "Write the value out, as it is when Milvus runs.";
+  if (hasVariable(at)) return { help: `${help} Or set its variable in .env.`, kind: "unresolved" };
+  return { help, kind: cause?.kind === "field" ? "unresolved" : undefined };
 }
 
 function hasVariable(at: Span | undefined): boolean {

@@ -66,7 +66,7 @@ test("written passwords go into a file that Git ignores, and nowhere else", asyn
   expect(holders.sort()).toEqual([`${main}.before-import`, "milvus/.env"]);
   expect(files["milvus/.env"]).toContain("MILVUS_MINIO_SECRET_KEY='hunter2$key'\n");
   expect(files["milvus/.gitignore"]).toBe("/.env\n");
-  expect(files[".gitignore"]).toBe("/*.before-import*\n");
+  expect(files[".gitignore"]).toContain("/*.before-import*\n");
   expect(errors).not.toContain("hunter2");
 });
 
@@ -98,7 +98,11 @@ test.each([
   ["keeps /etcd inside the container", standalone({ etcd: { volumes: [] } }), {}],
   ["querynode4 and querynode5 would be renamed", distributed(), {}],
   ["DATA has a relative path", standalone(), { ".env": "DATA=./data" }],
-  ["defines the anchor &data", `${standalone().replace("volumes:", "$& &data")}x-a: *data\n`, {}],
+  [
+    "yml:2: a service of Milvus defines the anchor &data",
+    `${standalone().replace("etcd:", "$& &data")}x-a: *data\n`,
+    {},
+  ],
   ["would change the service copy", standalone({ copy: { extends: "minio", image: "a" } }), {}],
   [
     "network default has options",
@@ -204,6 +208,57 @@ test.each([
   const built = await run("build", plain.files);
   expect(built.errors).toContain("switch to them with `milvusc import --in-place`");
   expect((await inPlace(built.files)).files[main]).toContain("include: [milvus/compose.yaml]");
+});
+
+test("the data folders are kept out of Git", async () => {
+  const { files } = await inPlace({ [main]: standalone({ app }) });
+  expect(files[".gitignore"]).toContain("/volumes/etcd/\n");
+});
+
+test("an unset variable leads to .env, and then to the same import", async () => {
+  const environment = { ETCD_ENDPOINTS: "etcd:2379", MINIO_ADDRESS: variable("OBJECTS") };
+  const files = { [main]: standalone({ app, milvus: { environment } }) };
+  const report = await refused(files, "--in-place");
+  expect(report).toContain("set its variable in .env");
+
+  const again = /milvusc (import .*)/.exec(report)[1];
+  const ran = await run(again, { ...files, ".env": "OBJECTS=minio:9000" });
+  expect(ran.files[main]).toContain("include: [milvus/compose.yaml]");
+});
+
+test("after the copy of unsaved data, the printed import edits a file of any name", async () => {
+  const files = { "dev.yml": standalone({ app, etcd: { volumes: [] } }) };
+  const { errors } = await milvusc(["import", "dev.yml", "--in-place"], { files });
+  const mounts = {
+    "data-mounts.yaml": 'services: \n  etcd: {volumes: ["./copied-data/etcd:/etcd"]}\n',
+  };
+
+  const ran = await run(/milvusc (import .*)/.exec(errors)[1], { ...files, ...mounts });
+  expect(ran.files["dev.mvs"]).toContain('data etcd "../copied-data/etcd"');
+});
+
+test("the report says that a profile is gone, and nothing of a port that stays", async () => {
+  const profiles = ["vectors"];
+  const milvus = { profiles, ports: [`${variable("PORT")}:19530`] };
+  const text = standalone({ etcd: { profiles }, minio: { profiles }, milvus });
+  const { errors } = await inPlace({ [main]: text, ".env": "PORT=19531" });
+
+  expect(errors).toContain("Milvus now starts without its profile too: vectors");
+  expect(errors).not.toContain("PORT");
+});
+
+test("the report of an edit names each loss, because no second import can", async () => {
+  const sysctls = Object.fromEntries(
+    Array.from({ length: 30 }, (_, index) => [`net.core.setting_${index}`, 1]),
+  );
+  const { errors } = await inPlace({ [main]: standalone({ milvus: { sysctls } }) });
+  expect(errors).toContain("setting_29 of milvus");
+});
+
+test("with --all, check does not repeat the findings of the program in its output", async () => {
+  const { files } = await inPlace({ [main]: application });
+  const codesOf = async (command) => (await run(command, files)).errors.match(/^\w+\[.*?\]/gm);
+  expect(await codesOf("check --all")).toEqual(await codesOf("check"));
 });
 
 test("a distributed cluster with one service for each role keeps its names", async () => {

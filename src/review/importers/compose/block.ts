@@ -146,7 +146,7 @@ function dataArgumentOf(
   // The commands of the switch verify that a volume of this name exists.
   const name = kind === "volume" ? nameArgument(draft, source) : undefined;
   if (name !== undefined) return { argument: name };
-  const help = "Import the output of `docker compose config`, which has the values of variables.";
+  const help = "Write the path out, or let one variable stand at its start.";
   draft.obstacles.push({
     what: `a program cannot name ${source.text}`,
     span: at,

@@ -11,6 +11,9 @@ import { indented } from "../../changes/shell.ts";
 import { lockCommands } from "./handover-script.ts";
 
 export const copyFolder = "copied-data";
+
+/** Begins the name of the file that mounts the copies, if that cannot be an override file. */
+export const mountsFileStem = "data-mounts";
 const milvusFolder = "/var/lib/milvus";
 
 export interface Copy {

@@ -6,7 +6,7 @@ import type { Step } from "../../changes/step.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import type { OldFiles, Workaround } from "../../import/importer.ts";
 import { configCommand, repeatOptions } from "./again.ts";
-import { type Copy, copyCommands, copyFolder, copyOf } from "./copy-out.ts";
+import { type Copy, copyCommands, copyFolder, copyOf, mountsFileStem } from "./copy-out.ts";
 import { composeOf, oldFiles } from "./handover.ts";
 
 export function workaround(
@@ -33,12 +33,15 @@ export function workaround(
       .flatMap((one) => copyFor(one) ?? [])
       .map((one) => [one.service, one]),
   );
+  // The output of `docker compose config` is no file to edit.
+  const needsConfig = !files.isInPlace && obstacles.some(({ kind }) => kind === "unresolved");
   const helpFor = (one: Obstacle): string | undefined => {
     if (one.kind === "script") return scriptHelp(one.workload ?? "", isExternal(one));
     if (isExternal(one))
       return `With --external, ${one.workload} stays in your file, and Milvus goes on using it.`;
     if (copies.has(one.workload ?? "")) return "Copy it to a folder with the commands below.";
-    if (one.kind === "unresolved") return "Let Compose fill in the values, with the command below.";
+    if (one.kind === "unresolved")
+      return needsConfig ? "Let Compose fill in the values, with the command below." : one.help;
     return one.kind === "version" ? one.help : undefined;
   };
   const has = (kind: Obstacle["kind"]): boolean => obstacles.some((one) => one.kind === kind);
@@ -55,7 +58,7 @@ export function workaround(
     ),
     `--out ${pathWord(files.program)}`,
   ].join(" ");
-  const flag = files.isInPlace && !has("unresolved") ? " --in-place" : "";
+  const flag = files.isInPlace ? " --in-place" : "";
   const importing = (names: readonly string[]): string =>
     `milvusc import ${names.map(pathWord).join(" ")} ${options}${flag}`;
 
@@ -73,14 +76,14 @@ export function workaround(
     const title = `To copy the data out of the containers to ${copyFolder}/ (Milvus is down meanwhile${advice})`;
     steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
     again = [importing([...old, file])];
-  } else if (has("unresolved")) {
+  } else if (needsConfig) {
     const config = configCommand(view, compose);
     const isFound = old.join() === oldFiles({ ...files, old: [] }).join();
     again = isFound
       ? [`${config} | ${importing(["-"])}`]
       : [`(umask 077; ${config} >resolved.compose.yaml)`, importing(["resolved.compose.yaml"])];
   }
-  const shell = has("unresolved") ? ", with the variables that you start Milvus with" : "";
+  const shell = needsConfig ? ", with the variables that you start Milvus with" : "";
   if (obstacles.some(helpFor) || files.needsRoot)
     steps.push({ title: `To import again${shell}`, commands: again });
   return { obstacles: obstacles.map((one) => ({ ...one, help: helpFor(one) ?? one.help })), steps };
@@ -110,7 +113,7 @@ function mountsFile(old: readonly string[], { mainFiles, overrides, exists }: Ol
   const [main = "", second] = old;
   const override = main.replace(/\.ya?ml$/, ".override$&");
   if (!second && mainFiles.includes(main) && !overrides.some(exists)) return override;
-  return takeFree("data-mounts", exists);
+  return takeFree(mountsFileStem, exists);
 }
 
 function takeFree(name: string, exists: OldFiles["exists"]): string {

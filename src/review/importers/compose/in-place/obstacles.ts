@@ -7,6 +7,7 @@ import type { View, Workload } from "../../../../compiler/read/view.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { OldFiles } from "../../../import/importer.ts";
 import { replacedWorkloads } from "../../../import/ledger.ts";
+import { mountsFileStem } from "../copy-out.ts";
 import { LineEditor } from "./lines.ts";
 
 export const viaScript = "Switch with a script: pass --script switch.sh in place of --in-place.";
@@ -49,6 +50,11 @@ function definedElsewhere(replaced: readonly Workload[], { included = [] }: View
     .map(({ name, at }) => ({ what: `${name} is in an included file`, span: at, help: viaScript }));
 }
 
+/** Compose finds an override file by itself, and the copy of unsaved data tells the owner to pass its file. */
+function isAlwaysPassed(name: string, { overrides }: OldFiles): boolean {
+  return overrides.includes(name) || name.startsWith(mountsFileStem);
+}
+
 function uneditableFiles(replaced: readonly Workload[], view: View, files: OldFiles): Obstacle[] {
   return view.files.flatMap(({ documents }, index) =>
     documents.flatMap((document) => {
@@ -63,7 +69,7 @@ function uneditableFiles(replaced: readonly Workload[], view: View, files: OldFi
         return { what: "the services are not on lines of their own", span, help };
       }
       // Without this file, the first one starts another Milvus, or none.
-      if (index > 0 && !files.overrides.includes(files.old[index] ?? ""))
+      if (index > 0 && !isAlwaysPassed(files.old[index] ?? "", files))
         return { what: `${files.old[0]} also starts without this file`, span, help: viaScript };
       return [];
     }),

@@ -1,6 +1,6 @@
 /** Reads the edited project back before anything is written, and compares it with the old one. */
 
-import type { Load, SourceFile } from "../../../../base/text/source.ts";
+import { type Load, type SourceFile, spanOf } from "../../../../base/text/source.ts";
 import { isSameTree, redefinitionsOf } from "../../../../compiler/read/includes.ts";
 import {
   entriesAt,
@@ -39,7 +39,8 @@ export function proveEdit(request: EditRequest, written: readonly EditedFile[]):
   const given = { ...request.given, load, place: undefined, scripts: undefined };
 
   const edited = readProject(sources, given);
-  if (edited?.mode === undefined) return { obstacles: [unreadableEdit(sources)], unset: [] };
+  if (edited?.mode === undefined)
+    return { obstacles: [unreadableEdit(sources, oldSources)], unset: [] };
 
   const ofVariants = variants.flatMap((variant) => {
     const old = readProject([...oldSources.slice(0, 1), variant], request.given);
@@ -68,7 +69,10 @@ function readProject(sources: readonly SourceFile[], given: Given): View | undef
   return files.length < sources.length ? undefined : reader.read(files, given).value;
 }
 
-function unreadableEdit(sources: readonly SourceFile[]): Obstacle {
+function unreadableEdit(
+  sources: readonly SourceFile[],
+  oldSources: readonly SourceFile[],
+): Obstacle {
   const aliases = sources
     .flatMap((source) => loadYaml(source).diagnostics)
     .map(({ primary }) => primary.source.text.slice(primary.start, primary.end))
@@ -76,9 +80,14 @@ function unreadableEdit(sources: readonly SourceFile[]): Obstacle {
   if (aliases[0] === undefined)
     return { what: "the edited file could not be read back", span: undefined, help: viaScript };
 
+  const anchor = `&${aliases[0].slice(1)}`;
+  const [span] = oldSources.flatMap((source) => {
+    const word = [...source.text.matchAll(/&[^\s,[\]{}]+/g)].find(([text]) => text === anchor);
+    return word ? spanOf(source, word.index, word.index + anchor.length) : [];
+  });
   return {
-    what: `a service of Milvus defines the anchor &${aliases[0].slice(1)}, which other lines use`,
-    span: undefined,
+    what: `a service of Milvus defines the anchor ${anchor}, which other lines use`,
+    span,
     help: "Move the anchor to a top-level `x-` field, and import again.",
   };
 }
