@@ -23,21 +23,21 @@ const idleField = /^(?:version$|x-|expose |profiles |networks\..*\.external\b)/;
 function isRoutine({ before, after }: Difference): boolean {
   if (before?.covered ?? after?.covered) return true;
 
+  if (after !== undefined && isSameToday(before ?? after.standard, after)) return true;
+
   const isInside = after !== undefined && insideCluster.some((name) => name.test(after.name));
   if (before === undefined) return isInside || after?.name === "stop_grace_period";
   if (after === undefined) return idleField.test(before.name);
-  return (
-    isInside || after.value.text === `docker.io/${before.value.text}` || isSameToday(before, after)
-  );
+  return isInside || after.value.text === `docker.io/${before.value.text}`;
 }
 
 /** Whether a variable has got today's port as its default, or Milvus takes its old login from the store's variable. */
-function isSameToday(before: Entry, after: Entry): boolean {
+function isSameToday(before: Entry["standard"], after: Entry): boolean {
   if (after.name.startsWith("ports "))
-    return after.value.text.replace(/:-\d+\}/, "}") === before.value.text;
+    return after.value.text.replace(/:-\d+\}/, "}") === before?.value.text;
 
   const isLogin = /^minio\.(?:accessKeyID|secretAccessKey)$/.test(after.name);
-  return isLogin && currentText(after.value) === currentText(before.value);
+  return isLogin && currentText(after.value) === currentText(before?.value);
 }
 
 export function summarizeStays(before: View, after: View): string[] {

@@ -247,6 +247,17 @@ test("the report says that a profile is gone, and nothing of a port that stays",
   expect(errors).not.toContain("PORT");
 });
 
+test("an external volume, and a login that is the same today, are no news", async () => {
+  const environment = { MINIO_ROOT_USER: variable("USER_NAME:-minioadmin") };
+  const volumes = { etcd: null, objects: { external: true }, milvus_data: null };
+  const { files, errors } = await inPlace({
+    [main]: inVolumes({ minio: { environment } }, { volumes }),
+  });
+
+  expect(files["cluster.mvs"]).toContain('data minio external "objects"');
+  expect(errors).not.toMatch(/external|accessKeyID/);
+});
+
 test("the report of an edit names each loss, because no second import can", async () => {
   const sysctls = Object.fromEntries(
     Array.from({ length: 30 }, (_, index) => [`net.core.setting_${index}`, 1]),

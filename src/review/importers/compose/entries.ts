@@ -248,7 +248,7 @@ function dependencies(node: YamlNode, _: Workload, { workloads }: View): Entry[]
 }
 
 /** Only the volumes and networks of the cluster count. Everything else stays in the old file, with its services. */
-function topLevel({ workloads }: View, key: string, node: YamlNode): Entry[] {
+function topLevel({ workloads, place }: View, key: string, node: YamlNode): Entry[] {
   if (["name", "services", "configs", "secrets"].includes(key)) return [];
   if (key !== "volumes" && key !== "networks")
     return [entryOf(key, textOfNode(node), node.keyAt, { idle: "fields that deploy nothing" })];
@@ -260,12 +260,17 @@ function topLevel({ workloads }: View, key: string, node: YamlNode): Entry[] {
         ),
   );
   const standard = standardOf(key === "volumes" ? "local" : "bridge");
+  // The program gives a volume another key.
+  const realNameOf = (name: string, one: YamlNode): string =>
+    textAt(one, "name") ?? (get(one, "external") ? name : `${place.project?.text}_${name}`);
+
   return entriesAt(node)
     .filter(([name]) => used.includes(name))
     .flatMap(([name, one]) =>
       // The names are compared where the services use them.
-      treeEntries(one.fields && one, [key, name], ([, , field]) =>
-        field === "driver" ? { standard } : {},
-      ).filter((entry) => entry.name !== `${key}.${name}.name`),
+      treeEntries(one.fields && one, [key, name], ([, , ...path]) => ({
+        ...(path[0] === "driver" && { standard }),
+        ...(key === "volumes" && { key: [key, realNameOf(name, one), ...path].join(".") }),
+      })).filter((entry) => entry.name !== `${key}.${name}.name`),
     );
 }
