@@ -4,6 +4,7 @@ import { pathWord } from "../../base/text/shell.ts";
 import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
 import type { Difference } from "../../review/changes/difference.ts";
+import { stepsOfApply } from "../../review/changes/refusal.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
@@ -112,9 +113,6 @@ function printApply(
     ...(root === undefined ? [] : [`--root ${pathWord(root)}`]),
   ].join(" ");
 }
-
-/** The kinds of change whose step by hand `apply` takes itself. */
-const stepsOfApply = ["left-in-place", "dropped-replicas", "changed-patch"];
 
 /** `apply` also removes what has left the program. The warning about a change of a worse rank has its own steps. */
 function isApplicable({ before, rank, changes }: Difference): boolean {
