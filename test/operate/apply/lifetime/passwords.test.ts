@@ -11,6 +11,11 @@ import { program, World } from "../world.ts";
 const flag = "--set-root-password";
 const [older, newer] = ["2.6.26", "2.6.27"];
 
+class Abandoned extends Error {}
+
+/** What has really happened in all lives. A command does nothing in a state that it does not fit. */
+const events = new Set<string>();
+
 class Life {
   hasLogin = false;
   version = older;
@@ -18,6 +23,9 @@ class Life {
   passwords = new Set<string>();
   /** The next run is killed after so many of its changes. */
   killAt: number | undefined;
+  /** The user does not repeat the killed run, but goes on with the next command. */
+  isAbandoned = false;
+  command = "apply";
   log = "";
 
   constructor(target) {
@@ -27,8 +35,12 @@ class Life {
   }
 
   async apply(...words) {
-    if (this.killAt !== undefined) await this.#run(words, this.killAt);
+    const { killAt } = this;
     this.killAt = undefined;
+    if (killAt !== undefined) {
+      const { wasKilled } = await this.#run(words, killAt);
+      if (wasKilled && this.isAbandoned) throw new Abandoned();
+    }
 
     const result = await this.#run(words);
     const { needsLogin, stored, password } = this.milvus;
@@ -53,6 +65,8 @@ class Life {
     };
     const result = await world.apply(["--yes", ...words]);
     world.fault = () => undefined;
+    const wasKilled = states.size > killAt;
+    if (wasKilled) events.add(`${target}: killed ${this.command}`);
     this.log += `$ apply ${words.join(" ")}, kill at ${killAt}\n${result.said}\n`;
 
     const isRollback = words.includes("--rollback") && this.copy === undefined;
@@ -63,7 +77,7 @@ class Life {
 
     if (milvus.stored) this.passwords.add(milvus.stored);
     this.#expectNoLeak(result.said);
-    return result;
+    return { ...result, wasKilled };
   }
 
   #expectNoLeak(said) {
@@ -107,6 +121,14 @@ const commands = {
     expect(life.isInOrder).toBe(true);
   },
 
+  async "change with a client"(life) {
+    const { milvus } = life;
+    if (!milvus.needsLogin) return;
+
+    milvus.password = `by-a-client-${life.log.length}`;
+    await life.apply();
+  },
+
   "old secret"(life) {
     [life.milvus.stored] = life.passwords;
     return life.apply();
@@ -114,6 +136,12 @@ const commands = {
 
   "missing secret"(life) {
     life.milvus.stored = undefined;
+    return life.apply();
+  },
+
+  /** On Compose, it has no `.env`. */
+  "new clone"(life) {
+    life.world.clone("");
     return life.apply();
   },
 
@@ -150,6 +178,7 @@ const commands = {
     [life.version, life.killAt] = [older, undefined];
     await life.apply("--rollback");
     expect(life.restored).toBe(copy);
+    events.add(copy === "Milvus" ? "rollback to the default" : "rollback to an own password");
     if (copy === "Milvus") expect(life.isInOrder).toBe(true);
   },
 };
@@ -157,18 +186,23 @@ const commands = {
 const step = fc.record({
   name: fc.constantFrom("turn on", "change", ...Object.keys(commands)),
   killAt: fc.constantFrom(undefined, undefined, 1, 2, 3),
+  isAbandoned: fc.boolean(),
 });
 const lives = fc.record({
   target: fc.constantFrom("compose", "k8s"),
   steps: fc.array(step, { minLength: 5, maxLength: 8 }),
 });
 
-/** `change@2` is killed after its second change, and then repeated. */
+/** `change@2` is killed after its second change, and then repeated. `change@2!` is not repeated. */
 function parseLife(target, text) {
   const steps = text.split(", ").map((title) => title.split("@"));
   return {
     target,
-    steps: steps.map(([name, killAt]) => ({ name, killAt: killAt && Number(killAt) })),
+    steps: steps.map(([name, kill]) => ({
+      name,
+      killAt: kill && Number.parseInt(kill, 10),
+      isAbandoned: kill?.endsWith("!"),
+    })),
   };
 }
 
@@ -178,7 +212,9 @@ const examples = [
     "upgrade, turn on@1, rollback, change@1, old secret, destroy, missing secret",
   ),
   parseLife("compose", "turn on@2, upgrade, change, rollback, change"),
+  parseLife("compose", "turn on@2!, new clone, change, change with a client, change"),
   parseLife("k8s", "turn on@2, change@1, change, old secret, missing secret"),
+  parseLife("k8s", "turn on@1!, destroy, apply, change, change@1!, old secret, change"),
 ];
 
 /** As the controller would. Without PVCs, `destroy` would leave no data. */
@@ -198,14 +234,25 @@ test("no order of commands loses, leaks or changes the password of root", {
     try {
       await life.apply();
       createClaims(life.world);
-      for (const { name, killAt } of steps) {
+      for (const { name, killAt, isAbandoned } of steps) {
         life.log += `## ${name}\n`;
-        life.killAt = killAt;
-        await commands[name](life);
+        Object.assign(life, { command: name, killAt, isAbandoned });
+        await commands[name](life).catch((error) => {
+          if (!(error instanceof Abandoned)) throw error;
+        });
       }
+      await life.apply();
     } catch (cause) {
       throw new Error(life.log, { cause });
     }
   });
   await fc.assert(property, { ...runs(8, ...examples), endOnFailure: true });
+
+  expect([...events]).toEqual(
+    expect.arrayContaining([
+      ...["compose", "k8s"].flatMap((on) => [`${on}: killed turn on`, `${on}: killed change`]),
+      "rollback to the default",
+      "rollback to an own password",
+    ]),
+  );
 });
