@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { productionStarter } from "../../src/cli/production-starter.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { resolveText, streamOf } from "../targets/k8s/manifests.ts";
 import { productionDeployments } from "../targets/k8s/production.ts";
@@ -35,6 +36,10 @@ withOracle("kube-score", findKubeScore, (kubeScore) => {
   }
   describe("kube-score has no findings in", () => {
     test.each(productionDeployments())("%s", (_name, one) => check(one, pulls, sizes));
+
+    test.each(["standalone", "distributed"] as const)("the %s starter", (mode) =>
+      check(resolveText(productionStarter(mode, "k8s", "target k8s { namespace shop }")), pulls),
+    );
 
     test("a program with sizes", () => {
       const sized = `cluster a distributed < milvus 2.6.27; environment production;
