@@ -65,6 +65,7 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
     ],
     warnings: [
       ...warnOfMemory(project, starting),
+      ...warnOfIncludedPaths(project),
       ...(shortNames.length > 0
         ? [`Podman may not know the registry of ${listed(shortNames)}. ${shortNameRemedy}`]
         : []),
@@ -80,6 +81,22 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
         ? [`whether ${listed(missingImages)} can be pulled: that is tried before the first step`]
         : [],
   };
+}
+
+/** Returns a warning if podman-compose would mount other folders than Docker Compose, and than the program means. */
+export function warnOfIncludedPaths({ hasDockerCompose, built }: Project): readonly string[] {
+  if (hasDockerCompose || built.view.includer === undefined) return [];
+
+  const paths = Object.values(readServices(built.view.files[0]?.documents[0]?.value))
+    .flatMap(({ volumes }) => listOf(volumes))
+    .map((volume) => String(typeof volume === "string" ? volume : fieldsOf(volume).source))
+    .flatMap((text) => /^(?:\$\{\w+:?-)?\.[^:]*/.exec(text)?.[0] ?? []);
+  if (paths.length === 0) return [];
+
+  return [
+    `podman-compose looks for ${listed([...new Set(paths)])} from the folder of the including file, ` +
+      "and not from `out`. Unless Milvus' data is there, write absolute paths into the program.",
+  ];
 }
 
 function overlaps(first: HostPort, second: HostPort): boolean {

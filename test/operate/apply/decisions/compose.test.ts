@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { known } from "../../../../src/compiler/read/value.ts";
+import { warnOfIncludedPaths } from "../../../../src/operate/apply/compose/checks.ts";
 import { findDependents, parseDryRun } from "../../../../src/operate/apply/compose/dry-run.ts";
 import {
   findHalfMade,
@@ -18,6 +19,7 @@ import { printStep } from "../../../../src/operate/apply/steps/print.ts";
 import { containerOf } from "../../../../src/operate/doctor/collect/inspect.ts";
 import { pickCrashLines } from "../../../../src/operate/running/crash-log.ts";
 import { chooseEngine, Engine } from "../../../../src/operate/running/docker/engine.ts";
+import { variable } from "../../../review/import/files.ts";
 
 const hosts = "localhost,etcd,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,";
 
@@ -305,4 +307,15 @@ describe("the engine", () => {
     expect(await ask("Error response from daemon: No such image: app:1\n")).toEqual(["app:1"]);
     await expect(ask("Cannot connect to the Docker daemon\n")).rejects.toThrow("failed");
   });
+});
+
+test("relative folders of an included file get a warning only under podman-compose", () => {
+  const below = `${variable("DATA:-..")}/minio`;
+  const volumes = ["../etcd:/etcd", `${below}:/data`, "/srv/milvus:/milvus", "logs:/logs"];
+  const files = [{ documents: [{ value: { services: { store: { volumes } } } }] }];
+  const warn = (hasDockerCompose, includer) =>
+    warnOfIncludedPaths({ hasDockerCompose, built: { view: { files, includer } } });
+
+  expect(warn(false, "compose.yaml")[0]).toContain(`looks for ../etcd and ${below} from`);
+  expect([...warn(true, "compose.yaml"), ...warn(false, undefined)]).toEqual([]);
 });
