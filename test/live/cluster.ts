@@ -191,7 +191,8 @@ function removal(project: string): string {
   return `docker ps -aq ${those} | xargs -r docker rm -fv
     docker ps -aq --filter 'name=^${project.replace("renamed-", "(renamed-)?")}-milvusc-' | xargs -r docker rm -fv
     docker network ls -q ${those} | xargs -r docker network rm
-    docker volume ls -q ${those} | xargs -r docker volume rm`;
+    docker volume ls -q ${those} | xargs -r docker volume rm
+    docker volume ls -q --filter 'name=^${project}-milvusc-record-' | xargs -r docker volume rm`;
 }
 
 function ofProject(name: string): string {
