@@ -49,7 +49,7 @@ withOracle("flux", findTools, ({ helm, server }) => {
     const { spec, metadata } = find(objects, "HelmRelease", "prod");
     expect(find(objects, "HelmRepository", spec.chart.spec.sourceRef.name).spec.url).toBe(url);
     const values = find(objects, "ConfigMap", spec.valuesFrom[0].name).data["values.yaml"];
-    const chart = placeOf(values, helm).chart;
+    const chart = placeOf(values, helm).chart ?? helm.charts.get("5.0.19");
     shell(
       `${helm.program} template ${spec.releaseName} ${chart} --namespace ${metadata.namespace} -f - >all.yaml`,
       values,

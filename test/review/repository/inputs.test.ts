@@ -171,7 +171,12 @@ locals {
       "counted",
     ],
     ["terraform fmt", { "db/main.tf": main.replaceAll(/ +=/g, " =") }, "silent"],
-    ["saved on Windows", { "db/main.tf": `\ufeff${main.replaceAll("\n", "\r\n")}` }, "counted"],
+    ["saved on Windows", { "db/main.tf": `\ufeff${main.replaceAll("\n", "\r\n")}` }, "silent"],
+    [
+      "a set, after a byte order mark",
+      { "db/main.tf": `\ufeff${main.replace("var.bucket", '"images"')}` },
+      "helm_release.milvus.minio.bucketName",
+    ],
     ["a renamed file", { "db/main.tf": null, "db/milvus.tf": main }, "counted"],
   ]);
 });
