@@ -1,5 +1,6 @@
 /** Orders of commands that could lose or hide rows, each as far as a client's search. */
 import { expect, test } from "vitest";
+import { lineOf, lines } from "../../src/compiler/catalog/version.ts";
 import { Checkouts } from "./checkouts.ts";
 import { milvusVersion, python, usualQueue, withClusters } from "./smoke.ts";
 import { nextPatch, withNode } from "./upgraded.ts";
@@ -7,6 +8,8 @@ import { nextPatch, withNode } from "./upgraded.ts";
 const long = { timeout: 3_600_000 };
 const lastRelease = 'node "$MILVUSC_LAST_RELEASE"';
 const withLastRelease = test.skipIf(!process.env.MILVUSC_LAST_RELEASE);
+const installer = process.env.MILVUSC_LAST_RELEASE ? lastRelease : "milvusc";
+const nextSeries = lines[lines.indexOf(lineOf(milvusVersion)) + 1]?.newest;
 const apply = (option = "") => `milvusc apply --yes ${option}`;
 const addSetting = (setting) => `sed -i "s|out \\"deploy\\"|&; ${setting}|" cluster.mvs`;
 
@@ -123,6 +126,38 @@ utility.reset_password("root", "Milvus", "test-password-4")'`;
     await expectRefusal(cluster, ":", /older Milvus/);
 
     await cluster.shell(`${restore} --replace; ${apply()}`);
+    await cluster.expectAfterInsert(milvusVersion, 501);
+  });
+
+  test.skipIf(!nextSeries)("compose: an upgrade by hand outweighs the record", long, async () => {
+    const cluster = await install("compose", installer);
+    await cluster.setVersion(nextSeries);
+    await cluster.shell(`milvusc build; cd deploy; \${MILVUSC_LIVE_PREPARE:-:} compose.yaml
+      docker compose up -d --wait`);
+    await cluster.expectAfterInsert(nextSeries, 501);
+    await cluster.shell("cd deploy; docker compose down");
+
+    await cluster.setVersion(milvusVersion);
+    const { isGood, output } = await cluster.attempt(apply());
+    expect(isGood, output).toBe(false);
+
+    const [, version, command] = /write `milvus (\S+)`, and run `(.*?)`/.exec(output);
+    await cluster.setVersion(version);
+    await cluster.shell(`${command} --yes`);
+    await cluster.expectAfterInsert(nextSeries, 502);
+  });
+
+  test("compose: a renamed folder with `include` starts no empty cluster", long, async () => {
+    const cluster = await install("compose", installer);
+    const rename = (folder) => `mv "$(pwd -P)" ../${folder}; ln -sfn ${folder} ../work; cd -P .`;
+    await cluster.shell(`${rename("$name")}; echo 'include: [deploy/compose.yaml]' >compose.yaml
+      ${installer} apply --yes; docker compose down`);
+
+    const { isGood, output } = await cluster.attempt(`${rename("renamed")}; ${apply()}`);
+    expect(isGood, output).toBe(false);
+
+    const [, line] = /Write `(name: \S+)` at the top of \S*compose.yaml/.exec(output);
+    await cluster.shell(`cd -P .; sed -i '1i ${line}' compose.yaml; ${apply()}`);
     await cluster.expectAfterInsert(milvusVersion, 501);
   });
 
