@@ -74,6 +74,7 @@ test.each([
   "storage etcd,\\\n    minio",
   "querynode { variables { TOKEN $ecret } }",
   "querynode { variables { TOKEN a$B } }",
+  "querynode { variables { FOLDER $HOME/data } }",
   "querynode { variables {\n    CHANNEL #alerts\n  } }",
   "querynode { replicas }",
   "querynode { replicas 2 8 }",

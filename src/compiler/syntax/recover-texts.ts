@@ -156,12 +156,15 @@ function variable({ source, report }: Reporter, token: IToken): IToken[] {
     /^\$\{?(\w+)(?::?-(.*))?\}?$/.exec(token.image.replace("}", "")) ?? [];
   const span = tokenSpan(source, token);
   const text = `env ${name}${fallback ? ` ${quoted(fallback)}` : ""}`;
+
+  // `$ecret` may be a password, and `$HOME/data` a path.
+  const isName = token.image.includes("{") || name === name.toUpperCase();
+  const isWholeValue = /^[\s;,}>]?$/.test(source.text.charAt(span.end));
   report("unquoted-text", "variable", {
     at: span,
     params: { name },
     help: "Write `env NAME` without quotes. Only some settings can read a variable.",
-    // `$ecret` may be a password.
-    fixes: [writeFix(span, text, token.image.includes("{") || name === name.toUpperCase())],
+    fixes: [writeFix(span, text, isName && isWholeValue)],
   });
   const end = part(token, token.image.length, token.image.length);
   const output = [asLiteral(token, "env"), asLiteral(end, name)];
