@@ -27,7 +27,8 @@ import { secretFileSource } from "./text.ts";
 /** A later build only names what is missing, and the command that applies the change. */
 export function nextSteps({ deployment }: Resolved, written: Written): readonly string[] {
   const layout = layOut(deployment);
-  const missing = listMissingInputs(layout, written);
+  const generated = selectUnset(generatedVariables(layout), written);
+  const missing = [...untrackingSteps(generated, written), ...listMissingInputs(layout, written)];
   const { includedBy, applyCommand } = written;
   const folder =
     includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
@@ -35,7 +36,6 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const upWords = [...composeUp.slice(0, 2), ...fileOptions(includedBy), ...composeUp.slice(2)];
   const up = enter + printAction(upWords, contextOf(deployment, "compose"));
   const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
-  const generated = selectUnset(generatedVariables(layout), written);
   const [first, ...rest] = [...generationCommands(generated, written), up];
   const start = [
     ...apply,
@@ -105,6 +105,14 @@ export function generationCommands(
     `echo >>${file} && chmod 600 ${file} && printf '\\n/.env\\n' >>${ignored}`,
     `${printRandomValues(names, `grep -q "^[^#]*$name=." ${file}`)} >>${file}`,
   ];
+}
+
+/** A line in .gitignore does not keep a tracked file out of the next commit. */
+function untrackingSteps(generated: readonly string[], written: Written): readonly string[] {
+  if (generated.length === 0 || !written.isTracked(".env")) return [];
+
+  const file = pathWord(shown(".env", written));
+  return [`First:    git rm --cached ${file}  # or Git would get the passwords`];
 }
 
 function selectUnset(names: readonly string[], written: Folder): readonly string[] {

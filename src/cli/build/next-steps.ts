@@ -8,6 +8,7 @@ import { stepsOfApply } from "../../review/changes/refusal.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
+import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import type { Call } from "../command.ts";
@@ -55,6 +56,7 @@ export async function nextSteps(
       project: verdict?.projects.get(`${cluster} ${target}`),
       read: (name) => contentOf(host, join(folder, name)),
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
+      isTracked: (name) => exposureOf(host, join(folder, name)) === "tracked",
     });
     if (steps === undefined || steps.length === 0) continue;
     const ofCluster = all.some((one) => one.resolved !== resolved)

@@ -50,6 +50,8 @@ export interface Written {
   /** Reads a file by its path from that folder. */
   read(path: string): string | undefined;
   exists(path: string): boolean;
+  /** Whether Git tracks the file. */
+  isTracked(path: string): boolean;
 }
 
 export interface Target extends TargetSummary {

@@ -207,3 +207,15 @@ test("a .env in Git gets no password, and `check` reports it once it has one", a
   milvus.stored = "committed-1";
   expect(await check()).toContain("Git tracks deploy/.env, which holds passwords");
 });
+
+test.each([true, false])("`build` takes a tracked .env out of Git first: %s", async (isTracked) => {
+  const { world } = create("compose", generatedRoot, { "deploy/.env": "A=1\n" });
+  world.host.runGit = (words) =>
+    isTracked && words.includes(":(literal).env")
+      ? { status: 0, output: ".env\n", errors: "" }
+      : undefined;
+  await run(["build"], world.host);
+
+  const [, firstStep] = /^Next:\n +(.*)/m.exec(world.host.written.errors);
+  expect(firstStep).toMatch(isTracked ? /^First: +git rm --cached deploy\/\.env / : /^Run:/);
+});
