@@ -95,11 +95,16 @@ export const configurationFaults: readonly Fault[] = [
   {
     name: "a setting among the variables",
     code: "config-in-variable",
-    inject: (subject) => variable(subject, "«LOG_LEVEL debug»"),
+    // Beside the same key in `config`, the variable is a `shadowed-config-key`.
+    inject: (subject) =>
+      subject.source.text.includes("log.level")
+        ? undefined
+        : variable(subject, "«LOG_LEVEL debug»"),
   },
   {
     name: "another folder for the configuration",
     code: "wrong-config-folder",
+    follows: { "partly-checked": "own values are read back, and that folder has no file" },
     inject: (subject) => variable(subject, '«MILVUSCONF "/etc/milvus"»'),
   },
   {

@@ -110,6 +110,10 @@ export const securityFaults: readonly Fault[] = [
   {
     name: "an image that is another one tomorrow",
     code: "unpinned-image",
+    follows: {
+      "unsupported-by-helm": "the image lacks the chart's start scripts",
+      "unsupported-by-operator": "the image lacks the chart's start scripts",
+    },
     inject: (subject) =>
       has(subject, "etcd")
         ? storeSetting(subject, "metadata", "image", '"quay.io/coreos/etcd:latest"')

@@ -89,6 +89,7 @@ export const topologyFaults: readonly Fault[] = [
   {
     name: "a standalone that runs twice",
     code: "replicated-standalone",
+    follows: { "unsupported-by-compose": "two containers cannot have one name" },
     inject: (subject) => (isDistributed(subject) ? undefined : replicas(subject, "standalone", 2)),
   },
   {

@@ -25,10 +25,11 @@ test("the property has each setting that all Kubernetes targets share", () => {
   );
   const { k8s, operator } = kubernetesBlocks;
   const shared = Object.keys(k8s.settings).filter((name) => name in operator.settings);
-  // The first three name no object. `identity` is a short form of `annotate serviceaccount`.
+  // The first four name no object. `identity` is a short form of `annotate serviceaccount`.
   expect(shared.filter((name) => !tried.includes(name))).toEqual([
     "out",
     "context",
+    "gitops",
     "network-policies",
     "identity",
   ]);
