@@ -5,6 +5,7 @@
 
 import { isSame } from "../../../compiler/read/fields.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
+import { unexplainedCode } from "../../changes/diagnostics.ts";
 import { sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import { type InventoryItem, inventoryOf } from "../deployments/inventory.ts";
 import { readSide } from "../deployments/side.ts";
@@ -194,8 +195,13 @@ async function keepsData(
 ): Promise<boolean> {
   const { value: differences } = await compare(session, pair);
   const continued = differences.filter(({ before }) => before !== undefined);
-  for (const { before, after, rank } of continued) {
-    if (before === undefined || after === undefined || rank === "data") return false;
+  for (const { before, after, rank, changes } of continued) {
+    // In the same place, an edit with an unknown effect is reported as such, and not as a removal.
+    const risks = changes.filter((change) => change.rank === "data");
+    const isOnlyUnknown = risks.length > 0 && risks.every(({ code }) => code === unexplainedCode);
+    const losesData = rank === "data" && !(needsPlace && isOnlyUnknown);
+    if (before === undefined || after === undefined || losesData) return false;
+
     const place = Object.values((await sideOf(before)).value?.place ?? { unknown: undefined });
     if (needsPlace && place.some((name) => resolvedOf(name) === undefined)) return false;
   }
