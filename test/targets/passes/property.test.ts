@@ -1,7 +1,7 @@
 /** What passes `check --strict` builds, and its ports and networks hold in the output. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { patience, runs } from "../../generator/runs.ts";
+import { isSample, patience, runs } from "../../generator/runs.ts";
 import { composeProblems, documentsOf, installerProblems, manifestProblems } from "./judges.ts";
 import { type Output, outputsOf, programs } from "./programs.ts";
 
@@ -21,5 +21,6 @@ test("each checked target builds, with the right ports and each `internal`", pat
       if (program.networks.some(({ internal }) => internal)) judged.add(output.target);
     }
 
-  expect([...judged].sort()).toEqual(["compose", "helm", "k8s", "operator"]);
+  // A sample is too small to have such a network on each target.
+  if (!isSample) expect([...judged].sort()).toEqual(["compose", "helm", "k8s", "operator"]);
 });
