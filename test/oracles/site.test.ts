@@ -76,7 +76,8 @@ withOracle("site", findBrowser, (command) => {
     const textOf = (name) => readFileSync(join(folder, name), "utf8").replace(/<[^>]*>/g, "");
     expect(textOf("index.html")).toMatch(/without mistakes.*cluster prod.*npm install.*error\[/s);
     expect(textOf("examples.html")).toContain("standby-of");
-    for (const code of knownCodes())
+    // A program can allow this refusal, but its cause is in no program.
+    for (const code of knownCodes().filter((name) => name !== "foreign-project"))
       expect(textOf(`rules/${code}.html`), code).toMatch(/Wrong.*Right|Before.*After/s);
   });
 
@@ -84,7 +85,7 @@ withOracle("site", findBrowser, (command) => {
     ["operate/lock.html", "operate/apply.html#unlock-a-cluster"],
     ["operate/", "contents.html#operate"],
     ["deploy/podman.html#selinux", "deploy/compose.html#selinux"],
-    ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux-with-the-chart"],
+    ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux"],
     ["existing/changes.html#ranks", "existing/changes.html#the-impact-of-a-change"],
     ["reference/compatibility.html#from-09", "changelog.html#updating-from-09"],
     ["reference/verification-reference.html#speed", "bench/index.html#speed"],
