@@ -77,8 +77,8 @@ export class World {
     return this.#run(apply, applyProgram, words, answer);
   }
 
-  destroy(words) {
-    return this.#run(destroy, destroyProgram, words, undefined);
+  destroy(words, answer = undefined) {
+    return this.#run(destroy, destroyProgram, words, answer);
   }
 
   async #run(command, carryOut, words, answer) {

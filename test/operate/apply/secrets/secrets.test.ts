@@ -219,3 +219,12 @@ test.each([true, false])("`build` takes a tracked .env out of Git first: %s", as
   const [, firstStep] = /^Next:\n +(.*)/m.exec(world.host.written.errors);
   expect(firstStep).toMatch(isTracked ? /^First: +git rm --cached deploy\/\.env / : /^Run:/);
 });
+
+test("an upgrade with a copy generates no secret", async () => {
+  const world = new World(program("compose", "", { version: "2.6.26" }));
+  await succeed(world);
+  world.edit(program("compose", generatedStore));
+
+  const said = await expectRefusal(world, "missing-secret", "--upgrade", "copy");
+  expect(said).toContain("does not generate secrets");
+});
