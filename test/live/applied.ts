@@ -19,6 +19,9 @@ const {
 } = process.env;
 const port = 21830;
 
+/** The namespace of an earlier test may still be terminating. */
+let folders = 0;
+
 export class Applied {
   readonly home = mkdtempSync(join(tmpdir(), "milvusc-apply-"));
   readonly target: string;
@@ -27,7 +30,7 @@ export class Applied {
 
   constructor(target: string, helm = "helm") {
     this.target = target;
-    this.name = `apply-${target}-${process.pid}`;
+    this.name = `apply-${target}-${process.pid}${folders++ || ""}`;
     for (const folder of ["bin", this.name]) mkdirSync(join(this.home, folder));
     symlinkSync(milvusc, join(this.home, "bin/milvusc"));
     if (helm !== "helm") symlinkSync(helm, join(this.home, "bin/helm"));
@@ -54,7 +57,12 @@ export class Applied {
   }
 
   /** The starter, for the Milvus of the tests. `edits` are further commands of sed. */
-  async init(...edits: string[]): Promise<void> {
+  init(...edits: string[]): Promise<void> {
+    return this.initWith("", edits);
+  }
+
+  /** The same, with further arguments of `milvusc init`. */
+  async initWith(words: string, edits: readonly string[]): Promise<void> {
     const version =
       chart && /^version: "?([\d.]+)/m.exec(readFileSync(`${chart}/Chart.yaml`, "utf8"))[1];
     const all = [
@@ -65,7 +73,7 @@ export class Applied {
       ...(this.target === "helm" && chart ? [`s/out "deploy"/&; chart ${version}/`] : []),
       ...edits,
     ];
-    await this.shell(`milvusc init --target ${this.target}
+    await this.shell(`milvusc init ${words} --target ${this.target}
       sed -i ${all.map((edit) => `-e '${edit}'`).join(" ")} cluster.mvs`);
     if (this.target === "helm" && chart) await this.#serveChart();
     await this.#prepareImages();
@@ -127,12 +135,15 @@ export class Applied {
   }
 
   async client(argument: "--keep" | "--check") {
-    const service = this.target === "k8s" ? "standalone" : "dev-milvus";
-    const place =
-      this.target === "compose"
-        ? { host: "127.0.0.1", port }
-        : await forward(await this.shell(`k get service ${service} -o json`));
-    return smoke({ ...place, user: "", password: "" }, argument);
+    const address = await this.addressOf(this.target === "k8s" ? "standalone" : "dev-milvus");
+    return smoke({ ...address, user: "", password: "" }, argument);
+  }
+
+  /** Where a client on this computer reaches Milvus. Only Kubernetes needs the name of the Service. */
+  async addressOf(service: string): Promise<{ host: string; port: number }> {
+    return this.target === "compose"
+      ? { host: "127.0.0.1", port }
+      : await forward(await this.shell(`k get service ${service} -o json`));
   }
 
   async remove(): Promise<void> {

@@ -9,7 +9,7 @@ pymilvus must be of the same line as Milvus, or 2.6 for Milvus 3.0. The other th
 
 --keep does not delete the collection at the end. --check only counts the rows of such a collection, for example after a
 restart. --watch counts until standard input ends, and prints the longest time in seconds without a correct answer.
---collection uses another collection.
+--collection uses another collection. --certificate connects with TLS, and trusts that certificate for localhost.
 
 --no-search is for builds of Milvus without a search engine. It neither indexes, loads nor searches, and takes the
 number of rows from the statistics after a flush. That shows that Milvus writes, but reads no row back.
@@ -94,9 +94,12 @@ def main():
     parser.add_argument("--watch", action="store_true")
     parser.add_argument("--no-search", action="store_true")
     parser.add_argument("--collection", default=NAME)
+    parser.add_argument("--certificate")
     options = parser.parse_args()
     NAME, CAN_SEARCH = options.collection, not options.no_search
     address = {name: getattr(options, name) for name in ("host", "port", "user", "password")}
+    if options.certificate:
+        address.update(secure=True, server_pem_path=options.certificate, server_name="localhost")
     if options.watch:
         watch(address)
         return
