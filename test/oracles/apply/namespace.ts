@@ -1,7 +1,9 @@
 /** A namespace on an API server without controllers. No pod runs: `reconcile` declares each workload ready. */
+
 import { readFileSync } from "node:fs";
 import { layOut } from "../../../src/compiler/emit/kubernetes/layout.ts";
 import { run } from "../support.ts";
+import { valueFor } from "./secret-values.ts";
 import { foreignKey, listForeignObjects, teamLabel } from "./unfriendly.ts";
 
 const mainFiles = { k8s: "kustomization.yaml", helm: "values.yaml", operator: "milvus.yaml" };
@@ -19,7 +21,7 @@ export class TestNamespace {
 
     const { secrets } = layOut(resolved.deployment, this.target).deployment;
     for (const { name, keys = [] } of [...secrets, { name: "own" }, { name: "login" }]) {
-      const stringData = Object.fromEntries(keys.map(({ key }) => [key, "made-up-value"]));
+      const stringData = Object.fromEntries(keys.map(({ key }) => [key, valueFor(key)]));
       await this.server.request("POST", this.#path("Secret"), { metadata: { name } });
       await this.server.request("PATCH", this.#path("Secret", name), { stringData });
     }

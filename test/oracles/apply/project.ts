@@ -1,4 +1,5 @@
 /** A Compose project on a real engine. Its containers are idle: this machine's shell stands in for each program. */
+
 import {
   chmodSync,
   cpSync,
@@ -14,6 +15,7 @@ import { targets } from "../../../targets/all.ts";
 import { emitted } from "../../generator/compiled.ts";
 import { lastLines, oracleFolder, run } from "../support.ts";
 import { registry } from "./pairs.ts";
+import { valueFor } from "./secret-values.ts";
 
 export const idleImage = `${registry}/idle:1`;
 const programs = [
@@ -116,7 +118,7 @@ export class TestProject {
       "own/file",
     ];
     for (const path of paths.map((file) => join("deploy", file)))
-      if (!existsSync(path)) checkout.write(path, "made up\n");
+      if (!existsSync(path)) checkout.write(path, valueFor(basename(path)));
 
     for (const [key, network] of Object.entries(networks)) {
       const name = network?.name ?? key;
