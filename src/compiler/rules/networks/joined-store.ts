@@ -56,15 +56,13 @@ export const joinedStore = defineRule({
       });
     }
 
+    const closableStores = storeComponents(deployment).filter(
+      (store) => !isMilvus(store) && needsOnlyInternal(store.name, deployment),
+    );
     for (const { name: network, members, internal } of deployment.networks) {
       const at = written(["networks", network, "members"]);
       if (internal || at === undefined) continue;
-      const stores = storeComponents(deployment).filter(
-        (store) =>
-          !isMilvus(store) &&
-          members.includes(store.name) &&
-          needsOnlyInternal(store.name, deployment),
-      );
+      const stores = closableStores.filter((store) => members.includes(store.name));
       if (stores.length === 0 || dockerNetworksOf(deployment).some(({ key }) => key === network))
         continue;
 
