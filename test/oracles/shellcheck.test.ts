@@ -72,7 +72,6 @@ withOracle(
 
     test.each(Object.entries(kubernetesMoves))(
       "a move on Kubernetes: %s",
-      { timeout: 120_000 },
       async (_, [before, after]) => {
         const script = (await scriptedPlainly(before, after)).files["move.sh"];
         expect(findings(script, "sh")).toBe("");

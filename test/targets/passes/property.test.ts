@@ -1,7 +1,7 @@
 /** What passes `check --strict` builds, and its ports and networks hold in the output. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isSample, patience, runs } from "../../generator/runs.ts";
+import { patience, runs } from "../../generator/runs.ts";
 import { composeProblems, documentsOf, installerProblems, manifestProblems } from "./judges.ts";
 import { type Output, outputsOf, programs } from "./programs.ts";
 
@@ -15,12 +15,16 @@ function problemsOf(output: Output): readonly string[] {
 test("each checked target builds, with the right ports and each `internal`", patience, async () => {
   const judged = new Set<string>();
 
-  for (const program of fc.sample(programs, runs(400)))
+  // A tenth of the programs lacks an internal network on some target, so the coverage run takes all.
+  const options = runs(400);
+  for (const program of fc.sample(programs, {
+    ...options,
+    numRuns: Math.max(400, options.numRuns),
+  }))
     for (const output of await outputsOf(program)) {
       expect(problemsOf(output), `${output.target}: ${program.text}`).toEqual([]);
       if (program.networks.some(({ internal }) => internal)) judged.add(output.target);
     }
 
-  // A sample is too small to have such a network on each target.
-  if (!isSample) expect([...judged].sort()).toEqual(["compose", "helm", "k8s", "operator"]);
+  expect([...judged].sort()).toEqual(["compose", "helm", "k8s", "operator"]);
 });
