@@ -44,17 +44,26 @@ export function knownKey(
   }
 
   const managementKey = managementKeyFor(milvusVersion, written);
-  report("invalid-config", "newer", {
-    at,
-    params,
-    fixes,
-    dataWarning,
-    severity: "warning",
-    why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
-    help: managementKey
-      ? `To protect port 9091 in this release, write ${managementKey}.`
-      : 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
-  });
+  if (managementKey === undefined)
+    report("invalid-config", "newer", {
+      at,
+      params,
+      fixes,
+      dataWarning,
+      severity: "warning",
+      why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
+      help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+    });
+  else
+    report("invalid-config", "management", {
+      at,
+      params,
+      fixes: setting === undefined ? [] : nearestFix(at, { name: managementKey, only: false }),
+      severity: "warning",
+      why: "The key belongs to another release series. An unprotected port accepts management requests without a password.",
+      help: `Write \`${managementKey}\` instead.`,
+    });
+
   // This type accepts any value.
   return { name: written, type: "string-list" };
 }
