@@ -48,9 +48,9 @@ const otherSecrets = [
   /(?<=\bmc (?:alias set|config host add)(?: \S{1,200}){3} )[^\s;&]+/g,
 ];
 
-/** A variable, a mark of a template, or the start of a variable whose default follows. */
+/** A variable or a path of variables, a mark of a template, or the start of a variable whose default follows. */
 const reference =
-  /\$\$?\{\w+:?-|\$\$?\{[^{}]*\}|\$\$?\([^()]*\)|^\$+[A-Z_][A-Z\d_]*$|\{\{.{0,300}?\}\}/g;
+  /\$\$?\{\w+:?-|\$\$?\{[^{}]*\}|\$\$?\([^()]*\)|^\$+[A-Z_][A-Z\d_]*(?:\/\$+\w+)*$|\{\{.{0,300}?\}\}/g;
 
 export const secretsIn = once((source: SourceFile): readonly SecretRange[] => [
   ...namedValues(source),
