@@ -13,13 +13,16 @@ import { checkStorage } from "../../../../src/operate/apply/kubernetes/checks/st
 
 function workload({
   memory = "1Gi",
+  cpu,
   replicas = 1,
   type = "Recreate",
   image = "a",
   ready = replicas,
   ...pod
 } = {}) {
-  const containers = [{ name: "main", image, resources: { limits: { memory } } }];
+  const containers = [
+    { name: "main", image, resources: { limits: { memory, ...(cpu && { cpu }) } } },
+  ];
   return {
     apiVersion: "apps/v1",
     kind: "Deployment",
@@ -77,6 +80,7 @@ test.each([
   [{ memory: "4Gi", replicas: 3 }, "they request 12Gi of memory, and their only node has 8Gi"],
   [{ memory: "5Gi", replicas: 13, tolerations: [{ operator: "Exists" }] }, undefined],
   [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "have room for 13"],
+  [{ cpu: "2", replicas: 2 }, "`cpu 1..2` requests 1"],
   [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi"],
   [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
   [{ nodeSelector: { pool: "large" } }, "do not tolerate large"],
@@ -86,7 +90,7 @@ test.each([
     kind: "Node",
     metadata: { labels: { pool } },
     spec: { taints },
-    status: { allocatable: { memory } },
+    status: { allocatable: { memory, cpu: "2" } },
   });
   const nodes = [
     node("small", "8Gi"),

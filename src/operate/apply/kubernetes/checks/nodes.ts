@@ -38,7 +38,7 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): 
     })
     .filter(({ pool }) => pool.length > 0);
 
-  const shortages = ["memory", "cpu"].flatMap((resource) => {
+  return Object.entries(remedies).flatMap(([resource, remedy]) => {
     const ofPools = demands.map(({ pool }) => {
       const requests = demands
         .filter((demand) => demand.pool.every((node) => pool.includes(node)))
@@ -47,13 +47,18 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): 
         );
       return findShortage(resource, requests, pool);
     });
-    return ofPools.find(Boolean) ?? [];
+    const shortage = ofPools.find(Boolean);
+    return shortage
+      ? `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or ${remedy}.`
+      : [];
   });
-  return shortages.map(
-    (shortage) =>
-      `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or lower sizes or replicas.`,
-  );
 }
+
+/** In production, a lower limit of CPU is a warning, but a lower request is not. */
+const remedies = {
+  memory: "lower sizes or replicas",
+  cpu: "lower replicas or requests: `cpu 1..2` requests 1 and may use 2",
+};
 
 /** Sums of thousandths of a core are not exact. */
 const tolerance = 1e-6;
