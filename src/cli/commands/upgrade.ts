@@ -12,6 +12,7 @@ import {
   readVersion,
 } from "../../compiler/catalog/version.ts";
 import { isWrittenAt, readStamp } from "../../compiler/emit/stamp.ts";
+import { gitOpsOf } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { scriptName } from "../../operate/scripts/upgrade/commands.ts";
 import {
@@ -173,11 +174,12 @@ async function editedAlready(
 
   const method = call.has("rolling") && obstacle === undefined ? "rolling" : "copy";
   const words = [...call.operands.map(pathWord), ...selectionOptions(call), `--upgrade ${method}`];
+  const canApply = gitOpsOf(deployment, target.name) === undefined;
   return {
     reason: `the program has Milvus ${to} already`,
     help:
       (obstacle ? `There is no rolling upgrade: ${obstacle.reason}.\n` : "") +
-      `To upgrade the cluster to it, run: milvusc apply ${words.join(" ")}\n` +
+      (canApply ? `To upgrade the cluster to it, run: milvusc apply ${words.join(" ")}\n` : "") +
       "With GitOps, undo the edit, and run this command again: its plan starts from the version that runs.",
   };
 }

@@ -240,6 +240,18 @@ test.each([
   expect(report + (await milvusc("build"))).not.toContain("milvusc apply");
 });
 
+test("after an edit of the series, build and upgrade name the way for GitOps", async () => {
+  const { edit, milvusc } = await createProject({
+    "cluster.mvs": programWith("gitops argo-cd", "", "k8s"),
+  });
+  edit("cluster.mvs", "2.6.26", "3.0.6");
+  expect(await milvusc("build")).toContain("Before: this edit needs more than a merge");
+
+  const refusal = await milvusc("upgrade", "--to", "3.0.6");
+  expect(refusal).toContain("undo the edit");
+  expect(refusal).not.toContain("milvusc apply");
+});
+
 test("CI stops an edit after which Argo CD would find no chart", async () => {
   const { edit, review } = await createProject({
     "cluster.mvs": programWith("gitops argo-cd"),

@@ -78,7 +78,7 @@ function gitOpsSteps(
     ...(isNew(gitOpsTitle + tool) ? [setUp] : []),
     ...(isFirst ? connectLines(layout, installation) : []),
     ...(needsStep
-      ? [`Before: see the warning above. ${manualPage} has the steps for ${name}.`]
+      ? [`Before: this edit needs more than a merge. ${manualPage} has the steps for ${name}.`]
       : []),
     "Then:   commit and push",
   ];
