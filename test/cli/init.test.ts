@@ -101,4 +101,5 @@ test("does not overwrite", async () => {
   const ran = await milvusc(["init"], { files: own });
   expect(ran).toMatchObject({ exit: 1, files: own });
   expect(ran.errors).toContain("cluster.mvs exists already");
+  expect(ran.errors).toContain("in an empty folder");
 });

@@ -44,6 +44,7 @@ async function writeProgram(call: Call): Promise<number> {
   const path = host.paths.join(host.cwd, fileName);
   if (host.kindOf(path) !== "nothing") {
     host.writeError(`milvusc: ${fileName} exists already, not changed\n`);
+    host.writeError("Edit it, or run `milvusc init` in an empty folder.\n");
     return exitCodes.errors;
   }
   const mode = starterModes.find((one) => one === operands[0]) ?? "standalone";
