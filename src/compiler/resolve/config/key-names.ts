@@ -60,7 +60,7 @@ export function knownKey(
       params,
       fixes: setting === undefined ? [] : nearestFix(at, { name: managementKey, only: false }),
       severity: "warning",
-      why: "The key belongs to another release series. An unprotected port accepts management requests without a password.",
+      why: "That key belongs to another release series. Unprotected, the port can be used without a password.",
       help: `Write \`${managementKey}\` instead.`,
     });
 
