@@ -4,6 +4,7 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { oncePerText } from "../../../base/text/once.ts";
 
 type Lines = readonly string[];
 
@@ -36,11 +37,13 @@ export function scriptText(job: string, libraries: readonly Library[]): string {
   return `${paragraphs.join("\n\n")}\n`;
 }
 
+const checksumOf = oncePerText((text) => bytesToHex(sha256(utf8ToBytes(`${text}\n`))));
+
 function withChecksum(library: Library): string {
   const text = markedText(library);
   return [
     `# In one release of milvusc, this library is the same for ${library.scope}.`,
-    `# Checksum: ${bytesToHex(sha256(utf8ToBytes(`${text}\n`)))}`,
+    `# Checksum: ${checksumOf(text)}`,
     `# To compute it: sed -n '/^# milvusc:library ${library.name}/,/^# milvusc:end/p' FILE | sha256sum`,
     text,
   ].join("\n");
