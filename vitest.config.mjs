@@ -3,6 +3,7 @@
  * `oracles` and `live` need other programs.
  */
 import { fileURLToPath } from "node:url";
+import { BaseSequencer } from "vitest/node";
 
 /** Sweeps over all words, edits or releases, and tests that start shells or Git. `npm test` leaves them out. */
 const slow = [
@@ -47,6 +48,14 @@ const needOtherPrograms = ["oracles/**", "live/**"];
 // With UPDATE=1, some tests only write their golden.
 const expect = { requireAssertions: process.env.UPDATE !== "1" };
 
+/** Without a cache, Vitest starts small files last. The longest test is in one, and would leave a worker idle. */
+class LongestFirst extends BaseSequencer {
+  async sort(files) {
+    const isLongest = ({ moduleId }) => moduleId.endsWith("/lifetime.test.ts");
+    return (await super.sort(files)).sort((one, other) => isLongest(other) - isLongest(one));
+  }
+}
+
 function offline(selection, nodeOptions = []) {
   // With this variable, each Node that a test starts would first read all certificates.
   delete process.env.NODE_EXTRA_CA_CERTS;
@@ -71,6 +80,7 @@ function offline(selection, nodeOptions = []) {
       // Each worker loads the compiler once.
       isolate: false,
       maxWorkers: 2,
+      sequence: { sequencer: LongestFirst },
       // Most objects of a compilation die young. With V8's default of 16 MB, a tenth of the time goes to copying them.
       execArgv: ["--max-semi-space-size=128", ...nodeOptions],
       // Otherwise, each use of a library goes through a proxy.

@@ -42,7 +42,7 @@ class Engine extends Docker {
   }
 
   run(words, options) {
-    const copy = this.copies.get(/(\S+):\/from:ro/.exec(words.join(" "))?.[1]);
+    const copy = this.copies.get(/(?<!\S)(\S+):\/from:ro/.exec(words.join(" "))?.[1]);
     if (copy) return `${copy.time} ${copy.stateTime} ${copy.state}`;
 
     const isCompose = words[0] === "compose" && !words.includes("version");
