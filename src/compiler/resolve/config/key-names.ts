@@ -43,18 +43,10 @@ export function knownKey(
     return undefined;
   }
 
+  // This type accepts any value.
+  const passedOn: ConfigurationKey = { name: written, type: "string-list" };
   const managementKey = managementKeyFor(milvusVersion, written);
-  if (managementKey === undefined)
-    report("invalid-config", "newer", {
-      at,
-      params,
-      fixes,
-      dataWarning,
-      severity: "warning",
-      why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
-      help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
-    });
-  else
+  if (managementKey !== undefined) {
     report("invalid-config", "management", {
       at,
       params,
@@ -63,9 +55,19 @@ export function knownKey(
       why: "That key belongs to another release series. Unprotected, the port can be used without a password.",
       help: `Write \`${managementKey}\` instead.`,
     });
+    return passedOn;
+  }
 
-  // This type accepts any value.
-  return { name: written, type: "string-list" };
+  report("invalid-config", "newer", {
+    at,
+    params,
+    fixes,
+    dataWarning,
+    severity: "warning",
+    why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
+    help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+  });
+  return passedOn;
 }
 
 function sectionHelp(section: string, line: string): string {
