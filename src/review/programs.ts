@@ -102,9 +102,10 @@ export async function withDeployedNetworks(cluster: Resolved): Promise<Deploymen
   const open = targets
     .flatMap((target) => target.reach(cluster).networks)
     .filter(({ internal }) => !internal);
+  const openNames = new Set(open.map(({ name }) => name));
   const networks = deployment.networks.map((network) => ({
     ...network,
-    internal: !open.some(({ name }) => name === network.name),
+    internal: !openNames.has(network.name),
   }));
   return { ...deployment, networks };
 }

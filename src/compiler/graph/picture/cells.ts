@@ -29,9 +29,10 @@ export function subjectOf(
   );
   // Kubernetes has no networks.
   const declared = graph.target?.platform === "kubernetes" ? [] : deployment.networks;
+  const internalNames = new Set(graph.networks.flatMap((one) => (one.internal ? one.name : [])));
   const networks = declared.map((network) => ({
     ...network,
-    internal: graph.networks.some(({ name, internal }) => name === network.name && internal),
+    internal: internalNames.has(network.name),
   }));
   return { deployment: { ...deployment, networks }, graph, findings, stages: new Map(stages) };
 }
