@@ -52,8 +52,8 @@ export function knownKey(
       params,
       fixes: setting === undefined ? [] : nearestFix(at, { name: managementKey, only: false }),
       severity: "warning",
-      why: "That key belongs to another release series. Unprotected, the port can be used without a password.",
-      help: `Write \`${managementKey}\` instead.`,
+      why: "That key belongs to another release series, so Milvus ignores it.",
+      help: `Remove it. In this series, only \`${managementKey}\` protects the port.`,
     });
     return passedOn;
   }
