@@ -48,9 +48,12 @@ const otherSecrets = [
   /(?<=\bmc (?:alias set|config host add)(?: \S{1,200}){3} )[^\s;&]+/g,
 ];
 
-/** A variable or a path of variables, a mark of a template, or the start of a variable whose default follows. */
+/** A variable, a mark of a template, or the start of a variable whose default follows. */
 const reference =
-  /\$\$?\{\w+:?-|\$\$?\{[^{}]*\}|\$\$?\([^()]*\)|^\$+[A-Z_][A-Z\d_]*(?:\/\$+\w+)*$|\{\{.{0,300}?\}\}/g;
+  /\$\$?\{\w+:?-|\$\$?\{[^{}]*\}|\$\$?\([^()]*\)|^\$+[A-Z_][A-Z\d_]*$|\{\{.{0,300}?\}\}/g;
+
+/** The part of an S3 signature that a script fills with two variables. Another value of this form may be a password. */
+const signatureScope = /^Credential=\$+[A-Z_]+\/\$+\w+$/;
 
 export const secretsIn = once((source: SourceFile): readonly SecretRange[] => [
   ...namedValues(source),
@@ -119,6 +122,7 @@ function namedValues({ name: file, text }: SourceFile): readonly SecretRange[] {
       groups.space === undefined && /^[ \t]*(?:- +|export )?(?:name: +)?["']?[\w./-]*$/.test(line);
     const kind = nameKind === "login" ? "private" : "password";
     const end = valueEnd(text, start, fillsLine ? line.search(/[^\s-]|$/) : undefined);
+    if (signatureScope.test(text.slice(index, end))) continue;
     ranges.push(...literalParts(text, { start, end, kind }, nameKind));
   }
   return ranges;
