@@ -107,7 +107,7 @@ export default ({ mode }) => {
       return { test: { dir: "test/oracles", testTimeout: 60_000, expect, reporters } };
     }
     case "live":
-      return { test: { dir: "test/live", fileParallelism: false } };
+      return { test: { dir: "test/live", fileParallelism: false, testTimeout: 30_000 } };
     default:
       return offline({ exclude: needOtherPrograms });
   }

@@ -1,10 +1,6 @@
 /** Runs the command line on a machine in memory. */
-import { vi } from "vitest";
 import { run } from "../../src/cli/run.ts";
 import { createMemoryHost, type MemoryHost, type MemoryOptions } from "./memory-host.ts";
-
-// The first command loads the whole compiler, which may take long on a busy machine.
-vi.setConfig({ testTimeout: 30_000 });
 
 export interface Ran {
   readonly exit: number;
