@@ -29,6 +29,7 @@ test.each([
   "password: §{PW:?set it}\ntoken: §TOKEN\nsecretKey: minioadmin",
   'echo "Credential=§§MINIO_ACCESS_KEY_ID/§§scope,"\npassword: «§§ECRET/x»',
   "password: «§ECRET/§x»\nTOKEN=«§§A1/§§b2»\ncredential: «§KEY/§scope»",
+  "- dbCredential=«§§ECRET/§§x»",
   "existingSecret: login\nsecret:\n  secretName: tls\nautomountServiceAccountToken: false",
   "image: milvusdb/milvus:v2.6.27@sha256:abc\nrepo: ssh://git@host/a",
   "command: etcd --initial-cluster-token=etcd-1",

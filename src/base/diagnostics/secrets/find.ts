@@ -52,8 +52,8 @@ const otherSecrets = [
 const reference =
   /\$\$?\{\w+:?-|\$\$?\{[^{}]*\}|\$\$?\([^()]*\)|^\$+[A-Z_][A-Z\d_]*$|\{\{.{0,300}?\}\}/g;
 
-/** The part of an S3 signature that a script fills with two variables. Another value of this form may be a password. */
-const signatureScope = /^Credential=\$+[A-Z_]+\/\$+\w+$/;
+/** `Credential=$KEY/$scope` signs an S3 request in a script. Under another name, it may be a password. */
+const signatureScope = /^\$+[A-Z_]+\/\$+\w+$/;
 
 export const secretsIn = once((source: SourceFile): readonly SecretRange[] => [
   ...namedValues(source),
@@ -122,7 +122,7 @@ function namedValues({ name: file, text }: SourceFile): readonly SecretRange[] {
       groups.space === undefined && /^[ \t]*(?:- +|export )?(?:name: +)?["']?[\w./-]*$/.test(line);
     const kind = nameKind === "login" ? "private" : "password";
     const end = valueEnd(text, start, fillsLine ? line.search(/[^\s-]|$/) : undefined);
-    if (signatureScope.test(text.slice(index, end))) continue;
+    if (name === "Credential" && signatureScope.test(text.slice(start, end))) continue;
     ranges.push(...literalParts(text, { start, end, kind }, nameKind));
   }
   return ranges;
