@@ -2,6 +2,7 @@
  * A bare `npx vitest` runs all offline tests. `--mode` chooses another set: `quick` and `slow` are its two halves, and
  * `oracles` and `live` need other programs.
  */
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { BaseSequencer } from "vitest/node";
 
@@ -48,10 +49,10 @@ const needOtherPrograms = ["oracles/**", "live/**"];
 // With UPDATE=1, some tests only write their golden.
 const expect = { requireAssertions: process.env.UPDATE !== "1" };
 
-/** Without a cache, Vitest starts small files last. The longest test is in one, and would leave a worker idle. */
+/** Without a cache, Vitest starts small files last. The longest tests are in such files, and would leave a worker idle. */
 class LongestFirst extends BaseSequencer {
   async sort(files) {
-    const isLongest = ({ moduleId }) => moduleId.endsWith("/lifetime.test.ts");
+    const isLongest = ({ moduleId }) => moduleId.includes("/lifetime/on-");
     return (await super.sort(files)).sort((one, other) => isLongest(other) - isLongest(one));
   }
 }
@@ -79,7 +80,8 @@ function offline(selection, nodeOptions = []) {
       },
       // Each worker loads the compiler once.
       isolate: false,
-      maxWorkers: 2,
+      // By default, Vitest leaves one core free.
+      maxWorkers: availableParallelism(),
       sequence: { sequencer: LongestFirst },
       // Most objects of a compilation die young. With V8's default of 16 MB, a tenth of the time goes to copying them.
       execArgv: ["--max-semi-space-size=128", ...nodeOptions],

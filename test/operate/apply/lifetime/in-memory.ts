@@ -1,29 +1,17 @@
-/** The model against the decisions of `apply` alone. test/oracles/lifetime runs it on the real tools. */
+/**
+ * The model against the decisions of `apply` alone. test/oracles/lifetime runs it on the real tools.
+ * Each target has a test file of its own, so that they run side by side.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSample, patience, runs } from "../../../generator/runs.ts";
-import { Namespace } from "./namespace.ts";
-import { Project } from "./project.ts";
 import { listFormerFaults, renderTally, runSequence, sequences } from "./sequences.ts";
 
-const onCompose = [
-  "apply --upgrade copy: done",
-  "apply --rollback: done",
-  "apply --move: done",
-  "refusal foreign-project",
-  "command name the service",
-  'remedy "name the project": works',
-];
-const onKubernetes = ["command evict", "destroy: done"];
+/** `events` must occur in the `count` sequences, or the property has not met its hard cases. */
+export function testLifetime(target, count, createSite, events) {
+  const name = `${target}: no order of commands loses a row, changes a verdict, or ends in a dead end`;
 
-test.each([
-  ["compose", 20, () => new Project(), onCompose],
-  ["k8s", 8, () => new Namespace("k8s"), onKubernetes],
-  ["helm", 8, () => new Namespace("helm"), onKubernetes],
-])(
-  "%s: no order of commands loses a row, changes a verdict, or ends in a dead end",
-  { timeout: 3 * patience.timeout },
-  async (target, count, createSite, events) => {
+  test(name, { timeout: 3 * patience.timeout }, async () => {
     const tally = new Map();
     const lengths = isSample ? [5] : [10];
     const property = fc.asyncProperty(sequences(target, lengths), async (sequence) => {
@@ -32,6 +20,7 @@ test.each([
         throw new Error(site.lines.join("\n"), { cause });
       });
     });
+
     // `npm test` draws as many sequences as a whole run, but shorter ones.
     const faults = listFormerFaults(createSite().abilities);
     const { numRuns, ...options } = runs(count, ...faults);
@@ -49,5 +38,5 @@ test.each([
         "dry run beside newer output",
       ]),
     );
-  },
-);
+  });
+}
