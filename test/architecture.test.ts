@@ -15,7 +15,7 @@ interface Allowed {
 
 const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
-const reading = [...base, "src/compiler/catalog", "src/compiler/read"];
+const reading = [...base, "src/compiler/catalog", "src/compiler/read", "src/compiler/project"];
 const finding = [...reading, "src/compiler/read/find"];
 
 /** What each module may import. A module is a folder or a file. */
@@ -65,6 +65,14 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: ["yaml"],
   },
   "src/compiler/read/find": { modules: reading },
+  "src/compiler/project": {
+    modules: [
+      ...reading,
+      "src/compiler/emit/stamp.ts",
+      "src/base/host/entries.ts",
+      "src/base/host/host.ts",
+    ],
+  },
   "src/compiler/compat": {
     modules: [...reading, "grammar", "src/compiler/rules/order/stages.ts"],
     packages: ["zod/mini"],
@@ -140,6 +148,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   targets: {
     modules: [
       "src/compiler/catalog/minimum-versions.ts",
+      "src/compiler/project",
       ...base,
       "src/compiler/rules/order/stages.ts",
       "src/compiler/emit",

@@ -1,6 +1,5 @@
 /** What a user does after a build: set variables, start, connect. */
 
-import { fileOptions } from "../../src/base/text/compose.ts";
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
 import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
 import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
@@ -17,6 +16,9 @@ import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts"
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
 import { serviceOf } from "../../src/compiler/model/service-names.ts";
 import { contextOf } from "../../src/compiler/model/target-settings.ts";
+import { isSetIn } from "../../src/compiler/project/env-files.ts";
+import { printIgnoring } from "../../src/compiler/project/gitignore.ts";
+import { fileOptions, mainNames } from "../../src/compiler/project/names.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
@@ -47,7 +49,7 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const beside =
     "          To start it with the Compose file one folder up: milvusc explain application";
   const hasNeighbour =
-    includedBy === undefined && mainFiles.some((name) => written.exists(`../${name}`));
+    includedBy === undefined && mainNames.some((name) => written.exists(`../${name}`));
 
   const table = reachOf(layout, written.project);
   const outbound = outboundText(table, deployment);
@@ -71,8 +73,6 @@ export function prerequisites({ deployment }: Resolved): readonly string[] {
   ];
   return needs.map((need) => `Before: ${need}`);
 }
-
-const mainFiles = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
 type Folder = Pick<Written, "folder" | "read" | "exists">;
 
@@ -100,9 +100,9 @@ export function generationCommands(
 ): readonly string[] {
   if (names.length === 0) return [];
 
-  const [file, ignored] = [".env", ".gitignore"].map((name) => pathWord(shown(name, place)));
+  const file = pathWord(shown(".env", place));
   return [
-    `echo >>${file} && chmod 600 ${file} && printf '\\n/.env\\n' >>${ignored}`,
+    `echo >>${file} && chmod 600 ${file} && ${printIgnoring(shown(".env", place))}`,
     `${printRandomValues(names, `grep -q "^[^#]*$name=." ${file}`)} >>${file}`,
   ];
 }
@@ -117,9 +117,7 @@ function untrackingSteps(generated: readonly string[], written: Written): readon
 
 function selectUnset(names: readonly string[], written: Folder): readonly string[] {
   const present = written.read(".env");
-  const set: readonly string[] =
-    present?.match(/(?<=^\s*(?:export\s+)?)\w+(?=[ \t]*[=:][ \t]*(?!""|'')\S)/gm) ?? [];
-  return names.filter((name) => !set.includes(name));
+  return names.filter((name) => !isSetIn(present, name));
 }
 
 function variableSteps(layout: Layout, written: Folder): readonly string[] {

@@ -29,9 +29,3 @@ export function composeCommand({
     ...envFiles.map((file) => `--env-file ${pathWord(file)}`),
   ].join(" ");
 }
-
-/** Returns the options that name a file from its own folder. There are none for a file that Compose finds by itself. */
-export function fileOptions(path: string | undefined): readonly string[] {
-  const name = path?.replace(/.*[\\/]/, "");
-  return name === undefined || /^(?:docker-)?compose\.ya?ml$/.test(name) ? [] : ["-f", name];
-}

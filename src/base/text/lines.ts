@@ -92,3 +92,10 @@ export function overlapsAny(spans: readonly Span[]): (span: Span) => boolean {
     return (furthestEnds[countBelow(starts, end) - 1] ?? 0) > start;
   };
 }
+
+/** Returns the text with these lines at its end, and with the line ends that it has. */
+export function appendLines(text: string, lines: readonly string[]): string {
+  const end = text.includes("\r\n") ? "\r\n" : "\n";
+  const start = text === "" || text.endsWith("\n") ? text : text + end;
+  return start + lines.map((line) => line + end).join("");
+}

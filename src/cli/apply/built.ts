@@ -6,8 +6,8 @@ import type { Load, SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
 import { produce } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { assignment, readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
-import { assignment } from "../../operate/doctor/files.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
 import { generated, sideOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
@@ -106,7 +106,7 @@ async function readOutput(
   envFiles: readonly SourceFile[] = [],
 ): Promise<Pick<Built, "snapshot" | "view"> & { readonly compose: Deployment | undefined }> {
   const { host } = call;
-  const { join, dirname } = host.paths;
+  const { dirname } = host.paths;
   const { resolved, target, main } = output;
 
   const compose = target === "compose" ? await readDeployment(call, mainFile, envFiles) : undefined;
@@ -119,11 +119,7 @@ async function readOutput(
     throw new HostError(`${main} cannot be read: ${diagnostics[0]?.message ?? "no Milvus found"}`);
   if (view.includer === undefined || envFiles.length > 0) return { snapshot, view, compose };
 
-  const both = [main, view.includer].flatMap((file) => {
-    const name = join(dirname(file), ".env");
-    const text = contentOf(host, name);
-    return text === undefined ? [] : [{ name, text }];
-  });
+  const both = readEnvFiles(main, view.includer, (path) => contentOf(host, path));
   return both.length > 0
     ? await readOutput(call, output, mainFile, both)
     : { snapshot, view, compose };

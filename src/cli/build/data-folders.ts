@@ -4,6 +4,7 @@ import { type Host, HostError } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
 import { dataPlacesOf, dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
+import { findLine, patternOf, withPatterns } from "../../compiler/project/gitignore.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";
 import { writeAll } from "../write.ts";
@@ -51,8 +52,7 @@ function listDataFolders(deployment: Deployment): readonly string[] {
 function addPaths(host: Host, file: string, paths: readonly string[]): void {
   const before = contentOf(host, file);
   // A line with `!` says that the user wants the folder in Git.
-  const present = (before ?? "").split(/\r?\n/).map((line) => line.replace(/^!/, ""));
-  const unlisted = paths.filter((path) => !present.includes(printPattern(path)));
+  const unlisted = paths.filter((path) => findLine(before, patternOf(path)) === undefined);
 
   const question = [
     "-C",
@@ -63,28 +63,24 @@ function addPaths(host: Host, file: string, paths: readonly string[]): void {
   ];
   const isIgnored = (path: string): boolean =>
     host.runGit([...question, `./${path}`], "")?.status === 0;
-  const patterns = unlisted.filter((path) => !isIgnored(path)).map(printPattern);
+  const patterns = unlisted.filter((path) => !isIgnored(path)).map(patternOf);
   if (patterns.length === 0) return;
 
   host.writeError(
-    tryAppend(host, file, ["# The data of Milvus", ...patterns])
+    tryAppend(host, file, patterns)
       ? `added the data folders to ${file}\n`
       : `note: to keep the data out of Git, add to ${file}: ${patterns.join(" ")}\n`,
   );
 }
 
-function printPattern(path: string): string {
-  return `/${path.replace(/[*?[]/g, "\\$&").replace(/[\r\n]/g, "?")}`;
-}
-
-function tryAppend(host: Host, path: string, lines: readonly string[]): boolean {
+function tryAppend(host: Host, path: string, patterns: readonly string[]): boolean {
   const reading = host.read(path);
   const before = reading.kind === "text" ? reading.text : undefined;
   if (host.kindOf(path) !== (before === undefined ? "nothing" : "file")) return false;
 
-  const start = (before ?? "").replace(/[^\n]$/, "$&\n");
+  const after = withPatterns(before, patterns, "The data of Milvus");
   try {
-    writeAll(host, [{ path, before, after: `${start}${lines.join("\n")}\n` }]);
+    if (after !== undefined) writeAll(host, [{ path, before, after }]);
     return true;
   } catch (error) {
     if (error instanceof HostError) return false;

@@ -4,12 +4,13 @@ import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import { contextOf } from "../../compiler/model/target-settings.ts";
+import { assignment, joinEnvFiles } from "../../compiler/project/env-files.ts";
 import { readContext } from "../../compiler/read/node.ts";
 import { formatOf } from "../../compiler/read/read.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { build } from "../../index.ts";
-import { assignment, givenOf, readFileView, referencesIn } from "../../operate/doctor/files.ts";
+import { givenOf, readFileView, referencesIn } from "../../operate/doctor/files.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
 import { sourcesOf } from "../../review/changes/files/snapshot.ts";
@@ -175,12 +176,10 @@ export async function readDeployment(
     loaded: {},
     folder: (within.path ?? "").replaceAll("\\", "/"),
   };
-  if (envFiles[0] !== undefined) {
+  const envFile = joinEnvFiles(envFiles);
+  if (envFile !== undefined) {
     files.envFiles = envFiles.map(({ name }) => name);
-    files.loaded[".env"] = {
-      name: envFiles[0].name,
-      text: envFiles.map(({ text }) => text).join("\n"),
-    };
+    files.loaded[".env"] = envFile;
   }
   const load: Load = (path, from) => {
     const own = files.loaded[path];

@@ -1,9 +1,9 @@
 /** Reads the deployment files that observations carry. */
 
 import type { Result } from "../../base/diagnostics/diagnostic.ts";
+import { type Environment, readVariables } from "../../compiler/project/variables.ts";
 import { readView } from "../../compiler/read/read.ts";
 import type { Given, View } from "../../compiler/read/view.ts";
-import { type Environment, readVariables } from "../../review/readers/compose/variables.ts";
 import { targetEntries } from "../../review/targets.ts";
 import type { Files } from "./observations.ts";
 
@@ -31,8 +31,4 @@ export function environmentOf(files: Files | undefined): Environment {
 export function referencesIn(value: unknown): readonly string[] {
   const text = (JSON.stringify(value) ?? "").replaceAll("$$", "");
   return [...new Set(text.match(/(?<=\$\{?)[A-Za-z_]\w*/g))];
-}
-
-export function assignment(name: string, value: string): string {
-  return `${name}="${value.replace(/["\\$]/g, "\\$&").replaceAll("\n", "\\n")}"`;
 }

@@ -11,13 +11,14 @@ import type { SourceFile } from "../../base/text/source.ts";
 import { findKey } from "../../compiler/catalog/configuration.ts";
 import { productNames } from "../../compiler/catalog/products.ts";
 import { stableVersion } from "../../compiler/catalog/version.ts";
+import { assignment } from "../../compiler/project/env-files.ts";
+import { readVariables } from "../../compiler/project/variables.ts";
 import { fieldsOf } from "../../compiler/read/fields.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
-import { readVariables } from "../../review/readers/compose/variables.ts";
 import { milvusAddressIn } from "./evidence/clients.ts";
-import { assignment, referencesIn } from "./files.ts";
+import { referencesIn } from "./files.ts";
 import type { Container, Observations } from "./observations.ts";
 import { withoutOtherServices } from "./other-services.ts";
 

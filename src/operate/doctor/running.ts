@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from "../../base/text/lists.ts";
+import { type Environment, interpolate } from "../../compiler/project/variables.ts";
 import { isCheckMount } from "../../compiler/read/cluster/data-check.ts";
 import { fieldsOf, isSame, without } from "../../compiler/read/fields.ts";
 import { fileOf, get, itemsAt } from "../../compiler/read/node.ts";
@@ -11,7 +12,6 @@ import { normalPath } from "../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../compiler/read/value.ts";
 import type { Given, Mount, View, Workload } from "../../compiler/read/view.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
-import { type Environment, interpolate } from "../../review/readers/compose/variables.ts";
 import { environmentOf } from "./files.ts";
 import type { Container, Observations } from "./observations.ts";
 import { identityOf } from "./system.ts";

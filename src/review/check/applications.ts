@@ -5,6 +5,7 @@ import type { Host } from "../../base/host/host.ts";
 import { isFromSource, readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
+import { mainNames } from "../../compiler/project/names.ts";
 import { generated, type Snapshot } from "../changes/files/snapshot.ts";
 import { destinationsOf, fileOf } from "../guard/destinations.ts";
 import { checkMergedProject } from "../guard/merged-project.ts";
@@ -68,6 +69,6 @@ function outputFoldersOf(host: Host, cluster: Resolved, root: string | undefined
   if (built.length > 0) return built;
 
   // Before the first build, an override file without a main file can only be meant for this program.
-  const hasMainFile = near.files.some(({ path }) => /^(?:docker-)?compose\.ya?ml$/.test(path));
+  const hasMainFile = near.files.some(({ path }) => mainNames.includes(path));
   return "compose" in cluster.deployment.targets && !hasMainFile ? [home] : [];
 }

@@ -5,11 +5,9 @@ import type { Span } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { dockerNetworksOf, outOf } from "../../compiler/model/target-settings.ts";
-import { includersIn } from "../repository/files/includers.ts";
+import { includersIn, listMainFilesAbove } from "../../compiler/project/candidates.ts";
+import { mainNames, overrideNames } from "../../compiler/project/names.ts";
 import type { CheckRequest } from "./run.ts";
-
-const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
-const names = mainNames.flatMap((name) => [name, name.replace(".", ".override.")]);
 
 /** Checks clusters without errors together with the Compose files that add to their output. */
 export async function checkWithComposeFiles(
@@ -59,9 +57,8 @@ function mayHaveApplication(host: Host, { deployment, origins }: Resolved): bool
   const folder = host.paths.join(program, "..", out);
   if (out !== "." && includersIn(host, host.paths.join(folder, "..")).length > 0) return true;
 
-  return [".", "..", "../..", "../../.."].some((way) =>
-    names.some((name) => isHandWritten(host, host.paths.join(folder, way, name))),
-  );
+  const isOwners = (path: string): boolean => isHandWritten(host, host.paths.join(folder, path));
+  return [...mainNames, ...overrideNames].some(isOwners) || listMainFilesAbove(isOwners).length > 0;
 }
 
 function isHandWritten(host: Host, path: string): boolean {

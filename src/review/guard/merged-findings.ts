@@ -3,11 +3,11 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
 import { clientPort } from "../../compiler/catalog/milvus/roles.ts";
+import type { OuterApplication } from "../../compiler/project/search.ts";
 import { entriesAt, spanOfNode } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { areConnected, isEmitted } from "../../compiler/rules/view-queries.ts";
-import type { OuterApplication } from "../changes/files/above.ts";
 
 /** Returns the services that a finding is about. */
 export function servicesNamedBy({ message, component }: Diagnostic, view: View): Workload[] {

@@ -3,11 +3,11 @@
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { settingsNamed } from "../../compiler/model/target-settings.ts";
+import { applicationAbove } from "../../compiler/project/search.ts";
 import { textAt } from "../../compiler/read/node.ts";
 import { projectOfFolder } from "../../compiler/read/paths.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import { includeCodes } from "../changes/diagnostics.ts";
-import { applicationAbove } from "../changes/files/above.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
 import { overriddenProjectName } from "../changes/pair.ts";
 

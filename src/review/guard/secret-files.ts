@@ -30,7 +30,7 @@ export async function listSecretFiles(
   const { nameSecretVariables, secretFileSource } = await import(
     "../../../targets/compose/text.ts"
   );
-  const { readVariables } = await import("../readers/compose/variables.ts");
+  const { readVariables } = await import("../../compiler/project/variables.ts");
   const { nameOf } = nameSecretVariables(deployment);
   const keys = deployment.secrets.flatMap(({ name, keys }) =>
     keys.map((entry) => ({ name, ...entry })),

@@ -10,9 +10,9 @@ import { uniqueBy } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { loginIn } from "../../compiler/model/queries.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
+import { readVariables } from "../../compiler/project/variables.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { leastLengths, shortCredentials } from "../../compiler/rules/security/short-credentials.ts";
-import { readVariables } from "../readers/compose/variables.ts";
 
 export function shortLogins(deployment: Deployment, file: SourceFile): readonly Diagnostic[] {
   const [layout, variables] = [layOut(deployment), readVariables(file)];

@@ -5,8 +5,8 @@
 
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { MergedProject } from "../../compiler/model/reach.ts";
+import { applicationAbove } from "../../compiler/project/search.ts";
 import type { Difference } from "../changes/difference.ts";
-import { applicationAbove } from "../changes/files/above.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { removalSteps } from "../changes/procedures/removal.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";

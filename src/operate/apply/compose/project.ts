@@ -2,10 +2,10 @@
 
 import type { Paths } from "../../../base/host/host.ts";
 import { compareText } from "../../../base/text/lists.ts";
+import { applicationAbove } from "../../../compiler/project/search.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { applicationAbove } from "../../../review/changes/files/above.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
 import type { Container, Files } from "../../doctor/observations.ts";
 import { chooseEngine, type Engine } from "../../running/docker/engine.ts";

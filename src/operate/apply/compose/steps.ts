@@ -1,6 +1,7 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
-import { fileOptions } from "../../../base/text/compose.ts";
+
 import { composeUp } from "../../../compiler/emit/steps.ts";
+import { fileOptions } from "../../../compiler/project/names.ts";
 import type { Network } from "../../running/docker/objects.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { isStore } from "./leftovers.ts";

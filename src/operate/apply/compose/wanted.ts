@@ -1,6 +1,6 @@
 /** Hands Compose the files that `up` will read, before the emitted one is on the disk. */
 import * as z from "zod/mini";
-import { fileOptions } from "../../../base/text/compose.ts";
+import { fileOptions } from "../../../compiler/project/names.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";

@@ -1,4 +1,6 @@
 /** Keeps a program from starting an empty Compose project, while its data is under another project name. */
+
+import { isSetIn } from "../../../compiler/project/env-files.ts";
 import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
 import { isEmittedName } from "../compose/leftovers.ts";
@@ -85,9 +87,7 @@ export function refuseOtherName(
     ...(overriddenProjectName(view) === former ? [] : [inProgram]),
   ];
   // The variable overrules both files. `files` has those of the shell in `.env` too.
-  const isOverruled = /^(?:export )?COMPOSE_PROJECT_NAME=["']?[\w$]/m.test(
-    files.loaded[".env"]?.text ?? "",
-  );
+  const isOverruled = isSetIn(files.loaded[".env"]?.text, "COMPOSE_PROJECT_NAME");
   const starter = view.includer ?? "the program";
   return {
     code: "other-project",

@@ -9,9 +9,9 @@ import {
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { isSetIn, valueIn, withValue } from "../../../compiler/project/env-files.ts";
+import { patternOf, withPatterns } from "../../../compiler/project/gitignore.ts";
 import { exposureOf } from "../../../review/guard/secret-files.ts";
-import { readVariables } from "../../../review/readers/compose/variables.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Refusal } from "../codes/index.ts";
 import type { Project } from "../compose/project.ts";
@@ -72,8 +72,8 @@ export class EnvFile implements SecretStore {
         throw new Failure(`${this.#path} already has a value for ${name}`, [
           "Run this command again. If your shell or another .env sets the variable to nothing, remove that first.",
         ]);
-      text = withAssignment(text, name, value);
-      this.#text = withLine(this.#text, `${name}=${value}`);
+      text = withValue(text, name, value);
+      this.#text = withValue(this.#text, name, value);
     }
 
     ignoreInGit(host, file);
@@ -131,29 +131,16 @@ export class EnvFile implements SecretStore {
 
 /** Compose takes an empty variable for a missing one. One that refers to an unset variable is not ours to replace. */
 function readValue(text: string, name: string): Omit<Stored, "title"> {
-  const variable = readVariables({ name: ".env", text }).get(name);
-  const value = resolvedOf(variable?.value);
-  return { value: value || undefined, isUnreadable: variable !== undefined && value === undefined };
-}
-
-/** Fills a line `NAME=` that a template has left, or else adds a line. */
-function withAssignment(text: string, name: string, value: string): string {
-  const filled = text.replace(new RegExp(`^${name}=(?:""|'')?$`, "m"), `${name}=${value}`);
-  return readValue(filled, name).value === value ? filled : withLine(text, `${name}=${value}`);
-}
-
-function withLine(text: string, line: string): string {
-  return `${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${line}\n`;
+  const value = valueIn(text, name) || undefined;
+  return { value, isUnreadable: value === undefined && isSetIn(text, name) };
 }
 
 /** It does so outside a repository too, because `git init` may come later. */
 function ignoreInGit(host: Host, file: string): void {
   const [folder, name] = [host.paths.dirname(file), host.paths.basename(file)];
   const list = host.paths.join(folder, ".gitignore");
-  const text = readOrEmpty(host, list);
-
-  const isListed = text.split(/\r?\n/).some((line) => line === name || line === `/${name}`);
-  if (!isListed) replaceFile(host, list, withLine(text, `/${name}`), false);
+  const text = withPatterns(readOrEmpty(host, list), [patternOf(name)]);
+  if (text !== undefined) replaceFile(host, list, text, false);
 }
 
 function readOrEmpty(host: Host, path: string): string {

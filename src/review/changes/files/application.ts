@@ -5,6 +5,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { settingsNamed } from "../../../compiler/model/target-settings.ts";
+import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { FoundChange } from "../kind.ts";
@@ -18,7 +19,6 @@ import type { Platform } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
 import { isSameResolved } from "../stores.ts";
-import { applicationAbove, type OuterApplication } from "./above.ts";
 import { handWrittenAt } from "./folder.ts";
 import { compareWithPredecessor } from "./predecessor.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";

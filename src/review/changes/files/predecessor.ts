@@ -5,6 +5,7 @@
 
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Load } from "../../../base/text/source.ts";
+import { applicationAbove } from "../../../compiler/project/search.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { unreadReasonsOf, type View } from "../../../compiler/read/view.ts";
 import { isEmitted } from "../../../compiler/rules/view-queries.ts";
@@ -12,7 +13,6 @@ import { compareViews } from "../compare.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Platform } from "../platform.ts";
 import { isSameResolved } from "../stores.ts";
-import { applicationAbove } from "./above.ts";
 import { type Snapshot, sideOf } from "./snapshot.ts";
 
 interface Succession {

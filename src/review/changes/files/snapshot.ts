@@ -13,6 +13,7 @@ import { type OutputFile, plain } from "../../../compiler/emit/artifact.ts";
 import type { Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Target } from "../../../compiler/emit/target.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
+import { applicationAbove } from "../../../compiler/project/search.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
 import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
 import { fileOf, readContext, type YamlFile } from "../../../compiler/read/node.ts";
@@ -20,7 +21,6 @@ import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, Store, Unread, View, Workload } from "../../../compiler/read/view.ts";
 import type { ClusterView, MissingEnv } from "../pair.ts";
 import type { TargetEntry } from "../platform.ts";
-import { applicationAbove } from "./above.ts";
 
 /** YAML files with their surroundings. Paths are relative to the folder. */
 export interface YamlFolder {

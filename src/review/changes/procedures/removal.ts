@@ -1,7 +1,7 @@
 /** How to stop a cluster that the new files no longer have, and how to delete its data. */
 
+import { applicationAbove } from "../../../compiler/project/search.ts";
 import type { Difference } from "../difference.ts";
-import { applicationAbove } from "../files/above.ts";
 import { type Snapshot, sideOf } from "../files/snapshot.ts";
 import type { LoadPlatform } from "../platform.ts";
 import type { ReportedRemoval } from "../reported.ts";

@@ -7,6 +7,7 @@ import type { Host } from "../../../base/host/host.ts";
 import { groupBy, listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import { composeUp, printAction } from "../../../compiler/emit/steps.ts";
+import { overrideNames } from "../../../compiler/project/names.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { sideOf } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
@@ -93,7 +94,7 @@ async function otherLosses(
 }
 
 /** The files and folders beside compose.yaml that Compose uses although no mount names them. */
-const companions = ["secrets", "compose.override.yaml", "compose.override.yml"];
+const companions = ["secrets", ...overrideNames];
 
 async function moveOf(
   request: BuildRequest,

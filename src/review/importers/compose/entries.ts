@@ -1,6 +1,7 @@
 /** Takes a Compose file apart into entries. A field that has no function here is compared value by value. */
 
 import { checkPrefix } from "../../../compiler/model/data-check.ts";
+import { splitAtColons } from "../../../compiler/project/variables.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import {
   entriesAt,
@@ -16,7 +17,6 @@ import { type Path, textOfNode, treeEntries, valuesBelow } from "../../import/en
 import { type Entry, entryOf, standardOf } from "../../import/ledger.ts";
 import { commandParts, etcdVariable } from "../../import/options.ts";
 import { isConfidential } from "../../import/statements/passwords.ts";
-import { splitAtColons } from "../../readers/compose/variables.ts";
 
 type Field = (node: YamlNode, service: Workload, view: View) => readonly Entry[];
 

@@ -5,13 +5,13 @@
 
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
+import { type Environment, readVariables } from "../../../compiler/project/variables.ts";
 import { get, spanOfNode, type YamlNode } from "../../../compiler/read/node.ts";
 import { normalPath } from "../../../compiler/read/paths.ts";
 import { known, resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, Unread } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { loadFile, type Scope, valueAt } from "./project.ts";
-import { type Environment, readVariables } from "./variables.ts";
 
 const parse = once(loadYaml);
 

@@ -1,4 +1,6 @@
 /** What a Compose service mounts, and the configuration files that arrive that way. */
+
+import { interpolate, splitAtColons } from "../../../compiler/project/variables.ts";
 import type { Layer } from "../../../compiler/read/cluster/settings.ts";
 import { layerOfFile, layerOfText } from "../../../compiler/read/cluster/settings-files.ts";
 import { flagAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
@@ -22,7 +24,6 @@ import {
   type Project,
   valueAt,
 } from "./project.ts";
-import { interpolate, splitAtColons } from "./variables.ts";
 
 /** Of two mounts at one path, the later one counts: that is how an override file moves a volume. */
 export function mountsOf(service: YamlNode, project: Project): readonly Mount[] {

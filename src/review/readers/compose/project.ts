@@ -1,6 +1,7 @@
 /** What all services of a Compose project share: its name, its variables, and the files beside it. */
 
 import type { SourceFile, Span } from "../../../base/text/source.ts";
+import { type Environment, interpolate } from "../../../compiler/project/variables.ts";
 import { flagAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import {
@@ -13,7 +14,6 @@ import {
   type Value,
 } from "../../../compiler/read/value.ts";
 import type { Given, Unread } from "../../../compiler/read/view.ts";
-import { type Environment, interpolate } from "./variables.ts";
 
 /** What the paths and variables of one file mean. An included file has a scope of its own. */
 export interface Scope {

@@ -5,6 +5,8 @@ import { createCollector, type Result } from "../../../base/diagnostics/diagnost
 import { type Load, type SourceFile, spanOf, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { checkServicesName, serviceLabel } from "../../../compiler/model/service-names.ts";
+import { mainNames, overrideNames } from "../../../compiler/project/names.ts";
+import { type Environment, readVariables } from "../../../compiler/project/variables.ts";
 import { findCluster } from "../../../compiler/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../compiler/read/cluster/settings.ts";
 import { readCodes } from "../../../compiler/read/diagnostics.ts";
@@ -35,17 +37,7 @@ import { composeShape, mergeFiles } from "./merge.ts";
 import { hostPath, readMounted } from "./mounts.ts";
 import { loadFile, type Project, projectOf } from "./project.ts";
 import { readService } from "./service.ts";
-import { type Environment, readVariables } from "./variables.ts";
 import { amends, startsAlone } from "./variants.ts";
-
-/** In the order in which Compose looks for them (compose-spec/compose-go cli/options.go). */
-const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
-const overrideNames = [
-  "compose.override.yml",
-  "compose.override.yaml",
-  "docker-compose.override.yml",
-  "docker-compose.override.yaml",
-];
 
 const spellings: Readonly<Partial<Record<Spelled, string>>> = {
   memory: "deploy.resources.limits.memory",

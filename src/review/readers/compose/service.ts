@@ -1,6 +1,7 @@
 /** Reads one Compose service. */
 
 import { parseDuration } from "../../../compiler/model/quantity.ts";
+import { readVariables, splitAtColons } from "../../../compiler/project/variables.ts";
 import { identify, splitWords, withoutScript } from "../../../compiler/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../compiler/read/cluster/data-check.ts";
 import {
@@ -31,7 +32,6 @@ import { withoutAdditions, withoutLogScript, withoutSettingsScript } from "./add
 import { bytesOf, definitionOf } from "./definition.ts";
 import { hostPath, mountsOf } from "./mounts.ts";
 import { baseOf, declared, interpolated, loadFile, type Project, valueAt } from "./project.ts";
-import { readVariables, splitAtColons } from "./variables.ts";
 
 export function readService(name: string, node: YamlNode, project: Project): Workload {
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);

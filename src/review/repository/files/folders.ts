@@ -4,11 +4,16 @@ import { listEntries } from "../../../base/host/entries.ts";
 import type { EntryKind, Files } from "../../../base/host/host.ts";
 import type { Load } from "../../../base/text/source.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
+import {
+  includersIn,
+  levelsAbove,
+  listMainFilesAbove,
+} from "../../../compiler/project/candidates.ts";
+import { overrideNames } from "../../../compiler/project/names.ts";
+import { applicationAbove } from "../../../compiler/project/search.ts";
 import type { Given } from "../../../compiler/read/view.ts";
-import { levelsAbove } from "../../changes/files/above.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { targetEntries } from "../../targets.ts";
-import { includersIn } from "./includers.ts";
 import { contentOf, isInside, standardInput } from "./sources.ts";
 
 /** Returns a program's path relative to the output folder, so that it does not depend on the current folder. */
@@ -74,13 +79,25 @@ export function folderWith(
 /** Tells whether the user's own Compose files may extend the output: an override file in it, or a file above it. */
 export function hasApplication(host: Files, { files, path = "." }: YamlFolder): boolean {
   const { paths, kindOf } = host;
-  const names = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
-  const ways = Array.from({ length: levelsAbove }, (_, level) => "../".repeat(level + 1));
   return (
-    files.some(({ path: name }) => /compose\.override\.ya?ml$/.test(name)) ||
-    ways.some((way) => names.some((name) => kindOf(paths.join(path, way, name)) !== "nothing")) ||
+    files.some((file) => overrideNames.includes(paths.basename(file.path))) ||
+    listMainFilesAbove((way) => kindOf(paths.join(path, way)) !== "nothing").length > 0 ||
     includersIn(host, paths.join(path, "..")).length > 0
   );
+}
+
+/** Returns the path of the file that includes a cluster's Compose output, which need not be in `folder` yet. */
+export async function findIncluder(
+  host: Files,
+  folder: string,
+  resolved: Resolved,
+): Promise<string | undefined> {
+  const baseFolder = folderWith(host, folder, [], undefined, {});
+  const entry = targetEntries.find(({ name }) => name === "compose");
+  if (entry === undefined || !hasApplication(host, baseFolder)) return undefined;
+
+  const application = await applicationAbove({ entry, folder: "", baseFolder, resolved });
+  return application?.includes ? application.name : undefined;
 }
 
 /** Loads the files that a YAML file refers to, if they are in one of the folders. */

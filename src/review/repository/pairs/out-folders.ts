@@ -8,12 +8,12 @@ import type { Load } from "../../../base/text/source.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
+import { joinEnvFiles, readEnvFiles } from "../../../compiler/project/env-files.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";
 import { type Snapshot, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
 import type { OutputPlacement } from "../../changes/files/versions.ts";
-import { folderWith } from "../files/folders.ts";
-import { includersIn } from "../files/includers.ts";
+import { findIncluder, folderWith } from "../files/folders.ts";
 import { contentOf, isInside } from "../files/sources.ts";
 import type { Session, SideReader } from "../session.ts";
 
@@ -55,36 +55,29 @@ export async function placeInOwnFolders(
     const way = paths.relative(cwd, paths.resolve(cwd, path)).replaceAll("\\", "/");
     return { ...folder, path: undefined, given: { ...folder.given, folder: way && `${way}/` } };
   };
-  return {
-    files: countedFrom(files, home),
-    clusterOutputs: outs.map(({ resolved, target, folder }) => ({
-      resolved,
-      target,
-      baseFolder: countedFrom(
-        withIncluder(origin.host, folderWith(origin.host, folder, [], session.root, {})),
-        folder,
-      ),
-    })),
-  };
+  const placements = outs.map(async (out) => ({
+    resolved: out.resolved,
+    target: out.target,
+    baseFolder: countedFrom(await withIncluder(origin.host, out, session.root), out.folder),
+  }));
+  return { files: countedFrom(files, home), clusterOutputs: await Promise.all(placements) };
 }
 
 /** Returns the output folder with the file above that includes it, if any, and with the variables of both. */
-function withIncluder(host: Files, output: YamlFolder): YamlFolder {
-  const { join, basename } = host.paths;
-  const parent = join(output.prefix, "..");
-  const includer = includersIn(host, parent)
-    .map((name) => join(parent, name).replaceAll("\\", "/"))
-    .find((path) => contentOf(host, path)?.includes(`${basename(output.prefix)}/compose.yaml`));
+async function withIncluder(
+  host: Files,
+  { resolved, target, folder }: OutFolder,
+  root: string | undefined,
+): Promise<YamlFolder> {
+  const output = folderWith(host, folder, [], root, {});
+  const includer = target === "compose" ? await findIncluder(host, folder, resolved) : undefined;
   const { load: loadOwn } = output.given;
   if (includer === undefined || loadOwn === undefined) return output;
 
-  // The last line for a variable wins, as the including project does.
-  const texts = [output.prefix, parent].flatMap(
-    (folder) => contentOf(host, join(folder, ".env")) ?? [],
+  const envFile = joinEnvFiles(
+    readEnvFiles(`${output.prefix}compose.yaml`, includer, (path) => contentOf(host, path)),
   );
-  const envFile = { name: join(parent, ".env"), text: texts.join("\n") };
-  const load: Load = (path, from) =>
-    path === ".env" && texts.length > 0 ? envFile : loadOwn(path, from);
+  const load: Load = (path, from) => (path === ".env" && envFile ? envFile : loadOwn(path, from));
   return { ...output, includer, given: { ...output.given, load } };
 }
 

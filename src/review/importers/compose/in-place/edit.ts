@@ -3,6 +3,7 @@
 import { composeCommand } from "../../../../base/text/compose.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { pathWord } from "../../../../base/text/shell.ts";
+import { splitAtColons } from "../../../../compiler/project/variables.ts";
 import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../../compiler/read/node.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
@@ -10,7 +11,6 @@ import type { Workload } from "../../../../compiler/read/view.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { Edit, EditedFile, EditRequest, OldFiles } from "../../../import/importer.ts";
 import { replacedWorkloads } from "../../../import/ledger.ts";
-import { splitAtColons } from "../../../readers/compose/variables.ts";
 import { LineEditor } from "./lines.ts";
 import { obstaclesToEdit } from "./obstacles.ts";
 import { proveEdit } from "./proof.ts";

@@ -3,12 +3,12 @@
  * one, and then decides in which Compose project Milvus runs.
  */
 
-import { once } from "../../../base/text/once.ts";
-import type { Load } from "../../../base/text/source.ts";
-import { readStamp } from "../../../compiler/emit/stamp.ts";
-import { normalPath } from "../../../compiler/read/paths.ts";
-import type { View } from "../../../compiler/read/view.ts";
-import type { TargetEntry } from "../platform.ts";
+import { once } from "../../base/text/once.ts";
+import type { Load } from "../../base/text/source.ts";
+import { readStamp } from "../emit/stamp.ts";
+import { normalPath } from "../read/paths.ts";
+import type { Reader, View } from "../read/view.ts";
+import { listMainFilesAbove } from "./candidates.ts";
 
 export interface OuterApplication {
   /** The path of the application's main Compose file, as the user would type it. */
@@ -23,7 +23,7 @@ export interface OuterApplication {
 
 /** The fields of a `Snapshot`, the files of one cluster, that this search needs. */
 interface EmittedSnapshot {
-  readonly entry: TargetEntry;
+  readonly entry: { reader(): Promise<Reader> };
   readonly folder: string;
   readonly baseFolder:
     | {
@@ -37,9 +37,6 @@ interface EmittedSnapshot {
   readonly stamp?: unknown;
 }
 
-/** How many parent folders are searched: from deploy/CLUSTER/TARGET/, the application is three levels up. */
-export const levelsAbove = 3;
-
 const plain = (path: string): string => normalPath(path.replaceAll("\\", "/"));
 
 /** Returns the application that includes the emitted file, or else the nearest application above it. */
@@ -47,17 +44,19 @@ export const applicationAbove = once(
   async (snapshot: EmittedSnapshot): Promise<OuterApplication | undefined> => {
     const { baseFolder, folder, entry, resolved, stamp } = snapshot;
     const reader = await entry.reader();
-    const { mainFiles = [] } = reader;
+    const [emittedName] = reader.mainFiles ?? [];
+    if (emittedName === undefined) return undefined;
+
     const outer = baseFolder?.loadAbove;
     if (!(resolved ?? stamp) || baseFolder?.path === undefined || outer === undefined)
       return undefined;
 
-    const emittedMain = { name: plain(`${baseFolder.path}/${folder}${mainFiles[0]}`), text: "" };
+    const emittedMain = { name: plain(`${baseFolder.path}/${folder}${emittedName}`), text: "" };
     const readApplication = async (path: string): Promise<OuterApplication | undefined> => {
       const source = outer(path, emittedMain);
       if (!("name" in source) || readStamp(source.text) !== undefined) return undefined;
 
-      const { value: file } = (await import("../../../compiler/read/yaml.ts")).loadYaml(source);
+      const { value: file } = (await import("../read/yaml.ts")).loadYaml(source);
       const folderName = plain(source.name).split("/").at(-2);
       let includes = false;
       const readWith = (text?: string): View | undefined => {
@@ -76,10 +75,8 @@ export const applicationAbove = once(
     };
 
     let nearest: OuterApplication | undefined;
-    for (let level = 1; level <= levelsAbove; level += 1) {
-      const paths = mainFiles.map((name) => "../".repeat(level) + name);
-      const main = paths.find((path) => "name" in outer(path, emittedMain));
-      const application = main === undefined ? undefined : await readApplication(main);
+    for (const main of listMainFilesAbove((path) => "name" in outer(path, emittedMain))) {
+      const application = await readApplication(main);
       if (application?.includes) return application;
       nearest ??= application;
     }

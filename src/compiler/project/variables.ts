@@ -1,15 +1,8 @@
 /** Compose's variables: `${NAME:-default}` in values, and files of `NAME=value` lines. */
 
-import { type SourceFile, type Span, spanOf } from "../../../base/text/source.ts";
-import {
-  joined,
-  known,
-  resolvedOf,
-  symbolic,
-  unknown,
-  type Value,
-} from "../../../compiler/read/value.ts";
-import type { Variable } from "../../../compiler/read/view.ts";
+import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { joined, known, resolvedOf, symbolic, unknown, type Value } from "../read/value.ts";
+import type { Variable } from "../read/view.ts";
 
 export type Environment = ReadonlyMap<string, Variable>;
 
