@@ -1,5 +1,6 @@
 /** The starter programs of `milvusc init --as production`. Their comments follow the rule in starters.ts. */
 
+import { imageOf } from "../compiler/catalog/images.ts";
 import type { Mode } from "../compiler/catalog/lines.ts";
 import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
 import { managementSwitchOf, stableVersion } from "../compiler/catalog/version.ts";
@@ -56,7 +57,7 @@ ${targetBlock}
   // tls server { certificate secret milvus-tls }
   // A backup each night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
-  // Your own object store, in place of the line \`storage minio\`:
+  // Your own object store, in place of \`storage minio\`:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }${spread}
 >
 `;
@@ -70,10 +71,21 @@ function storeLines(mode: Mode, target: string): string {
   const image = hasOwnEtcd ? `; image "${etcdWithoutBugs}"` : "";
   // The operator reads only the Secret that is named after the cluster.
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
+  const objects = ["cpu 1", "memory 4Gi", `credentials generated secret ${secret}`];
 
   return `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
   // Choose the stores and their replicas before the first start: a later change must move the data.
   storage woodpecker
   storage ${etcd} { cpu 1; memory 2Gi${image} }
-  storage ${minio} { cpu 1; memory 4Gi; credentials generated secret ${secret} }`;
+  storage ${minio} ${target === "operator" ? siloBlock(objects) : `{ ${objects.join("; ")} }`}`;
+}
+
+/** Returns the block of `storage minio` for the operator. Silo's image runs under its old and new releases. */
+export function siloBlock(settings: readonly string[]): string {
+  const lines = [
+    ...settings,
+    "// Current operators can start only Silo, a fork of MinIO.",
+    `image "${imageOf("silo", "all")}"`,
+  ];
+  return `{\n${lines.map((line) => `    ${line}\n`).join("")}  }`;
 }

@@ -3,7 +3,7 @@
  * letter: that is how a test tells them from commented-out statements.
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
-import { productionStarter } from "./production-starter.ts";
+import { productionStarter, siloBlock } from "./production-starter.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -126,7 +126,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
     files: "deploy/, for Argo CD, Flux or your own commands",
     storage: `  // MinIO stores data and etcd metadata, each in a PVC. The message queue runs inside Milvus.
   // The top of the emitted files has the size of all disks. To change one, write \`minio { disk 10Gi }\`.
-  storage etcd, minio`,
+  ${target === "operator" ? `storage etcd\n  storage minio ${siloBlock([])}` : "storage etcd, minio"}`,
     expose: `  // Only pods of the same namespace and \`kubectl port-forward\` can connect. To let others in, remove
   // \`127.0.0.1:\` and turn on authentication, below.`,
     target: `  target ${target} {

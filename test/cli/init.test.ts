@@ -69,7 +69,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
   test("its hints compile", async () => {
     const text = starter(mode, target, "work", "production")
       .replaceAll(/^ {2}\/\/ (?=[a-z])/gm, "  ")
-      .replace(/^ {2}storage minio.*/m, "");
+      .replace(/^ {2}storage minio[^}]*\}/m, "");
     const { exit, errors } = await check(text);
     expect(exit, errors).toBe(0);
   });
