@@ -38,7 +38,7 @@
   language: node
   files: \.mvs$
 
-# Checks the folders that `out` names in cluster.mvs. For a program without `out`, give args, for example:
+# Checks the folders that `out` names, also for programs in subfolders. For a program without `out`, give args:
 # [cluster.mvs, --target, compose, --out, deploy]
 - id: milvusc-build
   name: milvusc build

@@ -1,11 +1,15 @@
-/** Measures the hooks against `check`. A figure is the median CPU time, with that of Git, and without pre-commit's. */
+/**
+ * Measures the hooks against `check`, and against another release: `node bench/hook.mjs [OTHER/dist/milvusc.js]`.
+ * A figure is the median CPU time, with that of Git, and without pre-commit's.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, cpSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { parse } from "yaml";
 import { composeOf, count, describeMachine, median, program, verdict } from "./lib.mjs";
 import { repository, root, write } from "./repositories.mjs";
 
+const other = process.argv.slice(2).find((word) => word.endsWith(".js"));
 const hooks = parse(readFileSync(new URL("../.pre-commit-hooks.yaml", import.meta.url), "utf8"));
 const wordsOf = (id) =>
   hooks
@@ -27,15 +31,15 @@ function commitAndEdit(folder, file) {
 }
 
 /** Node cannot tell the CPU time of its children, but a shell can. */
-function cpuTime(folder, words) {
+function cpuTime(folder, words, release = program) {
   const script = 'TIMEFORMAT="%U %S"; time "$@"';
   const { status, stderr } = spawnSync(
     "bash",
-    ["-c", script, "-", process.execPath, program, ...words],
+    ["-c", script, "-", process.execPath, release, ...words],
     {
       cwd: join(root, folder),
       encoding: "utf8",
-      env: { ...process.env, LC_ALL: "C" },
+      env: { ...process.env, LC_ALL: "C", PRE_COMMIT: "1" },
     },
   );
   if (status > 1 || /^milvusc:/m.test(stderr)) throw new Error(`${words.join(" ")}: ${stderr}`);
@@ -59,6 +63,25 @@ function compare(title, folder, file, limit) {
   process.stdout.write(`${title.padEnd(38)} CPU ${time} ms, ${ratio.toFixed(2)} x check .${end}\n`);
 }
 
+/** The yardstick is `check` of the small file in the folder `compose`. */
+function compareUnrelated(folder, id, ...more) {
+  const words = [...wordsOf(id), ...more];
+  const rounds = Array.from({ length: count("runs", 9) + 1 }, () => ({
+    hook: cpuTime(folder, words),
+    check: cpuTime("compose", ["check", "compose.yaml"]),
+    before: other && cpuTime(folder, words, resolve(other)),
+  })).slice(1);
+
+  const time = Math.round(median(rounds.map(({ hook }) => hook)));
+  const ratioTo = (key) => median(rounds.map((round) => round.hook / round[key]));
+  const figures = [
+    `CPU ${time} ms`,
+    `${ratioTo("check").toFixed(2)} x check of one file, ${verdict(ratioTo("check"), 1.5)}`,
+    ...(other ? [`${ratioTo("before").toFixed(2)} x the other release`] : []),
+  ];
+  process.stdout.write(`${`a README among 300: ${id}`.padEnd(38)} ${figures.join(", ")}\n`);
+}
+
 try {
   process.stdout.write(`${describeMachine()}\n`);
   write("program/cluster.mvs", "cluster dev standalone < milvus 2.6.27; expose etcd 2379 >\n");
@@ -71,6 +94,16 @@ try {
     recursive: true,
   });
   compare("one of several manifests", "manifests", "etcd.yaml", 2);
+
+  repository("notes", 300);
+  write("notes/README.md", "# Notes\n");
+  commitAndEdit("notes", "README.md");
+  compareUnrelated("notes", "milvusc-check-yaml", "README.md");
+  compareUnrelated("notes", "milvusc-diff", "--fail-on", "data");
+
+  write("notes/cluster.mvs", "cluster dev standalone < milvus 2.6.27 >\n");
+  commitAndEdit("notes", "README.md");
+  compareUnrelated("notes", "milvusc-check", ".");
 
   const [deployment] = repository("large", 5000);
   compare("an unrelated YAML file among 5,000", "large", "team1/service21/215.yaml");

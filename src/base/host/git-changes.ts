@@ -35,7 +35,7 @@ export function changesSince(
   return [...files.values()].sort((one, other) => compareText(one.id, other.id));
 }
 
-function trackedChanges(host: Host, commit: string): readonly ChangedFile[] {
+export function trackedChanges(host: Host, commit: string): readonly ChangedFile[] {
   // The last option overrides `ignore = all` in .gitmodules, which would hide a raised submodule.
   const options = ["--no-relative", "--no-renames", "--raw", "-z", "--ignore-submodules=untracked"];
   const output = askGit(host, ["diff", ...options, commit, "--"], { options: withoutMonitor });

@@ -9,6 +9,7 @@ import {
   type Command,
   environmentOption,
   exitCodes,
+  retyped,
   rootOption,
   scriptOption,
   targetsOption,
@@ -31,7 +32,8 @@ export const build: Command = {
   ],
   about: [
     'Writes each cluster for each of its `target` blocks that has `out "DIR"`, into that folder. Without FILE, ' +
-      "it takes cluster.mvs, or the only program of this folder. It starts nothing: " +
+      "it takes cluster.mvs, or the only program of this folder. If there is neither, --check takes all programs " +
+      "with `out`, also in subfolders. build starts nothing: " +
       "`milvusc apply` builds and installs.",
     "--target ignores the program's `out`. One cluster for one target is then written to standard output. " +
       "With --out, files are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
@@ -94,8 +96,22 @@ export const build: Command = {
   run: runBuild,
 };
 
-async function runBuild(given: Call): Promise<number> {
-  const call = withDefaultProgram(given);
+async function runBuild(call: Call): Promise<number> {
+  const isForOneProgram = ["target", "out", "cluster"].some((name) => call.has(name));
+  const searches = call.has("check") && call.operands.length === 0 && !isForOneProgram;
+  const programs = searches
+    ? await (await import("../build/programs.ts")).findProgramsToCheck(call)
+    : [];
+  if (programs.length === 0) return await buildNamed(withDefaultProgram(call));
+
+  // One by one, as they are built: programs in different folders may have clusters of the same name.
+  const codes: number[] = [];
+  for (const program of programs)
+    codes.push(await buildNamed(retyped(call, { operands: [program] })));
+  return Math.max(...codes);
+}
+
+async function buildNamed(call: Call): Promise<number> {
   const isPlain = !["target", "out", "emit", "stage"].some((name) => call.has(name));
   checkOptions(call, isPlain);
   if (call.has("emit") || !(isPlain || call.has("out"))) return await printOutput(call);

@@ -16,6 +16,7 @@ import {
   withCode,
   withoutUnchanged,
 } from "../../review/changes/render.ts";
+import { isUnrelatedCommit } from "../../review/repository/files/unrelated.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import {
   type Call,
@@ -90,6 +91,15 @@ async function diffTracked(call: Call): Promise<number> {
   const { host, operands } = call;
   const ref = call.value("against");
   if (ref === undefined) throw new UsageError("--tracked needs --against");
+
+  // The other formats list each deployment.
+  const isPretty = (call.value("format") ?? "pretty") === "pretty";
+  const isWhole = operands.join() === "." && !call.has("cluster") && !call.has("script");
+  if (ref === "HEAD" && isPretty && isWhole && isUnrelatedCommit(host)) {
+    host.writeOutput("nothing changes: no deployment reads the changed files\n");
+    return exitCodes.success;
+  }
+
   if (!isUnborn(host, ref))
     return await diffFiles({ ...call, host: withTrackedFiles(host, operands) });
 

@@ -8,11 +8,12 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { mayBeCompose, mayDeployMilvus } from "../../compiler/read/find/signs.ts";
 import { uncheckedNote } from "../lint/unread.ts";
 import { contentOf, isInside } from "../repository/files/sources.ts";
+import { isUnrelatedCommit } from "../repository/files/unrelated.ts";
 import { oldFindings } from "./baseline.ts";
 import { withBindings } from "./bindings.ts";
 import { type CheckOutcome, type Compile, checkPaths } from "./check.ts";
 import { hookNamesChangedFiles } from "./hook-config.ts";
-import type { CheckRequest } from "./run.ts";
+import { type CheckRequest, emptyTally } from "./run.ts";
 import { Scope } from "./scope.ts";
 import { withProgramSubjects, withYamlSubjects } from "./subjects.ts";
 
@@ -44,16 +45,24 @@ export async function checkChanges(
     notingSubjects(options.compile),
     notingSubjects(options.compileOld),
   ];
-  const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;
-  const base = against === undefined ? undefined : baseCommitOf(host, against);
 
   // pre-commit names no deleted file. Those are added below, from the commit.
   const hasNoChangedFile =
-    isRelated && !hasNamedPaths && named.isInHook && hookNamesChangedFiles(host);
+    isRelated && !hasNamedPaths && named.isInHook && hookNamesChangedFiles(named.host);
+  const paths = hasNoChangedFile ? [] : named.paths;
+
+  const isForCommit = against === "HEAD" && isTracked;
+  if (isForCommit && isRelated && isUnrelatedCommit(named.host, paths))
+    return { diagnostics: [], minor: [], units: [], tally: emptyTally() };
+
+  const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;
+  const base = against === undefined ? undefined : baseCommitOf(host, against);
+
   const plain: CheckRequest = {
     ...named,
     host,
-    paths: hasNoChangedFile ? [] : named.paths,
+    paths,
+    skipsYamlCount: isForCommit && !isRelated && isUnrelatedCommit(named.host),
     mayBeEmpty: isTracked || isRelated,
     annotate: (finding, view) => withYamlSubjects(withBindings(finding, view), view),
   };

@@ -1,5 +1,5 @@
 /** `check --against`, and the commands of .pre-commit-hooks.yaml with the files that pre-commit would name. */
-import { cpSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
@@ -436,4 +436,91 @@ test.each([
   repository.remove(name);
   stage();
   expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
+});
+
+describe("a commit of notes and source code", () => {
+  const shortcut = "0 nothing changes: no deployment reads the changed files\n";
+  const withEnvFile = (path) => compose.replace('ports: ["127', `env_file: ["${path}"]\n    $&`);
+  const [good, bad] = ["TZ=UTC\n", "ETCD_ROOTPATH=other\nCOMMON_STORAGETYPE=locl\n"];
+
+  test("passes both YAML hooks, although comments, links and tools name its files", async () => {
+    commit({
+      "compose.yaml": `# See README.md.\nx-help: https://example.com/README.md\n${broken}`,
+      "mkdocs.yml": "nav: [README.md]\n",
+      Dockerfile: "FROM python\nCOPY README.md package*.json .\n",
+      "old.py": "print(1)\n",
+    });
+    repository.move("old.py", "src/new.py");
+    stage({ "README.md": "# Shop\n" });
+
+    expect([await runHook("check-yaml"), await runHook("diff")]).toEqual(["0 ", shortcut]);
+    // As with `pre-commit run --all-files`.
+    expect(await runHook("check-yaml", "compose.yaml")).toMatch(/^1 /);
+    expect(await runHook("check")).toMatch(/^1 /);
+  });
+
+  test.each([
+    ["by its name", "my vars.txt", {}],
+    ["with a variable", `my \${STAGE:-vars}.txt`, {}],
+    ["through an ignored .env", `\${FILE}`, { ".gitignore": ".env", ".env": "FILE=my vars.txt" }],
+    ["through a link", "linked.env", {}],
+  ])("is checked if a deployment reads one of them %s", async (_, path, more) => {
+    if (path === "linked.env") symlinkSync("my vars.txt", join(repository.top, path));
+    commit({ "compose.yaml": withEnvFile(path), "my vars.txt": good, ...more });
+    stage({ "my vars.txt": bad });
+    expect(await runHook("check-yaml")).toContain("locl");
+    expect(await runHook("diff")).not.toBe(shortcut);
+
+    repository.move("my vars.txt", "notes.md");
+    stage();
+    expect(await runHook("diff")).not.toBe(shortcut);
+  });
+
+  test.each([
+    ["chart/templates/pod.txt", { "chart/Chart.yaml": "name: a\n" }],
+    ["conf/start.py", { Dockerfile: "FROM milvusdb/milvus\nCOPY \\\n conf/* /\n" }],
+    ["a.txt", { "kustomization.yaml": "configMapGenerator: [{ name: a, envs: [a.txt] }]\n" }],
+    ["conf/unknown.kind", {}],
+    ["Dockerfile.py", {}],
+  ])("is compared if it has %s", async (name, files) => {
+    commit({ [name]: good, ...files });
+    stage({ [name]: bad, "README.md": "# Shop\n" });
+    expect(await runHook("diff")).not.toBe(shortcut);
+  });
+
+  test("is stopped if a deployment becomes a note", async () => {
+    commit({ "compose.yaml": compose });
+    repository.move("compose.yaml", "compose.md");
+    stage();
+    expect(await runHook("diff")).toMatch(/^1 /);
+  });
+});
+
+describe("the hook build", () => {
+  const withOut = 'cluster dev standalone < milvus 2.6.26; target k8s { out "deploy" } >\n';
+
+  test.each(["a/cluster.mvs", "cluster.mvs"])("finds a subfolder beside %s", async (first) => {
+    stage({
+      [first]: withOut.replace("dev", "first"),
+      "b/c/db.mvs": withOut,
+      "base.mvs": "cluster base < milvus 2.6.27 >\n",
+      "examples/bad.mvs": "cluster <",
+      ".milvusc.yaml": "exclude: [examples]\n",
+    });
+    for (const name of [first, "b/c/db.mvs"]) await repository.milvusc("build", name);
+    repository.commit();
+    repository.write("a/scratch.mvs", "cluster <");
+    expect(await runHook("build")).toMatch(/^0 /);
+
+    repository.edit("b/c/db.mvs", "2.6.26", "2.6.27");
+    expect(await runHook("build")).toMatch(/^1 .*Run `milvusc build b\/c\/db.mvs`/s);
+  });
+
+  test("fails for a program that lacks `out`, or its files", async () => {
+    stage({ "a/cluster.mvs": program });
+    expect(await runHook("build")).toMatch(/^2 .*missing `out`/);
+
+    stage({ "a/cluster.mvs": withOut });
+    expect(await runHook("build")).toMatch(/^1 .*Run `milvusc build a\/cluster.mvs`/s);
+  });
 });

@@ -5,6 +5,7 @@
 
 import { entriesAt } from "../../../compiler/read/node.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
+import { isToolFile } from "../files/walk.ts";
 import { chartAround } from "../inputs/neighbourhood.ts";
 import { hostOfAddress } from "../inputs/subject.ts";
 import type { ComparedDeployment } from "./deployments.ts";
@@ -15,15 +16,6 @@ const deploymentFiles = [
   /\.(?:ya?ml|tf|tfvars|tofu|hcl)(?:\.\w+)?$/i,
   /\.(?:mvs|env|tftpl|tpl|gotmpl|j2|jinja2?|\w*sonnet|cue|nomad|bicep|nix|container)$/,
   /(?:^|\/)(?:Kustomization|Kptfile|Tiltfile|\.sourceignore|\.gitmodules)$/,
-];
-
-/** The settings of CI and of development tools. A workflow that deploys Milvus is named for its words (mentions.ts). */
-const toolFiles = [
-  /(?:^|\/)\.(?:github|gitea|circleci|buildkite|woodpecker)\/(?:workflows\/|actions\/|\w+_TEMPLATE\/|[^/]+$)/,
-  /(?:^|\/)\.(?:gitlab-ci|pre-commit-\w+|travis|readthedocs|golangci|goreleaser)\.ya?ml$/,
-  /(?:^|\/)\.(?:yamllint|markdownlint|coderabbit)\.ya?ml$/,
-  /(?:^|\/)(?:mkdocs|\.?codecov|azure-pipelines|openapi|swagger|pnpm-lock|pnpm-workspace)\.ya?ml$/,
-  /\.md$/i,
 ];
 
 export function inputTest(
@@ -64,7 +56,7 @@ function mayReachCompose(
 }
 
 export function mayDeploy(trees: OldAndNewFileTrees, id: string): boolean {
-  if (isProjectFile(id) || toolFiles.some((name) => name.test(id))) return false;
+  if (isProjectFile(id) || isToolFile(id)) return false;
   if (deploymentFiles.some((name) => name.test(id))) return true;
 
   return trees.some((tree) => {

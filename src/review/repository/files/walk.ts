@@ -174,3 +174,17 @@ export function isTemplateName(name: string): boolean {
   );
   return (templateName.test(name) && !isOfOtherText) || dockerfileName.test(name);
 }
+
+/** The settings of CI and of development tools. A workflow that deploys Milvus is named for its words (mentions.ts). */
+const toolFiles = [
+  /(?:^|\/)\.(?:github|gitea|circleci|buildkite|woodpecker)\/(?:workflows\/|actions\/|\w+_TEMPLATE\/|[^/]+$)/,
+  /(?:^|\/)\.(?:gitlab-ci|pre-commit-\w+|travis|readthedocs|golangci|goreleaser)\.ya?ml$/,
+  /(?:^|\/)\.(?:yamllint|markdownlint|coderabbit)\.ya?ml$/,
+  /(?:^|\/)(?:mkdocs|\.?codecov|azure-pipelines|openapi|swagger|pnpm-lock|pnpm-workspace)\.ya?ml$/,
+  /\.md$/i,
+];
+
+/** `id` is the path from the top of the repository. */
+export function isToolFile(id: string): boolean {
+  return toolFiles.some((name) => name.test(id));
+}
