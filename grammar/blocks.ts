@@ -3,13 +3,21 @@ import { image } from "./component-settings.ts";
 import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
 import { clusterName, kubernetesBlocks, out } from "./kubernetes-blocks.ts";
 
+/** Like `orEnv`, for a name on the host. Projects often start such names with one variable. */
+function nameForms(value: string, before = ""): string {
+  return `${before} env VARIABLE:variable DEFAULT:optional-text suffix SUFFIX:text | ${orEnv(value, before)}`;
+}
+
 const below = "below env VARIABLE:variable";
 const dataForms = [
   ...["each PLACES:path…", "FOLDER:path"].flatMap((folders) => [
-    `COMPONENT:member ${folders} ${below} DEFAULT:text`,
+    `COMPONENT:member ${folders} ${below} DEFAULT:optional-text`,
     `COMPONENT:member ${folders} ${below}`,
   ]),
   "COMPONENT:member each PLACES:path…",
+  nameForms("PLACE:path", "COMPONENT:member key KEYS:text… name"),
+  nameForms("PLACE:path", "COMPONENT:member key KEYS:text… external"),
+  "COMPONENT:member key KEYS:text…",
   orEnv("PLACE:path", "COMPONENT:member external"),
   orEnv("PLACE:path", "COMPONENT:member"),
 ].join(" | ");
@@ -43,20 +51,39 @@ export const targetBlocks = {
       ),
       "container-name": entry(
         "name of a component's only container, which must be unique on the host",
-        `COMPONENT:member off | ${orEnv("NAME:text", "COMPONENT:member")}` as string,
+        `COMPONENT:member off | ${nameForms("NAME:text", "COMPONENT:member")}` as string,
         {
           keyBy: ["component"],
           example: 'target compose { container-name standalone "milvus-standalone" }',
           default: "the project, the service and a number",
         },
       ),
+      profiles: entry(
+        "Compose profiles of a component, which then starts only with one of them",
+        "COMPONENT:member off | COMPONENT:member NAMES:text…",
+        {
+          keyBy: ["component"],
+          list: "values",
+          example: 'target compose { profiles all "vectors" }',
+          default: "none, so it always starts",
+        },
+      ),
       data: entry(
-        "folder for the data of all components, or folder or volume of one component",
+        "folder for the data of all components, or folder or volume of one component. A volume with only a `key` is named after the project",
         dataForms,
         {
           keyBy: ["component"],
           example: 'target compose { data all "./volumes" }',
           default: "a volume for each component",
+        },
+      ),
+      "data-path": entry(
+        "where the container of a single etcd or MinIO has its data, for override files that mount something there",
+        "COMPONENT:member PATH:container-path",
+        {
+          keyBy: ["component"],
+          example: 'target compose { data-path minio "/minio_data" }',
+          default: "/etcd and /data",
         },
       ),
       "data-check-script": entry(
@@ -81,7 +108,7 @@ export const targetBlocks = {
               "the driver as an earlier file wrote it, so that Compose keeps the network",
               "bridge",
             ),
-            name: entry("name of the network on the host", orEnv("NAME:text"), {
+            name: entry("name of the network on the host", nameForms("NAME:text"), {
               default: "the project, an underscore and the key",
             }),
           },

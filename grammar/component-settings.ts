@@ -1,5 +1,5 @@
 /** Settings that roles, dependencies and tools have in common. */
-import { entry, orEnv } from "./entry.ts";
+import { entry, orOptionalEnv } from "./entry.ts";
 
 export const healthcheck = entry("interval, timeout and retries of health checks", "", {
   default: "depends on the component",
@@ -44,7 +44,7 @@ export const variables = entry("environment variables, except those for Milvus c
   child: "merges",
   open: entry(
     "value of an environment variable",
-    `secret SECRET:object-name KEY:secret-key | ${orEnv("VALUE:config-value")}`,
+    `secret SECRET:object-name KEY:secret-key | ${orOptionalEnv("VALUE:config-value")}`,
     { keyword: "variable" },
   ),
 });
@@ -102,8 +102,8 @@ export const credentials = (fallback: string, change: readonly string[]) =>
         keys: entry("keys of user and password in the Secret", "USER:text PASSWORD:text", {
           default: '`"accesskey" "secretkey"`',
         }),
-        "access-key": entry("user name", orEnv("VALUE:text")),
-        "secret-key": entry("password", orEnv("VALUE:text")),
+        "access-key": entry("user name", orOptionalEnv("VALUE:text")),
+        "secret-key": entry("password", orOptionalEnv("VALUE:text")),
       },
     },
   );

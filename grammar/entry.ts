@@ -98,9 +98,14 @@ function readArgument(word: string): Form[number] | undefined {
 }
 
 /** Lets a setting accept `env NAME` or `env NAME "default"` in place of a literal value. */
-export function orEnv(value: string, before = ""): string {
+export function orEnv(value: string, before = "", standard: ArgumentType = "text"): string {
   const variable = `${before} env VARIABLE:variable`;
-  return `${variable} DEFAULT:text | ${variable} | ${before} ${value}`;
+  return `${variable} DEFAULT:${standard} | ${variable} | ${before} ${value}`;
+}
+
+/** Like `orEnv`, for a value that a container gets. With an empty default, Compose starts without the variable. */
+export function orOptionalEnv(value: string): string {
+  return orEnv(value, "", "optional-text");
 }
 
 /** A list of components, optionally with exceptions. */

@@ -25,7 +25,7 @@ import {
   stopTimeout,
   variables,
 } from "./component-settings.ts";
-import { type Entries, entry, memberForms, orEnv } from "./entry.ts";
+import { type Entries, entry, memberForms, orOptionalEnv } from "./entry.ts";
 import { backup, logFiles, monitor } from "./operations.ts";
 import { groupStatement, roleStatement } from "./role-statements.ts";
 import { standbyOf } from "./standby.ts";
@@ -229,7 +229,7 @@ export const statements = {
     child: "merges",
     open: entry(
       "a key of milvus.yaml; `file secret` mounts an entry of a Secret and sets the key to its path",
-      `file ${secret} ENTRY:secret-key | ${secret} KEY:text | ${orEnv("VALUE:config-value…")}`,
+      `file ${secret} ENTRY:secret-key | ${secret} KEY:text | ${orOptionalEnv("VALUE:config-value…")}`,
       {
         keyword: "configuration",
         list: "values",
@@ -248,7 +248,7 @@ export const statements = {
     settings: {
       root: entry(
         "password of the Milvus user root. Without KEY, the key is `password`. `apply` creates a `generated` one",
-        `${secret} KEY:secret-key | ${secret} | generated ${secret} | env VARIABLE:variable`,
+        `${secret} KEY:secret-key | ${secret} | generated ${secret} | env VARIABLE:variable DEFAULT:optional-text | env VARIABLE:variable`,
         {
           change: [
             newValue,

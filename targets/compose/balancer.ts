@@ -7,9 +7,10 @@ import { renderTemplate } from "../../src/compiler/emit/template.ts";
 import { wgetCheck } from "../../src/compiler/model/hosts.ts";
 import type { Check, Component } from "../../src/compiler/model/schema.ts";
 import { serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
+import { mayStartWithout, profilesOf } from "../../src/compiler/model/service-profiles.ts";
 import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import type { Served } from "./attachment.ts";
-import { list, logging, privileges, waitFor, writtenLabels } from "./container.ts";
+import { list, logging, privileges, profileList, waitFor, writtenLabels } from "./container.ts";
 import type { Layout } from "./layout.ts";
 import { ownName } from "./names.ts";
 import { aliasesOn, networkList, publishedPort, replicasHost } from "./network.ts";
@@ -54,8 +55,19 @@ export function balancer(layout: Layout): Balancer | undefined {
     path: configurationFile,
     text: literal(configuration(fronts, healthPort, layout)),
   };
+
+  // The balancer starts whenever one of its components does.
+  const lists = components.map((component) => profilesOf(component.name, deployment));
+  const profiles = lists.some((names) => names.length === 0) ? [] : [...new Set(lists.flat())];
+  const waits = components.flatMap((component) => {
+    const mayBeOff = mayStartWithout(profiles, profilesOf(component.name, deployment));
+    const wait = waitFor("service_healthy", undefined, mayBeOff);
+    return serviceNames(component, deployment).map((service) => [service, wait] as const);
+  });
+
   const fields = fieldsOf({
     image: literal(deployment.balancerImage),
+    profiles: profileList(profiles),
     restart: restartOf(deployment) ?? first.restart,
     // HAProxy needs no capabilities: in a container, even a non-root user may bind ports below 1024.
     ...privileges({ capabilities: [] }),
@@ -71,11 +83,7 @@ export function balancer(layout: Layout): Balancer | undefined {
         ...aliasesOn(network, one, layout),
       ]),
     ),
-    depends_on: new Map(
-      components
-        .flatMap((component) => serviceNames(component, deployment))
-        .map((service) => [service, waitFor("service_healthy")]),
-    ),
+    depends_on: new Map(waits),
     healthcheck: {
       // The image is based on Alpine, which has wget (docker-library/haproxy, 3.0/alpine/Dockerfile).
       test: list(["CMD", ...wgetCheck(healthPort, "/")]),

@@ -134,8 +134,14 @@ function testOf(check: Check): readonly string[] {
 export function waitFor(
   condition: "service_started" | "service_healthy" | "service_completed_successfully",
   restart?: true,
+  mayBeOff = false,
 ): Yaml {
-  return noted({ condition, restart }, { flow: true });
+  // Compose refuses the whole project if the profile of a required service is off.
+  return noted({ condition, restart, required: mayBeOff ? false : undefined }, { flow: true });
+}
+
+export function profileList(names: readonly string[]): Yaml {
+  return names.length === 0 ? undefined : list(names);
 }
 
 /** Writes short lists on one line. */

@@ -24,6 +24,7 @@ import {
   serviceNames,
   serviceOf,
 } from "../../src/compiler/model/service-names.ts";
+import { mayStartWithout, profilesOf } from "../../src/compiler/model/service-profiles.ts";
 import { restartOf } from "../../src/compiler/model/target-settings.ts";
 import { isOnForeignNetwork } from "./attachment.ts";
 import { backupVariables } from "./backup.ts";
@@ -33,6 +34,7 @@ import {
   list,
   logging,
   privileges,
+  profileList,
   scale,
   waitFor,
   writtenLabels,
@@ -53,7 +55,7 @@ import {
 } from "./settings-files.ts";
 import { type Fields, fieldsOf, type Service, stopSecondsOf } from "./shared.ts";
 import { literal, type Member, renderPlace, renderText, secretMounts } from "./text.ts";
-import { logFolderWords, mountsToChown, volumes } from "./volume.ts";
+import { commandWithDataPath, logFolderWords, mountsToChown, volumes } from "./volume.ts";
 
 export function componentServices(component: Component, layout: Layout): Service[] {
   const owner = ownerService(component, layout);
@@ -86,7 +88,9 @@ function memberService(
   return fieldsOf({
     image: literal(component.image),
     container_name: containerName && renderPlace(containerName),
-    profiles: runsAlways ? undefined : noted([component.name], { flow: true }),
+    profiles: profileList(
+      runsAlways ? profilesOf(component.name, layout.deployment) : [component.name],
+    ),
     hostname: component.identity === "members" ? hostNameOf(name, layout.deployment) : undefined,
     scale: scale(component),
     init: component.needsInit ? true : undefined,
@@ -99,7 +103,7 @@ function memberService(
       [
         ...writingWords(settings),
         ...logFolderWords(component, layout),
-        ...(component.command ?? []),
+        ...commandWithDataPath(component, layout),
       ],
       reader,
       layout,
@@ -132,7 +136,9 @@ function memberService(
     ports: directPorts(component, layout),
     networks: serviceNetworks(component, name, layout),
     extra_hosts: extraHosts(component, layout),
-    depends_on: runsAlways ? dependsOn(listWaits(component, layout), layout, owner) : undefined,
+    depends_on: runsAlways
+      ? dependsOn(component.name, listWaits(component, layout), layout, owner)
+      : undefined,
     healthcheck: runsAlways ? healthcheck(component.health) : undefined,
     stop_grace_period: formatDuration(stopSecondsOf(component)),
     deploy: deploy(component),
@@ -193,12 +199,14 @@ export function jobService(job: Job, layout: Layout): Service {
     before: "Runs once at every start. It is safe to repeat.",
     fields: fieldsOf({
       image: literal(component.image),
+      profiles: profileList(profilesOf(job.name, layout.deployment)),
       restart: noted("no", { quote: true }),
       ...privileges({ ...component, unconfined: false }),
       command: texts(job.command, reader, layout),
       environment: environment(job.variables, reader, layout, proxyExceptions(component, layout)),
       networks: noted(layout.attachments.networksOf.get(job.component) ?? [], { flow: true }),
       depends_on: dependsOn(
+        job.name,
         layout.deployment.startDependencies.filter((wait) => wait.component === job.name),
         layout,
       ),
@@ -229,17 +237,26 @@ function listWaits(component: Component, layout: Layout): readonly StartDependen
 }
 
 /** Builds `depends_on`. A dependency on `etcd(3)` expands to `etcd-0`, `etcd-1` and `etcd-2`. */
-function dependsOn(waits: readonly StartDependency[], layout: Layout, owner?: string): Yaml {
+function dependsOn(
+  waiter: string,
+  waits: readonly StartDependency[],
+  layout: Layout,
+  owner?: string,
+): Yaml {
   const conditions = new Map<string, Yaml>();
   if (owner !== undefined) conditions.set(owner, waitFor("service_completed_successfully"));
-  for (const wait of waits)
+
+  const profiles = profilesOf(waiter, layout.deployment);
+  for (const wait of waits) {
+    const mayBeOff = mayStartWithout(profiles, profilesOf(wait.for, layout.deployment));
     for (const service of waitedFor(wait, layout))
       conditions.set(
         service,
         wait.until === "ready"
-          ? waitFor("service_healthy", restartsWith(wait, layout))
-          : waitFor("service_completed_successfully"),
+          ? waitFor("service_healthy", restartsWith(wait, layout), mayBeOff)
+          : waitFor("service_completed_successfully", undefined, mayBeOff),
       );
+  }
   return nonEmpty(conditions);
 }
 
@@ -286,6 +303,7 @@ function ownerService(component: Component, layout: Layout): Service | undefined
     before: `Runs once: gives the data to ${user.uid}:${user.gid}, the user of ${name}.`,
     fields: fieldsOf({
       image: literal(image),
+      profiles: profileList(profilesOf(name, layout.deployment)),
       user: noted("0:0", { quote: true }),
       restart: noted("no", { quote: true }),
       ...privileges({ capabilities: ["CHOWN", "DAC_OVERRIDE"] }),

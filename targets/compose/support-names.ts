@@ -1,4 +1,4 @@
-/** Reports names of services and containers, and aliases, that Compose cannot use. */
+/** Reports names of services, containers, profiles and volumes, and aliases, that Compose cannot use. */
 import type { Limits } from "../../src/compiler/emit/support.ts";
 import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import {
@@ -10,9 +10,19 @@ import {
   nameSettingsOf,
   serviceNames,
 } from "../../src/compiler/model/service-names.ts";
-import { dockerAliasesOf, type Place } from "../../src/compiler/model/target-settings.ts";
+import { profileSettingsOf } from "../../src/compiler/model/service-profiles.ts";
+import {
+  dataPlacesOf,
+  dataSettingsOf,
+  dockerAliasesOf,
+  hasMovableData,
+  type Place,
+  settingsNamed,
+  wordFor,
+  wordsOf,
+} from "../../src/compiler/model/target-settings.ts";
 import type { Layout } from "./layout.ts";
-import { isDockerName } from "./names.ts";
+import { dataCheckName, isDockerName, ownName } from "./names.ts";
 import type { summary } from "./summary.ts";
 
 type ComposeLimits = Limits<typeof summary.codes>;
@@ -28,6 +38,67 @@ const reservedName = /^(?:data-check|balancer|localhost$)|-(?:init|owner|replica
 export function checkNames(layout: Layout, limits: ComposeLimits): void {
   for (const setting of nameSettingsOf(layout.deployment)) checkName(setting, layout, limits);
   checkAliases(layout, limits);
+  checkProfiles(layout, limits);
+  checkVolumeKeys(layout, limits);
+  checkDataPaths(layout, limits);
+}
+
+function checkDataPaths(
+  { deployment, componentByName }: Layout,
+  { unsupported }: ComposeLimits,
+): void {
+  for (const setting of settingsNamed(deployment, "compose", "data-path")) {
+    const subject = wordFor(deployment, wordsOf(setting, "component"));
+    const component = componentByName.get(subject);
+    if (subject === "" || (component && hasMovableData(component))) continue;
+
+    const help = "Remove it. It is for an etcd or MinIO with one replica and a disk.";
+    unsupported("dataPath", ["targets", "compose", `data-path:${subject}`], { subject }, help);
+  }
+}
+
+function checkProfiles({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+  const scheduled = deployment.components.filter(({ schedule }) => schedule !== undefined);
+  const reserved = [dataCheckName(deployment), ...scheduled.map(({ name }) => name)];
+
+  for (const { path, names } of profileSettingsOf(deployment))
+    for (const name of names)
+      if (!isDockerName(name)) unsupported("name", path, { name }, characters);
+      else if (reserved.includes(name))
+        unsupported("reservedName", path, { name }, "Choose another name.");
+}
+
+function checkVolumeKeys({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+  const places = dataPlacesOf(deployment);
+  for (const { path, components, keys } of dataSettingsOf(deployment)) {
+    const own = places.filter(({ component }) => components.includes(component.name));
+    if (keys.length > 0 && own.length > 0 && keys.length !== own.length) {
+      const params = { given: String(keys.length), needed: String(own.length) };
+      const order = own.map(({ name }) => name).join(", ");
+      unsupported("keys", path, params, `Write them in this order: ${order}.`);
+    }
+  }
+
+  const ofHelpers = [dataCheckName(deployment), ownName("log-files", deployment)];
+  for (const { key, setting, source } of places) {
+    if (!setting?.keys.includes(key)) continue;
+
+    // `shared-data-folder` reports two settings that say the same.
+    const isTaken = places
+      .filter((other) => other.key === key && other.source?.kind !== "folder")
+      .some(
+        (other) =>
+          !other.setting?.keys.includes(key) ||
+          JSON.stringify(other.source) !== JSON.stringify(source),
+      );
+    // In a mount, Compose takes one letter for a Windows drive, and a first dot for a folder.
+    if (!/^\w[\w.-]+$/.test(key))
+      unsupported("name", setting.path, { name: key }, `${characters} Begin with two letters.`);
+    else if (isTaken || ofHelpers.includes(key))
+      unsupported("takenKey", setting.path, { key }, "Give each volume its own key.");
+    else if (source?.kind === "volume" && !isDockerName(knownText(source.base) ?? key))
+      unsupported("name", setting.path, { name: knownText(source.base) ?? key }, characters);
+  }
 }
 
 function checkName(
@@ -63,7 +134,8 @@ function isSingle(component: Component, kind: NameSetting["kind"]): boolean {
 }
 
 function knownText(place: Place | undefined): string | undefined {
-  return typeof place === "object" ? place.default : place;
+  if (typeof place !== "object") return place;
+  return place.default ? place.default + (place.suffix ?? "") : undefined;
 }
 
 /** Returns what answers to a host name. A renamed component keeps its claim, so that two never trade their names. */

@@ -55,7 +55,7 @@ export function renderPlace(place: Place): string {
   if (typeof place === "string") return literal(place);
   return place.default === undefined
     ? required(place.variable)
-    : `\${${place.variable}:-${literal(place.default)}}`;
+    : `\${${place.variable}:-${literal(place.default)}}${literal(place.suffix ?? "")}`;
 }
 
 /** Returns the host port of an entry of `ports`. Docker chooses one if it is empty. */

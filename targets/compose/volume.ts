@@ -2,10 +2,11 @@
 import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import { dataCheckModeOf, isChecked } from "../../src/compiler/model/data-check.ts";
 import { isLogFolder, isMilvus } from "../../src/compiler/model/queries.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+import type { Component, Template } from "../../src/compiler/model/schema.ts";
 import {
   type DataPlace,
   type DataSource,
+  dataPathOf,
   dataPlacesOf,
   dataSettingsOf,
   within,
@@ -14,7 +15,7 @@ import type { Layout } from "./layout.ts";
 import { dataCheckName, ownName } from "./names.ts";
 import { literal, renderPlace } from "./text.ts";
 
-type Mounted = Pick<DataPlace, "name" | "source">;
+type Mounted = Pick<DataPlace, "key" | "source">;
 
 export function placesOf({ name }: Component, { deployment }: Layout): readonly DataPlace[] {
   return dataPlacesOf(deployment).filter(({ component }) => component.name === name);
@@ -43,7 +44,7 @@ export function volumes(component: Component, member: number, layout: Layout): r
 export function recordPlaces(component: Component, layout: Layout): ReadonlyMap<string, Mounted> {
   const name = dataCheckName(layout.deployment);
   if (name === undefined || !isMilvus(component)) return new Map();
-  const places = new Map<string, Mounted>([["/data-check", { name, source: undefined }]]);
+  const places = new Map<string, Mounted>([["/data-check", { key: name, source: undefined }]]);
   const names = helperPlace(name, layout);
   return names.source === undefined ? places : places.set("/data-check-names", names);
 }
@@ -78,16 +79,16 @@ export function mountsToChown(component: Component, layout: Layout): ReadonlyMap
 /** The top-level `volumes`. */
 export function volumeDeclarations(layout: Layout): Yaml {
   const declared = new Map<string, Yaml>();
-  for (const { component, name, source } of dataPlacesOf(layout.deployment)) {
+  for (const { component, key, source } of dataPlacesOf(layout.deployment)) {
     if (isAnonymous(component) || source?.kind === "folder") continue;
     const external = source?.kind === "external" ? true : undefined;
-    declared.set(name, source === undefined ? {} : { external, name: sourceText(source) });
+    declared.set(key, source === undefined ? {} : { external, name: sourceText(source) });
   }
   const check = dataCheckName(layout.deployment);
   if (check !== undefined) declared.set(check, {});
   for (const component of layout.deployment.components)
-    for (const { name, source } of logPlaces(component, layout).values())
-      if (source === undefined) declared.set(name, {});
+    for (const { key, source } of logPlaces(component, layout).values())
+      if (source === undefined) declared.set(key, {});
   return nonEmpty(declared);
 }
 
@@ -106,13 +107,28 @@ export function logFolderWords(component: Component, { deployment }: Layout): re
   return ["bash", "-c", `${name}=$${name}/$HOSTNAME exec "$@"`, "log-folder"];
 }
 
+/** Returns the command, with the path of `data-path` in place of the usual one. */
+export function commandWithDataPath(
+  component: Component,
+  { deployment }: Layout,
+): readonly Template[] {
+  const { command = [] } = component;
+  const [usual, path] = [component.volumes[0]?.path, dataPathOf(component, deployment)];
+  if (path === undefined) return command;
+
+  return command.map((word) => {
+    if (word === usual) return path;
+    return word === `--data-dir=${usual}` ? `--data-dir=${path}` : word;
+  });
+}
+
 export function sourceText({ base, rest }: DataSource): string {
   return renderPlace(base) + literal(rest);
 }
 
-export function mount({ name, source }: Mounted, target: string, readOnly?: true): Yaml {
+export function mount({ key, source }: Mounted, target: string, readOnly?: true): Yaml {
   const mode = readOnly ? ":ro" : "";
-  if (source?.kind !== "folder") return `${name}:${target}${mode}`;
+  if (source?.kind !== "folder") return `${key}:${target}${mode}`;
   const folder = sourceText(source);
   // The short syntax needs a path that starts with `.`, `/` or `~` and has no colon.
   return /^[./~]/.test(folder) && !folder.includes(":")
@@ -132,5 +148,5 @@ export function helperPlace(name: string, { deployment }: Layout): Mounted {
     ({ subject, isEach }) => subject === "all" && !isEach,
   );
   const folder = all?.sources[0];
-  return { name, source: folder?.kind === "folder" ? within(folder, name) : undefined };
+  return { key: name, source: folder?.kind === "folder" ? within(folder, name) : undefined };
 }

@@ -6,8 +6,9 @@ import { hasChartDefaults } from "./own-values.ts";
 import { isKubernetes } from "./queries.ts";
 import type { Component, Deployment, TargetSetting, TemplatePart, Volume } from "./schema.ts";
 
-/** A name or path, given literally or as an environment variable. */
-export type Place = string | Extract<TemplatePart, { kind: "environment" }>;
+/** A name or path, given literally or as an environment variable, which a text may follow. */
+export type Place =
+  string | (Extract<TemplatePart, { kind: "environment" }> & { readonly suffix?: string });
 
 export function settingsNamed(
   { targets }: Deployment,
@@ -37,7 +38,10 @@ export function textOrVariableOf(
   const value = setting?.arguments[argument];
   if (typeof value === "string") return value;
   const isPart = typeof value === "object" && !Array.isArray(value);
-  return isPart && value.kind === "environment" ? value : undefined;
+  if (!isPart || value.kind !== "environment") return undefined;
+
+  const [suffix] = wordsOf(setting, "suffix");
+  return suffix === undefined ? value : { ...value, suffix };
 }
 
 /** The folder for the files of a target, relative to the program. `target k8s` gives no default for it. */
@@ -256,6 +260,8 @@ export interface DataSetting {
   /** Whether `sources` has one place for each volume, and not one place for all of them. */
   readonly isEach: boolean;
   readonly sources: readonly DataSource[];
+  /** One key in the Compose file for each volume, or none. */
+  readonly keys: readonly string[];
 }
 
 export const dataSettingsOf = once((deployment: Deployment): readonly DataSetting[] =>
@@ -268,6 +274,7 @@ export const dataSettingsOf = once((deployment: Deployment): readonly DataSettin
       components,
       isEach: "places" in setting.arguments,
       sources: sourcesOf(setting, subject === "all"),
+      keys: wordsOf(setting, "keys"),
     };
   }),
 );
@@ -278,6 +285,7 @@ function sourcesOf(setting: TargetSetting, isAll: boolean): readonly DataSource[
   const listed = [...wordsOf(setting, "places"), ...wordsOf(setting, "folder")];
   if (place === undefined) return listed.map((one) => sourceAt(one, false));
   if (choice === "external") return [{ kind: "external", base: place, rest: "" }];
+  if (choice === "name") return [{ kind: "volume", base: place, rest: "" }];
   if (choice !== "below") return [sourceAt(place, isAll)];
   return listed.map((one) => ({ kind: "folder", base: place, rest: one.replace(/^\.?\/|^/, "/") }));
 }
@@ -313,8 +321,10 @@ export interface DataPlace {
   readonly member: number;
   /** The name of the volume in the project. It must never change, because Compose finds existing data by it. */
   readonly name: string;
-  /** Both are undefined for the default, a volume that is named after the project. */
+  /** Its key in the Compose file: `name`, unless the program gives another. */
+  readonly key: string;
   readonly setting: DataSetting | undefined;
+  /** Undefined for a volume that is named after the project. */
   readonly source: DataSource | undefined;
 }
 
@@ -329,11 +339,35 @@ export const dataPlacesOf = once((deployment: Deployment): readonly DataPlace[] 
     const named = all.filter(({ component }) => setting?.components.includes(component.name));
     const given = setting?.sources[setting.isEach ? named.indexOf(one) : 0];
     const isExact = setting?.isEach || (named.length === 1 && setting?.subject !== "all");
-    return { ...one, setting, source: given && (isExact ? given : within(given, one.name)) };
+    const key = setting?.keys[named.indexOf(one)] ?? one.name;
+    const path = dataPathOf(one.component, deployment);
+    const volume = path === undefined ? one.volume : { ...one.volume, path };
+    return {
+      ...one,
+      volume,
+      key,
+      setting,
+      source: given && (isExact ? given : within(given, one.name)),
+    };
   });
 });
 
-function volumesOf(component: Component): Omit<DataPlace, "setting" | "source">[] {
+/** Returns the path of `data-path`, or undefined if the component has its data at the usual one. */
+export function dataPathOf({ name }: Component, deployment: Deployment): string | undefined {
+  const setting = settingsNamed(deployment, "compose", "data-path").findLast((candidate) =>
+    wordsOf(candidate, "component").includes(name),
+  );
+  return wordsOf(setting, "path")[0];
+}
+
+/** Whether `data-path` can apply: only one word of the command names the folder. */
+export function hasMovableData({ product, count, volumes }: Component): boolean {
+  return (
+    ["etcd", "minio", "silo"].includes(product) && count === 1 && volumes[0]?.persistent === true
+  );
+}
+
+function volumesOf(component: Component): Omit<DataPlace, "key" | "setting" | "source">[] {
   const count = component.identity === "members" ? component.count : 1;
   const kept = component.volumes.filter(({ persistent }) => persistent);
   return Array.from({ length: count }, (_, member) =>

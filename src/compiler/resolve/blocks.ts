@@ -66,7 +66,7 @@ function argumentsOf(
   const result: TargetSetting["arguments"] = {};
   for (const part of form) {
     if (typeof part === "string") {
-      if (part !== "env" && part !== "except") result.choice = part;
+      if (!["env", "except", "suffix"].includes(part)) result.choice = part;
     } else if (!["variable", "default", "except"].includes(part.name)) {
       const values = valuesOf(setting, part.name);
       result[part.name] =

@@ -107,7 +107,7 @@ export function literalOf(text: Template | undefined): string | undefined {
   const [part] = text;
   if (text.length !== 1 || part === undefined) return undefined;
   if (typeof part === "string") return part;
-  return part.kind === "environment" ? part.default : undefined;
+  return part.kind === "environment" ? part.default || undefined : undefined;
 }
 
 const variablesOf = once(

@@ -216,6 +216,8 @@ const others: Readonly<Record<string, string>> = {
   "target compose join members": 'target compose { «join "apps" { members all }» }',
   "target compose network members": "target compose { «network apps { members all }» }",
   "target compose service-name": 'target compose { «service-name standalone "milvus"» }',
+  "target compose profiles": 'target compose { «profiles all "vectors"» }',
+  "target compose data-path": 'target compose { «data-path minio "/minio_data"» }',
   "target compose container-name": 'target compose { «container-name standalone "milvus"» }',
   "target compose data-check-script": "target compose { «data-check-script file» }",
   "target compose network driver":

@@ -57,9 +57,10 @@ export const composeTerms: readonly Term[] = [
   {
     words:
       "| entrypoint ulimits shm_size " +
-      "security_opt cap_add cap_drop extra_hosts tmpfs platform profiles network_mode",
+      "security_opt cap_add cap_drop extra_hosts tmpfs platform network_mode",
     note: "milvusc has no setting for it. Set it in `compose.override.yaml`: see `milvusc explain own-settings`.",
   },
+  { words: "| profiles", write: "target compose > profiles COMPONENT $NAME" },
   { words: "| mem_limit", write: "ROLE > memory ..AMOUNT" },
   {
     words: "| networks",

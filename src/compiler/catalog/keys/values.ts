@@ -42,7 +42,7 @@ function textBeforeStart(value: Template): string | undefined {
   if (typeof value === "string") return value;
   const [reference] = value;
   if (typeof reference !== "object" || reference.kind !== "environment") return undefined;
-  return reference.default;
+  return reference.default || undefined;
 }
 
 /** What Go's strconv.ParseBool reads as true. */

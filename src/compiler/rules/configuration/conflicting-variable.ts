@@ -6,7 +6,7 @@ import { plainText } from "../../catalog/variables.ts";
 import { groupVariable } from "../../model/groups.ts";
 import type { Deployment, Template } from "../../model/schema.ts";
 import { atVariable } from "../fixes.ts";
-import { addressText, dependencyOf, externalOf, milvusComponents } from "../queries.ts";
+import { addressText, dependencyOf, externalOf, literalOf, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 /** The value that the cluster's statements imply for each configuration key. */
@@ -107,7 +107,8 @@ function expectedValues(deployment: Deployment): ExpectedValues {
   if (!isLocal) is("minio.port", `the object store, which uses port ${port}`, port);
   add("common.security.authorizationEnabled", {
     conflict: () => `contradicts \`authorization\`, which is ${authorization ? "on" : "off"}`,
-    agrees: (value) => plainText(value) === String(authorization),
+    // With `env`, each checkout decides, and the statement says what holds by default.
+    agrees: (value) => literalOf(value) === String(authorization),
     ...authorized,
   });
   for (const { kind, product, placement } of dependencies) {

@@ -4,6 +4,7 @@ export { conflictingObjects } from "./conflicting-objects.ts";
 export { disabledDataCheck } from "./disabled-data-check.ts";
 export { duplicateProject } from "./duplicate-project.ts";
 export { ephemeralData } from "./ephemeral-data.ts";
+export { fixedVolumeName } from "./fixed-volume-name.ts";
 export { messageSizeMismatch } from "./message-size-mismatch.ts";
 export { partlyEphemeralData } from "./partly-ephemeral-data.ts";
 export { regionMismatch } from "./region-mismatch.ts";

@@ -134,10 +134,15 @@ function placesOf(one: Resolved): readonly DataLocation[] {
   return dataSettingsOf(one.deployment).flatMap((setting) => {
     const { path, isEach, components, sources } = setting;
     const own = dataPlacesOf(one.deployment).filter((place) => place.setting === setting);
-    const locations = own.flatMap(({ component, name, source }) => {
+    const locations = own.flatMap(({ component, name, key, source }): DataLocation[] => {
+      const owner = { one, component: component.name, product: component.product, path };
+      if (sources.length === 0)
+        return [{ ...owner, shown: name, written: key, place: `key ${key}`, outside: undefined }];
+
       const given = isEach ? source : sources[0];
       if (given === undefined) return [];
-      const { base, rest } = given;
+      const { base } = given;
+      const rest = (typeof base === "string" ? "" : (base.suffix ?? "")) + given.rest;
       const written = typeof base === "string" ? base : `$${base.variable}${rest}`;
       const below = isEach || components.length === 1 ? "" : `/${component.name}`;
       const standard = typeof base === "string" ? base : base.default && base.default + rest;
@@ -146,18 +151,7 @@ function placesOf(one: Resolved): readonly DataLocation[] {
       // The value of a whole variable varies by machine. Folders below one variable can still be compared.
       const isOpen = typeof base !== "string" && rest === "";
       const place = isOpen ? `$${name}` : written.replace(/\/$/, "") + below;
-      return [
-        {
-          one,
-          component: component.name,
-          product: component.product,
-          shown: isEach ? name : component.name,
-          path,
-          written,
-          place,
-          outside,
-        },
-      ];
+      return [{ ...owner, shown: isEach ? name : component.name, written, place, outside }];
     });
     return uniqueBy(locations, ({ shown }) => shown);
   });
