@@ -41,8 +41,9 @@ export const programCodes: readonly string[] = [
   ...afterRules.flatMap(codesOf),
   unexplainedCode,
   ...refusedCodes,
-  // A refusal of `apply` that an `allow` lifts.
+  // The refusals of `apply` that an `allow` lifts.
   "foreign-project",
+  "dropped-protection",
 ];
 
 /**

@@ -54,15 +54,6 @@ const expectations = {
     program: programOf("standalone", version, "storage pulsar, etcd, minio", compose),
     has: { "compose.yaml": ['defaultRetentionTimeInMinutes: "4320"'] },
   },
-  "Renew a certificate": {
-    program: programOf(
-      "standalone",
-      version,
-      "tls server { certificate secret milvus-tls }",
-      compose,
-    ),
-    has: { "compose.yaml": ["./secrets/milvus-tls-2027/tls.crt"] },
-  },
   "Choose the subnet": { has: { "compose.yaml": ["\n  backend:", "\n  frontend:"] } },
   "Adopt the Milvus of `standalone_embed.sh`": {
     program: "",
@@ -150,6 +141,7 @@ const expectations = {
 /** These change no files, so only the tests in test/live/ can follow them. */
 const needCluster = [
   "Change a Secret",
+  "Renew a certificate",
   "Stop a cluster",
   "Remove a cluster",
   "Roll back an upgrade",

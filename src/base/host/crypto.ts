@@ -25,6 +25,19 @@ export function findCertificateFault(
   return leaf.checkPrivateKey(privateKey) ? undefined : "does not match its tls.key";
 }
 
+/** In seconds since 1970. */
+export interface Validity {
+  readonly validFrom: number;
+  readonly validTo: number;
+}
+
+/** Returns the dates of the first certificate in a PEM text. */
+export function readValidity(certificate: string): Validity | undefined {
+  const leaf = tryParse(() => new X509Certificate(certificate));
+  if (leaf === undefined) return undefined;
+  return { validFrom: Date.parse(leaf.validFrom) / 1000, validTo: Date.parse(leaf.validTo) / 1000 };
+}
+
 function tryParse<T>(parse: () => T): T | undefined {
   try {
     return parse();

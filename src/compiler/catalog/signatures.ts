@@ -184,4 +184,10 @@ export const harmlessTexts: readonly string[] = [
   "set runtime dir at",
   // A wrong password of a client, or the doctor's own test of the default one.
   "verify password failed",
+  // A server logs these about a client, such as the doctor's probe: Go's HTTP and gRPC, Kafka, and Pulsar.
+  "TLS handshake error from",
+  "ServerHandshake(",
+  "Unexpected error from /",
+  // The number is "GET " as a length, plus that field's four bytes.
+  ": 1195725860 - discarded",
 ];

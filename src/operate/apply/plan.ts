@@ -16,6 +16,7 @@ import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
 import { isUsedUp, singleUseCodes } from "./record/allows.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
+import { refuseDroppedProtections, warnOfDroppedProtections } from "./record/protections.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
 import { overruleUnstarted } from "./record/unstarted.ts";
@@ -96,7 +97,12 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
   };
 
   const forget = platform.forget?.(built.view);
-  const refusals = joinRefusals(installed.refusals, refuseChanges(difference, forget));
+  const refusals = [
+    ...joinRefusals(installed.refusals, refuseChanges(difference, forget)),
+    ...(history ? refuseDroppedProtections(built.resolved.deployment, history) : []),
+  ];
+  const caveat = warnOfDroppedProtections(history);
+  const usesAllow = caveat !== undefined || changes.some(({ allowed }) => allowed !== undefined);
 
   return {
     difference: { ...difference, note: chooseHeading(installed, difference, presence, history) },
@@ -106,7 +112,8 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     notes: [
       ...(history ? describeHistory(history) : []),
       ...installed.notes,
-      ...remindOfAllows(built, changes),
+      ...(caveat ? [caveat] : []),
+      ...remindOfAllows(built, usesAllow),
     ],
     fields,
     removed,
@@ -239,9 +246,8 @@ function accept(
   return { ...change, allowed: allowance.reason, ...(isConfirmable && { rank: "outage" }) };
 }
 
-function remindOfAllows({ resolved }: Built, changes: readonly Change[]): readonly string[] {
+function remindOfAllows({ resolved }: Built, isUsed: boolean): readonly string[] {
   const written = resolved.deployment.allowances.map(({ code }) => code);
-  const isUsed = changes.some(({ allowed }) => allowed !== undefined);
   const verb = isUsed ? "After this run, remove" : "Remove";
 
   return singleUseCodes

@@ -64,7 +64,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
 }
 
 /** Any other error may be about data, or hide a finding that is. These come after all such rules. */
-const harmlessToData = ["denied-writes", "misdirected-client"];
+const harmlessToData = ["denied-writes", "misdirected-client", "expired-certificate"];
 
 /** Why `--write` must write nothing, as a clause. Undefined if it may. */
 export function obstacleToWrite({ status, diagnostics, checks }: Diagnosis): string | undefined {

@@ -6,6 +6,7 @@ export interface Check {
   readonly name:
     | "health"
     | "address"
+    | "certificate"
     | "request"
     | "collections"
     | "quota"

@@ -216,6 +216,8 @@ const Container = z.object({
   request: maybe(ClientRequest),
   /** The port on which it was seen to listen for clients. */
   clientPort: maybe(number),
+  /** The certificate that it serves there. */
+  certificate: maybe(z.object({ validFrom: number, validTo: number })),
   /** Of a store: the port on which it has answered. */
   storePort: maybe(number),
   /** Of one replica of each role. Releases before 0.7 saved none. */

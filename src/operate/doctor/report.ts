@@ -19,8 +19,8 @@ export function headline(subject: string, style: PrettyStyle): string {
   return `Looking at ${printable(subject, style.ascii)}\n`;
 }
 
-/** Everything after the headline. */
-export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
+/** Everything after the headline. A `caveat` takes the place of "No problems found". */
+export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: string): string {
   const { containers, diagnostics, notLookedAt } = diagnosis;
   const plain = (text: string): string => printable(text, style.ascii);
   const rows = containers.map(({ name, condition, restarts }) => {
@@ -41,7 +41,7 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle): string {
     checksText(diagnosis, style),
     ...diagnostics.map((one) => renderDiagnostic(one, style)),
     gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
-    `${writeHint(diagnosis)}${paint(style, "strong", verdict(diagnosis))}\n`,
+    `${writeHint(diagnosis)}${paint(style, "strong", verdict(diagnosis, caveat))}\n`,
   ];
   return parts.map((part) => part && `\n${part}`).join("");
 }
@@ -99,7 +99,7 @@ function writeHint({ checks }: Diagnosis): string {
   return "No write was tried. `milvusc doctor --write` tries one, in a scratch collection.\n";
 }
 
-function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
+function verdict({ status, diagnostics, notLookedAt }: Diagnosis, caveat?: string): string {
   if (status === "failing") return summaryText(diagnostics);
   const scope =
     status === "starting"
@@ -109,8 +109,8 @@ function verdict({ status, diagnostics, notLookedAt }: Diagnosis): string {
         : " in what was looked at";
   const found =
     diagnostics.length === 0
-      ? `No problems found${scope}.`
-      : `${summaryText(diagnostics)}, no errors${scope}.`;
+      ? (caveat ?? `No problems found${scope}.`)
+      : `${summaryText(diagnostics)}, no errors${scope}.${caveat ? ` ${caveat}` : ""}`;
   switch (status) {
     case "unseen":
       return "The containers could not be looked at.";

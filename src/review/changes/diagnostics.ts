@@ -145,8 +145,9 @@ export const includeCodes = defineCodes({
 export const comparisonCodes: readonly string[] = [
   ...Object.keys(changeCodes),
   ...Object.keys(includeCodes),
-  // Only `apply` can tell whether this `allow` is needed.
+  // Only `apply` can tell whether an `allow` for these two is needed.
   "foreign-project",
+  "dropped-protection",
   unexplainedCode,
   ...refusedCodes,
 ];

@@ -15,6 +15,11 @@ export const dataRefusals = {
     why: "Milvus would start healthy, but without the rows that were written since the move.",
     help: 'Pull the commit that has the move. To give those rows up, write `allow data-left-behind "REASON"`.',
   },
+  "dropped-protection": {
+    summary: "the program turns off authentication or TLS in a production cluster",
+    why: "A run from an old commit would open the cluster to everybody who reaches it.",
+    help: 'Pull the newest commit. If you mean it, write `allow dropped-protection "REASON"`, which counts once.',
+  },
   "data-in-use": {
     summary: "a Milvus or a store outside the Compose project mounts the same folder or volume",
     why: "Two clusters on the same files damage the data.",

@@ -38,6 +38,7 @@ import {
   type Project,
   takeInventory,
 } from "./project.ts";
+import { withRenewal } from "./renewal.ts";
 import { tryOnEngine } from "./trials.ts";
 import { readWanted } from "./wanted.ts";
 
@@ -109,7 +110,8 @@ class Compose implements Installer {
       ),
     );
 
-    const installed = planProject(project, comparison);
+    const planned = planProject(project, comparison);
+    const installed = await withRenewal(planned, project, comparison, await this.secrets.read());
     const refusals =
       installed.steps.length === 0
         ? []

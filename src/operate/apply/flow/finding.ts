@@ -6,6 +6,7 @@ import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport, renderSummary } from "../../doctor/report.ts";
 import { type Failure, Interruption } from "../../running/tools.ts";
 import { Run } from "../carry-out.ts";
+import { warnOfDroppedProtections } from "../record/protections.ts";
 import type { Outcome } from "../report.ts";
 import { type Session, withSelection } from "./session.ts";
 
@@ -64,13 +65,15 @@ export async function conclude(
   }
 
   const isDone = failure === undefined && isHealthy(diagnosis);
+  const caveat = warnOfDroppedProtections(report.plan?.history);
   if (isDone) {
     const render = success === "unchanged" ? renderSummary : renderReport;
     // The list of containers says nothing new when all are ready.
-    output.print(render({ ...diagnosis, containers: [] }, output.style));
+    output.print(render({ ...diagnosis, containers: [] }, output.style, caveat));
     return success;
   }
   output.print(renderReport(diagnosis, output.style));
+  if (caveat) output.error(`warning: ${caveat}\n`);
 
   const service = describeService(diagnosis);
   if (failure === undefined && diagnosis.status === "unseen") {

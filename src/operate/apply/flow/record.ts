@@ -10,7 +10,7 @@ import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses, findUse } from "../record/allows.ts";
 import type { DataRecord, Summary } from "../record/format.ts";
-import type { NamedVersion } from "../record/history.ts";
+import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -207,7 +207,7 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
   if (history === undefined) throw new Error("the plan was made without the record");
   const { built, request } = session;
   const { survey, wanted, last } = history;
-  const { allowances } = built.resolved.deployment;
+  const { allowances, environment } = built.resolved.deployment;
 
   // A rollback or a move puts the same data into new PVCs.
   const isRefilled = request.procedure === "--rollback" || request.procedure === "--move";
@@ -219,12 +219,19 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
     ...record,
     ...(survey.isReady && isUpgrade && { ready: last.milvus }),
     ...(isTakenOver && { checkout: survey.checkout?.describe() }),
+    isProduction: environment === "production" || undefined,
+    mayHaveDefaultPassword: mayFollowRestore(history) || undefined,
     allows: addUses(record.allows, allowances, difference.changes, wanted),
   };
 }
 
 function markReady(record: DataRecord): DataRecord {
-  return { ...record, ready: record.cluster.milvus, allows: closeUses(record.allows) };
+  return {
+    ...record,
+    ready: record.cluster.milvus,
+    allows: closeUses(record.allows),
+    mayHaveDefaultPassword: undefined,
+  };
 }
 
 /** A new commit alone is no reason to write. Another path is, because the program may have moved. */

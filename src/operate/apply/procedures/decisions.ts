@@ -58,7 +58,10 @@ export function settlePlan(
   return {
     ...plan,
     difference,
-    refusals: joinRefusals(open, refuseChanges(difference, undefined)),
+    refusals: [
+      ...joinRefusals(open, refuseChanges(difference, undefined)),
+      ...plan.refusals.filter(({ code }) => code === "dropped-protection"),
+    ],
   };
 }
 

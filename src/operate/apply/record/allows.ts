@@ -7,7 +7,12 @@ import type { Change } from "../../../review/changes/kind.ts";
 import type { Summary, UsedAllow } from "./format.ts";
 import type { History } from "./history.ts";
 
-export const singleUseCodes = ["data-left-behind", "manual-step", "foreign-project"];
+export const singleUseCodes = [
+  "data-left-behind",
+  "manual-step",
+  "foreign-project",
+  "dropped-protection",
+];
 
 /** Returns whether an earlier run has had this `allow`. */
 export function isUsedUp(allowance: Allowance, history: History | undefined): boolean {

@@ -83,6 +83,10 @@ const record = z.object({
   isOutdated: z.optional(z.boolean()),
   /** Set by `backup.sh restore`. The containers that it has created fit the data, although they have not started. */
   isRestored: z.optional(z.boolean()),
+  /** Set from the first run after a restore until a run has ended well. */
+  mayHaveDefaultPassword: z.optional(z.boolean()),
+  /** The program that was applied last has `environment production`. */
+  isProduction: z.optional(z.boolean()),
   /** What has run on the data last, or was about to. */
   cluster: summary,
   /** The last Milvus that was seen ready. */

@@ -89,6 +89,12 @@ export function readHistory({ survey, earlier }: Evidence, sides: Sides): Histor
   };
 }
 
+/** Returns whether `backup.sh restore` may have brought back root's default password. A new host has no record. */
+export function mayFollowRestore({ record, existing, wanted }: History): boolean {
+  if (record === undefined) return wanted.target === "compose" && existing.length > 0;
+  return record.isRestored === true || record.mayHaveDefaultPassword === true;
+}
+
 /** An old location that is in use may have been emptied and filled again, unless the record has the data elsewhere. */
 function listOutdated(survey: Survey, mounted: readonly DiskSummary[]): readonly string[] {
   const recorded = findValidRecord(survey)?.cluster;

@@ -26,6 +26,8 @@ export function advanceRecord(
 
   return {
     format: recordFormat,
+    mayHaveDefaultPassword: previous?.isRestored ?? previous?.mayHaveDefaultPassword,
+    isProduction: previous?.isProduction,
     cluster,
     ready: isRolledBack ? cluster.milvus : previous?.ready,
     claims: listLocations(listDisks(cluster), survey).claims,

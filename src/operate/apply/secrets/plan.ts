@@ -58,7 +58,7 @@ export async function planWithSecrets(
   const ofRoot = root.step ? [root.step] : [];
   const steps = root.step?.needsReadyCluster
     ? [...generation.steps, ...read.steps, ...ofRoot]
-    : [...generation.steps, ...ofRoot, ...read.steps];
+    : [...generation.steps, ...ofRoot, ...read.steps].concat(root.repair ?? []);
 
   const certificates = checkCertificates(deployment, lookUp, environment.machine.now());
   const unusable = [

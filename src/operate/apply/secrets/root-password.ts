@@ -10,6 +10,7 @@ import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
 import { acceptsDefaultPassword, connectAs } from "../procedures/login.ts";
 import { openReader } from "../procedures/reader.ts";
+import { mayFollowRestore } from "../record/history.ts";
 import type { Step } from "../steps/step.ts";
 import { hidePasswords, isRunByScript } from "./generation.ts";
 import {
@@ -24,6 +25,8 @@ export interface PasswordPlan {
   /** Milvus has the program's password, or the step or the refusal deals with it. */
   readonly isSettled: boolean;
   readonly step?: Step;
+  /** The last step. It changes the password only if that turns out to be the default one. */
+  readonly repair?: Step;
   readonly refusal?: Refusal;
   readonly note?: string;
 }
@@ -66,6 +69,9 @@ export async function planRootPassword(
       : await planRequested(session, plan, password);
 
   const differs = plan.difference.changes.some(({ code }) => code === "first-start-setting");
+  if (!differs && plan.history && mayFollowRestore(plan.history))
+    return await planAfterRestore(session, password);
+
   const mayBeSettled = differs && !password.isUnreadable && !isRunByScript(session);
   if (!mayBeSettled) return { isSettled: false };
 
@@ -77,6 +83,25 @@ export async function planRootPassword(
   return kind === "login" && (await isAccepted(session, password))
     ? alreadySet
     : { isSettled: false };
+}
+
+async function planAfterRestore(session: Session, password: Stored): Promise<PasswordPlan> {
+  const hasOwnPassword = password.value !== undefined && password.value !== defaultPassword;
+  if (!hasOwnPassword || isRunByScript(session)) return { isSettled: false };
+
+  const isDefault = await acceptsDefaultPassword(session);
+  if (isDefault)
+    return { isSettled: true, step: passwordStep(session, password, [defaultPassword]) };
+  if (isDefault === false) return { isSettled: false };
+
+  const repair: Step = {
+    action: "secret",
+    description:
+      "try root's default password, which a restore can bring back, and replace it if it works",
+    needsReadyCluster: true,
+    run: () => replaceDefaultPassword(session),
+  };
+  return { isSettled: false, repair };
 }
 
 async function planRequested(
@@ -130,7 +155,7 @@ function passwordStep(session: Session, { title }: Stored, former: readonly stri
   return { action: "secret", description: `set the password of root from ${title}`, run };
 }
 
-/** Replaces the default password that a rollback has brought back. `verifyResult` reports it if that fails. */
+/** Replaces the default password that a rollback or a restore has brought back. The doctor reports it if that fails. */
 export async function replaceDefaultPassword(session: Session): Promise<void> {
   if (settingOf(session.built.view, rootPasswordKey) === undefined) return;
 

@@ -66,6 +66,7 @@ export const insideCommands = {
   /** The script runs several of the commands below. */
   batch: ["sh", "-c", "COMMANDS"],
   fetch: ["curl", "--silent", "--include", "--max-time", "5", "--noproxy", "*", "URL"],
+  handshake: ["curl", "-skvI", "--stderr", "-", "--max-time", "5", "--noproxy", "*", "URL"],
   requests: ["curl", "--disable", "--silent", "--fail-early", "--config", "-"],
   space: ["df", "-Pk", "PATH…"],
   inodes: ["df", "-Pi", "PATH…"],

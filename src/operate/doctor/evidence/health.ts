@@ -16,6 +16,7 @@ import {
   storeOf,
 } from "../system.ts";
 import { wayOf } from "./address.ts";
+import { certificateOutcome } from "./certificates.ts";
 import { namesOf } from "./evidence.ts";
 import { groupsWithoutNodes } from "./groups.ts";
 import { listOutcome, quotaOutcome, readOutcome, writeOutcome } from "./requests.ts";
@@ -35,6 +36,7 @@ export function checksOf(system: System): readonly Check[] {
       request: listOutcome(milvus.filter(servesClients)),
       collections: readOutcome(system),
       address: wayOf(system),
+      certificate: certificateOutcome(system),
       quota: quotaOutcome(system),
       metadata: store(system, "metadata"),
       objects: store(system, "objects"),

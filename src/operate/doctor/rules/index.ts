@@ -5,6 +5,7 @@ import { provenRouteOf, serversOf } from "../evidence/store-routes.ts";
 import type { SystemRule } from "../rule.ts";
 import { hasCrashedStore, type System } from "../system.ts";
 import { clashingService } from "./connections/clashing-service.ts";
+import { expiredCertificate } from "./connections/expired-certificate.ts";
 import { inheritedProxy } from "./connections/inherited-proxy.ts";
 import { misroutedAddress } from "./connections/misrouted-address.ts";
 import { shadowedStore } from "./connections/shadowed-store.ts";
@@ -155,6 +156,7 @@ export const systemRules: readonly SystemRule[] = [
   rejectedLogin,
   publicRootPassword,
   unusableRootPassword,
+  expiredCertificate,
   // Last, so that it silences no rule that says why the procedure has failed.
   unfinishedProcedure,
 ];

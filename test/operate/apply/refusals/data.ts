@@ -36,6 +36,16 @@ function addNeighbour({ kubernetes }, variables): void {
 
 export const dataExamples: readonly Example[] = [
   {
+    code: "dropped-protection",
+    when: "an old commit has neither the login nor the environment",
+    installed: program(
+      "k8s",
+      `environment production; authorization on { root generated secret root }
+      storage minio { credentials generated secret minio }`,
+    ),
+    program: program("k8s", "storage minio { credentials generated secret minio }"),
+  },
+  {
     code: "data-left-behind",
     when: "the data is to go from volumes into folders",
     installed: compose,

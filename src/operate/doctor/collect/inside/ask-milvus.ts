@@ -12,6 +12,7 @@ import type { View } from "../../../../compiler/read/view.ts";
 import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
 import { hasChannels, identityOf, isCoordinator, nameOf } from "../../system.ts";
+import { readServedCertificate, servesTls } from "./certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
 import { channelsOf, collectionCountOf, quotaStatesOf } from "./metrics.ts";
@@ -54,8 +55,8 @@ function healthOf({ status, body }: Reply, container: Container): Container["ans
 }
 
 /**
- * Asks a proxy or a standalone for its collections, and fills in `request` and `clientPort`. If it answers, the result
- * can ask it more.
+ * Asks a proxy or a standalone for its collections, and fills in `request`, `clientPort` and `certificate`. If it
+ * answers, the result can ask it more.
  */
 export async function askClientPort(
   inside: Inside,
@@ -64,7 +65,7 @@ export async function askClientPort(
 ): Promise<Connection | undefined> {
   const setting = (key: string): string | undefined => settingIn(milvus, view, key);
   const port = Number(setting("proxy.port")) || clientPort;
-  const scheme = Number(setting("common.security.tlsMode")) > 0 ? "https" : "http";
+  const scheme = servesTls(milvus, view) ? "https" : "http";
   let origin = `${scheme}://localhost:${Number(setting("proxy.http.port")) || port}`;
   const login = chooseLogin(inside, milvus);
   const access = { exec: inside.exec, token: login.token };
@@ -74,6 +75,15 @@ export async function askClientPort(
   if (contact.list.kind === "foreign" && view === undefined && scheme === "http") {
     origin = `https://localhost:${restPort}`;
     contact = await connect(access, milvus, origin);
+  }
+
+  if (origin.startsWith("https:")) {
+    milvus.certificate = await readServedCertificate(inside.exec, milvus, view);
+    if (milvus.certificate === undefined && scheme === "https")
+      inside.session.gaps.push({
+        what: `the certificate of ${nameOf(milvus)}`,
+        why: "no TLS handshake",
+      });
   }
 
   const { client, list } = contact;

@@ -21,6 +21,7 @@ export const unservedRequest = defineSystemRule({
     // Later rules report these, and a collection that is loading.
     const others = [
       "address",
+      "certificate",
       "quota",
       "write",
       ...(readsOf(system)?.failures.length ? [] : ["collections"]),

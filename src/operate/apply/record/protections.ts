@@ -1,0 +1,66 @@
+/** Finds the protections of the client port that a run turns off. An old commit is enough to do that. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { isTrue } from "../../../compiler/catalog/keys/values.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
+import type { Refusal } from "../codes/index.ts";
+import { isUsedUp } from "./allows.ts";
+import type { Summary } from "./format.ts";
+import type { History } from "./history.ts";
+
+const consequences = {
+  authentication: "Clients need no login.",
+  TLS: "Passwords and data are sent unencrypted.",
+  "mutual TLS": "Clients need no certificate.",
+} as const;
+
+export type Protection = keyof typeof consequences;
+
+/** Returns what the cluster had when it last ran, and the program lacks. */
+export function findDroppedProtections({ last, wanted }: History): readonly Protection[] {
+  const remaining = listProtections(wanted);
+  return listProtections(last).filter((protection) => !remaining.includes(protection));
+}
+
+function listProtections({ settings }: Summary): readonly Protection[] {
+  const tlsMode = Number(settings["common.security.tlsMode"]);
+  const protections: Protection[] = [];
+  if (isTrue(settings["common.security.authorizationEnabled"])) protections.push("authentication");
+  if (tlsMode > 0) protections.push("TLS");
+  if (tlsMode === 2) protections.push("mutual TLS");
+  return protections;
+}
+
+/** Returns a refusal in production, unless a new `allow` accepts it. An old commit may lack `environment` too. */
+export function refuseDroppedProtections(
+  { environment, allowances }: Deployment,
+  history: History,
+): readonly Refusal[] {
+  const dropped = findDroppedProtections(history);
+  const isProduction = environment === "production" || history.record?.isProduction;
+  if (dropped.length === 0 || !isProduction) return [];
+
+  const written = allowances.filter(({ code }) => code === "dropped-protection");
+  if (written.some((allowance) => !isUsedUp(allowance, history))) return [];
+
+  const usedUp = written.length > 0 ? ", and the `allow` is used up: write a new reason" : "";
+  return [
+    {
+      code: "dropped-protection",
+      reason: `the program turns off ${listed(dropped)} in a production cluster${usedUp}`,
+      remedy: [
+        "If your checkout is out of date, pull the newest commit. If you mean it, write into the cluster:",
+        '  allow dropped-protection "REASON"',
+      ],
+    },
+  ];
+}
+
+/** Returns the sentences that the plan and the last line of the run have. Undefined if nothing is turned off. */
+export function warnOfDroppedProtections(history: History | undefined): string | undefined {
+  const dropped = history ? findDroppedProtections(history) : [];
+  if (dropped.length === 0) return undefined;
+
+  const effects = dropped.map((protection) => consequences[protection]);
+  return [`This run turns off ${listed(dropped)}.`, ...effects].join(" ");
+}

@@ -1,0 +1,37 @@
+/** Whether the certificates that Milvus serves are valid. */
+
+import { failed, type Outcome, passed } from "../diagnosis.ts";
+import { type Member, milvusOf, nameOf, type System } from "../system.ts";
+
+export interface Served extends NonNullable<Member["certificate"]> {
+  readonly milvus: Member;
+}
+
+/** Returns the certificate of each proxy or standalone. The first one expires first. */
+export function listServed(system: System): readonly Served[] {
+  return milvusOf(system)
+    .flatMap((milvus) => (milvus.certificate ? { ...milvus.certificate, milvus } : []))
+    .sort((first, second) => first.validTo - second.validTo);
+}
+
+export function isValid({ validFrom, validTo }: Served, { at }: System): boolean {
+  return validFrom <= at && at <= validTo;
+}
+
+export function describeServed({ milvus, validFrom, validTo }: Served, { at }: System): string {
+  const subject = `the certificate of ${nameOf(milvus)}`;
+  if (at < validFrom) return `${subject} is not valid before ${formatMinute(validFrom)}`;
+  return `${subject} ${at > validTo ? "expired on" : "is valid until"} ${formatMinute(validTo)}`;
+}
+
+function formatMinute(seconds: number): string {
+  return `${new Date(seconds * 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+}
+
+/** Returns undefined if no certificate was seen. */
+export function certificateOutcome(system: System): Outcome | undefined {
+  const all = listServed(system);
+  const invalid = all.find((served) => !isValid(served, system));
+  if (invalid) return failed(describeServed(invalid, system));
+  return all[0] && passed(describeServed(all[0], system));
+}

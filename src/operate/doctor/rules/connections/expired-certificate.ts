@@ -1,0 +1,61 @@
+import { counted } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
+import { describeServed, isValid, listServed, type Served } from "../../evidence/certificates.ts";
+import { applyProgram, isKubernetes, type RemedyStep, restart, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
+import type { Member, System } from "../../system.ts";
+
+const daySeconds = 86_400;
+
+export const expiredCertificate = defineSystemRule({
+  code: "expired-certificate",
+  severity: "error",
+  effect: "starts",
+  summary: "the certificate that Milvus serves has expired, expires soon, or is not valid yet",
+  symptoms: ["`certificate has expired`", "`CERTIFICATE_VERIFY_FAILED`"],
+  why: "Clients that verify the certificate can connect only while it is valid. Milvus reads it only at its start.",
+  help: "Put a valid certificate and its key into the same files or Secret. Then restart Milvus.",
+  source: "milvus-io/milvus internal/distributed/proxy/service.go @2.6.11",
+  messages: {
+    expired: message`Milvus serves a certificate that has expired`,
+    early: message`Milvus serves a certificate that is not valid yet`,
+    expiring: message`Milvus serves a certificate that expires within ${"time"}`,
+  },
+  check(system, report) {
+    const due = listServed(system).filter(
+      (served) => !isValid(served, system) || expiresSoon(served, system),
+    );
+    const worst = due.find((served) => !isValid(served, system)) ?? due[0];
+    if (worst === undefined) return;
+
+    const servers = due.map(({ milvus }) => milvus);
+    const finding = {
+      at: serviceSpanOf(worst.milvus),
+      seen: due.map((served) => describeServed(served, system)),
+      commands: restartServers(system, servers),
+    };
+    if (isValid(worst, system)) {
+      const time = counted(Math.ceil((worst.validTo - system.at) / daySeconds), "day");
+      report("expiring", { ...finding, severity: "warning", params: { time } });
+    } else report(worst.validTo < system.at ? "expired" : "early", finding);
+  },
+});
+
+/** cert-manager renews when a third of the lifetime is left, so an earlier warning would come in each period. */
+function expiresSoon({ validFrom, validTo }: Served, { at }: System): boolean {
+  return validTo - at < Math.min(30 * daySeconds, (validTo - validFrom) / 4);
+}
+
+function restartServers(system: System, servers: readonly Member[]): readonly RemedyStep[] {
+  if (!isKubernetes(system)) {
+    const step = applyProgram(system);
+    return step ? [step] : restart(system, servers);
+  }
+
+  const owners = servers.flatMap(({ pod, service }) =>
+    pod && pod.owner !== "Pod" ? shellWord(`${pod.owner.toLowerCase()}/${service}`) : [],
+  );
+  return [...new Set(owners)].map((owner) =>
+    toolStep(system, `rollout restart ${owner}`, "replaces"),
+  );
+}
