@@ -227,7 +227,7 @@ function reading(read: () => Bytes, mostBytes = readLimit): Reading {
     const { bytes, total } = read();
     if (total > mostBytes) return { kind: "large", bytes: total };
     const wide = utf16Of(bytes);
-    if (wide !== undefined) return { kind: "text", text: wide };
+    if (wide !== undefined) return { kind: "text", text: wide, isUtf16: true };
     const text = bytes.toString("utf8");
     // U+FFFD marks invalid UTF-8, unless the file really contains that character. Re-encode the text to find out.
     if (!text.includes("\ufffd") || Buffer.from(text, "utf8").equals(bytes))

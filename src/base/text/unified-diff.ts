@@ -17,6 +17,20 @@ export function unifiedDifference(
   beforeName: string,
   afterName: string,
 ): string {
+  // Print carriage returns as `\r`, so that a change of line endings is visible.
+  return exactDifference(before, after, beforeName, afterName).replace(/^([-+].*)\r$/gm, "$1\\r");
+}
+
+export function patchForGit(before: string, after: string, path: string): string {
+  return exactDifference(before, after, `a/${path}`, `b/${path}`);
+}
+
+function exactDifference(
+  before: string,
+  after: string,
+  beforeName: string,
+  afterName: string,
+): string {
   if (before === after) return "";
   const isChange = before !== "" && after !== "";
   const options = { context: 3, maxEditLength: isChange ? editLimit : Number.POSITIVE_INFINITY };
@@ -26,8 +40,7 @@ export function unifiedDifference(
       structuredPatch(beforeName, afterName, before, ""),
       structuredPatch(beforeName, afterName, "", after),
     );
-  // Print carriage returns as `\r`, so that a change of line endings is visible.
-  return formatPatch(patch, FILE_HEADERS_ONLY).replace(/^([-+].*)\r$/gm, "$1\\r");
+  return formatPatch(patch, FILE_HEADERS_ONLY);
 }
 
 /** Returns the lines of two short texts once, with `-` or `+` before those that only one has. */

@@ -1,10 +1,14 @@
 /** The last line of `check`: what was checked, what was found, and what could not be checked. */
-import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import type { Tally } from "../../review/check/run.ts";
 
-export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): string {
+export function summaryOf(
+  tally: Tally,
+  diagnostics: readonly Diagnostic[],
+  yamlFixes: readonly Fix[],
+): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
   const { lacksCluster, templates = [], open = 0, closed } = tally;
   const checked = [
@@ -23,9 +27,20 @@ export function summaryOf(tally: Tally, diagnostics: readonly Diagnostic[]): str
     foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
     excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
+    describeFixes(yamlFixes),
   ]
     .filter(Boolean)
     .join("; ");
+}
+
+/** Says "up to", because only `--fix-yaml` pays for the trial that may drop a fix. */
+function describeFixes(fixes: readonly Fix[]): string | undefined {
+  const safeCount = fixes.filter(({ safe }) => safe).length;
+  if (fixes.length === 0) return undefined;
+  if (safeCount === 0) return `--fix-yaml --unsafe-fixes can fix up to ${fixes.length}`;
+
+  const withUnsafe = safeCount < fixes.length ? `, or ${fixes.length} with --unsafe-fixes` : "";
+  return `--fix-yaml can fix up to ${safeCount}${withUnsafe}`;
 }
 
 /** Whether the line is needed without any finding, because silence would be taken for an all-clear. */

@@ -1,14 +1,16 @@
-/** `milvusc check`: reports problems and fixes them with `--fix`. */
-import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
+/** `milvusc check`: reports problems and fixes them with `--fix` and `--fix-yaml`. */
+import type { Diagnostic, Fix, Harm } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { counted } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources, type Fixed, fix } from "../../index.ts";
+import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { ComparedOutcome } from "../../review/check/changes.ts";
 import { type Compile, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";
 import type { CheckRequest } from "../../review/check/run.ts";
 import { verdictOf } from "../../review/check/verdict.ts";
+import type { FixedYaml } from "../../review/fix/fix.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
 import { hasGaps, summaryOf } from "../check/summary.ts";
@@ -53,11 +55,22 @@ export const check: Command = {
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE or DIR" },
   options: [
     formatOption(formats),
-    { name: "fix", summary: "apply all safe fixes to the files" },
+    { name: "fix", summary: "apply all safe fixes to the .mvs files" },
+    {
+      name: "fix-yaml",
+      summary: "apply all safe fixes to Compose files, Helm values and the operator's resource",
+    },
     {
       name: "unsafe-fixes",
       summary:
-        "with --fix: also write each missing `root-path`, which makes a cluster with data start empty",
+        "with --fix-yaml: also change versions and close ports. " +
+        "With --fix: also write each missing `root-path`, which makes a cluster with data start empty",
+    },
+    {
+      name: "diff",
+      summary:
+        "print the fixes of --fix-yaml (default) or --fix as a patch, and write nothing. " +
+        "Exit with code 1 if there are any",
     },
     { name: "strict", summary: "exit with code 1 on warnings too" },
     {
@@ -97,7 +110,8 @@ export const check: Command = {
     "check all deployments in a repository": "milvusc check",
     "check a file that you already have": "milvusc check docker-compose.yml",
     "see what your edits have added": "milvusc check --against HEAD",
-    "fix all files in this folder": "milvusc check --fix .",
+    "see the fixes for that file": "milvusc check --fix-yaml --diff docker-compose.yml",
+    "fix all programs in this folder": "milvusc check --fix .",
     "check a cluster for production": "milvusc check --as production cluster.mvs",
     "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
@@ -107,21 +121,63 @@ export const check: Command = {
 async function checkFiles(typed: Call): Promise<number> {
   const hasNamedPaths = typed.operands.length > 0;
   const call = hasNamedPaths ? typed : retyped(typed, { operands: ["."] });
-  if (call.has("fix") && call.operands.includes("-"))
-    throw new UsageError("--fix cannot change standard input");
-  if (call.has("unsafe-fixes") && !call.has("fix"))
-    throw new UsageError("--unsafe-fixes needs --fix");
+  refuseWrongOptions(call);
 
-  const [option] = ["against", "related", "tracked"].filter((name) => call.has(name));
-  if (option !== undefined && call.operands.includes("-"))
-    throw new UsageError(`--${option} needs files, not standard input`);
+  // By path, because `--against` may compile twice.
+  const unwritten = new Map<string, FileWrite>();
+  const write: Write = (changes) => {
+    if (call.has("diff")) for (const change of changes) unwritten.set(change.path, change);
+    else writeAll(call.host, changes);
+  };
 
+  const outcome = await runCheck(call, hasNamedPaths, write);
+  if (!call.has("fix-yaml") && !call.has("diff")) return await finish(call, outcome);
+
+  const { host } = call;
+  const { renderFixReport, renderPatch } = await import("../check/fix-report.ts");
+  const fixed =
+    call.has("fix-yaml") || !call.has("fix") ? await fixYamlFiles(call, outcome) : undefined;
+  write(fixed?.files ?? []);
+
+  let exitCode: number = exitCodes.errors;
+  if (unwritten.size > 0) host.writeOutput(renderPatch(host, [...unwritten.values()]));
+  else {
+    const now = fixed?.files.length ? await runCheck(call, hasNamedPaths, write) : outcome;
+    exitCode = await finish(call, now, fixed?.remaining);
+  }
+
+  if (fixed) host.writeError(renderFixReport(host, fixed, call.has("diff")));
+  return exitCode;
+}
+
+type Write = (changes: readonly FileWrite[]) => void;
+
+const changeOptions = ["against", "related", "tracked"];
+
+function refuseWrongOptions(call: Call): void {
+  const readsInput = call.operands.includes("-");
+  const fixOption = ["fix", "fix-yaml"].find((name) => call.has(name));
+  if (fixOption && readsInput) throw new UsageError(`--${fixOption} cannot change standard input`);
+  if (call.has("unsafe-fixes") && !fixOption && !call.has("diff"))
+    throw new UsageError("--unsafe-fixes needs --fix or --fix-yaml");
+  if (call.has("diff") && (call.value("format") ?? "pretty") !== "pretty")
+    throw new UsageError("--diff prints a patch, so it takes no --format");
+
+  const option = [...changeOptions, "diff"].find((name) => call.has(name));
+  if (option && readsInput) throw new UsageError(`--${option} needs files, not standard input`);
+}
+
+async function runCheck(
+  call: Call,
+  hasNamedPaths: boolean,
+  write: Write,
+): Promise<ComparedOutcome> {
   const request = requestOf(call);
-  const compile: Compile = (files, sources) => compileAndFix(call, files, sources);
-  if (option === undefined) return await finish(call, await checkPaths(request, compile));
+  const compile: Compile = (files, sources) => compileAndFix(call, files, sources, write);
+  if (!changeOptions.some((name) => call.has(name))) return await checkPaths(request, compile);
 
   const { checkChanges } = await import("../../review/check/changes.ts");
-  const outcome = await checkChanges(request, {
+  return await checkChanges(request, {
     against: call.value("against"),
     isRelated: call.has("related"),
     hasNamedPaths,
@@ -129,7 +185,24 @@ async function checkFiles(typed: Call): Promise<number> {
     compile,
     compileOld: (files, sources) => compileOnly(call, files, sources),
   });
-  return await finish(call, outcome);
+}
+
+async function fixYamlFiles(call: Call, { checked = [] }: ComparedOutcome): Promise<FixedYaml> {
+  const { fixYaml } = await import("../../review/fix/fix.ts");
+  return await fixYaml(checked, loadPlatform, call.has("unsafe-fixes"));
+}
+
+async function listYamlFixes({ checked = [] }: ComparedOutcome): Promise<readonly Fix[]> {
+  if (checked.every(({ findings }) => findings.length === 0)) return [];
+  return (await import("../../review/fix/propose.ts")).listUntriedFixes(checked);
+}
+
+async function addYamlFixes(
+  findings: readonly Diagnostic[],
+  { checked = [] }: ComparedOutcome,
+): Promise<readonly Diagnostic[]> {
+  const { withYamlFixes } = await import("../../review/fix/fix.ts");
+  return await withYamlFixes(findings, checked, loadPlatform);
 }
 
 function requestOf(call: Call): CheckRequest {
@@ -165,6 +238,7 @@ async function compileAndFix(
   call: Call,
   files: readonly SourceFile[],
   sources: Sources,
+  write: Write,
 ): Promise<CompiledPrograms> {
   const progress = createProgress(call.host, files.length);
   let clusters: readonly Resolved[] = [];
@@ -175,7 +249,7 @@ async function compileAndFix(
   const unsafeFixes = call.has("unsafe-fixes");
   const fixed = call.has("fix") ? await fix(files, { ...options, unsafeFixes }) : undefined;
   const diagnostics = fixed
-    ? writeFixed(call.host, sources, files, fixed)
+    ? writeFixed(call, sources, files, fixed, write)
     : await checkSources(files, options);
   progress.end();
 
@@ -195,7 +269,11 @@ async function compileAndFix(
  * Prints the diagnostics and the last line, and returns the exit code. A pipe gets no line if all was checked and is
  * well.
  */
-async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
+async function finish(
+  call: Call,
+  outcome: ComparedOutcome,
+  triedFixes?: readonly Fix[],
+): Promise<number> {
   const { host } = call;
   const { diagnostics, tally, fixStatus } = outcome;
   const format = (call.value("format") ?? "pretty") as Format;
@@ -206,13 +284,18 @@ async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
     foldsMinor: isPretty && !call.has("verbose") && !call.has("against"),
   });
 
-  if (!isPretty) await report(host, inFull, format);
+  const yamlFixes = triedFixes ?? (await listYamlFixes(outcome));
+  const carriesFixes =
+    (format === "json" || format === "sarif") && yamlFixes.length > 0 && inFull.length > 0;
+  if (!isPretty)
+    await report(host, carriesFixes ? await addYamlFixes(inFull, outcome) : inFull, format);
+
   // An open client port of a program has no finding of its own in development.
   const isOpenInHook = isInHook(host) && Boolean(tally.open);
   const hasNews = (isPretty && diagnostics.length > 0) || hasGaps(tally) || isOpenInHook;
   if (hasNews || host.errors.isTerminal) {
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
-    const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics)];
+    const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics, yamlFixes)];
     host.writeError(renderReport(isPretty ? inFull : [], style, summary, fixStatus, folded));
   }
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
@@ -220,20 +303,23 @@ async function finish(call: Call, outcome: ComparedOutcome): Promise<number> {
 }
 
 function writeFixed(
-  host: Host,
+  call: Call,
   sources: Sources,
   files: readonly SourceFile[],
   fixed: Fixed,
+  write: Write,
 ): readonly Diagnostic[] {
+  const { host } = call;
   const changes = fixed.sources.flatMap((source, index): FileWrite[] => {
     const [file, path] = [files[index], sources.pathOf(source)];
     if (source === file || path === undefined) return [];
     return [{ path, before: file?.text, after: source.text }];
   });
-  writeAll(host, changes);
+  write(changes);
   for (const warning of fixed.warnings) host.writeError(`warning: ${warning}\n`);
   const [problems, places] = [counted(fixed.count, "problem"), counted(changes.length, "file")];
-  if (fixed.count > 0) host.writeError(`fixed ${problems} in ${places}\n`);
+  const verb = call.has("diff") ? "would fix" : "fixed";
+  if (fixed.count > 0) host.writeError(`${verb} ${problems} in ${places}\n`);
   return fixed.diagnostics;
 }
 

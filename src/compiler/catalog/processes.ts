@@ -105,6 +105,8 @@ export function readyAt(port: number, path: string): Pick<Health, "ready" | "ins
   return { ready: { kind: "http", path, port }, inside: curl(port, path) };
 }
 
+export const defaultRestart = "unless-stopped";
+
 /** Health checks of a dependency, by default every 5 seconds. */
 export function health(
   checks: { readonly ready: Check; readonly inside?: Check; readonly alive: Check },

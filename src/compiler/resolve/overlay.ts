@@ -5,6 +5,7 @@ import type { PlannedComponent } from "../catalog/catalog.ts";
 import { withoutTunedFlags } from "../catalog/components/etcd.ts";
 import { keyOfVariable } from "../catalog/configuration.ts";
 import { isDefaultImage } from "../catalog/images.ts";
+import { defaultRestart } from "../catalog/processes.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
@@ -85,7 +86,7 @@ export function overlay(
         .find(Boolean),
       maxFile: numberIn(logging, "max-file", "count"),
     },
-    restart: (wordOf(restart) ?? "unless-stopped") as Component["restart"],
+    restart: (wordOf(restart) ?? defaultRestart) as Component["restart"],
     // A custom image keeps the default capabilities, which it may need, for example to switch users at startup.
     // The default image with a digest is not a custom one.
     capabilities: isUsual ? planned.capabilities : undefined,

@@ -9,6 +9,7 @@ import { checkPasswordsOf } from "../guard/passwords.ts";
 import { refuseEmptyPipes } from "../repository/files/pipes.ts";
 import { Projects } from "../repository/files/projects.ts";
 import { Sources } from "../repository/files/sources.ts";
+import type { CheckedDeployment } from "./checked.ts";
 import { checkWithComposeFiles, isReportedByProgram } from "./compose-files.ts";
 import { checkOutFolders, countOpenClusters } from "./programs.ts";
 import { type CheckRequest, emptyTally, type Tally } from "./run.ts";
@@ -30,6 +31,7 @@ export interface CheckOutcome {
   readonly minor: readonly Diagnostic[];
   /** The files of each YAML deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
+  readonly checked?: readonly CheckedDeployment[];
   readonly tally: Tally;
   readonly fixStatus?: FixStatus | undefined;
 }
@@ -106,6 +108,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     ],
     minor: outcomes.flatMap(({ minor }) => minor).filter(isNews),
     units: outcomes.flatMap(({ units }) => units),
+    checked: outcomes.flatMap(({ checked }) => checked),
     tally: { ...tally, programs: programs.length, excluded },
     fixStatus: compiled.fixStatus,
   };

@@ -20,6 +20,7 @@ import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
+import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
 import { isMinor, withPortsTogether } from "./minor.ts";
 import type { Tally, YamlRun } from "./run.ts";
 import { templateNote, withSharedNotes } from "./unchecked.ts";
@@ -42,6 +43,7 @@ export interface YamlOutcome
   readonly minor: readonly Diagnostic[];
   /** The files of each deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
+  readonly checked: readonly CheckedDeployment[];
   /** Whether any file deploys Milvus, be it readable or not. */
   readonly hasMilvus: boolean;
   /** The files in which findings may have been withheld. */
@@ -119,6 +121,7 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
     unchecked: namesOf(unchecked).length,
     foreign: chosenBy === "search" ? 0 : namesOf(inState("foreign")).length,
     units: inState("checked", "unchecked", "invalid").map((result) => namesOf([result])),
+    checked: checked.flatMap((result) => asCheckedDeployment(result, run) ?? []),
     hasMilvus: found.some(({ state }) => state !== "foreign"),
     partial: namesOf([...partial, ...unchecked]),
   };

@@ -19,7 +19,7 @@ import { checkAsProgram } from "./program.ts";
 import { noteOf, type UnreadPart, unreadOf } from "./unread.ts";
 
 /** Each cluster means reading the files again. */
-const mostClusters = 10;
+export const mostClusters = 10;
 
 /** The rules that read a view, each with its help and harm for YAML files. */
 const viewChecks = [...rules, ...fileRules].flatMap((rule) => {

@@ -31,9 +31,10 @@ function diagnosticJson(diagnostic: Diagnostic) {
     why,
     help,
     commands: diagnostic.commands,
-    fixes: diagnostic.fixes.map(({ title, safe, edits }) => ({
+    fixes: diagnostic.fixes.map(({ title, safe, warning, edits }) => ({
       title,
       safe,
+      warning,
       edits: edits.map(({ span, text }) => ({ ...place(span), text })),
     })),
   };

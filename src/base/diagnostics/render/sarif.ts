@@ -82,10 +82,10 @@ function messageText({ message, why, help }: Diagnostic): string {
   return [message, why, help].filter((text) => text !== undefined).join("\n");
 }
 
-function fixJson({ title, edits }: Fix) {
+function fixJson({ title, warning, edits }: Fix) {
   const bySource = groupBy(edits, ({ span }) => span.source);
   return {
-    description: { text: title },
+    description: { text: warning === undefined ? title : `${title}\n${warning}` },
     artifactChanges: [...bySource].map(([source, changes]) => ({
       artifactLocation: { uri: uriOf(source.name) },
       replacements: changes.map(({ span, text }) => ({

@@ -43,10 +43,14 @@ const peerPort = 2380;
 const metricsPort = 2381;
 const dataPath = "/etcd";
 
+export const etcdCompaction = {
+  ETCD_AUTO_COMPACTION_MODE: "revision",
+  ETCD_AUTO_COMPACTION_RETENTION: "1000",
+} as const;
+
 /** Removes old revisions and limits the size: a full etcd rejects all writes (milvus-io/milvus #44614). */
 const housekeeping: readonly Variable[] = [
-  variable("ETCD_AUTO_COMPACTION_MODE", "revision"),
-  variable("ETCD_AUTO_COMPACTION_RETENTION", "1000"),
+  ...Object.entries(etcdCompaction).map(([key, value]) => variable(key, value)),
   variable("ETCD_QUOTA_BACKEND_BYTES", "4294967296"),
   variable("ETCD_SNAPSHOT_COUNT", "50000"),
 ];
@@ -102,7 +106,7 @@ function command(cluster: string, count: number): Template[] {
 }
 
 /** Newer images have no shell. */
-function etcdHealth(image: string): Component["health"] {
+export function etcdHealth(image: string): Component["health"] {
   const knowsProbes = hasEtcdProbes(releaseOf(image));
   return health(
     {

@@ -1,5 +1,5 @@
 /** MinIO: the object store that Milvus is developed against. */
-import type { Check } from "../../model/schema.ts";
+import type { Check, Health } from "../../model/schema.ts";
 import type { ClusterContext, PlannedComponent, Product, ServerFacts } from "../catalog.ts";
 import { hasCurlEverywhere } from "../image-traits.ts";
 import { releaseOf } from "../images.ts";
@@ -39,11 +39,20 @@ const minioMetrics = "/minio/v2/metrics/cluster";
 const livePath = "/minio/health/live";
 const curl = ["curl", "-f", `http://localhost:${objectPort}${livePath}`];
 export const checkWithCurl: Check = { kind: "exec", command: curl };
+export const checkWithCurlOrClient: Check = {
+  kind: "shell",
+  line: `${curl.join(" ")} || mc ready local`,
+};
 
 /** Picks the health check for an image. Falls back to `mc` for releases that lack curl on some architectures. */
 export function checkByRelease(image: string): Check {
   const hasCurl = hasCurlEverywhere(releaseOf(image));
-  return hasCurl ? checkWithCurl : { kind: "shell", line: `${curl.join(" ")} || mc ready local` };
+  return hasCurl ? checkWithCurl : checkWithCurlOrClient;
+}
+
+export function minioHealth(inside: Check): Health {
+  const live: Check = { kind: "http", path: livePath, port: objectPort };
+  return health({ ready: live, inside, alive: live }, 30);
 }
 
 /**
@@ -64,7 +73,6 @@ export function minioProcess(
   inside: Check,
 ): Pick<PlannedComponent, "endpoints" | "command" | "variables" | "login" | "health"> {
   const { user, password } = objectLogin(context);
-  const live: Check = { kind: "http", path: livePath, port: objectPort };
   return {
     endpoints: endpointsLikeMinio(minioMetrics),
     command: [
@@ -81,7 +89,7 @@ export function minioProcess(
       ...(context.monitor === undefined ? [] : [variable("MINIO_PROMETHEUS_AUTH_TYPE", "public")]),
     ],
     login,
-    health: health({ ready: live, inside, alive: live }, 30),
+    health: minioHealth(inside),
   };
 }
 

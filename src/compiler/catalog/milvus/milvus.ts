@@ -116,7 +116,7 @@ function componentOf(
       ...endpointsOf(name, version, hasRestPort),
       ...(servesCdc ? endpointsForCdc(version) : []),
     ],
-    health: healthOf(version),
+    health: milvusHealth(version),
     volumes: volumesOf(name, sizes),
     requirements: sizes.requirements,
     stopSeconds: stopSeconds(role),
@@ -163,7 +163,7 @@ function confinementOf(
  * Liveness does not use `/healthz`: it fails when a dependency is slow, and restarting Milvus then makes things worse
  * (removed in zilliztech/milvus-helm 4.2.38).
  */
-function healthOf(milvusVersion: string): Health {
+export function milvusHealth(milvusVersion: string): Health {
   return {
     ...readyAt(metricsPort, "/healthz"),
     alive: hasFeature(milvusVersion, "livez")

@@ -43,6 +43,10 @@ const moved: readonly Moved[] = [
   },
 ];
 
+export function findMove(image: string): Moved | undefined {
+  return moved.find(({ from }) => from.test(image));
+}
+
 /** Names that people guess: the mistake, what replaces it, and why. */
 const misspelled: readonly (readonly [RegExp, string, string])[] = [
   [
@@ -80,7 +84,7 @@ function minioCopy(image: string, members: number): string | undefined {
 }
 
 function helpFor(image: string, members: number): string {
-  const there = moved.find(({ from }) => from.test(image))?.to(image, members);
+  const there = findMove(image)?.to(image, members);
   if (there !== undefined)
     return `Copy the image into a registry of your own, or make a backup and change to ${there}.`;
 
@@ -116,7 +120,7 @@ export const unavailableImage = defineRule({
     );
 
     for (const { name, image, count } of deployment.components) {
-      const found = moved.find(({ from }) => from.test(image));
+      const found = findMove(image);
       if (found === undefined) continue;
       // A machine that runs the image still has it, and another release may not read its data.
       const isAllowed = deployment.allowances.some(
@@ -145,7 +149,7 @@ export const unavailableImage = defineRule({
       const { view, servers, report } = context;
       for (const store of [...idleStores(context), ...storesWithDefaultImage(context)]) {
         const image = currentText(store.image);
-        const { because } = moved.find(({ from }) => from.test(image)) ?? {};
+        const { because } = findMove(image) ?? {};
         if (!because || get(store.node, "build")) continue;
         const help = helpFor(image, membersOf(view, store));
         report("moved", {

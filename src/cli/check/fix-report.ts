@@ -1,0 +1,61 @@
+/** What `check --fix-yaml` and `--diff` print. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { printable } from "../../base/diagnostics/render/cells.ts";
+import { hideSecrets } from "../../base/diagnostics/secrets/hide.ts";
+import type { Host } from "../../base/host/host.ts";
+import { counted, groupBy, listed } from "../../base/text/lists.ts";
+import { patchForGit } from "../../base/text/unified-diff.ts";
+import type { FixedYaml, Restart } from "../../review/fix/fix.ts";
+import { isInside, topOf } from "../../review/repository/files/sources.ts";
+import type { FileWrite } from "../write.ts";
+
+/** Returns a line for each fix and each reason against one, file by file. The last lines say what restarts. */
+export function renderFixReport(
+  host: Host,
+  { applied, skipped, files, restarts }: FixedYaml,
+  isDryRun: boolean,
+): string {
+  const verb = isDryRun ? "would fix" : "fixed";
+  const entries: readonly (readonly [Diagnostic, string])[] = [
+    ...applied.flatMap(({ finding, fix: { title, warning } }) => [
+      [finding, `  ${verb} ${finding.code}: ${title}`] as const,
+      ...(warning ? [[finding, `    warning: ${warning}`] as const] : []),
+    ]),
+    ...skipped.map(
+      ({ finding, reason }) =>
+        [
+          finding,
+          `  skipped ${finding.code}: ${hideSecrets(reason, [finding.primary.source])}`,
+        ] as const,
+    ),
+  ];
+  const byFile = groupBy(entries, ([{ primary }]) => primary.source.name);
+
+  const lines = [
+    ...[...byFile].flatMap(([name, own]) => [`${name}:`, ...own.map(([, line]) => line)]),
+    applied.length === 0
+      ? `${verb} nothing in YAML files`
+      : `${verb} ${counted(applied.length, "problem")} in ${counted(files.length, "YAML file")}`,
+    ...restarts.map(describeRestart),
+  ];
+  return lines.map((line) => `${printable(line, !host.utf8)}\n`).join("");
+}
+
+function describeRestart({ deployment, replaced, dependents, isOutage }: Restart): string {
+  if (replaced.length === 0) return `deploying ${deployment} restarts nothing`;
+
+  const further = dependents.length > 0 ? `; Compose may also replace ${listed(dependents)}` : "";
+  return `deploying ${deployment} restarts ${listed(replaced)}${isOutage ? ", with an outage" : ""}${further}`;
+}
+
+/** Returns a patch for `git apply` in the current folder. A file elsewhere is named from the top of its repository. */
+export function renderPatch(host: Host, writes: readonly FileWrite[]): string {
+  const { paths } = host;
+  const here = host.realPath(host.cwd) ?? host.cwd;
+
+  const patches = writes.map(({ path, before = "", after = "" }) => {
+    const top = isInside(host, path, here) ? here : topOf(host, paths.dirname(path), undefined);
+    return patchForGit(before, after, paths.relative(top, path).replaceAll("\\", "/"));
+  });
+  return patches.join("");
+}

@@ -1,0 +1,143 @@
+/** Finds all deployments that may use a file, and reads a deployment again with other texts. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { trackedBelow } from "../../base/host/git.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { once } from "../../base/text/once.ts";
+import type { Load, SourceFile } from "../../base/text/source.ts";
+import { releasesIn } from "../../compiler/read/find/charts.ts";
+import { findDeployments } from "../../compiler/read/find/deployments.ts";
+import type { Reading } from "../../compiler/read/find/found.ts";
+import type { YamlFile } from "../../compiler/read/node.ts";
+import { readFiles } from "../../compiler/read/read.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { loadYaml, YamlProblem } from "../../compiler/read/yaml.ts";
+import type { CheckedDeployment } from "../check/checked.ts";
+import type { CheckRun } from "../check/run.ts";
+import { knownCodes } from "../codes.ts";
+import { checkClusters } from "../lint/clusters.ts";
+import { discover } from "../repository/deployments/discover.ts";
+import { fileOptionsOf } from "../repository/deployments/options.ts";
+import { Projects } from "../repository/files/projects.ts";
+import { isInside, Sources, topOf } from "../repository/files/sources.ts";
+import { walk } from "../repository/files/walk.ts";
+import { targetEntries } from "../targets.ts";
+import { viewsOf } from "./propose.ts";
+
+export type Deployment = Pick<CheckedDeployment, "reading" | "environment" | "run">;
+
+/** The edited files, by their real paths. */
+export type Texts = ReadonlyMap<string, string>;
+
+/** A deployment with some texts. It has no view if they cannot be read. */
+export interface State extends Deployment {
+  readonly views: readonly View[];
+  /** The real paths of all files that were read. */
+  readonly paths: ReadonlySet<string | undefined>;
+}
+
+export function readState(deployment: Deployment, texts: Texts): State {
+  const { reader, given } = deployment.reading;
+  const paths = new Set<string | undefined>();
+  const edited = once((source: SourceFile): SourceFile => {
+    const path = deployment.run.sources.pathOf(source);
+    paths.add(path);
+    const text = path === undefined ? undefined : texts.get(path);
+    return text === undefined ? source : { name: source.name, text };
+  });
+  const load: Load = (name, from) => {
+    const file = given.load?.(name, from) ?? { problem: "missing", text: "no such file" };
+    return "name" in file ? edited(file) : file;
+  };
+
+  const files = deployment.reading.files.flatMap(
+    (file) => parseAgain(file, edited(file.source)) ?? [],
+  );
+  const reading: Reading = {
+    ...deployment.reading,
+    files,
+    given: { ...given, load: given.load && load },
+  };
+  const isParsed = files.length === deployment.reading.files.length;
+  const view = isParsed ? readFiles(reader, files, reading.given).value : undefined;
+  return { ...deployment, reading, paths, views: view?.mode ? viewsOf(view, reading) : [] };
+}
+
+/** `file` may be the values inside a file of Argo CD or Flux. */
+function parseAgain(file: YamlFile, source: SourceFile): YamlFile | undefined {
+  if (source === file.source) return file;
+
+  const [old, now] = [loadYaml(file.source).value, loadYaml(source).value];
+  if (old === undefined || now === undefined || now.repeatedKeys.length > old.repeatedKeys.length)
+    return undefined;
+  if (old === file) return now;
+
+  const index = releasesIn(old).findIndex(({ values }) => values === file);
+  const values = releasesIn(now)[index]?.values;
+  return values instanceof YamlProblem ? undefined : values;
+}
+
+export const findingsOf = once(
+  ({ views: [view], reading, environment }: State): readonly Diagnostic[] =>
+    view
+      ? checkClusters(view, reading.reader, {
+          ...reading.given,
+          environment,
+          knownCodes: knownCodes(),
+        })
+      : [],
+);
+
+/** Returns the checked deployments and those around them, such as a variant, or a file that includes one of them. */
+export async function withDeploymentsAround(
+  checked: readonly CheckedDeployment[],
+): Promise<readonly Deployment[]> {
+  const runByFolder = new Map(
+    checked.map((deployment) => [folderAround(deployment), deployment.run]),
+  );
+  const around: Deployment[] = [];
+  for (const [folder, run] of runByFolder) around.push(...(await findDeploymentsIn(folder, run)));
+
+  const keyOf = ({ reading, run }: Deployment): string =>
+    reading.files
+      .map(({ source, documents }) => `${run.sources.pathOf(source)} ${documents[0]?.at.start}`)
+      .join("\n");
+  const known = new Set(checked.map(keyOf));
+  return [
+    ...checked,
+    ...uniqueBy(around, keyOf).filter((deployment) => !known.has(keyOf(deployment))),
+  ];
+}
+
+/** Returns the Git repository. Without one, it is the current folder if that has the file, and else the file's folder. */
+function folderAround({ view, run: { host, flags } }: CheckedDeployment): string {
+  const { paths, cwd } = host;
+  const folder = paths.resolve(cwd, paths.dirname(view.root.at.source.name));
+  const top = topOf(host, folder, flags.root);
+
+  const isRepository =
+    flags.root !== undefined || host.kindOf(paths.join(top, ".git")) !== "nothing";
+  const isBelowHere = isInside(host, folder, cwd) && paths.dirname(cwd) !== cwd;
+  return paths.relative(cwd, !isRepository && isBelowHere ? cwd : top) || ".";
+}
+
+async function findDeploymentsIn(folder: string, outer: CheckRun): Promise<readonly Deployment[]> {
+  const { host } = outer;
+  const [sources, projects] = [new Sources(host, folder), new Projects(host)];
+  const run = { ...outer, sources, projects, chosenBy: "search" as const };
+
+  const listing = await walk(host, folder, projects, (below) => trackedBelow(host, below));
+  const { groups } = discover(host, listing, projects);
+  const opened = new Map(
+    sources.open(groups.flat(), folder).map((source) => [source.name, source]),
+  );
+  const optionsOf = (source: SourceFile) => fileOptionsOf(source, run);
+  const deployments = await findDeployments(
+    groups.map((group) => group.flatMap((name) => opened.get(name) ?? [])),
+    { entries: targetEntries, merge: false, load: sources.load, optionsOf },
+  );
+
+  return deployments.flatMap(({ state, reading, whole, sources: [main] }) => {
+    const complete = whole ?? (state === "read" ? reading : undefined);
+    return complete ? { reading: complete, run, environment: optionsOf(main).environment } : [];
+  });
+}

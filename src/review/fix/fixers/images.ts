@@ -1,0 +1,130 @@
+/** Other images: a patch release of Milvus, a copy of a withdrawn image, and the Attu that fits. */
+import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
+import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
+import { hasRelease } from "../../../compiler/catalog/stores/store-releases.ts";
+import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/version.ts";
+import { get, textAt } from "../../../compiler/read/node.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { View, Workload } from "../../../compiler/read/view.ts";
+import { findMove } from "../../../compiler/rules/versions/unavailable-image.ts";
+import { membersOf, namesOf } from "../../../compiler/rules/view-queries.ts";
+import { type NewEntries, replaceWithin, Unfixable } from "../editor.ts";
+import {
+  type FieldEdit,
+  type Fixer,
+  pathOfScalar,
+  refuseVariable,
+  serviceEdit,
+  setEntries,
+} from "../fixer.ts";
+
+export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
+  if (version === undefined || !marks(view.milvus.at)) return undefined;
+
+  const { name: series, newest } = lineOf(version);
+  if (vulnerabilitiesOf(version).every(({ fixedIn }) => fixedIn === undefined))
+    throw new Unfixable(
+      `no release of Milvus ${series} has the fix: see \`milvusc explain upgrades\``,
+    );
+  if (view.values?.take("components", "version"))
+    throw new Unfixable("`components.version` names the version too");
+
+  const roles = view.workloads.filter(({ product }) => product === "milvus");
+  const fields = roles.map((role) => {
+    const image = currentText(role.image);
+    // Only these tags exist for each release.
+    if (![version, `${version}-gpu`].includes(releaseOf(image)))
+      throw new Unfixable(`the image of ${role.name} is not the plain release ${version}`);
+    return changeImage(view, role, withRelease(image, releaseOf(image).replace(version, newest)));
+  });
+
+  const formatChange = formatChangeBetween(version, newest);
+  const reason = formatChange
+    ? `${formatChange}, so you cannot go back`
+    : "Milvus does not promise a way back";
+  return {
+    title: `upgrade Milvus from ${version} to ${newest}`,
+    warning: `Make a backup first: ${reason}.`,
+    fields,
+  };
+};
+
+export const fixUnavailableImage: Fixer = ({ view, servers, marks }) => {
+  const marked = servers.find(
+    ({ image, at }) => marks(image?.at ?? at) && findMove(currentText(image)),
+  );
+  if (marked === undefined) return undefined;
+
+  const image = currentText(marked.image);
+  if (!hasRelease(image)) throw new Unfixable(`${image} does not say which release wrote the data`);
+  const copy = findMove(image)?.to(image, membersOf(view, marked));
+  if (copy === undefined)
+    throw new Unfixable(`no public image is known to read the data of ${image}`);
+
+  const members = servers.filter((server) => currentText(server.image) === image);
+  const isSameRelease = releaseOf(copy) === releaseOf(image);
+  return {
+    title: `use ${copy} for ${namesOf(members)}`,
+    warning: isSameRelease
+      ? undefined
+      : `Make a backup first: ${releaseOf(image)} may not read what the newer release writes.`,
+    fields: members.map((member) => changeImage(view, member, copy)),
+  };
+};
+
+export const fixAttuVersion: Fixer = ({ view, servers, version, marks }) => {
+  const attu = servers.find(({ image }) => marks(image?.at));
+  if (attu === undefined || version === undefined) return undefined;
+
+  const release = releaseOf(imageOf("attu", lineName(version)));
+  if (lineName(release) !== lineName(version) || !release.startsWith("2."))
+    throw new Unfixable(`Attu ${release} needs other settings than this release`);
+
+  return {
+    title: `use Attu ${release}`,
+    warning: `Attu ${release} may not work with another Milvus that you open in it.`,
+    fields: [changeImage(view, attu, withRelease(currentText(attu.image), release))],
+  };
+};
+
+function withRelease(image: string, release: string): string {
+  return image.replace(/(?<=:v?)\d[^:/]*$/, release);
+}
+
+function changeImage(view: View, workload: Workload, image: string): FieldEdit {
+  const { name, node } = workload;
+  const [old, at] = [currentText(workload.image), workload.image?.at];
+  if (at) refuseVariable(at);
+  if (old.includes("@")) throw new Unfixable(`the image of ${name} is pinned by a digest`);
+  if (get(node, "build") || textAt(node, "pull_policy") === "never")
+    throw new Unfixable(`the image of ${name} is not pulled from a registry`);
+
+  if (at && view.target === "compose")
+    return serviceEdit(workload, "image", at, replaceWithin(at, old, image));
+
+  const path = at && pathOfScalar(view, at);
+  if (at && path?.at(-1) === "image")
+    return { path, replaces: [workload], at, edits: [replaceWithin(at, old, image)] };
+
+  return changeImageValues(view, workload, path?.slice(0, -1) ?? [name, "image"], image);
+}
+
+/** A chart has an image in two values. A new repository gets its tag too: it may lack that of a later chart. */
+function changeImageValues(
+  view: View,
+  workload: Workload,
+  path: readonly string[],
+  image: string,
+): FieldEdit {
+  const colon = image.lastIndexOf(":");
+  const [repository, tag] = [
+    image.slice(0, colon).replace(/^docker\.io\//, ""),
+    image.slice(colon + 1),
+  ];
+  const isSameRepository = currentText(workload.image).startsWith(image.slice(0, colon + 1));
+
+  const values = isSameRepository ? { tag } : { repository, tag };
+  const entries = path.reduceRight<NewEntries>((inner, key) => ({ [key]: inner }), values);
+  const at = workload.image?.at ?? view.root.at;
+  return { path, replaces: [workload], at, edits: setEntries(view.root, entries) };
+}

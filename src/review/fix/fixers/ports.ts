@@ -1,0 +1,106 @@
+/** Closes the ports of stores, consoles and metrics to other hosts. */
+import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
+import { listed } from "../../../base/text/lists.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
+import { isOwnHost } from "../../../compiler/model/hosts.ts";
+import { isSame } from "../../../compiler/read/fields.ts";
+import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { currentText } from "../../../compiler/read/value.ts";
+import type { Port, View, Workload } from "../../../compiler/read/view.ts";
+import { namesOf } from "../../../compiler/rules/view-queries.ts";
+import { replaceValue, replaceWithin, Unfixable } from "../editor.ts";
+import {
+  type FieldEdit,
+  type Fixer,
+  layersOf,
+  pathOfScalar,
+  refuseSwarm,
+  refuseVariable,
+  serviceEdit,
+  setEntries,
+} from "../fixer.ts";
+
+const loopback = "127.0.0.1";
+
+export const fixHostPort: Fixer = ({ view, servers, marks }) => {
+  const open = servers.flatMap((server) =>
+    server.ports.filter(({ at }) => marks(at)).map((port) => ({ server, port })),
+  );
+  if (open.length === 0) return undefined;
+  refuseSwarm(view);
+
+  const numbers = listed(
+    open.map(({ port }) => currentText(port.published) || String(port.target)),
+  );
+  const subject = `port ${numbers} of ${namesOf([...new Set(open.map(({ server }) => server))])}`;
+  return {
+    title: `publish ${subject} on ${loopback} only`,
+    warning: `Other hosts can no longer reach ${subject}.`,
+    fields: open.flatMap(({ server, port }) => bindToLoopback(view, server, port)),
+  };
+};
+
+function bindToLoopback(view: View, server: Workload, port: Port): readonly FieldEdit[] {
+  const entries = layersOf(view, server).flatMap((layer) => itemsAt(layer, "ports"));
+  const marked = entries.find(
+    ({ at }) =>
+      at.source.name === port.at.source.name && at.start <= port.at.start && port.at.start < at.end,
+  );
+  if (marked === undefined) throw new Unfixable(`${server.name} inherits this port`);
+
+  refuseVariable(marked.at);
+  if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);
+  refuseClientsOfHostPort(view, port);
+
+  // Compose makes one port of equal entries in several files, but only as long as they are equal.
+  return entries
+    .filter(({ value }) => isSame(value, marked.value))
+    .map((entry) => serviceEdit(server, "ports", entry.at, ...withLoopback(entry)));
+}
+
+function withLoopback(entry: YamlNode): readonly Edit[] {
+  if (entry.fields) return setEntries(entry, { host_ip: loopback });
+
+  const written = String(entry.value);
+  const ports = written.replace(/^0\.0\.0\.0:/, "");
+  const text = ports.includes(":") ? `${loopback}:${ports}` : `${loopback}::${ports}`;
+  const wasNumber = /^\d+$/.test(textOfSpan(entry.at));
+  return [replaceWithin(entry.at, written, wasNumber ? `"${text}"` : text)];
+}
+
+/** A container that connects through the host cannot reach the host's loopback address. */
+function refuseClientsOfHostPort({ workloads, neighbours }: View, { published }: Port): void {
+  const services = [...workloads, ...neighbours];
+  const mayBeHost = (host: string): boolean =>
+    host.includes(".") && !isOwnHost(host) && !services.some(({ hosts }) => hosts.includes(host));
+
+  for (const { name, variables } of services)
+    for (const [variable, { value }] of variables)
+      for (const [, host = "", port] of currentText(value).matchAll(/(?<![\w.-])([\w.-]+):(\d+)/g))
+        if (port === published?.text && mayBeHost(host))
+          throw new Unfixable(`${variable} of ${name} seems to use this port through the host`);
+}
+
+/** Milvus' own Service stays as it is, because it has the client port too. */
+export const fixServiceType: Fixer = ({ view, servers, marks, finding: { primary } }) => {
+  const server = servers.find(
+    ({ product, ports }) => product !== "milvus" && ports.some(({ at }) => marks(at)),
+  );
+  if (server === undefined) return undefined;
+
+  const path = pathOfScalar(view, primary);
+  const type = get(view.root, ...path);
+  if (type === undefined) return undefined;
+
+  // The API server rejects these fields in a Service of type ClusterIP.
+  const [dependent] = entriesAt(view.root, ...path.slice(0, -1)).filter(
+    ([key, { value }]) => /^(?:nodePort|loadBalancer|external)/.test(key) && value,
+  );
+  if (dependent) throw new Unfixable(`\`${dependent[0]}\` needs this type of Service`);
+
+  return {
+    title: `give ${server.name} a Service of type ClusterIP`,
+    warning: `Clients outside Kubernetes can no longer reach ${server.name}, and its external address is released.`,
+    fields: [{ path, replaces: [], at: primary, edits: [replaceValue(type, "ClusterIP")] }],
+  };
+};

@@ -1,0 +1,111 @@
+/** The reasons against a fix that need no trial: whose file it is, who shares an anchor, and data without a volume. */
+import { once } from "../../base/text/once.ts";
+import type { SourceFile, Span } from "../../base/text/source.ts";
+import { isGenerated } from "../../compiler/read/find/signs.ts";
+import { entriesAt, get, itemsAt, type YamlNode } from "../../compiler/read/node.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+import type { CheckedDeployment } from "../check/checked.ts";
+import { Unfixable } from "./editor.ts";
+import { type FieldEdit, isSameSpan } from "./fixer.ts";
+
+const header = /^\ufeff?(?:(?:#.*|---| *)\r?\n)*/;
+const generatorsMark =
+  /do not (?:edit|modify)|@generated|auto\w*[- ]?generated|(?:#|code|file|is|was) generated/i;
+const templateName = /[._-](?:j2|jinja2?|gotmpl|tm?pl|template|erb)(?:\.ya?ml)?$/;
+/** Docker and charts fill in `{{ .Name }}` themselves, so that makes no template. */
+const templateMark = /^[^#\n]*(?:\{\{ *[a-z_][\w.]* *(?:\}\}|\|)|\{% |<%=)/m;
+
+/** Returns for each file of a deployment why it must not be edited, or undefined if it may. */
+const obstaclesOf = once(
+  ({ view, run }: CheckedDeployment): ReadonlyMap<string, string | undefined> => {
+    const obstacleOf = (source: SourceFile): string | undefined => {
+      const { name, text } = source;
+      if (isGenerated(source) || generatorsMark.test(header.exec(text)?.[0] ?? ""))
+        return "is generated";
+      if (templateName.test(name) || templateMark.test(text)) return "is a template";
+
+      const path = run.sources.pathOf(source);
+      if (path === undefined || run.host.kindOf(path) !== "file") return "is no regular file";
+      if (run.projects.isExcluded(name)) return "is excluded by the project file";
+
+      const reading = run.host.read(path);
+      if (reading.kind !== "text" || reading.text !== text) return "has the values inside a string";
+      return reading.isUtf16 ? "is UTF-16: save it as UTF-8" : undefined;
+    };
+
+    const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
+    return new Map(sources.map((source) => [source.name, obstacleOf(source)]));
+  },
+);
+
+export function refuseForeignFile(deployment: CheckedDeployment, { name }: SourceFile): void {
+  const obstacles = obstaclesOf(deployment);
+  // Such as a file that `extends` or `env_file` names.
+  const obstacle = obstacles.has(name) ? obstacles.get(name) : "may serve other projects too";
+  if (obstacle) throw new Unfixable(`${name} ${obstacle}`);
+}
+
+/** Throws if an alias repeats an edited node where the fix is not meant to act. */
+export function refuseSharedAnchor({ target }: View, fields: readonly FieldEdit[]): void {
+  for (const { at } of fields) {
+    if (!at.source.text.includes("&")) continue;
+
+    const paths = (loadYaml(at.source).value?.documents ?? []).flatMap((document) =>
+      pathsTo(at, document, []),
+    );
+    const isMeant = (service: string | undefined): boolean =>
+      fields.some(({ path }) => path[1] === service);
+    const sharer =
+      target === "compose"
+        ? paths.find(([section, service]) => section === "services" && !isMeant(service))?.[1]
+        : paths[1]?.join(".");
+    if (sharer) throw new Unfixable(`${sharer} shares the value through an anchor`);
+  }
+}
+
+/** Returns the paths of the node at a span, and of the maps that merge it in with `<<`. */
+function pathsTo(
+  span: Span,
+  node: YamlNode,
+  path: readonly string[],
+): readonly (readonly string[])[] {
+  const isInside = (inner: Span | undefined): boolean =>
+    inner !== undefined && span.start <= inner.start && inner.end <= span.end;
+  if (isSameSpan(span, node.at)) return [path];
+
+  const isService = path.length === 2;
+  if (isService && entriesAt(node).some(([, { keyAt }]) => isInside(keyAt))) return [path];
+
+  const children = [...entriesAt(node), ...itemsAt(node).entries()];
+  return children.flatMap(([key, child]) => pathsTo(span, child, [...path, String(key)]));
+}
+
+/** Returns these workloads and all that depend on them. Older releases of Compose, such as 2.26, replace those too. */
+export function withDependents(
+  { workloads, neighbours }: View,
+  names: readonly string[],
+): ReadonlySet<string> {
+  const dependsOn = ({ waitsFor = [], node }: Workload, name: string): boolean =>
+    waitsFor.some(({ workload }) => workload === name) ||
+    ["links", "volumes_from", "network_mode", "ipc", "pid"].some((key) =>
+      String(get(node, key)?.value).split(/[:,]/).includes(name),
+    );
+
+  const all = new Set(names);
+  for (const name of all)
+    for (const service of [...workloads, ...neighbours])
+      if (service.count > 0 && dependsOn(service, name)) all.add(service.name);
+  return all;
+}
+
+export function refuseLostContainer(view: View, replaced: readonly string[]): void {
+  const affected = withDependents(view, replaced);
+  const disk = view.stores
+    .flatMap(({ disks }) => disks)
+    .find(({ kind, workload }) => kind === "none" && affected.has(workload));
+  if (disk)
+    throw new Unfixable(
+      `${disk.workload} has no volume for ${disk.path}, and would lose its data with its container`,
+    );
+}

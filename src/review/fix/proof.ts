@@ -1,0 +1,144 @@
+/** Compares a deployment before and after some fixes. Each check throws `Unfixable` with its reason. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { changedPaths, isSame } from "../../compiler/read/fields.ts";
+import { get } from "../../compiler/read/node.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { type ComparedViews, compareViews } from "../changes/compare.ts";
+import { isAtLeastRank } from "../changes/kind.ts";
+import { seriesUpgrade } from "../changes/kinds/versions.ts";
+import type { Platform } from "../changes/platform.ts";
+import { findHarmlessScripts } from "../changes/start-scripts.ts";
+import { harmlessUnread } from "../changes/unread-parts.ts";
+import { contextOf } from "../lint/context.ts";
+import { findingsOf, type State } from "./deployments.ts";
+import { Unfixable } from "./editor.ts";
+import { workingTestOf } from "./fixers/health.ts";
+import { refuseLostContainer } from "./guards.ts";
+import type { Candidate } from "./propose.ts";
+
+export interface Trial {
+  readonly before: State;
+  readonly after: State;
+  readonly platform: Platform;
+}
+
+/** Returns what `diff` finds for each cluster. No `allow` counts here. */
+export function compareClusters({ before, after, platform }: Trial): readonly ComparedViews[] {
+  // A fix edits no mounted file and no Dockerfile, so their texts need no comparison.
+  const read = (): undefined => undefined;
+
+  return before.views.map((old, cluster) => {
+    const now = after.views[cluster];
+    if (now === undefined) throw new Unfixable("milvusc cannot edit this form of YAML");
+
+    const unread = harmlessUnread({ view: old, read }, { view: now, read }).map(({ why }) => why);
+    return compareViews(old, now, platform, [...unread, ...findHarmlessScripts(old, now)]);
+  });
+}
+
+export function listReplaced({ comparison }: ComparedViews): readonly string[] {
+  return comparison.components.flatMap(({ replaced }) => replaced.map(({ name }) => name));
+}
+
+export function proveHarmless(trial: Trial, candidates: readonly Candidate[]): void {
+  for (const compared of compareClusters(trial)) {
+    refuseRisk(compared);
+    refuseOtherFields(compared, candidates);
+  }
+  refuseNewFindings(trial, candidates);
+}
+
+function refuseRisk(compared: ComparedViews): void {
+  const { changes, comparison } = compared;
+  refuseLostContainer(comparison.after, listReplaced(compared));
+
+  const risk = changes.find(
+    ({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep,
+  );
+  if (risk) throw new Unfixable(`\`diff\` would report ${risk.code}: ${risk.message}`);
+  if (seriesUpgrade(comparison)) throw new Unfixable("Milvus would change its release series");
+}
+
+function refuseOtherFields(
+  { comparison: { before, after } }: ComparedViews,
+  candidates: readonly Candidate[],
+): void {
+  const announced = candidates.flatMap(({ fields }) => fields.map(({ path }) => path));
+  const isAnnounced = (changed: readonly string[]): boolean =>
+    announced.some((path) => path.every((key, index) => key === changed[index]));
+
+  // An extension such as `x-common` only holds anchors.
+  const other = changedPaths(before.root.value, after.root.value).find(
+    (path) => !isAnnounced(path) && !path[0]?.startsWith("x-"),
+  );
+  if (other) throw new Unfixable(`the edit would also change ${other.join(".")}`);
+}
+
+const weights = { note: 0, warning: 1, error: 2 } as const;
+
+function countAlike(
+  state: State,
+  finding: Diagnostic,
+  keys: readonly (keyof Diagnostic)[],
+): number {
+  return findingsOf(state).filter((other) => keys.every((key) => other[key] === finding[key]))
+    .length;
+}
+
+function refuseNewFindings({ before, after }: Trial, candidates: readonly Candidate[]): void {
+  const least = Math.min(...candidates.map(({ finding }) => weights[finding.severity]));
+  const isSevere = ({ severity, harm }: Diagnostic): boolean =>
+    weights[severity] >= least || harm !== undefined;
+
+  // Not by the message, which may name the version.
+  const keys = ["code", "severity", "harm", "component"] as const;
+  const added = findingsOf(after).find(
+    (finding) =>
+      isSevere(finding) && countAlike(after, finding, keys) > countAlike(before, finding, keys),
+  );
+  if (added) throw new Unfixable(`the edit would add ${added.code}: ${added.message}`);
+}
+
+export function proveFindingsGone(
+  { before, after }: Trial,
+  candidates: readonly Candidate[],
+): void {
+  const keys = ["code", "message"] as const;
+  const stays = ({ finding }: Candidate): boolean =>
+    countAlike(after, finding, keys) >= countAlike(before, finding, keys);
+  if (candidates.some(stays)) throw new Unfixable("the finding would stay after the edit");
+}
+
+/** Another deployment may lay its own image or command over the edited file. `fixed` is what the fixes were made for. */
+export function proveFitsOther({ before, after }: Trial, fixed: State): void {
+  const servicesOf = ({ workloads, neighbours }: View) => [...workloads, ...neighbours];
+  const images = fixed.views.flatMap(servicesOf).map(({ image }) => currentText(image));
+
+  for (const [cluster, view] of before.views.entries()) {
+    const context = contextOf(view, before.reading.reader, "development");
+    const later = after.views.slice(cluster, cluster + 1).flatMap(servicesOf);
+
+    for (const old of servicesOf(view)) {
+      const now = later.find(({ name }) => name === old.name);
+      if (isSame(old.definition, now?.definition)) continue;
+
+      // No rule and no comparison looks at a service outside the cluster, so nothing shows that its data stays.
+      const isInCluster = before.views.some(({ workloads }) =>
+        workloads.some(({ name }) => name === old.name),
+      );
+      if (!isInCluster && old.count > 0 && old.mounts.every(({ kind }) => kind === "none"))
+        throw new Unfixable(`${old.name} has no volume, and would get a new container`);
+
+      const image = currentText(now?.image);
+      if (image !== currentText(old.image) && !images.includes(image))
+        throw new Unfixable(`${old.name} would get the image ${image}`);
+
+      const [oldTest, test] = [old, now].map(
+        (service) => get(service?.node, "healthcheck", "test")?.value,
+      );
+      if (!isSame(oldTest, test) && !isSame(test, workingTestOf(context, old)))
+        throw new Unfixable(`${old.name} has an image that needs another health check`);
+    }
+  }
+}
