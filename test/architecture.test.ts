@@ -304,6 +304,19 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host/host.ts",
     ],
   },
+  "src/review/fix": {
+    modules: [
+      ...finding,
+      "src/compiler/rules",
+      "src/review/changes",
+      "src/review/check",
+      "src/review/lint",
+      "src/review/repository",
+      "src/review/codes.ts",
+      "src/review/targets.ts",
+      "src/base/host",
+    ],
+  },
   "src/operate/apply": {
     modules: [
       "src/compiler/rules/security/short-credentials.ts",

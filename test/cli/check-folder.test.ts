@@ -167,7 +167,9 @@ describe("a folder with programs", () => {
       files,
     });
     const both = await milvusc(["check", ".", "--all"], { files: built.files });
-    expect(both.errors).toContain("checked 1 program and 1 deployment in 1 YAML file: 1 warning\n");
+    expect(both.errors).toContain(
+      "checked 1 program and 1 deployment in 1 YAML file: 1 warning; --fix-yaml --unsafe-fixes can fix up to 1\n",
+    );
     expect(await found({ ...files, ".milvusc.yaml": "all: true" })).toHaveLength(1);
   });
 

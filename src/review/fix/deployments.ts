@@ -108,7 +108,7 @@ export async function withDeploymentsAround(
   ];
 }
 
-/** Returns the Git repository. Without one, it is the current folder if that has the file, and else the file's folder. */
+/** Returns the Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
 function folderAround({ view, run: { host, flags } }: CheckedDeployment): string {
   const { paths, cwd } = host;
   const folder = paths.resolve(cwd, paths.dirname(view.root.at.source.name));

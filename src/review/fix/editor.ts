@@ -89,10 +89,10 @@ export function listToMap(list: YamlNode, values: Readonly<Record<string, NewEnt
   const entriesOf = ({ value }: YamlNode): NewEntries => values[String(value)] ?? {};
 
   if (isFlow(list)) {
-    const entries = items.map(
-      (item, index) =>
-        `${source.text.slice(items[index - 1]?.at.end ?? start + 1, item.at.end)}: ${flowText(entriesOf(item), source)}`,
-    );
+    const entries = items.map((item, index) => {
+      const upToName = source.text.slice(items[index - 1]?.at.end ?? start + 1, item.at.end);
+      return `${upToName}: ${flowText(entriesOf(item), source)}`;
+    });
     const all = [entries.join(""), flowEntries(further, source)].filter(Boolean).join(", ");
     const rest = source.text.slice(items.at(-1)?.at.end ?? start + 1, end - 1);
     return edit(source, start, end, `{${all}${rest}}`);

@@ -110,7 +110,7 @@ export function proveFindingsGone(
   if (candidates.some(stays)) throw new Unfixable("the finding would stay after the edit");
 }
 
-/** Another deployment may lay its own image or command over the edited file. `fixed` is what the fixes were made for. */
+/** Another deployment may lay its own image or command over the edited file. The fixes were made for `fixed`. */
 export function proveFitsOther({ before, after }: Trial, fixed: State): void {
   const servicesOf = ({ workloads, neighbours }: View) => [...workloads, ...neighbours];
   const images = fixed.views.flatMap(servicesOf).map(({ image }) => currentText(image));

@@ -1,7 +1,7 @@
 /** Other images: a patch release of Milvus, a copy of a withdrawn image, and the Attu that fits. */
-import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
+import { imageOf, isReleaseAtLeast, releaseOf } from "../../../compiler/catalog/images.ts";
 import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
-import { hasRelease } from "../../../compiler/catalog/stores/store-releases.ts";
+import { hasRelease, minioWithoutFiles } from "../../../compiler/catalog/stores/store-releases.ts";
 import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/version.ts";
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -63,6 +63,9 @@ export const fixUnavailableImage: Fixer = ({ view, servers, marks }) => {
 
   const members = servers.filter((server) => currentText(server.image) === image);
   const isSameRelease = releaseOf(copy) === releaseOf(image);
+  if (!isSameRelease && !isReleaseAtLeast(releaseOf(image), minioWithoutFiles))
+    throw new Unfixable(`${image} is too old for an upgrade without a test`);
+
   return {
     title: `use ${copy} for ${namesOf(members)}`,
     warning: isSameRelease
