@@ -17,7 +17,7 @@ export const argumentTypes = {
   endpoint: 'an address and port such as "etcd-0:2379"',
   "endpoint-name": "client, COMPONENT or COMPONENT.ENDPOINT",
   "external-kind": "a kind of external service such as etcd or s3",
-  folder: 'a folder that starts with `./`, `../`, `/` or `~/`, such as "./backups"',
+  folder: 'a folder that starts with `./`, `../`, `/` or `~/`, such as "/srv/milvus"',
   "host-name": 'a host name such as "milvus.example.com"',
   "host-port": "a port such as 19530 or 127.0.0.1:19530",
   image: 'an image with a tag, such as "milvusdb/milvus:v2.6.27"',

@@ -82,3 +82,17 @@ test("no message or header names a file of docs/, which a user may not have", ()
     .filter((line) => !isComment(line) && file.test(line));
   expect(named).toEqual([]);
 });
+
+test.each([
+  ["ipv6", "[::1]:19530"],
+  ["uid", "compose.override.yaml"],
+  ["non-root", "runAsUser"],
+  ["bulk insert", "bucket"],
+])("knows the word %s", async (word, answer) => {
+  expect(await explain(word)).toContain(answer);
+});
+
+test("a user ID is no login", async () => {
+  const files = { "a.mvs": 'cluster a standalone < milvus 2.6.27; user "1000:1000" >' };
+  expect((await milvusc(["check"], { files })).errors).toContain("milvusc explain runAsUser");
+});

@@ -59,6 +59,8 @@ export interface Diagnostic {
   readonly component?: string | undefined;
   /** Set in YAML files, where a warning can be as bad as an error. Such findings come first. */
   readonly harm?: Harm | undefined;
+  /** The finding is about a missing user or group of a pod, which OpenShift would assign. */
+  readonly isSolvedByOpenShift?: boolean | undefined;
   /** Findings with the same group are printed together, such as the open ports of one deployment. */
   readonly group?: string | undefined;
   /** Where an open port is published. With a further or wider binding, `--against` calls the finding new. */

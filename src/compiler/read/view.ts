@@ -289,7 +289,10 @@ export interface Port {
   readonly at: Span;
 }
 
-export type Resources = { readonly [Name in "memory" | "cpu" | "gpu"]?: Value | undefined };
+/** `gpuShares` are parts of a GPU, such as MIG slices. The statement `gpu` cannot ask for those. */
+export type Resources = {
+  readonly [Name in "memory" | "cpu" | "gpu" | "gpuShares"]?: Value | undefined;
+};
 
 export interface Network {
   /** The key in the file, such as `default`. `host` stands for the host's own network. */

@@ -187,10 +187,11 @@ export function createSpanReport<M extends Messages>(
     const severity = place.severity ?? usual;
     if (severity === "off") return;
     const diagnostic = diagnosticOf(rule.code, { ...rule, severity }, variant, place);
-    const { component, harm = rule.harm } = place;
+    const { component, isSolvedByOpenShift, harm = rule.harm } = place;
     add({
       ...diagnostic,
       component,
+      ...(isSolvedByOpenShift && { isSolvedByOpenShift }),
       ...(harm && harm !== "none" && severity !== "note" && { harm }),
     });
   };

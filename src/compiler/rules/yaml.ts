@@ -104,6 +104,7 @@ export interface SpanPlace extends Place {
   readonly at: Span;
   /** What `allow … for` names. */
   readonly component?: string | undefined;
+  readonly isSolvedByOpenShift?: boolean | undefined;
   /** Overrides the harm of the rule. */
   readonly harm?: Harm | "none" | undefined;
 }

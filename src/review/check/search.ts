@@ -4,6 +4,7 @@ import { UsageError } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { topOf } from "../repository/files/sources.ts";
 import { programsIn } from "../repository/files/walk.ts";
+import { selectForOpenShift, showsOpenShift } from "./openshift.ts";
 import type { CheckRun, YamlRun } from "./run.ts";
 import { isUnevaluated, type SelectedFolder } from "./select.ts";
 import type { YamlInput, YamlOutcome } from "./yaml.ts";
@@ -50,8 +51,12 @@ async function search(
   );
   // Deployments that are only counted start no tool.
   const landmarks = noLandmarks();
-  const onRead = wantsYaml ? (source: SourceFile) => addLandmark(landmarks, source) : undefined;
-  const { groups, closed } = discover(host, listing, projects, onRead);
+  const ofOpenShift: string[] = [];
+  const onRead = (source: SourceFile): void => {
+    addLandmark(landmarks, source);
+    if (showsOpenShift(source)) ofOpenShift.push(source.name);
+  };
+  const { groups, closed } = discover(host, listing, projects, wantsYaml ? onRead : undefined);
   if (wantsYaml) addLandmarksIn(landmarks, host, listing.templates);
   if (groups.length + closed.length === 0 && !needsTools(landmarks)) return undefined;
 
@@ -65,10 +70,13 @@ async function search(
   const folder = needsTools(landmarks)
     ? { path, top: topOf(host, path, flags.root), landmarks, isLeftOut }
     : undefined;
-  return await checkYaml(
+  const outcome = await checkYaml(
     { groups: found, unreadable, closed, folder },
     { ...run, chosenBy: "search" },
   );
+
+  if (ofOpenShift.every(isLeftOut)) return outcome;
+  return { ...outcome, diagnostics: selectForOpenShift(outcome.diagnostics) };
 }
 
 /** The YAML files that the command line names. */

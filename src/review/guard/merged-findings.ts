@@ -7,6 +7,7 @@ import type { OuterApplication } from "../../compiler/project/search.ts";
 import { entriesAt, spanOfNode } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
+import { storeDialsOf } from "../../compiler/rules/addresses/clients.ts";
 import { areConnected, isEmitted } from "../../compiler/rules/view-queries.ts";
 
 /** Returns the services that a finding is about. */
@@ -47,6 +48,15 @@ export function withOwnersHelp(finding: Diagnostic, view: View): Diagnostic {
   const network = outsider?.networks[0];
   if (!milvus || !outsider || !network || network.key === "host") return finding;
 
+  const setting = network.isExternal ? `join "${network.name.text}"` : `network ${network.key}`;
+  const dial = storeDialsOf(view).find(({ at }) => at === finding.primary);
+  const store = dial && view.workloads.find(({ hosts }) => hosts.includes(dial.host));
+  if (store && finding.code === "unreachable-milvus") {
+    const statement = `\`${setting} { members ${role}, ${store.component} }\``;
+    const help = `Write ${statement} into \`target compose\`, or give the application a store of its own.`;
+    return { ...finding, help };
+  }
+
   const emitted = view.workloads.filter(({ at }) => isEmitted(at));
   if (emitted.some((service) => areConnected(outsider, service))) return finding;
 
@@ -56,7 +66,6 @@ export function withOwnersHelp(finding: Diagnostic, view: View): Diagnostic {
   }
   if (finding.code !== "unreachable-milvus") return finding;
 
-  const setting = network.isExternal ? `join "${network.name.text}"` : `network ${network.key}`;
   const statement = `\`${setting} { members ${role} }\``;
   const help = `Connect to ${milvus.name}:${clientPort}, and write ${statement} into \`target compose\`.`;
   return { ...finding, help };

@@ -60,6 +60,14 @@ describe.each(Object.entries(recipes))("with %s", (_, { out, files }) => {
       "warning[unreachable-milvus]",
       'services: { web: { image: a, environment: { MILVUS_URI: "http://standalone:19530" } } }',
     ],
+    [
+      "warning[unreachable-milvus]",
+      'services: { web: { image: a, environment: ["MINIO_ENDPOINT=minio:9000"] } }',
+    ],
+    [
+      "warning[duplicate-host-name]",
+      "services: { s3: { image: a/minio:1, command: server /d, networks: { backend: { aliases: [minio] } } } }",
+    ],
     ["warning[joined-store]", "services: { web: { image: a, networks: [backend] } }"],
     [
       "warning[ambiguous-host]",
@@ -90,7 +98,8 @@ describe.each(Object.entries(recipes))("with %s", (_, { out, files }) => {
   });
 
   test("a shared network that the program names may have a `minio`", async () => {
-    const text = "services: { s3: { image: a, container_name: minio } }";
+    const text =
+      "services: { s3: { image: a, container_name: minio }, web: { image: a, environment: [S3_HOST=minio] } }";
     expect(codesIn(await run(text, program("network default { members standalone }")))).toEqual([]);
   });
 

@@ -141,8 +141,9 @@ test("a helmfile that is a template names the chart", async () => {
   expect(await report({ ...files, "helmfile.yaml.gotmpl": template })).not.toContain("pulsarv3");
 });
 
+const route = "apiVersion: route.openshift.io/v1\nkind: Route\nmetadata: { name: web }\n";
+
 test("OpenShift gets no fsGroup", async () => {
-  const route = "apiVersion: route.openshift.io/v1\nkind: Route\nmetadata: { name: a }\n";
   expect(await count({ "a.yaml": manifests("2.6.27", "3.0.6") }, "fsGroup")).toBe(1);
   expect(await count({ "a.yaml": manifests("2.6.27", "3.0.6", route) }, "fsGroup")).toBe(0);
 });
@@ -259,4 +260,52 @@ networks: { front: {} }
   expect(await count({ "compose.yaml": text }, "Add `default` to the `networks` of proxy")).toBe(
     times,
   );
+});
+
+test.each([
+  [0, "db", { "apps/web/route.yaml": route }],
+  [
+    0,
+    "db",
+    {
+      "apps/web/route.yaml": route,
+      ".milvusc.yaml": "allow: [{ code: unwritable-data, reason: a }]",
+    },
+  ],
+  [1, "eks", { "apps/web/route.yaml": route }],
+  [1, "db", { "apps/openshift/route.yaml": route }],
+  [1, "db", { "web/templates/route.yaml": `{{- if .Values.route }}\n${route}{{- end }}\n` }],
+])(
+  "OpenShift in other files leaves %i findings in %s, case %#",
+  async (expected, folder, others) => {
+    const files = { [`${folder}/a.yaml`]: manifests("2.6.27", "3.0.6"), ...others };
+    expect(await count(files, /\[(?:unwritable-data|unused-allow)\]/)).toBe(expected);
+  },
+);
+
+test.each([
+  [1, "v3.0.0", "./attu", "true"],
+  [0, "v3.0.0", "./attu", "set -e\\nchown 1000 /data"],
+  [0, "v2.6.3", "./attu", "true"],
+])(
+  "%i findings for the folder of Attu %s in %s after `%s`",
+  async (expected, tag, source, script) => {
+    const volumes = `volumes: [${source}:/data]`;
+    const text = yamlOf({
+      attu: [`image: zilliz/attu:${tag}`, "MILVUS_ADDRESS: standalone:19530", volumes],
+      prepare: ["image: busybox", `command: [sh, -c, "${script}"]`, volumes],
+    });
+    expect(await count({ "compose.yaml": text }, "[unwritable-data]")).toBe(expected);
+  },
+);
+
+test.each([
+  [0, "v2.6.27-gpu"],
+  [1, "v2.6.27"],
+])("a MIG slice is a GPU: %i findings for %s", async (expected, tag) => {
+  const text = values(
+    `image: { all: { tag: ${tag} } }`,
+    "queryNode: { resources: { limits: { nvidia.com/mig-1g.10gb: 1 } } }",
+  );
+  expect(await count({ "values.yaml": text }, "[gpu-image-mismatch]")).toBe(expected);
 });

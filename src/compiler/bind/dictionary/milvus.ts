@@ -1,6 +1,7 @@
 /** The dictionary's words for what the chart and the operator say about Milvus, its stores and its operation. */
 import { authorizationSwitch, chartMonitor, monitorSettings, rootSecret } from "./conversions.ts";
 import type { Term } from "./term.ts";
+import { userIdNote } from "./topics/access.ts";
 
 export const milvusTerms: readonly Term[] = [
   {
@@ -17,6 +18,19 @@ export const milvusTerms: readonly Term[] = [
       "That writes PodMonitors and alerts. In its block, `from` names Prometheus' namespace, " +
       "and `label` the label by which it selects them.",
     alternative: chartMonitor,
+  },
+  { words: "| uid gid user-id non-root", note: userIdNote },
+  {
+    words: "| ipv6 dual-stack",
+    note:
+      "On Compose, write an IPv6 address in brackets: `expose client [::1]:19530`. " +
+      "On Kubernetes, see `milvusc explain ipFamilyPolicy`.",
+  },
+  {
+    words: "| bulk-insert bulk-import bulk-load BulkWriter",
+    note:
+      "A bulk import needs no setting, but the client must upload its files to Milvus' bucket. " +
+      "On Compose, `expose minio 127.0.0.1:9000` opens that store to the host.",
   },
   { words: "schedule | CronJob cron", write: 'backup "$SCHEDULE" { … }' },
   { words: "| retention retain", in: "backup", write: "backup > keep $COUNT" },

@@ -29,6 +29,13 @@ import { host, text, variable } from "../variables.ts";
 const name = "attu";
 const webPort = 3000;
 
+/** Where Attu 3 keeps its database, and as which user (zilliztech/attu#1030). */
+export const attuData = { folder: "/data", uid: 1000 } as const;
+
+export function hasDatabase(image: string): boolean {
+  return isReleaseAtLeast(releaseOf(image), "3.0");
+}
+
 /** Uses Node, since the images lack curl. Any status below 500 passes. Relies on the health check's timeout. */
 const insideCheck: Check = {
   kind: "exec",
@@ -92,7 +99,7 @@ function tlsOf(
 
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
   const image = sizes.image ?? imageOf(name, context.line.name);
-  const isVersion3 = isReleaseAtLeast(releaseOf(image), "3.0");
+  const isVersion3 = hasDatabase(image);
   const role = accessRole(context);
   const tls = tlsOf(context, isVersion3);
   // Attu 2 has no switch for TLS but the scheme.
@@ -108,18 +115,18 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     image,
     // Attu 3 stores connections and logins in a file. Earlier releases have no persistent data.
     identity: isVersion3 ? "members" : "replicas",
-    ...(isVersion3 ? { user: { uid: 1000, gid: 1000 } } : {}),
+    ...(isVersion3 ? { user: { uid: attuData.uid, gid: 1000 } } : {}),
     // Attu 2.x writes its settings to /app/build at startup, which any user in group root may do (zilliztech/attu
     // Dockerfile @2.5). The folders that 3.x writes to are undocumented.
     confinement: isVersion3
-      ? { uid: 1000, gid: 1000, groups: [] }
+      ? { uid: attuData.uid, gid: 1000, groups: [] }
       : { ...confined(seededFolder("/app/build", 256 * mebibyte)), groups: [0] },
     shell: "bash",
     variables: [variable(isVersion3 ? "MILVUS_ADDRESS" : "MILVUS_URL", address), ...tls.variables],
     secretFiles: tls.secretFiles,
     endpoints: [tcpEndpoint("web", webPort, "http")],
     health: health({ ready: listens, inside: insideCheck, alive: listens }, 30, 10),
-    volumes: isVersion3 ? [volume("/data", sizes, defaultSizes())] : [],
+    volumes: isVersion3 ? [volume(attuData.folder, sizes, defaultSizes())] : [],
     requirements: sizes.requirements,
     stopSeconds: 10,
     exclusive: isVersion3,

@@ -61,6 +61,21 @@ function dialOf(client: Workload, variable: string, { value, at }: Variable): Di
   return { client, variable, text, at: place, host: host.toLowerCase(), port };
 }
 
+/** Returns the addresses of object stores that applications have in variables of their own, as for a bulk import. */
+export function storeDialsOf({ neighbours }: View): readonly Dial[] {
+  const clients = neighbours.filter(({ count, product }) => count > 0 && product === undefined);
+  return clients.flatMap((client) =>
+    [...client.variables].flatMap(([variable, { value, at, isShared }]) => {
+      const isForStore = /MINIO|S3|AWS|STORAGE/i.test(variable) && addressName.test(variable);
+      if (!isForStore || isShared || /PUBLIC|EXTERNAL/i.test(variable)) return [];
+
+      const text = resolvedOf(value) ?? "";
+      const host = address.exec(text)?.[1]?.toLowerCase();
+      return host === undefined ? [] : { client, variable, text, at: value.at ?? at, host };
+    }),
+  );
+}
+
 /** The name of the host machine in containers. Docker on Linux knows it only through `extra_hosts`. */
 export const hostMachine = "host.docker.internal";
 

@@ -11,7 +11,7 @@ import { objectNamed, podOf, servicesOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { areConnected, hasOnlyServices, sharesLoopback } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
-import { type Dial, dialsOf, hostMachine, isOpenOnHost } from "./clients.ts";
+import { type Dial, dialsOf, hostMachine, isOpenOnHost, storeDialsOf } from "./clients.ts";
 import { missedNamespace } from "./services.ts";
 
 export const unreachableMilvus = defineFileRule({
@@ -102,8 +102,35 @@ export const unreachableMilvus = defineFileRule({
       else if (/^https:/.test(dial.text) && isUnencrypted(context, server))
         report("encrypted", { ...place, help: "Write http://." });
     }
+
+    for (const dial of storeDialsOf(view)) {
+      const { client, host, at } = dial;
+      const store = findStoreApart(context, dial);
+      if (store === undefined) continue;
+      report("apart", {
+        at,
+        component: client.component,
+        params: { client: client.name, host, server: store.name },
+        why: "The application cannot use Milvus' object store.",
+        help: `Add \`${client.networks[0]?.key}\` to the \`networks\` of ${store.name}, or give the application a store of its own.`,
+      });
+    }
   },
 });
+
+/** Returns Milvus' store with this name, if the name leads the client nowhere. */
+function findStoreApart(
+  { view, servers }: LintContext,
+  { client, host }: Dial,
+): Workload | undefined {
+  if (view.target !== "compose" || isOnHost(client) || !hasOnlyServices(client)) return undefined;
+
+  const named = [...view.workloads, ...view.neighbours].filter(({ hosts }) =>
+    hosts.some((name) => name.toLowerCase() === host),
+  );
+  if (!named.every((service) => isApart(client, service))) return undefined;
+  return named.find((service) => servers.includes(service) && service.product !== "milvus");
+}
 
 function isOnHost({ networks }: Workload): boolean {
   return networks.some(({ key }) => key === "host");

@@ -37,15 +37,7 @@ export const unjoinedReplicas = defineFileRule({
       )
         context.report("apart", { ...place, dataWarning: dataWarnings.otherMembers });
       if (count < 2 || isInstalled || (origin !== "etcd" && origin !== "minio")) continue;
-      const texts = [...command, ...[...server.variables.values()].map(({ value }) => value)]
-        .map(currentText)
-        .join(" ");
-      const isJoined =
-        origin === "etcd"
-          ? ["initial-cluster", "discovery", "discovery-srv", "config-file"].some((flag) =>
-              etcdOption(server, flag),
-            )
-          : /https?:\/\/\S+\/\S/.test(texts);
+      const isJoined = namesPeers(server);
       const service = hidingService(context.view, server);
       // A script may tell the members about each other.
       if (!isJoined && !programOf(command).script)
@@ -53,7 +45,7 @@ export const unjoinedReplicas = defineFileRule({
       else if (
         isJoined &&
         textAt(server.node, "kind") === "Deployment" &&
-        /\{\d+\.\.\.\d+\}\./.test(texts)
+        /\{\d+\.\.\.\d+\}\./.test(settingsText(server))
       )
         context.report("apart", {
           dataWarning: dataWarnings.otherMembers,
@@ -74,6 +66,20 @@ export const unjoinedReplicas = defineFileRule({
     }
   },
 });
+
+function settingsText({ command, variables }: Workload): string {
+  return [...command, ...[...variables.values()].map(({ value }) => value)]
+    .map(currentText)
+    .join(" ");
+}
+
+/** Returns whether a server of etcd or MinIO is told of other members. */
+export function namesPeers(server: Workload): boolean {
+  if (server.product !== "etcd") return /https?:\/\/\S+\/\S/.test(settingsText(server));
+  return ["initial-cluster", "discovery", "discovery-srv", "config-file"].some((flag) =>
+    etcdOption(server, flag),
+  );
+}
 
 /** The Service that gives the members their names, if it waits for a probe that needs a quorum. */
 function hidingService(view: View, server: Workload): YamlNode | undefined {

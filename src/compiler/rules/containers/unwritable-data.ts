@@ -1,3 +1,4 @@
+import { attuData, hasDatabase } from "../../catalog/components/attu.ts";
 import { bitnamiUser, originOf } from "../../catalog/image-traits.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { flagAt, get, itemsAt, textAt } from "../../read/node.ts";
@@ -36,6 +37,7 @@ export const unwritableData = defineFileRule({
       const folders = [
         ...disks.map(({ path }) => path),
         ...(server.product === "milvus" ? ["/var/lib/milvus/data"] : []),
+        ...attuFolders(server),
       ];
       const holders = folders.map((path) => ({ path, mount: mountOf(mounts, path)?.mount }));
       const isSealed =
@@ -64,7 +66,7 @@ export const unwritableData = defineFileRule({
       )?.mount;
       if (!user || mount?.at === undefined || isPrepared(view, server, mount)) continue;
       // A pod that names its user needs the constraint `anyuid`, under which OpenShift assigns no group.
-      const isAssigned = podOf(server) && runAsUser(server) === undefined;
+      const isAssigned = podOf(server) !== undefined && runAsUser(server) === undefined;
       if (isAssigned && isForOpenShift(view, "unwritable-data")) continue;
       const [place, source] = [{ at: mount.at, component }, currentText(mount.source)];
       if (podOf(server))
@@ -72,6 +74,7 @@ export const unwritableData = defineFileRule({
           ...place,
           params: { name, user },
           help: `Write \`fsGroup: ${user}\` in the pod's \`securityContext\`, unless OpenShift assigns the group.`,
+          isSolvedByOpenShift: isAssigned,
         });
       else
         report("folder", {
@@ -83,6 +86,13 @@ export const unwritableData = defineFileRule({
   },
 });
 
+/** Returns the folder of Attu's database, which only Attu 3 has. */
+function attuFolders({ product, image, variables }: Workload): readonly string[] {
+  if (product !== "attu" || !hasDatabase(currentText(image))) return [];
+  const file = variables.get("ATTU_DB_PATH");
+  return [file ? currentText(file.value).replace(/\/[^/]*$/, "") : attuData.folder];
+}
+
 /** Undefined for root. Whoever writes `user` in a Compose file has chosen the owner of the folder. */
 function userOf(context: LintContext, server: Workload): number | undefined {
   const written = runAsUser(server);
@@ -92,14 +102,13 @@ function userOf(context: LintContext, server: Workload): number | undefined {
   const version = likelyVersion(context);
   if (originOf(image) === "bitnami") return bitnamiUser;
   if (originOf(image) === "milvus") return version ? lineOf(version).imageUser?.uid : undefined;
+  if (attuFolders(server).length > 0) return attuData.uid;
   return context.planned.find((one) => one.name === server.component && one.image === image)?.user
     ?.uid;
 }
 
 /** Whether the platform or another container changes the owner. */
 function isPrepared({ workloads, neighbours }: View, server: Workload, { source }: Mount): boolean {
-  const changesOwner = (value: unknown): boolean =>
-    /\bch(?:own|mod)\b/.test(JSON.stringify(value ?? ""));
   const pod = podOf(server);
   if (pod)
     return (
@@ -114,4 +123,9 @@ function isPrepared({ workloads, neighbours }: View, server: Workload, { source 
       changesOwner(command.map(({ text }) => text)) &&
       mounts.some((one) => isWithin(source.text, one.source.text)),
   );
+}
+
+function changesOwner(value: unknown): boolean {
+  if (typeof value === "string") return /\bch(?:own|mod)\b/.test(value);
+  return typeof value === "object" && value !== null && Object.values(value).some(changesOwner);
 }

@@ -4,6 +4,7 @@ import { flagAt, get, itemsAt, textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import { runAsUser, securityOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
+import { isForOpenShift } from "../view-queries.ts";
 
 export const wrongUser = defineFileRule({
   code: "wrong-user",
@@ -23,7 +24,7 @@ export const wrongUser = defineFileRule({
     wrong: { standalone: 'user: "1000:1000"' },
     right: { standalone: 'user: "1000:0"' },
   },
-  check({ servers, version, report }) {
+  check({ view, servers, version, report }) {
     for (const server of servers) {
       const { name, component, node } = server;
       const origin = originOf(currentText(server.image));
@@ -33,12 +34,14 @@ export const wrongUser = defineFileRule({
           : origin === "etcd" || origin === "minio";
       if (!isRootImage || server.isInstalled) continue;
       const nonRoot = securityOf(server, "runAsNonRoot");
-      if (nonRoot && flagAt(nonRoot) && runAsUser(server) === undefined)
+      const lacksUser = nonRoot && flagAt(nonRoot) && runAsUser(server) === undefined;
+      if (lacksUser && !isForOpenShift(view, "wrong-user"))
         report("root", {
           at: nonRoot.at,
           component,
           params: { name },
           help: "Add `runAsUser`. OpenShift does that by itself.",
+          isSolvedByOpenShift: true,
         });
       const written = get(node, "user") ?? securityOf(server, "runAsGroup");
       const [user, group] = textAt(node, "user")?.split(":") ?? [

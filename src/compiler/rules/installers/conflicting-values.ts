@@ -273,6 +273,7 @@ const traps: readonly Trap[] = [
       !isForOpenShift(found.view, "conflicting-values"),
     says: "is on, but Milvus' image has no other user than root",
     help: "Add `runAsUser`. If these values are for OpenShift, which assigns a user, say so in a comment.",
+    isSolvedByOpenShift: true,
     why: "The container is not created.",
   },
   {

@@ -30,6 +30,7 @@ export interface Trap {
   readonly why?: string;
   /** The cluster starts all the same. */
   readonly isHarmless?: true;
+  readonly isSolvedByOpenShift?: true;
   /** Whether to follow the help can change where a running cluster keeps its data. */
   readonly movesData?: true | ((found: Found) => boolean);
 }
@@ -85,6 +86,7 @@ export function reportTraps(traps: readonly Trap[], context: ViewContext<typeof 
         help,
         dataWarning,
         why: trap.why,
+        isSolvedByOpenShift: trap.isSolvedByOpenShift,
         harm: trap.isHarmless && "none",
       });
     }

@@ -8,10 +8,13 @@ import { accessRole } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { hostNameOf, serviceOf } from "../../model/service-names.ts";
 import { dockerAliasesOf } from "../../model/target-settings.ts";
+import { programOf } from "../../read/cluster/commands.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
+import { get } from "../../read/node.ts";
 import { dialsOf } from "../../read/shared-names.ts";
-import { currentText } from "../../read/value.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
+import { namesPeers } from "../containers/unjoined-replicas.ts";
 import { remove } from "../fixes.ts";
 import { bothNames, isForCompose, isKubernetes } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
@@ -60,7 +63,7 @@ export const duplicateHostName = defineWorkspaceRule({
         // The members of a component share its name on purpose. Kubernetes gives a name to one Service only.
         const later = servers
           .slice(index + 1)
-          .filter(({ component }) => view.target === "compose" && component !== server.component);
+          .filter((other) => view.target === "compose" && !mayBeMembers(server, other));
         const rivals = [...others, ...later].filter(
           (other) => !standsIn(other, server) && !standsIn(server, other),
         );
@@ -95,6 +98,24 @@ export const duplicateHostName = defineWorkspaceRule({
     },
   },
 });
+
+/** Two single servers of a store are no members of one cluster, although Milvus reaches both by one name. */
+function mayBeMembers(server: Workload, other: Workload): boolean {
+  if (server.component !== other.component) return false;
+  const areAlternatives = [server, other].every(({ node }) => get(node, "profiles"));
+  return areAlternatives || ![server, other].some(isSingleStore);
+}
+
+/** A script, an unread file or the entry point of an image may tell a server of its peers. */
+function isSingleStore(server: Workload): boolean {
+  const { product, command, node } = server;
+  const hasPlainCommand = command.length > 0 && !programOf(command).script;
+  const isKnown =
+    hasPlainCommand &&
+    !get(node, "env_file") &&
+    command.every((word) => resolvedOf(word) !== undefined);
+  return (product === "minio" || product === "etcd") && isKnown && !namesPeers(server);
+}
 
 /** The emitted balancer has the names of a component on purpose, on networks that the component cannot join. */
 function standsIn(balancer: Workload, server: Workload): boolean {

@@ -88,7 +88,7 @@ export const gpuImageMismatch = defineRule({
     // An installer gives all roles one image, so one finding is enough.
     unless: ({ component }, { workloads }) =>
       workloads.some(hasBrokenImage) ||
-      (workloads.every(({ limits }) => !limits.gpu) &&
+      (workloads.every(({ limits }) => !limits.gpu && !limits.gpuShares) &&
         workloads.some((one) => one.isInstalled && one.component === "querynode") &&
         component !== "querynode"),
     // An installer's own image is no statement of the program, which would choose one that fits.
@@ -106,12 +106,12 @@ export const gpuImageMismatch = defineRule({
         ({ isInstalled, image, limits, component }) =>
           isInstalled &&
           image?.at === undefined &&
-          Number(resolvedOf(limits.gpu)) > 0 &&
+          Number(resolvedOf(limits.gpu ?? limits.gpuShares)) > 0 &&
           /^(?:standalone|(?:query|data|index)node)$/.test(component),
       );
       if (role === undefined || (version && !hasFeature(version, "gpu"))) return;
       report("plain", {
-        at: role.limits.gpu?.at ?? role.at,
+        at: (role.limits.gpu ?? role.limits.gpuShares)?.at ?? role.at,
         component: role.component,
         params: { image: currentText(role.image), role: role.name },
         help: `Write a tag that ends in -gpu in \`${spell("image", role)}\`.`,

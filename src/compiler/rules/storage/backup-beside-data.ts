@@ -1,4 +1,6 @@
 import { backupStore } from "../../catalog/components/backup.ts";
+import { namespaceOfHost } from "../../model/hosts.ts";
+import { namespaceOf } from "../../model/target-settings.ts";
 import { componentsOf, dependencyOf, externalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { bucketOf } from "./sharing.ts";
@@ -18,15 +20,24 @@ export const backupBesideData = defineRule({
     wrong: 'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps" } }',
     right: 'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket "dumps" } }',
   },
-  check({ deployment, report }) {
+  check({ deployment, targets, report }) {
     const { backup, externals } = deployment;
     const [address] = externals.find(({ name }) => name === backupStore)?.addresses ?? [];
     if (backup === undefined || address === undefined) return;
     const at = ["externals", backupStore] as const;
+
     // Inside the cluster, the store is `minio`, `minio.NAMESPACE` or `minio.NAMESPACE.svc…`.
-    const [, host = ""] = /^([^.]+)(?:\.[^.]+|\..+\.svc(?:\..+)?)?$/.exec(address.host) ?? [];
+    const [host = ""] = address.host.split(".");
+    // A member is also `minio-0.minio-headless`.
+    const isMember = /^([^.]+)-\d+\.\1[^.]*$/.test(address.host);
+    const isInside =
+      isMember ||
+      (targets.length > 0 ? targets : ["k8s"]).some((target) => {
+        const namespace = namespaceOf(deployment, target);
+        return namespaceOfHost(address.host, namespace) === namespace;
+      });
     for (const { name, aliases } of componentsOf(deployment, dependencyOf(deployment, "objects")))
-      if ([name, ...aliases].includes(host.replace(/-\d+$/, "")))
+      if (isInside && [name, ...aliases].includes(host.replace(/-\d+$/, "")))
         report("store", { at, params: { store: name } });
     const isSame = externalOf(deployment, "objects")?.addresses.some(
       ({ host: one, port }) => one === address.host && port === address.port,

@@ -80,7 +80,7 @@ export const unsupportedBackup = defineRule({
           at,
           params: { component },
           why: "Each backup would hold the earlier ones, and a restore would delete them all.",
-          help: 'Use a folder of its own, such as "./backups".',
+          help: 'Use a folder of its own, such as "~/milvus-backups".',
         });
     }
     if (deployment.backup === undefined) return;
@@ -90,13 +90,13 @@ export const unsupportedBackup = defineRule({
       report("version", {
         at: ["components", "backup", "schedule"],
         params: { version },
-        help: `Upgrade to Milvus ${first} or newer, or back up to a folder on Compose: \`to "./backups"\`.`,
+        help: `Upgrade to Milvus ${first} or newer, or back up to a folder on Compose: \`to "~/milvus-backups"\`.`,
       });
     if (usesStorageV3(deployment))
       report("format", {
         at: keyPath({ deployment, origins }, storageV3),
         why: "Backups copy binlog files, which these segments do not have. `keep` would delete the good backups.",
-        help: 'Remove this key before the first start, or back up to a folder on Compose: `to "./backups"`.',
+        help: 'Remove this key before the first start, or back up to a folder on Compose: `to "~/milvus-backups"`.',
       });
     // For a distributed cluster, `unsupported-object-store` already rejects local storage.
     const isOnDisk = dependencyOf(deployment, "objects").placement === "inside";
@@ -104,7 +104,7 @@ export const unsupportedBackup = defineRule({
       report("disk", {
         at: ["dependencies", "objects"],
         dataWarning: dataWarnings.otherStore,
-        help: 'Use `storage minio` instead of `local`, or back up to a folder on Compose: `to "./backups"`.',
+        help: 'Use `storage minio` instead of `local`, or back up to a folder on Compose: `to "~/milvus-backups"`.',
       });
     if (deployment.tls === "mutual")
       report("mutual", {

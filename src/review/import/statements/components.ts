@@ -73,7 +73,7 @@ export function monitorSettings(draft: Draft, plain: readonly Component[]): Stat
 function image(draft: Draft, workload: Workload): Maybe {
   const { image: value, component, name } = workload;
   const text = fixedText(draft, value, `the image of ${name}`, component);
-  const hasGpu = Number(resolvedOf(workload.limits.gpu ?? workload.requests.gpu)) > 0;
+  const hasGpu = Number(resolvedOf(gpusOf(draft, workload))) > 0;
   // An installer that chooses the image of Milvus takes that of the version.
   if (workload.isInstalled && text !== undefined && !/[:@]/.test(text)) return undefined;
   if (text === undefined || withRegistry(text) === withRegistry(milvusImage(draft.version, hasGpu)))
@@ -128,8 +128,14 @@ export function mirrorOf({ view, version, isAdoption }: Draft): string | undefin
     : undefined;
 }
 
-function gpu(draft: Draft, { limits, requests, name, component }: Workload): Maybe {
-  const value = limits.gpu ?? requests.gpu;
+/** For the rules, a share of a GPU is a GPU. An import must not turn it into a whole one. */
+function gpusOf({ isCheck }: Draft, { limits, requests }: Workload): Value | undefined {
+  return limits.gpu ?? requests.gpu ?? (isCheck ? limits.gpuShares : undefined);
+}
+
+function gpu(draft: Draft, workload: Workload): Maybe {
+  const { name, component } = workload;
+  const value = gpusOf(draft, workload);
   const count = Number(fixedText(draft, value, `the GPUs of ${name}`, component));
   return count > 0 && statement(`gpu ${count}`, value?.at);
 }

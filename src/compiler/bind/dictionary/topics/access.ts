@@ -157,8 +157,17 @@ function readNetworks(values: readonly string[]): Network[] {
   return networks;
 }
 
+export const userIdNote =
+  "milvusc chooses the user of each container. On Compose, set `user` in `compose.override.yaml`, with the group 0 " +
+  "before Milvus 3.0, and give the data folders to that user. On Kubernetes, see `milvusc explain runAsUser`.";
+
 /** No value is repeated, because any of them may be the password. */
-function answerLogin({ word, component, block }: Clause): Answer {
+function answerLogin({ word, values, component, block }: Clause): Answer {
+  const isUserId =
+    values.length > 0 &&
+    /^(?:(?:\d+|\$\{?\w*UID\S*|nobody|nonroot)(?::\S+)?|root:root)$/.test(values.join(":"));
+  if (word === "user" && isUserId) return { paths: [], notes: [userIdNote] };
+
   if (!isStore(component) && !/^cred|key$/.test(word)) {
     const note = "That Secret has the password of Milvus' user root.";
     return { paths: [["authorization on", "root secret NAME"]], notes: [note] };

@@ -101,7 +101,7 @@ function answerBackup({ values }: Clause): Answer | undefined {
     (value) => schedules.get(value) ?? (value.includes(" *") ? value : []),
   );
   const keep = findValueAfter(/^(?:keep|ret)/, values)?.match(/^\d+$/);
-  const folder = values.find((value) => /^[.~]*\//.test(value)) ?? "./backups";
+  const folder = values.find((value) => /^[.~]*\//.test(value)) ?? "~/milvus-backups";
 
   const head = `backup ${quoted(schedule)}`;
   const place = values.some((value) => value.startsWith("s3"))
