@@ -1,4 +1,4 @@
-# Starts clusters from the official images, tries the properties with new seeds, and reports the age of the catalog.
+# Starts clusters from the official images, runs in full what CI samples, and reports the age of the catalog.
 name: Live
 on:
   schedule:
@@ -82,9 +82,19 @@ jobs:
         with:
           name: lifetime-${{ matrix.target }}
           path: /tmp/milvusc-oracles/lifetime/*.log
+  oracles:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - uses: mamba-org/setup-micromamba@v2
+      - run: RUNS=1 .ci/run oracles
   seeds:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:

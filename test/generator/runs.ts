@@ -4,11 +4,11 @@ import { startSample, turnCount } from "./turns.ts";
 /** Property tests take long, and the machine may be busy. */
 export const patience = { timeout: 120_000 * Math.max(1, Number(process.env.RUNS ?? 1)) };
 
-/** Whether this is `npm test`, which runs a part of each property. */
+/** Whether this is `npm test` or CI, which run a part of each property. */
 export const isSample = process.env.SAMPLE !== undefined && process.env.RUNS === undefined;
 
 /**
- * The options for one `fc.assert` or `fc.sample` of `count` runs. `npm test` gets a tenth of them.
+ * The options for one `fc.assert` or `fc.sample` of `count` runs. A sample gets a tenth of them.
  * `fixed` values come first: a test that must meet some case does not leave that to the seed.
  * `RUNS=20 SEED=7 npx vitest run test/properties` runs twenty times as many, with other programs.
  */
@@ -21,4 +21,9 @@ export function runs(count: number, ...fixed: unknown[]) {
     numRuns: fixed.length + Math.max(turnCount, Math.ceil(count * share)),
     examples: fixed.map((value) => [value]),
   };
+}
+
+/** All cases of a sweep, or in a sample the first of each `step` cases. */
+export function sampleOf<Case>(cases: readonly Case[], step: number): Case[] {
+  return cases.filter((_, index) => !isSample || index % step === 0);
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { sources } from "../../src/compiler/emit/data-check/script.ts";
+import { sampleOf } from "../generator/runs.ts";
 import { kubernetesMoves, scriptedPlainly } from "../operate/scripts/kubernetes-scripts.ts";
 import { importWith, moves, scripted, switches } from "../operate/scripts/scripts.ts";
 import { jobOf } from "../operate/scripts/shell-text.ts";
@@ -49,7 +50,7 @@ withOracle(
   "shellcheck",
   () => (isThere("shellcheck") ? { oracle: undefined } : { reason: "there is no shellcheck" }),
   () => {
-    test.each(programs)("%s", (program) => {
+    test.each(sampleOf(programs, 2))("%s", (program) => {
       const role = program.startsWith("standalone") ? "standalone" : "mixcoord";
       for (const target of ["compose", "k8s"]) {
         const { script } = containerOf(`cluster a ${program}`, target, role);
@@ -64,13 +65,16 @@ withOracle(
       }
     });
 
-    test.each(Object.entries(moves))("the script of a move: %s", async (_, [before, after]) => {
-      const { files } = await scripted(before, after, { out: "my out" });
-      expect(files["move.sh"]).toContain("docker");
-      expect(findings(files["move.sh"], "sh")).toBe("");
-    });
+    test.each(sampleOf(Object.entries(moves), 3))(
+      "the script of a move: %s",
+      async (_, [before, after]) => {
+        const { files } = await scripted(before, after, { out: "my out" });
+        expect(files["move.sh"]).toContain("docker");
+        expect(findings(files["move.sh"], "sh")).toBe("");
+      },
+    );
 
-    test.each(Object.entries(kubernetesMoves))(
+    test.each(sampleOf(Object.entries(kubernetesMoves), 4))(
       "a move on Kubernetes: %s",
       async (_, [before, after]) => {
         const script = (await scriptedPlainly(before, after)).files["move.sh"];

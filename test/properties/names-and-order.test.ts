@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { check, diff, importDeployment } from "../../src/index.ts";
-import { isSample } from "../generator/runs.ts";
+import { sampleOf } from "../generator/runs.ts";
 
 const root = join(import.meta.dirname, "../../fixtures/hand-written");
 const mainFiles = ["compose.yaml", "manifests.yaml", "values.yaml", "milvus.yaml"];
@@ -94,7 +94,7 @@ const uneven = {
 
 const cases = Object.entries({ ...fixtures, ...uneven });
 // `npm test` takes every fifth.
-const sample = cases.filter((_, index) => !isSample || index % 5 === 0);
+const sample = sampleOf(cases, 5);
 
 describe.each(sample)("%s", (fixture, texts) => {
   const name = mainFiles.find((one) => one in texts);
