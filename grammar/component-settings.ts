@@ -80,7 +80,7 @@ export const after = entry(
     list: "values",
   },
 );
-const spread = entry("run replicas on different hosts or in different zones", "zone | host");
+const spread = entry("divide the replicas evenly among hosts or zones", "zone | host");
 export const newValue =
   "Put the new value into `.env`. On Kubernetes, change the Secret: add `--dry-run=client -o yaml | " +
   "kubectl apply -f -` to the command that created it, which is in the comments at the top of the files.";

@@ -138,6 +138,11 @@ const kubernetes: Entries = {
     "fixed | assigned",
     { default: "`fixed`" },
   ),
+  "tainted-nodes": entry(
+    "whether the `spread` of a store counts nodes whose taints keep its pods out, such as a control plane",
+    "count | skip",
+    { default: "`count`" },
+  ),
   place: entry(
     "nodes that a component may run on, and the classes of its pods",
     "COMPONENT:member",

@@ -15,7 +15,13 @@ interface Allowed {
 
 const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
-const reading = [...base, "src/compiler/catalog", "src/compiler/read", "src/compiler/project"];
+const reading = [
+  ...base,
+  "src/compiler/survival/members.ts",
+  "src/compiler/catalog",
+  "src/compiler/read",
+  "src/compiler/project",
+];
 const finding = [...reading, "src/compiler/read/find"];
 
 /** What each module may import. A module is a folder or a file. */
@@ -53,12 +59,25 @@ const modules: Readonly<Record<string, Allowed>> = {
       "grammar",
     ],
   },
+  "src/compiler/survival": {
+    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/charts"],
+  },
   "src/compiler/rules": {
-    modules: [...reading, "src/compiler/syntax", "src/compiler/catalog/charts"],
+    modules: [
+      ...reading,
+      "src/compiler/survival",
+      "src/compiler/syntax",
+      "src/compiler/catalog/charts",
+    ],
   },
   "src/compiler/rules/order/stages.ts": { modules: base },
   "src/compiler/graph": {
-    modules: [...base, "src/compiler/catalog", "src/compiler/rules/order/stages.ts"],
+    modules: [
+      ...base,
+      "src/compiler/catalog",
+      "src/compiler/survival",
+      "src/compiler/rules/order/stages.ts",
+    ],
   },
   "src/compiler/read": {
     modules: [...base, "src/compiler/catalog"],
@@ -82,6 +101,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...base,
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
+      "src/compiler/survival/members.ts",
       "src/compiler/read",
       podFields,
     ],

@@ -30,6 +30,11 @@ test.each(programs)("%s builds without a warning", (path) => {
   expect(build(path).problems).toBe("");
 });
 
+test.each(["eks", "gke", "k3s", "environments", "argocd/cluster"])("%s states a goal", (name) => {
+  const { resolved } = compileText(read(`${name}.mvs`));
+  expect(resolved.at(-1).deployment.survival.unit).toBe(/eks|gke/.test(name) ? "zone" : "host");
+});
+
 test("the laptop's application shares a network with Milvus, and with no store", () => {
   const { services } = parse(build("laptop/cluster.mvs").files[0]?.text ?? "", { merge: true });
   const { app } = parse(read("laptop/compose.override.yaml")).services;

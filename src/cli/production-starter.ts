@@ -2,29 +2,49 @@
 
 import { imageOf } from "../compiler/catalog/images.ts";
 import type { Mode } from "../compiler/catalog/lines.ts";
+import { groupKeys } from "../compiler/catalog/milvus/groups.ts";
 import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
 import { managementSwitchOf, stableVersion } from "../compiler/catalog/version.ts";
 
 const roleLines = {
   standalone: `  // The smallest sizes that Milvus recommends. For those of your data, see \`milvusc explain sizes\`.
   standalone { cpu 2; memory 8Gi }`,
-  distributed: `  // Two replicas of each role, so that one can fail, in the smallest sizes that Milvus recommends.
-  // For those of your data, see \`milvusc explain sizes\`.
+  distributed: `  // The smallest sizes that Milvus recommends. For those of your data, see \`milvusc explain sizes\`.
   mixcoord x2 { cpu 1; memory 4Gi }
   proxy x2 { cpu 1; memory 4Gi }
-  streamingnode x2 { cpu 2; memory 8Gi }
-  querynode x2 { cpu 2; memory 8Gi }
-  datanode x2 { cpu 2; memory 8Gi }`,
+  datanode x2 { cpu 2; memory 8Gi }
+
+  // Each collection is loaded twice, so the data must fit one query node.
+  // A copy needs a node of both kinds, and the third ones are spares.
+  streamingnode x3 { cpu 2; memory 8Gi }
+  querynode x3 { cpu 2; memory 8Gi }
+  config { ${groupKeys.replicas} 2 }
+  // A role gives up on a silent peer after 15 seconds, and not after 30.
+  config { grpc.client.keepAliveTimeout 5000 }`,
 } as const;
 
-const spreadHint = `
-  // Replicas on different nodes. Also add \`spread host\` to etcd and MinIO, if you have four nodes:
-  // roles { spread host }`;
+function goalLines(mode: Mode, target: string): string {
+  if (mode === "standalone")
+    return "  // Clients wait while a process or the host is down. See `milvusc explain high-availability`.";
+  if (target === "compose")
+    return `  // Compose has one host and one balancer: if either is down, so is the cluster.
+  // Replicas cover only the loss of another container. See \`milvusc explain high-availability\`.`;
+
+  return `  // Writes and searches must go on if one of three nodes is lost. Have all three before the first start.
+  // The cluster also starts on one large node. See \`milvusc explain high-availability\`.
+  survive host
+  roles { spread host }`;
+}
+
+const taintLines = `
+
+    // Spread etcd and MinIO only over the nodes that accept their pods.
+    tainted-nodes skip
+  }`;
 
 /** `targetBlock` is the `target` statement, which all starters share. */
 export function productionStarter(mode: Mode, target: string, targetBlock: string): string {
   const isCompose = target === "compose";
-  const spread = mode === "distributed" && !isCompose ? spreadHint : "";
   const expose = isCompose
     ? `Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
   expose client 127.0.0.1:19530`
@@ -39,6 +59,8 @@ cluster prod ${mode} <
   milvus ${stableVersion}
   environment production
 
+${goalLines(mode, target)}
+
 ${roleLines[mode]}
 
 ${storeLines(mode, target)}
@@ -50,7 +72,7 @@ ${storeLines(mode, target)}
 
   // ${expose}
 
-${targetBlock}
+${mode === "distributed" && !isCompose ? targetBlock.replace(/\n {2}\}$/, taintLines) : targetBlock}
 
   // Remove the \`//\` before a statement to use it.
   // TLS for clients, with your certificate:
@@ -58,25 +80,35 @@ ${targetBlock}
   // A backup each night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
   // Your own object store, in place of \`storage minio\`:
-  // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }${spread}
+  // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >
 `;
 }
 
 function storeLines(mode: Mode, target: string): string {
-  const [etcd, minio] = mode === "standalone" ? ["etcd", "minio"] : ["etcd(3)", "minio(4)"];
+  const isSpread = mode === "distributed" && target !== "compose";
+  // Of four members, one of three nodes would hold two, and writes need three.
+  const members = isSpread ? 6 : 4;
+  const spread = isSpread ? ["spread host"] : [];
+  const [etcd, minio] =
+    mode === "standalone" ? ["etcd", "minio"] : ["etcd(3)", `minio(${members})`];
   // The chart and the operator need Bitnami's start scripts. On Compose, `image` turns `cap_drop` off, and a single
   // member has none of the bugs.
   const hasOwnEtcd = target === "k8s" || (target === "compose" && mode === "distributed");
-  const image = hasOwnEtcd ? `; image "${etcdWithoutBugs}"` : "";
+  const metadata = [
+    "cpu 1",
+    "memory 2Gi",
+    ...spread,
+    ...(hasOwnEtcd ? [`image "${etcdWithoutBugs}"`] : []),
+  ];
   // The operator reads only the Secret that is named after the cluster.
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
-  const objects = ["cpu 1", "memory 4Gi", `credentials generated secret ${secret}`];
+  const objects = ["cpu 1", "memory 4Gi", ...spread, `credentials generated secret ${secret}`];
 
   return `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
   // Choose the stores and their replicas before the first start: a later change must move the data.
   storage woodpecker
-  storage ${etcd} { cpu 1; memory 2Gi${image} }
+  storage ${etcd} { ${metadata.join("; ")} }
   storage ${minio} ${target === "operator" ? siloBlock(objects) : `{ ${objects.join("; ")} }`}`;
 }
 

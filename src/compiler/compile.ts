@@ -1,7 +1,18 @@
 /**
- * The compiler pipeline: `bind` turns files into clusters, `deployAll` turns those into deployments, and `check` turns
- * deployments into diagnostics. Output files are created in src/compiler/emit/produce.ts, so that checking does not
- * load the code that prints files.
+ * The compiler pipeline. Each step is a pure function.
+ *
+ *   bind        files → clusters      parse, give each word its meaning, merge imports and parents
+ *   deployAll   clusters → the IR     add defaults, sizes and connections
+ *   check       the IR → diagnostics  run the four passes, the other rules, and the limits of each target
+ *
+ * A pass is a folder of rules that answers one question about the whole cluster. rules/index.ts lists them.
+ *
+ *   1. ports              rules/ports/     Does each port have one owner, and is none open by mistake?
+ *   2. dependency order   rules/order/     Can each component start after those that it needs?
+ *   3. network isolation  rules/networks/  Does each component reach what it needs, and are the stores closed?
+ *   4. survival           rules/survival/  Do writes and searches go on if a process, a host or a zone is lost?
+ *
+ * emit/produce.ts turns the IR into files, so that checking does not load the code that prints them.
  */
 
 import {

@@ -28,7 +28,7 @@ function fromRows(rows: readonly Row[]): NamedValue[] {
 export function clusterValues(deployment: Deployment): NamedValue[] {
   const { mode, milvusVersion, environment, registries, host, authorization, tls, workload } =
     deployment;
-  const { folderBackup: backup, logFiles: logs } = deployment;
+  const { folderBackup: backup, logFiles: logs, survival } = deployment;
   return fromRows([
     ["mode", ["mode"], mode],
     ["milvus", ["milvusVersion"], milvusVersion],
@@ -56,6 +56,11 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     ["tls", ["tls"], tls],
     ...standbyValues(deployment),
     ["data-check", ["dataCheck"], deployment.dataCheck],
+    [
+      "survive",
+      ["survival"],
+      survival && [survival.unit, survival.domains].filter(Boolean).join(" of "),
+    ],
     ["workload", ["workload"], workload && workloadText(workload)],
     ["log-files.folder", ["logFiles", "folder"], logs?.folder && JSON.stringify(logs.folder)],
     [

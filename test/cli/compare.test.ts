@@ -103,12 +103,25 @@ describe("failures", () => {
 
   test("depend on replicas and on `spread`", async () => {
     const { clusters } = await compared(`${stores}; ${all("spread host")}`);
-    const nothing = { irreplaceable: [], together: [] };
+    const outage = {
+      irreplaceable: [],
+      writes: "outage",
+      searches: "outage",
+      isSurvived: false,
+      domains: 3,
+    };
     expect(clusters[0].losses).toEqual({
-      process: nothing,
-      machine: nothing,
-      // With four members in three zones, one zone has two.
-      zone: { irreplaceable: [], together: ["minio", ...roles] },
+      // Two query nodes hold one copy.
+      process: {
+        irreplaceable: [],
+        together: [],
+        writes: "pause",
+        searches: "reload",
+        isSurvived: false,
+      },
+      // With four members in three zones, one zone has two, and they may share a host.
+      machine: { ...outage, together: ["minio"] },
+      zone: { ...outage, together: ["minio", ...roles.filter((role) => role !== "datanode")] },
     });
   });
 

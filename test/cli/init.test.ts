@@ -56,9 +56,13 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text).not.toContain("allow");
     const isEtcdUnconfined = target === "compose" && mode === "distributed";
     expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);
+    const hasGoal = mode === "distributed" && target !== "compose";
+    expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
+    const ofChart = hasGoal && target !== "k8s" && /only prefers to spread minio,.*: 1 note\n$/s;
+    const note = isEtcdUnconfined ? /"cap_drop".*: 1 note\n$/s : ofChart;
     expect(await check(text)).toMatchObject({
       exit: 0,
-      errors: isEtcdUnconfined ? expect.stringMatching(/"cap_drop".*: 1 note\n$/s) : "",
+      errors: note ? expect.stringMatching(note) : "",
     });
 
     const { errors } = await milvusc(["build"], { files });

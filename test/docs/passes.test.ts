@@ -1,4 +1,4 @@
-/** The page on the three passes shows what `check` prints first. `UPDATE=1` rewrites that output. */
+/** The page on the passes shows what `check` prints first. `UPDATE=1` rewrites that output. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { yamlOf } from "../../src/compiler/rules/yaml-examples.ts";
@@ -31,6 +31,7 @@ test("each pass has a mistake with its real message", async () => {
     "start-cycle",
     "unordered-start",
     "blocked-connection",
+    "unmet-survival",
   ]);
   if (process.env.UPDATE) writeFileSync(path, real);
   else expect(page).toBe(real);

@@ -25,8 +25,7 @@ export const compare: Command = {
       "ports, versions, and configuration that differs.",
     "Vector capacity is estimated from memory and disk, using the first `workload` (default: 768 " +
       "dimensions, HNSW).",
-    "Only `spread` guarantees that processes run on different nodes or in different zones. With Docker " +
-      "Compose, all run on one host.",
+    "Failures are judged as for `survive`: see `milvusc explain high-availability`.",
   ],
   operands: { least: 2, most: 2, choices: "files", what: "FILE" },
   options: [
@@ -96,5 +95,6 @@ function sideOf(call: Call, operand: Operand, resolved: readonly Resolved[]): Si
     name: deployment.name,
     deployment: deployedBy(isOnOneMachine ? undefined : names[0], deployment),
     machines: isOnOneMachine ? "one" : "several",
+    target: names[0],
   };
 }

@@ -20,6 +20,7 @@ import gitops_md from "../../../docs/deploy/gitops.md?raw";
 import glossary_md from "../../../docs/start/glossary.md?raw";
 import groups_md from "../../../docs/configure/groups.md?raw";
 import helm_md from "../../../docs/deploy/helm.md?raw";
+import high_availability_md from "../../../docs/configure/high-availability.md?raw";
 import hooks_and_ci_md from "../../../docs/existing/hooks-and-ci.md?raw";
 import how_to_md from "../../../docs/operate/how-to.md?raw";
 import install_md from "../../../docs/start/install.md?raw";
@@ -75,6 +76,7 @@ export const pages: Readonly<Record<string, string>> = {
   "glossary": glossary_md,
   "groups": groups_md,
   "helm": helm_md,
+  "high-availability": high_availability_md,
   "hooks-and-ci": hooks_and_ci_md,
   "how-to": how_to_md,
   "install": install_md,
@@ -109,7 +111,7 @@ export const pages: Readonly<Record<string, string>> = {
 /** The pages of each part of the manual, in reading order. */
 export const parts: Readonly<Record<string, string>> = {
   "Start": "install tutorial glossary",
-  "Configure": "language passes configuration object-stores sizes groups security environments production own-settings other-tools",
+  "Configure": "language passes configuration object-stores sizes groups security environments production high-availability own-settings other-tools",
   "Deploy": "targets compose application kubernetes dictionary helm operator gitops offline",
   "Operate": "how-to apply stopping connecting passwords disks moving-data upgrades scripts backups standby monitoring",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",

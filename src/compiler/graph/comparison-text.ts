@@ -9,7 +9,7 @@ import { hostPortText } from "../model/queries.ts";
 import type { Dependency, Publication } from "../model/schema.ts";
 import { type Amount, formatCores, rangeText } from "../model/size.ts";
 import type { Comparison, Summary } from "./comparison.ts";
-import { type Unit, units } from "./losses.ts";
+import { type Loss, type Unit, units } from "./losses.ts";
 
 /** The lines of a table cell, one per list item. */
 type Cell = readonly string[];
@@ -73,10 +73,24 @@ function vectorsText({ vectors }: Summary): string {
   return formatCount(Math.floor(vectors / unit) * unit);
 }
 
-function lossText({ losses, machines }: Summary, unit: Unit): string {
+function lossText({ losses, machines, dependencies }: Summary, unit: Unit): string {
   if (unit !== "process" && machines === "one") return "outage: everything runs on one host";
-  const { irreplaceable, together } = losses[unit];
-  if (irreplaceable.length + together.length === 0) return "no outage: the others take over";
+  const loss = losses[unit];
+  const external = dependencies.filter(({ placement }) => placement === "external");
+
+  const remarks = [
+    ...(loss.domains ? [`one of ${loss.domains} ${unit === "zone" ? "zones" : "hosts"}`] : []),
+    ...external.map(({ product }) => `external ${product} not judged`),
+  ];
+  return verdictText(loss, unit) + (remarks.length > 0 ? ` (${remarks.join("; ")})` : "");
+}
+
+function verdictText({ irreplaceable, together, searches, isSurvived }: Loss, unit: Unit): string {
+  if (irreplaceable.length + together.length === 0) {
+    if (searches === "pause") return "pause: the others take over";
+    return `writes pause, and searches wait for a reload${isSurvived ? "" : " that may not fit"}`;
+  }
+
   const verb = unit === "process" ? "is" : "runs";
   const parts = [
     ...(irreplaceable.length === 0 ? [] : [either(irreplaceable)]),

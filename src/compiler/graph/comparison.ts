@@ -40,6 +40,8 @@ export interface Side {
   readonly name: string;
   readonly deployment: Deployment;
   readonly machines: Summary["machines"];
+  /** With several machines, the target whose placement counts. The default is `k8s`. */
+  readonly target?: string | undefined;
 }
 
 export function compareSides(one: Side, other: Side): Comparison {
@@ -54,7 +56,9 @@ export function compareSides(one: Side, other: Side): Comparison {
   };
 }
 
-function summaryOf({ name, deployment, machines }: Side, shape: Shape): Summary {
+function summaryOf(side: Side, shape: Shape): Summary {
+  const { name, deployment, machines } = side;
+  const target = machines === "one" ? "compose" : (side.target ?? "k8s");
   const { mode, milvusVersion, publications, dependencies } = deployment;
   return {
     name,
@@ -65,9 +69,9 @@ function summaryOf({ name, deployment, machines }: Side, shape: Shape): Summary 
     vectors: vectorsThatFit(deployment, shape) ?? null,
     machines,
     losses: {
-      process: lossOf(deployment, "process"),
-      machine: lossOf(deployment, "machine"),
-      zone: lossOf(deployment, "zone"),
+      process: lossOf(deployment, target, "process"),
+      machine: lossOf(deployment, target, "machine"),
+      zone: lossOf(deployment, target, "zone"),
     },
     ports: publications,
     dependencies: dependencies.map((dependency) => {

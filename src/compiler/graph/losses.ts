@@ -1,9 +1,14 @@
-/** The effect of losing a process, a machine or a zone. */
+/** What `compare` shows of the loss of a process, a host or a zone. The model is in ../survival/. */
 
-import { groupBy } from "../../base/text/lists.ts";
-import { productOf } from "../catalog/products.ts";
-import { isMilvus } from "../model/queries.ts";
-import type { Component, Deployment } from "../model/schema.ts";
+import type { Deployment } from "../model/schema.ts";
+import {
+  type Failure,
+  failuresOf,
+  usualDomains,
+  type Verdict,
+  verdictOf,
+} from "../survival/failures.ts";
+import { topologyOf } from "../survival/topology.ts";
 
 export const units = ["process", "machine", "zone"] as const;
 export type Unit = (typeof units)[number];
@@ -13,32 +18,38 @@ export interface Loss {
   readonly irreplaceable: readonly string[];
   /** Components that survive the loss of one process, but may lose too many if a whole machine or zone is lost. */
   readonly together: readonly string[];
+  readonly writes: Verdict;
+  readonly searches: Verdict;
+  /** Whether the cluster would meet `survive` for this loss. A reload does, if the data is known to fit. */
+  readonly isSurvived: boolean;
+  /** How many hosts or zones the verdicts assume. */
+  readonly domains?: number;
 }
 
-export function lossOf({ components }: Deployment, unit: Unit): Loss {
-  const groups = groupBy(
-    components.filter(({ product }) => productOf(product)?.kind !== "console"),
-    ({ group }) => group,
-  );
-  const names = (matches: (component: Component) => boolean) =>
-    [...groups].filter(([, all]) => all.some(matches)).map(([name]) => name);
+export function lossOf(deployment: Deployment, target: string, lostUnit: Unit): Loss {
+  const { survival } = deployment;
+  const unit = lostUnit === "machine" ? "host" : lostUnit;
+  const domains = (survival?.unit === unit ? survival.domains : undefined) ?? usualDomains;
+
+  const topology = topologyOf(deployment, target);
+  const failures = failuresOf(topology, { unit, domains });
+  const irreplaceable = culpritsOf(failuresOf(topology, { unit: "process" }));
+  const losesAll = failures.some(({ cause }) => cause === "host");
+  const culprits = losesAll
+    ? [...new Set(topology.parts.map(({ group }) => group))]
+    : culpritsOf(failures);
+
   return {
-    irreplaceable: names((one) => survivedBy(one) < 1),
-    together: names((one) => survivedBy(one) >= 1 && lostAtOnce(one, unit) > survivedBy(one)),
+    irreplaceable,
+    together: culprits.filter((name) => !irreplaceable.includes(name)),
+    writes: verdictOf(failures, "writes"),
+    searches: verdictOf(failures, "searches"),
+    isSurvived: failures.every(({ cause }) => cause === "fits"),
+    ...(unit !== "process" && { domains: losesAll ? 1 : domains }),
   };
 }
 
-function survivedBy(component: Component): number {
-  const { count, product } = component;
-  return isMilvus(component) ? count - 1 : (productOf(product)?.survives?.(count) ?? 0);
-}
-
-/**
- * How many processes of a component may be lost together. Only `spread` guarantees that they run on different machines
- * or zones. A region usually has three zones.
- */
-function lostAtOnce({ count, spread }: Component, unit: Unit): number {
-  if (unit === "process") return 1;
-  if (unit === "machine") return spread === undefined ? count : 1;
-  return spread === "zone" ? Math.ceil(count / 3) : count;
+function culpritsOf(failures: readonly Failure[]): readonly string[] {
+  const outages = failures.filter(({ isReload }) => !isReload);
+  return [...new Set(outages.map(({ part, cause }) => part?.group ?? cause))];
 }

@@ -166,6 +166,13 @@ export const Workload = z.strictObject({
   queriesPerSecond: z.optional(z.number().check(z.positive())),
 });
 
+/** The loss that `survive` names. It is only checked, and changes no output. */
+export const Survival = z.strictObject({
+  unit: z.enum(["process", "host", "zone"]),
+  /** How many hosts or zones there are. Only if written. */
+  domains: z.optional(z.int().check(z.gte(2))),
+});
+
 /** A setting of a `target` block, with its arguments and nested settings. A setting can occur several times. */
 export const TargetSetting: z.ZodMiniType<TargetSetting> = z.lazy(() =>
   z.strictObject({
@@ -266,6 +273,7 @@ export const Deployment = z.strictObject({
   /** Only if written. Without it, Compose and Kubernetes manifests have the data check. */
   dataCheck: z.optional(z.enum(["on", "off"])),
   workload: z.optional(Workload),
+  survival: z.optional(Survival),
   monitoring: z.optional(Monitoring),
   /** The location of the backups in the external object store named `backups`. */
   backup: z.optional(z.strictObject({ bucket: Name, folder: Name, region: z.optional(Name) })),
@@ -301,6 +309,7 @@ export type MetricRule = z.infer<typeof MetricRule>;
 export type Monitoring = z.infer<typeof Monitoring>;
 export type Allowance = z.infer<typeof Allowance>;
 export type Workload = z.infer<typeof Workload>;
+export type Survival = z.infer<typeof Survival>;
 export type FolderBackup = z.infer<typeof FolderBackup>;
 export type OwnValues = z.infer<typeof OwnValues>;
 export type Stated = z.infer<typeof Stated>;

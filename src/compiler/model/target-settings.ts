@@ -87,6 +87,12 @@ export function hasNetworkPolicies(deployment: Deployment, target: string): bool
   return limitsClients || egress !== undefined || deployment.stated?.isolation === true;
 }
 
+/** The labels that give the zone and the name of a node. */
+export const topologyKeys = {
+  zone: "topology.kubernetes.io/zone",
+  host: "kubernetes.io/hostname",
+} as const;
+
 export interface WayIn {
   readonly setting: "service" | "ingress" | "gateway";
   /** As messages name it. */

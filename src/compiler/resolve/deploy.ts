@@ -3,7 +3,7 @@
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
 import type { FileKey, Span } from "../../base/text/source.ts";
-import { type Body, enabled, hasWord, textArgument } from "../bind/bound.ts";
+import { argumentOf, type Body, enabled, hasWord, numberOf, textArgument } from "../bind/bound.ts";
 import type { BoundCluster } from "../bind/program.ts";
 import type {
   ClusterContext,
@@ -23,6 +23,7 @@ import { keyValues } from "../catalog/keys/values.ts";
 import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../catalog/milvus/milvus.ts";
 import { waitsFor } from "../catalog/processes.ts";
 import { productOf } from "../catalog/products.ts";
+import { smallestShare } from "../catalog/sizing/copies.ts";
 import type { Resolved } from "../model/origins.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Connection, Deployment } from "../model/schema.ts";
@@ -78,7 +79,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const config = textsByKey(keys);
   const workload = planWorkload(context, keyValues(milvusVersion, config));
   const clusterContext = clusterContextOf(context, chosen, workload, config);
-  const roles = selectRoles(context, workload?.sizing.roles ?? []);
+  const roles = selectRoles(context, workload);
   const plans = planAll(context, clusterContext, chosen, roles, workload);
   const monitor = body.get("monitor");
   const statements = new Map<string, ComponentStatement | undefined>([
@@ -161,6 +162,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     configuration,
     dataCheck: dataCheck && (hasWord(dataCheck, "off") ? "off" : "on"),
     workload: workload?.workload,
+    survival: survivalOf(context),
     monitoring: monitoring(context, components),
     backup: backup && {
       bucket: backup.store.bucket ?? "",
@@ -173,6 +175,22 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     targets: targetSettings(context, components),
   };
   return { value: { deployment, origins: record }, diagnostics };
+}
+
+function survivalOf({ cluster, record, report }: DeployContext): Deployment["survival"] {
+  const goal = cluster.body.get("survive");
+  const unit = (["process", "host", "zone"] as const).find((word) => hasWord(goal, word));
+  if (goal === undefined || unit === undefined) return undefined;
+  record.written(["survival"], goal.words);
+
+  const domains = numberOf(goal, "count");
+  if (domains !== 1) return { unit, domains };
+  report("invalid-value", "wrong", {
+    at: argumentOf(goal, "count")?.span ?? goal.words,
+    params: { found: "1", expected: `at least 2 ${unit}s` },
+    help: `Write how many ${unit}s there are, and not how many are lost.`,
+  });
+  return undefined;
 }
 
 function withoutRegistry(cluster: BoundCluster): BoundCluster {
@@ -239,7 +257,7 @@ function planAll(
       context,
       component,
       settings,
-      sizedRole(workload, name, count),
+      sizedRole(workload, name, smallestShare(count, role.copies)),
       maxCount === undefined ? defaultRoleSizes(name) : autoscaledRoleSizes(name),
     ),
   }));

@@ -3,10 +3,11 @@
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
 import type { RoleName } from "../catalog/lines.ts";
-import { nameInGroup } from "../catalog/milvus/groups.ts";
-import type { Sizing } from "../catalog/sizing/roles.ts";
+import { isGroupRole, nameInGroup } from "../catalog/milvus/groups.ts";
+import { copiesIn } from "../catalog/sizing/copies.ts";
 import type { DeployContext } from "./context.ts";
 import { type GroupMember, groupMembers } from "./groups.ts";
+import type { SizedWorkload } from "./sizes.ts";
 
 export interface BoundRole {
   readonly name: RoleName;
@@ -16,15 +17,22 @@ export interface BoundRole {
   readonly isDefaultGroup?: boolean;
   readonly count: number;
   readonly maxCount?: number | undefined;
+  /** The loaded copies of the workload that these nodes share. */
+  readonly copies: number;
   readonly bound: Bound | undefined;
   /** The settings of `roles`, overridden by those of the role. */
   readonly settings: Body;
 }
 
+type Member = Partial<Omit<GroupMember, "name" | "bound">> & Pick<BoundRole, "name" | "bound">;
+
 const separateCoordinators = ["rootcoord", "datacoord", "querycoord"];
 
-/** Merges the version's default roles with those in the program. `sized` has replica counts for the workload. */
-export function selectRoles(context: DeployContext, sized: Sizing["roles"]): readonly BoundRole[] {
+/** Merges the version's default roles with those in the program. A workload gives the counts that are not written. */
+export function selectRoles(
+  context: DeployContext,
+  workload: SizedWorkload | undefined,
+): readonly BoundRole[] {
   const written = new Map<string, Bound>();
   for (const bound of context.cluster.body.values())
     if (bound.keyword === "role" && belongs(context, bound)) written.set(bound.name, bound);
@@ -35,7 +43,6 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
   ]);
   const shared = context.cluster.body.get("roles")?.settings ?? new Map();
   const members = groupMembers(context);
-  type Member = Partial<Omit<GroupMember, "name" | "bound">> & Pick<BoundRole, "name" | "bound">;
   // A role that is in a group also runs outside of the groups only if the program says so.
   const all = [...names].flatMap((name): Member[] => {
     const grouped = members.filter((one) => one.name === name);
@@ -51,16 +58,37 @@ export function selectRoles(context: DeployContext, sized: Sizing["roles"]): rea
     const settings = inherit(shared, bound?.settings ?? new Map());
     const range = kindOf("replicas", argumentOf(bound, "replicas"));
     const count = range?.least ?? numberOf(bound, "replicas");
-    const wanted = sized.find(({ role }) => role === name);
+    const copies = workload ? copiesOf(member, all, workload) : 1;
+    const wanted = workload?.sizing.roles.find(({ role }) => role === name);
     if (count === undefined && wanted !== undefined) {
-      const { because } = wanted;
+      const because =
+        copies > 1 ? `${wanted.because}, for each of ${copies} loaded copies` : wanted.because;
       context.record.set(path, { kind: "derived", because, from: [["workload"]] });
-      return { ...member, component, count: wanted.count, settings };
+      return { ...member, component, count: wanted.count * copies, copies, settings };
     }
     const source = "one replica of each role";
     context.record.writtenOr(path, count === undefined ? undefined : bound?.words, source);
-    return { ...member, component, count: count ?? 1, maxCount: range?.most, settings };
+    return { ...member, component, count: count ?? 1, maxCount: range?.most, copies, settings };
   });
+}
+
+/** Each copy needs query nodes and a streaming node of its own. Any other group is sized for one copy. */
+function copiesOf(
+  { name, resourceGroup }: Member,
+  all: readonly Member[],
+  workload: SizedWorkload,
+): number {
+  if (!isGroupRole(name)) return 1;
+  const marked = all.flatMap((member) => (member.isDefaultGroup && member.resourceGroup) || []);
+  const groups = workload.loadGroups.length > 0 ? workload.loadGroups : marked;
+
+  const peers = all.filter((member) => member.name === name);
+  if (peers.length === 1) return Math.max(workload.copies, groups.length);
+  // Without `default`, the sizes decide which group holds the copies, so each must be able to.
+  const isUndecided = groups.length === 0 && peers.every((peer) => peer.resourceGroup);
+  return isUndecided
+    ? workload.copies
+    : Math.max(1, copiesIn(resourceGroup, groups, workload.copies));
 }
 
 /**

@@ -18,9 +18,10 @@ import type { KeyValues } from "../catalog/keys/values.ts";
 import type { Mode } from "../catalog/lines.ts";
 import { localFolderBytes } from "../catalog/milvus/milvus.ts";
 import { gibibyte } from "../catalog/processes.ts";
+import { loadGroupsIn } from "../catalog/sizing/copies.ts";
 import { formatGib } from "../catalog/sizing/footprint.ts";
 import { indexKindOf, indexKinds } from "../catalog/sizing/indexes.ts";
-import { mappedOf, usableDisk } from "../catalog/sizing/mapped.ts";
+import { loadedCopies, mappedOf, usableDisk } from "../catalog/sizing/mapped.ts";
 import { type Sizing, sizeWorkload } from "../catalog/sizing/roles.ts";
 import type { ComponentValue } from "../model/origins.ts";
 import type { Requirements, Workload } from "../model/schema.ts";
@@ -30,6 +31,10 @@ export interface SizedWorkload {
   readonly workload: Workload;
   readonly sizing: Sizing;
   readonly mappedBytes: number;
+  /** `sizing` and `mappedBytes` are those of one copy. */
+  readonly copies: number;
+  /** The groups that `config` loads collections into. */
+  readonly loadGroups: readonly string[];
 }
 
 export function planWorkload(context: DeployContext, config: KeyValues): SizedWorkload | undefined {
@@ -52,7 +57,15 @@ export function planWorkload(context: DeployContext, config: KeyValues): SizedWo
   for (const [name, setting] of bound.settings)
     context.record.written(["workload", name], setting.words);
   const sizing = sizeWorkload(workload, context.milvusVersion, context.mode);
-  return sizing && { workload, sizing, mappedBytes: mappedOf(workload, config).diskBytes };
+  return (
+    sizing && {
+      workload,
+      sizing,
+      mappedBytes: mappedOf(workload, config).diskBytes,
+      copies: loadedCopies(config),
+      loadGroups: loadGroupsIn(config),
+    }
+  );
 }
 
 function readIndex(context: DeployContext, bound: Bound): Workload["index"] | undefined {
@@ -101,12 +114,12 @@ function readIndex(context: DeployContext, bound: Bound): Workload["index"] | un
 export function sizedRole(
   planned: SizedWorkload | undefined,
   role: string,
-  count: number,
+  nodesOfCopy: number,
 ): Sized | undefined {
   const sized = planned?.sizing.roles.find((one) => one.role === role);
   if (!sized || role !== "querynode" || !planned?.mappedBytes) return sized;
   // More replicas than derived do not shrink the disk, because that would restart the others.
-  const share = planned.mappedBytes / Math.min(count, sized.count) / usableDisk;
+  const share = planned.mappedBytes / Math.min(nodesOfCopy, sized.count) / usableDisk;
   if (sized.diskBytes === undefined && share <= localFolderBytes) return sized;
   return {
     ...sized,

@@ -7,7 +7,7 @@ import { releaseOf } from "../catalog/images.ts";
 import { componentNames } from "../catalog/products.ts";
 import { compareVersions } from "../catalog/version.ts";
 import type { IrPath } from "../model/origins.ts";
-import type { Deployment, Publication } from "../model/schema.ts";
+import type { Component, Deployment, Publication } from "../model/schema.ts";
 import { withSetting, withStatements } from "../syntax/edit.ts";
 import { isWithin, locate, withBlock } from "../syntax/find.ts";
 import { removal, removalOfAll } from "../syntax/remove.ts";
@@ -155,6 +155,15 @@ export function onVersion(
     .flatMap(({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? []);
   const edits = [at, ...images].map((span) => ({ span, text: version }));
   return [unsafeFix(`write \`milvus ${version}\``, ...edits)];
+}
+
+/** Returns `x6` for six replicas. A range stays one, as `x6..8`, so that the role keeps its autoscaler. */
+export function replicasText(
+  { count, maxCount }: Pick<Component, "count" | "maxCount">,
+  least: number,
+): string {
+  if (maxCount === undefined) return `x${least}`;
+  return `x${least}..${maxCount > least ? maxCount : least + maxCount - count}`;
 }
 
 /** Publishes on the loopback address, which other machines cannot reach. */

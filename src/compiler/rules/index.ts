@@ -9,6 +9,7 @@ import * as resources from "./resources/index.ts";
 import type { Rule } from "./rule.ts";
 import * as security from "./security/index.ts";
 import * as storage from "./storage/index.ts";
+import * as survival from "./survival/index.ts";
 import * as topology from "./topology/index.ts";
 import * as versions from "./versions/index.ts";
 
@@ -17,10 +18,11 @@ export interface ListedRule extends Rule {
   readonly category: string;
 }
 
+/** The passes that compile.ts describes. */
+const passes = { ports, order, networks, survival };
+
 export const rules: readonly ListedRule[] = Object.entries({
-  ports,
-  order,
-  networks,
+  ...passes,
   dependencies,
   topology,
   security,

@@ -22,7 +22,7 @@ const cases: readonly (readonly [silent: string, reporting: string, program: str
     "single-replica",
     "unsupported-role",
     `cluster a distributed < milvus 2.4.24; environment production; proxy x2; querynode x2;
-     streamingnode; storage pulsar; authorization on { root secret "r" } >`,
+     mixcoord x2; datanode x2; streamingnode; storage pulsar; authorization on { root secret "r" } >`,
   ],
   [
     "workload-exceeds-memory",

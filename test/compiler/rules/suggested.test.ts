@@ -28,7 +28,7 @@ const offers: readonly (readonly [code: string, program: string, titles: readonl
   [
     "single-replica",
     `cluster a distributed < milvus 2.6.27; ${production}; proxy x2; querynode x1;
-     streamingnode x2; expose querynode.metrics 127.0.0.1:9091 >`,
+     mixcoord x2; streamingnode x2; expose querynode.metrics 127.0.0.1:9091 >`,
     [],
   ],
   [

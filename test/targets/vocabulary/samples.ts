@@ -277,6 +277,7 @@ const others: Readonly<Record<string, string>> = {
     "querynode x2 { gpu 1 }; target TARGET { spare-gpu «off|on» }",
     "distributed",
   ),
+  ...inBlock("storage etcd(3) { spread host };", { "tainted-nodes": "tainted-nodes «count|skip»" }),
   ...inBlock("storage pulsar(3);", {
     "pulsar-chart": "«pulsar-chart v2»",
     "claims journal": "«claims { journal 7Gi }»",
@@ -310,6 +311,7 @@ export const otherSamples: readonly Sample[] = Object.entries(others).map(sample
 /** Words that are not meant to change what is deployed. */
 export const forChecksOnly = [
   "environment",
+  "survive",
   "host",
   "allow",
   "workload qps",

@@ -2,11 +2,13 @@
  * Calculates how many vectors fit into the memory and disks of a cluster, by the same rules that derive sizes from a
  * workload.
  */
+
 import { totalBytes } from "../../model/queries.ts";
-import type { Component, Deployment, Workload } from "../../model/schema.ts";
+import type { Deployment, Workload } from "../../model/schema.ts";
 import { valuesByKey } from "../data-names.ts";
 import { keyValues } from "../keys/values.ts";
 import { parityOf } from "../stores/object-stores.ts";
+import { diskOfNode, memoryOfNode, roomForCopy } from "./copies.ts";
 import { footprintOf, millionsOf768 } from "./footprint.ts";
 import { cachedShare, mappedOf } from "./mapped.ts";
 import { standaloneLimits } from "./roles.ts";
@@ -44,27 +46,21 @@ function needsOf(deployment: Deployment, workload: Workload): number[] | undefin
 }
 
 /**
- * Returns four capacities in bytes: query memory, query disk, object store disk, and the raw data limit of a
- * standalone.
+ * Returns four capacities in bytes: the memory and the disk of the smallest copy, object store disk, and the raw data
+ * limit of a standalone.
  */
-function capacityOf({ components, dependencies, mode }: Deployment, shape: Shape) {
-  const searching = components.filter(
-    ({ product, role }) => product === "milvus" && (role === "querynode" || role === "standalone"),
-  );
-  // The query nodes of all resource groups count.
-  const sumOf = (amountOf: (one: Component) => number | undefined): number =>
-    searching.reduce(
-      (sum, one) => sum + one.count * (amountOf(one) || Number.POSITIVE_INFINITY),
-      0,
-    );
-  const memory = sumOf(({ requirements: { memory } }) => memory.limit ?? memory.request);
-  if (searching.length === 0 || !Number.isFinite(memory)) return undefined;
+function capacityOf(deployment: Deployment, shape: Shape) {
+  const { components, dependencies, mode } = deployment;
+  const memory = roomForCopy(deployment, memoryOfNode)?.bytes;
+  const disk = roomForCopy(deployment, diskOfNode)?.bytes;
+  if (memory === undefined || disk === undefined || !Number.isFinite(memory)) return undefined;
+
   const store = components.find(({ product }) =>
     dependencies.some((one) => one.kind === "objects" && one.product === product),
   );
   return [
     memory,
-    sumOf(({ volumes }) => totalBytes(volumes)),
+    disk,
     store === undefined
       ? Number.POSITIVE_INFINITY
       : (store.count - parityOf(store.count)) * totalBytes(store.volumes),

@@ -1,10 +1,12 @@
 /** The part of a workload that query nodes map from their disks (`queryNode.mmap` in milvus.yaml). */
+
 import type { Workload } from "../../model/schema.ts";
 import { isTrue, type KeyValues } from "../keys/values.ts";
+import { groupKeys } from "../milvus/groups.ts";
 import { diskIndexes, indexKindOf } from "./indexes.ts";
 
 export interface Mapped {
-  /** The size of the mapped files, for all replicas of the collections. */
+  /** The size of the mapped files, for one copy. */
   readonly diskBytes: number;
   /** The part of `Footprint.loadingBytes` that need not stay in memory. */
   readonly savedBytes: number;
@@ -30,14 +32,15 @@ export function mappedOf(workload: Workload, values: KeyValues): Mapped {
   const ofVectors = maps("vectorField") && lacksVectors(index) ? vectors * dimensions * 4 : 0;
   const ofScalars = maps("scalarField") ? vectors * scalarBytes : 0;
   return {
-    diskBytes: (ofIndex + ofVectors + ofScalars) * loadedCopies(values),
+    diskBytes: ofIndex + ofVectors + ofScalars,
     savedBytes: ofIndex * 1.15 + ofScalars,
   };
 }
 
 /** How many times Milvus loads each collection, unless a client asks for another number. */
-export function loadedCopies({ get }: KeyValues): number {
-  return Math.max(1, Number(get("queryCoord.clusterLevelLoadReplicaNumber")) || 1);
+export function loadedCopies({ has, get }: KeyValues): number {
+  const copies = has(groupKeys.replicas) ? Number(get(groupKeys.replicas)) : 1;
+  return Number.isSafeInteger(copies) && copies > 1 ? copies : 1;
 }
 
 /** An estimate: with less than this share of the mapped data in the page cache, most searches wait for the disk. */

@@ -1,7 +1,9 @@
 /** Parts of pods: probes, resources, placement, and the settings for the Pod Security level "restricted". */
+
 import { omissionsOf } from "../../model/own-values.ts";
 import { formatBytes, formatCpu } from "../../model/quantity.ts";
 import type { Check, Component, Health } from "../../model/schema.ts";
+import { topologyKeys } from "../../model/target-settings.ts";
 import { noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
 import type { KubernetesSettings } from "./settings.ts";
@@ -115,11 +117,6 @@ export function fullPoolStrategy(component: Component, { choiceOf }: KubernetesS
   );
 }
 
-export const topologyKeys = {
-  zone: "topology.kubernetes.io/zone",
-  host: "kubernetes.io/hostname",
-} as const;
-
 /**
  * Spreads pods strictly (`DoNotSchedule`). With a soft constraint, two members could get their disks in the same zone.
  * Disks do not move, so those members would always fail together.
@@ -141,9 +138,14 @@ export function spread(component: Component, matchLabels: Labels, layout: Layout
 /**
  * A tainted node counts as an empty one, so the further pod of a rolling update would fit nowhere
  * (kubernetes/kubernetes#116118). A store needs no further pod, and its member should wait for a node that is only
- * tainted while it starts.
+ * tainted while it starts. But beside a tainted control plane, each other node then takes only one member.
  */
-function skipsTaintedNodes({ volumes }: Component, { deployment, target }: Layout): boolean {
+function skipsTaintedNodes(
+  { volumes }: Component,
+  { deployment, target, options }: Layout,
+): boolean {
+  if (options.choiceOf("tainted-nodes") === "skip") return true;
+
   // An `omit` quotes the constraint, so one that an earlier import wrote would no longer match.
   const isOmittedWithout = omissionsOf(deployment, target).some(
     ({ value }) => value.includes("DoNotSchedule") && !value.includes("nodeTaintsPolicy"),

@@ -1,21 +1,23 @@
 /** Objects that decide how many pods of a component run: autoscalers and disruption budgets. */
+
 import { formatBytes } from "../../model/quantity.ts";
 import type { Component } from "../../model/schema.ts";
+import { allowedEvictions } from "../../survival/members.ts";
 import { noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
 import { type KubernetesObject, object } from "./objects.ts";
 
-/** Lets node drains evict one pod at a time. A single pod gets no budget, so that its node can still be drained. */
+/** Limits how many pods drains evict at once. A single pod gets no budget, so that its node can still be drained. */
 export function disruptionBudget(
   name: string,
-  { count, maxCount = count }: Pick<Component, "count" | "maxCount">,
+  { product, count, maxCount = count }: Pick<Component, "product" | "count" | "maxCount">,
   matchLabels: Labels,
   layout: Layout,
   labels?: Labels,
 ): readonly KubernetesObject[] {
   if (maxCount < 2) return [];
   const spec = {
-    maxUnavailable: 1,
+    maxUnavailable: allowedEvictions(product, count),
     unhealthyPodEvictionPolicy: "AlwaysAllow",
     selector: { matchLabels },
   };

@@ -10,7 +10,6 @@ export { invalidStandby } from "./invalid-standby.ts";
 export { mixedCoordinators } from "./mixed-coordinators.ts";
 export { replicatedStandalone } from "./replicated-standalone.ts";
 export { singleMember } from "./single-member.ts";
-export { singleReplica } from "./single-replica.ts";
 export { tooManyMembers } from "./too-many-members.ts";
 export { unloadableReplicas } from "./unloadable-replicas.ts";
 export { unsafeAutoscaling } from "./unsafe-autoscaling.ts";

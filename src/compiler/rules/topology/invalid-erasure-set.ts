@@ -50,7 +50,9 @@ export const invalidErasureSet = defineRule({
     const isUneven = !supports(count);
     const isFew = count < 4;
     if (!isUneven && !isFew) return;
-    const better = isFew ? [4] : [count - 1, count + 1];
+    // Three members survive one of three hosts, and so do six. Four do not.
+    const larger = count === 3 ? [6] : [4, 6];
+    const better = isFew ? larger : [count - 1, count + 1];
     const small = count === 2 ? "two" : "three";
     report(!isUneven ? small : isFew ? "few" : "uneven", {
       at: ["dependencies", "objects"],

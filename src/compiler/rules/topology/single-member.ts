@@ -29,6 +29,8 @@ export const singleMember = defineRule({
     right: `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >`,
   },
   check({ deployment, origins, report }) {
+    // With a goal, `unmet-survival` decides.
+    if (deployment.survival) return;
     const unwritten: Dependency[] = [];
     for (const dependency of deployment.dependencies) {
       const { kind, product, members } = dependency;

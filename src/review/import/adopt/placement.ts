@@ -1,8 +1,8 @@
 /** `place`, `spread`, and the labels and annotations of pods. */
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { topologyKeys } from "../../../compiler/emit/kubernetes/pod.ts";
 import { taintEffects } from "../../../compiler/emit/kubernetes/settings.ts";
+import { topologyKeys } from "../../../compiler/model/target-settings.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import {

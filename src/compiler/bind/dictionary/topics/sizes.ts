@@ -33,7 +33,7 @@ export const sizeTopics: readonly Topic[] = [
         ? [writeCount(component, component === "minio" ? "4" : isStore(component) ? "3" : "2")]
         : [],
       notes: [
-        "Further replicas, as in `mixcoord x2`, take over after a failure: see `milvusc explain production`.",
+        "With `survive host`, `check` says what the cluster lacks: see `milvusc explain high-availability`.",
       ],
     }),
   },

@@ -1,17 +1,17 @@
+import { uniqueBy } from "../../../base/text/lists.ts";
 import { lineOf } from "../../catalog/version.ts";
+import { counterexamples } from "../../survival/failures.ts";
+import { topologyOf } from "../../survival/topology.ts";
 import { distributed } from "../examples.ts";
 import { addStatements, write } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
-import { listed, milvusComponents } from "../queries.ts";
+import { listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
+import { effectText, hasPart, judgedTargets } from "./wording.ts";
 
-/** The impact on clients while a role has no running process. */
-const stops: Readonly<Record<string, string>> = {
-  proxy: "every client loses its connection",
-  querynode: "every search fails until its segments are loaded again",
-  streamingnode: "inserts, deletes and searches of recent data wait",
-};
+/** Replicas of these roles show that the cluster is meant to stay available. */
+const servingRoles = ["proxy", "querynode", "streamingnode"];
 
 export const singleReplica = defineRule({
   code: "single-replica",
@@ -30,25 +30,30 @@ export const singleReplica = defineRule({
   examples: {
     wrong:
       `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" }; ` +
-      "proxy x1; querynode x4; streamingnode x2 >",
+      "mixcoord x2; proxy x1; querynode x4; streamingnode x2 >",
     right:
-      `${distributed}; proxy x2; querynode x2; streamingnode x2; ` +
+      `${distributed}; mixcoord x2; proxy x2; querynode x2; streamingnode x2; ` +
       'storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >',
   },
-  check({ deployment, written, place, report }) {
-    const { milvusVersion, mode } = deployment;
-    const line = lineOf(milvusVersion);
+  check({ deployment, targets, written, place, report }) {
+    const { milvusVersion, mode, survival } = deployment;
+    // With a goal, `unmet-survival` decides.
+    if (survival) return;
+    const topology = topologyOf(deployment, judgedTargets(targets)[0] as string);
+    if (!topology.parts.some(({ role, count }) => servingRoles.includes(role) && count > 1)) return;
+
     // `unsupported-role` reports roles that this version does not have.
-    const known: readonly string[] = line.roles[mode];
-    const roles = milvusComponents(deployment).flatMap(({ name, role, count }) => {
-      const what = known.includes(role) ? stops[role] : undefined;
-      return what === undefined ? [] : [{ name, role, count, what }];
+    const known: readonly string[] = lineOf(milvusVersion).roles[mode];
+    const failures = counterexamples(topology, { unit: "process" })
+      .filter(hasPart)
+      .filter(
+        ({ part, cause }) => cause !== "quorum" && part.count === 1 && known.includes(part.role),
+      );
+    const single = uniqueBy(failures, ({ part }) => part).map((failure) => {
+      const { name, role } = failure.part;
+      return { name, role, what: effectText(failure) };
     });
-    if (roles.every(({ count }) => count === 1)) return;
-    // The streaming nodes of all groups take over each other's channels, but not those of a node outside of groups.
-    const writers = roles.filter(({ role }) => role === "streamingnode");
-    const backed = writers.length > 1 ? writers.filter(({ name, role }) => name !== role) : [];
-    const single = roles.filter((one) => one.count === 1 && !backed.includes(one));
+
     for (const { name, role, what } of single) {
       const at = ["components", name] as const;
       if (written(at) === undefined) continue;

@@ -1,0 +1,135 @@
+import { listed } from "../../../base/text/lists.ts";
+import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
+import { productOf } from "../../catalog/products.ts";
+import { searchersOf } from "../../catalog/sizing/copies.ts";
+import { hasOwnSettings } from "../../model/own-values.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { kubernetesSettingsOf, writtenChartOf } from "../../model/target-settings.ts";
+import { counterexamples, type Loss, usualDomains } from "../../survival/failures.ts";
+import { nodeLabelsOf, type Part, topologyOf } from "../../survival/topology.ts";
+import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { isTied } from "./remedies.ts";
+import { judgedTargets } from "./wording.ts";
+
+const messages = {
+  external: message`the goal is not judged for external ${"names"}`,
+  preference: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
+  nodes: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
+  taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
+  group: message`the goal is not judged for the size of the collections in ${"names"}`,
+  range: message`without a "workload", the goal is judged only for the smallest number of ${"names"}`,
+  variables: message`the goal assumes the usual redundancy, which ${"names"} may lower`,
+  overrides: message`the goal is not judged for the overrides of target ${"names"}`,
+};
+
+const example = (allowance: string): string =>
+  "distributed < survive process; workload { vectors 1M; dim 768 }; mixcoord x2; proxy x2; streamingnode x2; " +
+  'querynode x2; storage etcd(3); external s3 "s3.example.com:443" { bucket acme; credentials secret s3 }' +
+  `; target k8s { }${allowance} >`;
+
+export const assumedSurvival = defineRule({
+  code: "assumed-survival",
+  severity: "note",
+  summary: "`survive` is met only if something holds that the program does not show",
+  why: "milvusc judges only what the statements deploy.",
+  help: "Check it yourself, and then `allow` this note.",
+  source: "zilliztech/milvus-helm charts/milvus 5.0.19, the StatefulSets of its subcharts",
+  messages,
+  examples: {
+    wrong: example(""),
+    right: example('; allow assumed-survival "this S3 spans three zones"'),
+  },
+  check(context) {
+    const { deployment, targets } = context;
+    const loss = deployment.survival;
+    if (loss === undefined || deployment.mode === "standalone") return;
+
+    // While the goal is unmet, its errors come first.
+    const met = judgedTargets(targets).filter(
+      (target) => counterexamples(topologyOf(deployment, target), loss).length === 0,
+    );
+    const assumptions = met.map((target) => assumptionsOf(context, target, loss));
+    for (const kind of Object.keys(messages) as Kind[]) {
+      const names = [...new Set(assumptions.flatMap((ofTarget) => ofTarget[kind]))];
+      if (names.length === 0) continue;
+      context.report(kind, {
+        at: ["survival"],
+        params: { names: listed(names), domains: `${loss.domains ?? usualDomains} ${loss.unit}s` },
+        ...(kind === "taints" && {
+          why: "`spread` counts that node as an empty one, so each other node takes only one member.",
+          help: "Write `tainted-nodes skip` in the `target` block.",
+        }),
+        ...(kind === "preference" && {
+          why: "If a node is full or missing at the first start, another one gets its pods, and volumes keep them there.",
+          help: "Check the nodes with `kubectl get pods -o wide`, and then `allow` this note.",
+        }),
+      });
+    }
+  },
+  yaml: { via: "never", reason: "It is about the statement `survive`." },
+});
+
+type Kind = keyof typeof messages;
+
+function assumptionsOf(
+  { deployment, written }: DeploymentContext<typeof messages>,
+  target: string,
+  loss: Loss,
+): Readonly<Record<Kind, readonly string[]>> {
+  const spread = topologyOf(deployment, target).parts.filter(
+    (part) =>
+      loss.unit !== "process" && part.spread !== undefined && part.count > 1 && !isTied(part, loss),
+  );
+  const { unit, domains = usualDomains } = loss;
+  const countsTaintedNodes =
+    unit === "host" &&
+    kubernetesSettingsOf(deployment, target).every(
+      ({ setting }) => setting.name !== "tainted-nodes",
+    );
+
+  return {
+    external: deployment.dependencies
+      .filter(({ placement }) => placement === "external")
+      .map(({ product }) => product),
+    preference: spread
+      .filter((part) => isOnlyPreferred(part, deployment, target))
+      .map(({ group }) => group),
+    nodes: spread
+      .filter((part) => nodeLabelsOf(deployment, target, part).size > 0)
+      .map(({ group }) => group),
+    taints: spread
+      .filter((part) => countsTaintedNodes && part.product !== "milvus" && part.spread === "host")
+      .filter((part) => part.count > domains && !isOnlyPreferred(part, deployment, target))
+      .map(({ group }) => group),
+    group: searchersOf(deployment).flatMap(({ component, copies }) =>
+      copies === 0 ? component.name : [],
+    ),
+    range: searchersOf(deployment).flatMap(({ component }) =>
+      component.maxCount && !deployment.workload ? component.name : [],
+    ),
+    variables: deployment.components.flatMap(({ name, product }) =>
+      [...(productOf(product)?.variables?.copies?.names ?? []), ...parityVariables].filter(
+        (variable) => written(["components", name, "variables", variable]),
+      ),
+    ),
+    overrides: hasOwnSettings(deployment, target) ? [target] : [],
+  };
+}
+
+const parityVariables = ["MINIO_STORAGE_CLASS_STANDARD", "RUSTFS_STORAGE_CLASS_STANDARD"];
+
+/** Whether the part's chart has no value for a strict spread, so that `spread` becomes a preferred anti-affinity. */
+function isOnlyPreferred(
+  { product, group }: Part,
+  deployment: Deployment,
+  target: string,
+): boolean {
+  const isRole = product === "milvus";
+  const hasChart = target === "helm" || (target === "operator" && !isRole);
+  // Pulsar's chart requires its anti-affinity.
+  if (!hasChart || group === "pulsar") return false;
+
+  const chart = chartNamed(writtenChartOf(deployment) ?? chartFor(deployment.milvusVersion));
+  const path = [isRole ? "proxy" : group, "topologySpreadConstraints"];
+  return !chart.reads(...path) || chart.isMap(...path);
+}

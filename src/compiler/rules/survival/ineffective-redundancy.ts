@@ -1,0 +1,78 @@
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { isKubernetes } from "../../model/queries.ts";
+import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
+import { topologyOf } from "../../survival/topology.ts";
+import { distributed } from "../examples.ts";
+import { lacksMemory } from "../resources/workload-exceeds-memory.ts";
+import { defineRule, message } from "../rule.ts";
+import { remedyFor } from "./remedies.ts";
+import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } from "./wording.ts";
+
+const example = (members: number): string =>
+  `${distributed}; storage woodpecker, etcd(3), minio(${members}) { spread zone; credentials secret "minio" }; ` +
+  "target k8s { } >";
+
+export const ineffectiveRedundancy = defineRule({
+  code: "ineffective-redundancy",
+  severity: { development: "off", test: "off", production: "warning" },
+  summary:
+    "in production, `spread zone` or several query nodes do not give the availability that they suggest",
+  why: "Clients wait until the lost processes run again.",
+  help: "State a goal with `survive`, and follow its helps.",
+  source:
+    "milvus-io/milvus internal/querycoordv2/meta/replica_manager_helper.go; minio/minio cmd/erasure.go",
+  messages: { part: message`${"effect"} if ${"loss"} is lost: ${"cause"}` },
+  examples: { wrong: example(4), right: example(6) },
+  check({ deployment, targets, written, report }) {
+    // With a goal, `unmet-survival` decides. A standalone suggests no availability.
+    if (deployment.survival || deployment.mode === "standalone") return;
+    const target = judgedTargets(targets).find(isKubernetes) ?? "compose";
+    const topology = topologyOf(deployment, target);
+
+    // `single-replica` and `single-member` report a single process.
+    const failuresAt = (loss: Loss) =>
+      counterexamples(topology, loss)
+        .filter(hasPart)
+        .filter(({ part }) => part.count > 1)
+        .map((failure) => ({ failure, part: failure.part, loss }));
+    const ofProcess = failuresAt({ unit: "process" });
+    // `even-quorum` and `invalid-erasure-set` report a store that cannot even spare one member.
+    const ofZone = failuresAt({ unit: "zone" }).filter(
+      ({ failure, part, loss }) =>
+        domainsOf(part, loss) > 1 && (failure.cause !== "quorum" || failure.lost > 1),
+    );
+    // Query nodes may be there for their memory alone, unless everything else is redundant too.
+    const isRedundant = topology.parts.every(
+      ({ product, count }) => product !== "milvus" || count > 1,
+    );
+    const ofCopies = ofProcess.filter(
+      ({ part }) =>
+        isRedundant && part.role === "querynode" && written(["components", part.name, "count"]),
+    );
+
+    for (const { failure, part, loss } of uniqueBy(
+      [...ofZone, ...ofCopies],
+      (finding) => finding.part.group,
+    )) {
+      // `workload-exceeds-memory` reports data that does not even fit all nodes.
+      if (lacksMemory(deployment, part)) continue;
+      const { help, dataWarning } = remedyFor(part, { deployment, target, topology, loss });
+      report("part", {
+        at: pathOfPart(part, deployment, target),
+        component: part.name,
+        params: {
+          effect: effectText(failure),
+          loss: lossText(loss),
+          cause: causeText(failure, topology),
+        },
+        help,
+        dataWarning,
+      });
+    }
+  },
+  yaml: {
+    via: "never",
+    reason:
+      "It needs `spread` and `workload`, and YAML files do not say how clients load their collections.",
+  },
+});

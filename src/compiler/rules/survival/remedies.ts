@@ -1,0 +1,215 @@
+/** Finds the smallest edit that removes a counterexample, by trying edits on the model. */
+
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { counted } from "../../../base/text/lists.ts";
+import { safeMembers } from "../../catalog/catalog.ts";
+import { groupKeys } from "../../catalog/milvus/groups.ts";
+import { productOf } from "../../catalog/products.ts";
+import { smallestShare } from "../../catalog/sizing/copies.ts";
+import type { Deployment } from "../../model/schema.ts";
+import {
+  counterexamples,
+  domainsOf,
+  type Loss,
+  partNamed,
+  usualDomains,
+} from "../../survival/failures.ts";
+import { chartZookeepers, type Part, type Pool, type Topology } from "../../survival/topology.ts";
+import { type Level, printPath } from "../../syntax/edit.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
+import { replicasText } from "../fixes.ts";
+
+export interface Problem {
+  readonly deployment: Deployment;
+  readonly target: string;
+  readonly topology: Topology;
+  readonly loss: Loss;
+}
+
+export type Statement = readonly Level[];
+
+export interface Remedy {
+  readonly help: string;
+  readonly dataWarning?: string;
+  /** Another part whose count the help sets too, so that it needs no help of its own. */
+  readonly covers?: string | undefined;
+  /** Only if the help is no more than these statements, and they leave the stores as they are. */
+  readonly statements?: readonly Statement[];
+}
+
+export function remedyFor(part: Part, problem: Problem): Remedy {
+  if (isTied(part, problem.loss)) {
+    const removal = `In \`place\`, remove the \`node-label\` that ties ${part.group} to "${part.host ?? part.zone}".`;
+    const holdsCopy =
+      part.resourceGroup && problem.topology.pools.some((pool) => pool.part === part.name);
+    return {
+      help: holdsCopy ? `${removal} Or place another group with \`default\` elsewhere.` : removal,
+    };
+  }
+  if (part.product !== "milvus") return storeRemedy(part, problem);
+
+  const pool = problem.topology.pools.find((candidate) => candidate.part === part.name);
+  if (pool && pool.nodesForData === undefined) return copiesRemedy(part, pool, problem);
+
+  const count = enoughReplicas(part, problem);
+  return count === undefined
+    ? { help: groupsHelp(problem.loss) }
+    : writing(resized(part, count, problem));
+}
+
+export function writing(statements: readonly Statement[]): Remedy {
+  return { help: `Write \`${statements.map(printPath).join("; ")}\`.`, statements };
+}
+
+/** Whether `place` keeps all pods in one domain, whatever `spread` says. */
+export function isTied({ host, zone }: Part, { unit }: Loss): boolean {
+  return unit !== "process" && (host !== undefined || (unit === "zone" && zone !== undefined));
+}
+
+/** Returns the problem with these parts in place of those of the same name. */
+export function withParts(problem: Problem, changed: readonly Part[]): Problem {
+  const parts = problem.topology.parts.map(
+    (part) => changed.find(({ name }) => name === part.name) ?? part,
+  );
+  return { ...problem, topology: { ...problem.topology, parts } };
+}
+
+function holds(part: Part, problem: Problem): boolean {
+  const { topology, loss } = withParts(problem, [part]);
+  return counterexamples(topology, loss).every((failure) => failure.part?.name !== part.name);
+}
+
+function range(least: number, most: number): readonly number[] {
+  return Array.from({ length: most - least + 1 }, (_, index) => least + index);
+}
+
+/** At worst, half of the nodes are lost. The rest must hold all copies. */
+function enoughReplicas(part: Part, problem: Problem): number | undefined {
+  const { pools } = problem.topology;
+  const forCopies = pools.reduce(
+    (sum, { copies, nodesForData = 1 }) => sum + copies * nodesForData,
+    1,
+  );
+  const most = part.count + Math.min(2 * forCopies, 1000);
+  const multiple = pools.find((pool) => pool.part === part.name)?.copies ?? 1;
+
+  return range(part.count, most).find(
+    (count) => count % multiple === 0 && holds({ ...part, count }, problem),
+  );
+}
+
+/** Returns the statements for another count. The chart needs all groups alike. */
+function resized(part: Part, count: number, { deployment, target }: Problem): readonly Statement[] {
+  if (count === part.count) return [];
+  const role: Level = [part.role, replicasText(part, count)];
+
+  const alike =
+    target === "helm" ? deployment.components.filter((other) => other.role === part.role) : [part];
+  return alike.map(({ resourceGroup }) =>
+    resourceGroup ? [[`group ${resourceGroup}`], role] : [role],
+  );
+}
+
+const dataSize =
+  "the size of your data, as in `workload { vectors 1M; dim 768 }`, which also sets the unwritten sizes.";
+
+/** Without a known size of the data, more nodes prove nothing: only a copy that keeps its nodes does. */
+function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
+  const { deployment, topology, loss } = problem;
+  const withCopies = (copies: number): Problem => ({
+    ...problem,
+    topology: { ...topology, pools: [{ ...pool, copies }] },
+  });
+  const choices = range(Math.max(2, pool.copies), Math.max(3, pool.copies)).flatMap((copies) =>
+    range(part.count, part.count + 3).map((count) => ({ copies, count })),
+  );
+  const choice = choices.find(
+    ({ copies, count }) => count >= copies && holds({ ...part, count }, withCopies(copies)),
+  );
+
+  const hasKey = keyValuesOf(deployment).get(groupKeys.replicas) !== undefined;
+  if (choice === undefined || !hasKey || topology.pools.length > 1)
+    // With tiered storage, a `workload` does not say what fits.
+    return { help: deployment.workload ? groupsHelp(loss) : `State ${dataSize}` };
+
+  const { copies, count } = choice;
+  const edited = withParts(withCopies(copies), [{ ...part, count }]);
+  const leaders = pool.leaders.slice(0, 1).flatMap((name) => {
+    const leader = partNamed(topology, name);
+    const loadable = { ...leader, count: Math.max(leader.count, copies) };
+    return resized(leader, enoughReplicas(loadable, edited) ?? loadable.count, problem);
+  });
+  const key: Statement = [["config"], [groupKeys.replicas, String(copies)]];
+
+  const { help } = writing([
+    ...resized(part, count, problem),
+    ...leaders,
+    ...(copies > pool.copies ? [key] : []),
+  ]);
+  const sizeHelp = deployment.workload ? "" : ` Or state ${dataSize}`;
+  const share = counted(smallestShare(count, copies), "query node");
+  return {
+    help: `${help} The data must then fit ${share}.${sizeHelp}`,
+    covers: leaders.length > 0 ? pool.leaders[0] : undefined,
+  };
+}
+
+function groupsHelp({ unit }: Loss): string {
+  const where = unit === "process" ? "" : ", and `place` each in another zone";
+  return `Give each copy a \`group\` with \`default\`${where}: see \`milvusc explain high-availability\`.`;
+}
+
+function storeRemedy(part: Part, problem: Problem): Remedy {
+  const { deployment, loss } = problem;
+  const { unit, domains = usualDomains } = loss;
+  const spread = unit === "process" ? part.spread : unit;
+  // In a child, a store without a number has one member.
+  const members = deployment.dependencies.find(({ product }) => product === part.group)?.members;
+  if (holds({ ...part, spread }, problem))
+    return {
+      help:
+        `Write \`storage ${part.group}(${members}) { spread ${spread} }\`. ` +
+        "Members that have started stay where their volumes are, so check their nodes.",
+    };
+
+  const dataWarning = dataWarnings.otherMembers;
+  if (part.name === chartZookeepers)
+    return { help: "Before the first start, remove `zookeepers`.", dataWarning };
+
+  const kind = productOf(part.group)?.kind;
+  const external = kind === "objects" ? "s3" : part.group === "woodpecker" ? "kafka" : part.group;
+  const product = productOf(part.product)?.members.most === 1 ? "minio" : part.product;
+  const isSpread = unit === "process" || domainsOf(part, loss) > 1;
+  const edited = { ...part, product, spread: isSpread ? part.spread : spread };
+
+  // More members come first, but a queue that spares only one is safer with fewer.
+  const counts = [...range(part.count, 32), ...range(1, Math.min(part.count, 32)).toReversed()];
+  const count = counts.find(
+    (count) => isAdvisable(product, count, deployment) && holds({ ...edited, count }, problem),
+  );
+  if (count === undefined)
+    return {
+      help:
+        `No number of members is enough for ${domains} ${unit}s. ` +
+        `Add a third, and write \`survive ${unit}\`. Or use \`external ${external}\`.`,
+      dataWarning: dataWarnings.otherStore,
+    };
+
+  const statement = `storage ${product}(${count})${isSpread ? "" : ` { spread ${spread} }`}`;
+  return {
+    help: `Before the first start, write \`${statement}\`, or use \`external ${external}\`.`,
+    dataWarning,
+  };
+}
+
+/** Whether the other rules accept this number of members. */
+function isAdvisable(
+  name: string,
+  count: number,
+  { milvusVersion: version, mode }: Deployment,
+): boolean {
+  const product = productOf(name);
+  if (!product?.supports({ version, mode, count }) || count > product.members.most) return false;
+  if (product.kind === "objects") return count >= safeMembers.objects && count % 2 === 0;
+  return product.voters === undefined || count % 2 === 1;
+}

@@ -1,0 +1,64 @@
+/** Puts a failure of the model into words, and finds the statement that causes it. */
+import { counted, listed } from "../../../base/text/lists.ts";
+import type { IrPath } from "../../model/origins.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { type Failure, type Loss, usualDomains } from "../../survival/failures.ts";
+import { spareMembers } from "../../survival/members.ts";
+import { chartZookeepers, type Part, type Topology } from "../../survival/topology.ts";
+
+/** A failure that is not one of Compose itself. */
+export type PartFailure = Failure & { readonly part: Part };
+
+export function hasPart(failure: Failure): failure is PartFailure {
+  return failure.part !== undefined;
+}
+
+/** Returns the targets to judge. Without one, the program may be meant for Kubernetes. */
+export function judgedTargets(targets: readonly string[]): readonly string[] {
+  return targets.length === 0 ? ["k8s"] : targets;
+}
+
+/** `one of 3 zones`. */
+export function lossText({ unit, domains = usualDomains }: Loss): string {
+  return unit === "process" ? "one process" : `one of ${domains} ${unit}s`;
+}
+
+/** `writes stop`. Of a store, it names only the writes: searches that need no fresh rows may go on. */
+export function effectText({ cause, services, isReload }: Failure): string {
+  if (cause === "quorum") return "writes stop";
+  return `${listed(services)} ${isReload ? "may stop" : "stop"}`;
+}
+
+/** `minio keeps 2 of 4 members, and needs 3`. */
+export function causeText({ cause, part, lost }: PartFailure, { pools }: Topology): string {
+  const { name, group, product, count } = part;
+  if (name === chartZookeepers)
+    return `ZooKeeper keeps ${count - lost} of ${count}, which is no majority`;
+  if (count === 1) return `there is only one ${group}`;
+
+  const kept = `${group} keeps ${count - lost} of ${count}`;
+  const { copies = 1, nodesForData } = pools.find((pool) => pool.part === name) ?? {};
+  const forCopies = `${kept} nodes for ${counted(copies, "loaded copy", "loaded copies")}`;
+  switch (cause) {
+    case "quorum":
+      return `${kept} members, and needs ${count - spareMembers(product, count)}`;
+    case "leaders":
+      return `${kept} nodes, and each loaded copy needs its own`;
+    case "no-fit":
+      return `${forCopies}, and a copy needs ${nodesForData}`;
+    case "unknown-fit":
+      return `${forCopies}, and the data may not fit`;
+    default:
+      return `${kept} replicas`;
+  }
+}
+
+export function pathOfPart(
+  { name, product }: Part,
+  deployment: Deployment,
+  target: string,
+): IrPath {
+  if (name === chartZookeepers) return ["targets", target, name];
+  const store = deployment.dependencies.find((dependency) => dependency.product === product);
+  return store ? ["dependencies", store.kind] : ["components", name];
+}

@@ -1,0 +1,96 @@
+/** `survive`: its helps end in a program that passes, and it changes no output. Sizes and budgets follow the model. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
+import { defaultShape, vectorsThatFit } from "../../../src/compiler/catalog/sizing/capacity.ts";
+import { outputOf } from "../../generator/compiled.ts";
+import { patience, runs } from "../../generator/runs.ts";
+import { compileText, described } from "../../support/compile.ts";
+import { followHelps } from "./follow.ts";
+import { design, programOf } from "./programs.ts";
+
+const cluster = (body, version = "2.6.27") =>
+  `cluster a distributed < milvus ${version}; ${body}; target k8s { } >`;
+const deployed = (text) => compileText(text).resolved[0].deployment;
+const twice = "config { queryCoord.clusterLevelLoadReplicaNumber 2 }";
+
+test("the helps end in a program that passes, and no fix touches a store", patience, () => {
+  const storesOf = (text) =>
+    deployed(text).components.filter(({ product }) => product !== "milvus");
+  fc.assert(
+    fc.property(design, (values) => {
+      const text = programOf(values);
+      const findings = compileText(text).diagnostics.filter(
+        ({ code }) => code === "unmet-survival",
+      );
+      for (const { edits } of findings.flatMap(({ fixes }) => fixes))
+        expect(storesOf(applyEdits(text, edits))).toEqual(storesOf(text));
+      expect(deployed(followHelps(text)).survival.unit).toBe(values.unit);
+    }),
+    runs(20),
+  );
+});
+
+test.each([
+  ["survive host", "2.3.22"],
+  ["survive zone; rootcoord; storage kafka", "2.5.27"],
+  ["survive zone of 2; workload { vectors 500M; dim 768 }; querynode x60..70"],
+  ["survive zone; querynode x20"],
+  ["survive host; group hot { default; querynode; streamingnode }; group cold { querynode }"],
+  [
+    "survive host; streamingnode x2; group l { default; querynode }; group r { default; querynode }",
+  ],
+])("the helps lead from `%s` to the goal", (body, version) => {
+  const text = followHelps(cluster(body, version));
+  expect(described(compileText(text))).not.toMatch(
+    /^error|unused-spread|even-quorum|extra-standby/m,
+  );
+});
+
+test("a goal changes no output", () => {
+  const text = followHelps(cluster("survive host of 5"));
+  expect(outputOf(compileText(text))).toEqual(
+    outputOf(compileText(text.replace("host of 5", "off"))),
+  );
+});
+
+test.each([
+  [twice, { querynode: 6, streamingnode: 2 }],
+  [
+    `${twice}; group hot { default; querynode }; group cold { querynode }`,
+    { "querynode-hot": 6, "querynode-cold": 3 },
+  ],
+  [
+    "group l { default; querynode }; group r { default; querynode }",
+    { "querynode-l": 3, streamingnode: 2 },
+  ],
+])("a workload sizes each copy of `%s`", (body, counts) => {
+  const checked = compileText(cluster(`workload { vectors 10M; dim 768 }; ${body}`));
+  const { components } = checked.resolved[0].deployment;
+  expect(Object.fromEntries(components.map(({ name, count }) => [name, count]))).toMatchObject(
+    counts,
+  );
+  expect(described(checked)).not.toMatch(/^error|^warning/m);
+});
+
+test("the smallest share of the nodes must hold a copy, and the fix keeps a range", () => {
+  const capacity = (body) =>
+    vectorsThatFit(deployed(cluster(`roles { memory 16Gi }; ${body}`)), defaultShape);
+  expect(capacity(`querynode x5; ${twice}`)).toBe(capacity("querynode x2"));
+
+  const { diagnostics } = compileText(
+    cluster(`workload { vectors 10M; dim 768 }; querynode x5..8; ${twice}`),
+  );
+  const { fixes } = diagnostics.find(({ code }) => code === "workload-exceeds-memory");
+  expect(fixes.map(({ title }) => title)).toEqual(["write `querynode x6..8`"]);
+});
+
+test.each([
+  ["minio(4), etcd(3)", "1"],
+  ["minio(6), etcd(5)", "2"],
+])("the budgets of %s allow %s on each target", (stores, evictions) => {
+  const files = [...outputOf(compileText(cluster(`storage ${stores}`))).values()].join("");
+  expect(files.match(/(?<=maxUnavailable: )\d+(?=\s+unhealthyPod)/g)).toEqual(
+    Array(6).fill(evictions),
+  );
+});
