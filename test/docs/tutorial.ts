@@ -68,6 +68,8 @@ export class Terminal {
   paste(script: string) {
     const start = `exec 2>&1; set -e; home=$PWD; export PATH="$home/bin:$PATH" NO_COLOR=1 LC_ALL=C.UTF-8
       cd "$(cat cwd)"; trap 'pwd >"$home/cwd"' EXIT`;
-    return command(["bash", "-c", `${start}\n${script}`], { cwd: this.home, timeoutSeconds: 900 });
+    // HOME stays, because Docker and pip have their settings there.
+    const local = script.replaceAll('"~/', `"${this.home}/`);
+    return command(["bash", "-c", `${start}\n${local}`], { cwd: this.home, timeoutSeconds: 900 });
   }
 }

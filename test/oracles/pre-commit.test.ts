@@ -238,6 +238,26 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     expect(text).toContain("warning[missing-authorization]");
   }, 900_000);
 
+  test("the hooks pass a README at once, and find a note that is an input, and a program in a subfolder", async () => {
+    const [recipe] = await recipesWith("id: milvusc-diff");
+    const { folder, shell } = await starter("notes");
+    const config = `${recipe}        verbose: true\n      - id: milvusc-build\n`;
+    writeFileSync(join(folder, ".pre-commit-config.yaml"), config);
+    writeFileSync(
+      join(folder, "db.yaml"),
+      compose.replace('ports: ["127', "env_file: [notes.txt]\n    $&"),
+    );
+
+    const passed = await shell(`mkdir sub; mv cluster.mvs compose.yaml sub; rm -f data-check.yaml
+      milvusc build sub/cluster.mvs; echo TZ=UTC >notes.txt; commit
+      ${preCommit} install; echo Shop >README.md; commit`);
+    expect(passed.isGood, passed.text).toBe(true);
+    expect(passed.text).toContain("no deployment reads the changed files");
+
+    const { text } = await shell("echo ETCD_ROOTPATH=other >notes.txt; commit");
+    expect(text).toMatch(/^milvusc diff\.+Failed$/m);
+  }, 900_000);
+
   test("the manual's commands for CI pass after `init` and `build`", async () => {
     const [commands] = await recipesWith("--against origin/main");
     const { shell } = await starter("any-ci");

@@ -16,7 +16,7 @@ import {
   withCode,
   withoutUnchanged,
 } from "../../review/changes/render.ts";
-import { isUnrelatedCommit } from "../../review/repository/files/unrelated.ts";
+import { isUnrelatedCommit } from "../../review/check/unrelated.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import {
   type Call,

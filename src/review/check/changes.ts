@@ -8,7 +8,6 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { mayBeCompose, mayDeployMilvus } from "../../compiler/read/find/signs.ts";
 import { uncheckedNote } from "../lint/unread.ts";
 import { contentOf, isInside } from "../repository/files/sources.ts";
-import { isUnrelatedCommit } from "../repository/files/unrelated.ts";
 import { oldFindings } from "./baseline.ts";
 import { withBindings } from "./bindings.ts";
 import { type CheckOutcome, type Compile, checkPaths } from "./check.ts";
@@ -16,6 +15,7 @@ import { hookNamesChangedFiles } from "./hook-config.ts";
 import { type CheckRequest, emptyTally } from "./run.ts";
 import { Scope } from "./scope.ts";
 import { withProgramSubjects, withYamlSubjects } from "./subjects.ts";
+import { isUnrelatedCommit } from "./unrelated.ts";
 
 export interface ChangeOptions {
   readonly against: string | undefined;

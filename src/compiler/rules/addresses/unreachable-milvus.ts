@@ -112,7 +112,9 @@ export const unreachableMilvus = defineFileRule({
         component: client.component,
         params: { client: client.name, host, server: store.name },
         why: "The application cannot use Milvus' object store.",
-        help: `Add \`${client.networks[0]?.key}\` to the \`networks\` of ${store.name}, or give the application a store of its own.`,
+        help:
+          `Add \`${client.networks[0]?.key}\` to the \`networks\` of ${store.name}, ` +
+          "or give the application a store of its own.",
       });
     }
   },

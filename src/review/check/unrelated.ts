@@ -2,11 +2,11 @@
  * Lets a hook pass a commit of notes and source code without parsing any YAML. The answer rests on names and words, so
  * each doubt means that the hook does all its work. An id is a path from the top of the repository.
  */
-import { isUnborn } from "../../../base/host/git.ts";
-import { trackedChanges } from "../../../base/host/git-changes.ts";
-import { askGit, recordsIn, withoutMonitor } from "../../../base/host/git-command.ts";
-import type { Host } from "../../../base/host/host.ts";
-import { dockerfileName, isTemplateName, isToolFile } from "./walk.ts";
+import { isUnborn } from "../../base/host/git.ts";
+import { trackedChanges } from "../../base/host/git-changes.ts";
+import { askGit, recordsIn, withoutMonitor } from "../../base/host/git-command.ts";
+import type { Host } from "../../base/host/host.ts";
+import { dockerfileName, isTemplateName, isToolFile } from "../repository/files/walk.ts";
 
 const notes = /\.(?:mdx?|rst|adoc)$|^(?:README|LICEN[CS]E|NOTICE|CODEOWNERS)(?:\.txt)?$/;
 
