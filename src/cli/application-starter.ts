@@ -1,4 +1,6 @@
 /** Fits the starter of `init` into the Compose project of the folder, whose file then includes the emitted one. */
+
+import { nameSecretVariables } from "../../targets/compose/text.ts";
 import type { Host } from "../base/host/host.ts";
 import { readStamp } from "../compiler/emit/stamp.ts";
 import { takeName } from "../compiler/emit/target.ts";
@@ -6,11 +8,13 @@ import { accessRole } from "../compiler/model/queries.ts";
 import type { Deployment } from "../compiler/model/schema.ts";
 import { isSplit } from "../compiler/model/service-names.ts";
 import { dataPlacesOf } from "../compiler/model/target-settings.ts";
+import { mainNames, nameCaveat } from "../compiler/project/names.ts";
 import { entriesAt, get } from "../compiler/read/node.ts";
 import { projectOfFolder } from "../compiler/read/paths.ts";
 import { resolvedOf } from "../compiler/read/value.ts";
 import type { View } from "../compiler/read/view.ts";
 import { loadYaml } from "../compiler/read/yaml.ts";
+import { secretKeyOf } from "../operate/apply/secrets/store.ts";
 import { reader } from "../review/readers/compose/reader.ts";
 import { readFolder } from "../review/repository/files/folders.ts";
 import { projectName } from "./project-name.ts";
@@ -32,9 +36,7 @@ export interface Fit {
 /** Returns the Compose file of the current folder, unless milvusc wrote it. */
 export function findApplication(host: Host): Application | undefined {
   const { files, given } = readFolder(host, ".", undefined);
-  const [source] = (reader.mainFiles ?? []).flatMap((name) =>
-    files.filter(({ path }) => path === name),
-  );
+  const [source] = mainNames.flatMap((name) => files.filter(({ path }) => path === name));
   if (source === undefined || readStamp(source.text) !== undefined) return undefined;
 
   const { value: tree } = loadYaml(source);
@@ -68,21 +70,36 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
 
   const path = `${out}/compose.yaml`;
   const has = (key: string): boolean => get(view.files[0]?.documents[0], key) !== undefined;
-  const top = [
-    ...(has("name") ? [] : [`  name: "${project}"`]),
-    ...(has("include") ? [] : [`  include: [${path}]`]),
-  ];
   const advice = [
-    ...(top.length > 0 ? [`At the top of ${file}, add:`, ...top] : []),
-    ...(has("include") ? [`To \`include\` in ${file}, add:`, `  - ${path}`] : []),
+    ...(has("include")
+      ? [`To \`include\` in ${file}, add:`, `  - ${path}`]
+      : [`At the top of ${file}, add:`, `  include: [${path}]`]),
     `In each service that connects to http://${service}:19530, add:`,
     `  depends_on: {${plain.mode === "standalone" ? service : "balancer"}: {condition: service_healthy}}`,
     ...(network === "default"
       ? []
       : [`  networks: [default, ${network}]  # or add ${network} to the networks that it has`]),
+    ...printLogin(plain),
     "Then run `milvusc apply`.",
+    ...(has("name")
+      ? []
+      : [
+          `The project is named after each checkout's folder, so ${file} needs no \`name:\`.`,
+          nameCaveat,
+        ]),
   ];
   return { project, place: { out, statements: avoidNetworks(view, role), settings }, advice };
+}
+
+/** Returns the line that gives a service the login of root. `apply` generates the password in the project's `.env`. */
+function printLogin(deployment: Deployment): readonly string[] {
+  const root = secretKeyOf(deployment.rootPassword);
+  if (root === undefined) return [];
+
+  const variable = nameSecretVariables(deployment).nameOf(root.secret, root.key);
+  return [
+    `  environment: {MILVUS_TOKEN: "root:\${${variable}}"}  # or add it to the variables that it has`,
+  ];
 }
 
 function listKeys({ root }: View, section: "networks" | "volumes"): Set<string> {

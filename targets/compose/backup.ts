@@ -6,6 +6,7 @@ import { isMilvus, storeComponents } from "../../src/compiler/model/queries.ts";
 import { deletionVariable, manual } from "../../src/compiler/model/schedule.ts";
 import type { Component, Deployment, Site, Variable } from "../../src/compiler/model/schema.ts";
 import { defaultName, serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
+import { profilesOf } from "../../src/compiler/model/service-profiles.ts";
 import { contextOf, dataPlacesOf } from "../../src/compiler/model/target-settings.ts";
 import { startOrder } from "../../src/compiler/rules/order/stages.ts";
 import type { Layout } from "./layout.ts";
@@ -31,6 +32,7 @@ export function backupScript(layout: Layout): Artifact[] {
     keep: backup.keep ?? "all",
     deadlineSeconds: backup.deadlineSeconds,
     milvus: serviceOf(milvus.name, deployment),
+    profile: profilesOf(milvus.name, deployment).find(Boolean),
     line: milvusVersion.replace(/\.\d+$/, ""),
     stores: storeArchives(deployment),
     // All roles mount the same record.

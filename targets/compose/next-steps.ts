@@ -15,9 +15,10 @@ import {
 import { entrancesTo, type ReachTable } from "../../src/compiler/model/reach.ts";
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
 import { serviceOf } from "../../src/compiler/model/service-names.ts";
+import { profilesOf } from "../../src/compiler/model/service-profiles.ts";
 import { contextOf } from "../../src/compiler/model/target-settings.ts";
-import { isSetIn } from "../../src/compiler/project/env-files.ts";
-import { printIgnoring } from "../../src/compiler/project/gitignore.ts";
+import { envFileOf, isSetIn } from "../../src/compiler/project/env-files.ts";
+import { printIgnoring, untrackingCaveat } from "../../src/compiler/project/gitignore.ts";
 import { fileOptions, mainNames } from "../../src/compiler/project/names.ts";
 import { sharedName } from "./hosts.ts";
 import { type Layout, layOut } from "./layout.ts";
@@ -35,10 +36,9 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   const folder =
     includedBy === undefined ? written.folder : includedBy.replace(/\/?[^/]*$/, "") || ".";
   const enter = folder === "." ? "" : `cd ${pathWord(folder)} && `;
-  const upWords = [...composeUp.slice(0, 2), ...fileOptions(includedBy), ...composeUp.slice(2)];
-  const up = enter + printAction(upWords, contextOf(deployment, "compose"));
+  const up = enter + printUp(deployment, includedBy);
   const apply = applyCommand === undefined ? [] : [`Run:      ${applyCommand}`];
-  const [first, ...rest] = [...generationCommands(generated, written), up];
+  const [first, ...rest] = [...generationCommands(generated, { folder }), up];
   const start = [
     ...apply,
     apply.length > 0 ? `By hand:  ${first}` : `Start:    ${first}`,
@@ -62,11 +62,26 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
   ];
 }
 
+/** Returns the options without which Compose leaves a Milvus behind a profile alone. */
+export function profileWords(deployment: Deployment): readonly string[] {
+  const profile = profilesOf(accessRole(deployment), deployment).find(Boolean);
+  return profile === undefined ? [] : ["--profile", profile];
+}
+
+/** Returns the command that starts the cluster, from the folder of its own or of the including file. */
+export function printUp(deployment: Deployment, includer?: string): string {
+  const options = [...fileOptions(includer), ...profileWords(deployment)];
+  return printAction(
+    [...composeUp.slice(0, 2), ...options, ...composeUp.slice(2)],
+    contextOf(deployment, "compose"),
+  );
+}
+
 /** Returns what the file on standard output needs. */
 export function prerequisites({ deployment }: Resolved): readonly string[] {
   const layout = layOut(deployment);
   const names = [...requiredVariables(layout), ...generatedVariables(layout)];
-  const empty: Folder = { folder: ".", read: () => undefined, exists: () => false };
+  const empty: Folder = { folder: ".", exists: () => false };
   const needs = [
     ...(names.length === 0 ? [] : [`Set ${names.join(", ")} in .env`]),
     ...fileSteps(deployment, empty),
@@ -74,7 +89,7 @@ export function prerequisites({ deployment }: Resolved): readonly string[] {
   return needs.map((need) => `Before: ${need}`);
 }
 
-type Folder = Pick<Written, "folder" | "read" | "exists">;
+type Folder = Pick<Written, "folder" | "includedBy" | "variables" | "exists">;
 
 /** Returns a sentence for the variables, and one for the files, that the user has yet to provide. */
 export function listMissingInputs(layout: Layout, folder: Folder): readonly string[] {
@@ -109,26 +124,29 @@ export function generationCommands(
 
 /** A line in .gitignore does not keep a tracked file out of the next commit. */
 function untrackingSteps(generated: readonly string[], written: Written): readonly string[] {
-  if (generated.length === 0 || !written.isTracked(".env")) return [];
+  const file = envFileOf(shown("compose.yaml", written), written.includedBy);
+  if (generated.length === 0 || !written.isTracked(file)) return [];
 
-  const file = pathWord(shown(".env", written));
-  return [`First:    git rm --cached ${file}  # or Git would get the passwords`];
+  return [
+    `First:    git rm --cached ${pathWord(file)}  # or Git would get the passwords`,
+    `          # ${untrackingCaveat}`,
+  ];
 }
 
-function selectUnset(names: readonly string[], written: Folder): readonly string[] {
-  const present = written.read(".env");
-  return names.filter((name) => !isSetIn(present, name));
+function selectUnset(names: readonly string[], { variables }: Folder): readonly string[] {
+  return names.filter((name) => !isSetIn(variables, name));
 }
 
 function variableSteps(layout: Layout, written: Folder): readonly string[] {
   const names = selectUnset(requiredVariables(layout), written);
   if (names.length === 0) return [];
-  const [file, example] = [".env", ".env.example"].map((name) => shown(name, written));
+  const file = envFileOf(shown("compose.yaml", written), written.includedBy);
+  const example = shown(".env.example", written);
   // `apply` refuses before it writes any file.
   if (!written.exists(".env.example")) return [`Set ${names.join(", ")} in ${file}`];
 
-  // A copy would overwrite the values of an application in the same folder.
-  return written.exists(".env")
+  // A copy would overwrite the values of an application.
+  return written.includedBy !== undefined || written.exists(".env")
     ? [`Add ${names.join(", ")} to ${file}, as in ${example}`]
     : [`Copy ${example} to ${file} and set ${names.join(", ")}`];
 }

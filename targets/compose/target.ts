@@ -6,7 +6,6 @@ import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts"
 import { type Artifact, yamlFile } from "../../src/compiler/emit/artifact.ts";
 import { allowedLines, contextLines, noticeLines } from "../../src/compiler/emit/header.ts";
 import { standbyScript } from "../../src/compiler/emit/standby/script.ts";
-import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
 import { renderTemplate } from "../../src/compiler/emit/template.ts";
 import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
@@ -26,6 +25,8 @@ import {
   generationCommands,
   nextSteps,
   prerequisites,
+  printUp,
+  profileWords,
   requiredVariables,
 } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
@@ -90,6 +91,7 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
   const { deployment } = layout;
   const values = requiredVariables(layout).join(", ");
   const context = contextOf(deployment, summary.name);
+  const down = [...profileWords(deployment), "down"].join(" ");
   return [
     ...contextLines(context),
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
@@ -99,8 +101,8 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
     ...secretFileLines(deployment),
     ...scriptLines(layout),
-    `Start:  ${printAction(composeUp, context)}`,
-    `Stop:   ${toolText("docker", context)} compose down      (keeps the data)`,
+    `Start:  ${printUp(deployment)}`,
+    `Stop:   ${toolText("docker", context)} compose ${down}      (keeps the data)`,
     "Manual: milvusc explain compose",
     ...backupLines(deployment),
     ...noticeLines(deployment),

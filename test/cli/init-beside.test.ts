@@ -31,13 +31,19 @@ test.each([
   expect(built.errors).not.toMatch(/error|warning/);
   expect(built.files["milvus/compose.yaml"]).toContain("\n  milvus:\n");
   expect(built.files["compose.yaml"]).toBeUndefined();
+  expect(built.files["milvus/.gitattributes"]).toContain("/data-check.yaml linguist-generated\n");
+  expect(/MILVUS_TOKEN: "root:\$\{MILVUS_ROOT_PASSWORD\}"/.test(edited)).toBe(
+    words.endsWith("production"),
+  );
+  expect(built.errors).not.toContain("milvus/.env");
 });
 
-test("a file without a name gets that of its folder, so that its volumes stay", async () => {
+test("a file without a name gets none, so that each checkout keeps its volumes", async () => {
   const { errors } = await milvusc(["init"], {
     files: { "compose.yaml": plain.replace("name: shop", "") },
   });
-  expect(errors).toContain('  name: "work"\n  include: [milvus/compose.yaml]');
+  expect(errors).toContain("add:\n  include: [milvus/compose.yaml]");
+  expect(errors).toContain("`name:` counts in every checkout");
 });
 
 test("beside a Milvus, init leads to import, and keeps away from its project", async () => {

@@ -71,7 +71,11 @@ describe("dist/milvusc.js", () => {
     const out = ["build", "cluster.mvs", "--target", "compose", "--out", "deploy"];
     expect(milvusc(out, "", own).exit).toBe(0);
     expect(milvusc([...out, "--check"], "", own)).toMatchObject({ exit: 0, output: "" });
-    expect(readdirSync(join(own, "deploy"))).toEqual(["compose.yaml", "data-check.yaml"]);
+    expect(readdirSync(join(own, "deploy"))).toEqual([
+      ".gitattributes",
+      "compose.yaml",
+      "data-check.yaml",
+    ]);
   });
 
   test("a configuration file of Milvus is checked, and problems have its lines", () => {

@@ -141,6 +141,7 @@ const expectations = {
 /** These change no files, so only the tests in test/live/ can follow them. */
 const needCluster = [
   "Change a Secret",
+  "Give an application its own user",
   "Renew a certificate",
   "Stop a cluster",
   "Remove a cluster",

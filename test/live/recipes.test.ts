@@ -49,12 +49,15 @@ await withClusters(() => {
           lang: "python",
           text: `from pymilvus import MilvusClient\nMilvusClient("http://127.0.0.1:19530", token="${token}").${code}`,
         });
-      await asUser('create_user("app", "password-of-app")', "root:NEW-PASSWORD");
+      const [ownUser] = recipe("passwords", "Give an application its own user");
+      if (isAtLeast(milvusVersion, "2.5.0"))
+        await reader.follow({ ...ownUser, text: ownUser.text.replace("YOUR-", "NEW-") });
+      else await asUser('create_user("shop", "SHOP-PASSWORD")', "root:NEW-PASSWORD");
       reader.words.set("NEW-PASSWORD", "third $password");
       const [, variable, commands] = recipe("passwords", "Reset a forgotten password of root");
       expect(await reader.follow(variable, commands)).toMatch(/^1$/m);
       await acceptsOnly("third $password", "NEW-PASSWORD", "Milvus", "");
-      await asUser("list_collections()", "app:password-of-app");
+      await asUser("list_collections()", "shop:SHOP-PASSWORD");
     },
   );
 

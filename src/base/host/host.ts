@@ -145,6 +145,7 @@ export interface Host extends Files {
   /**
    * Writes a uniquely named temporary file next to `path` and returns its path, for a later `rename`. Copies the owner
    * and permissions of the file at `path`, if any. Creates missing folders. Only its owner may read a private file.
+   * Removes the temporary files that a killed run has left in the folder.
    */
   writeTemporary(path: string, text: string, isPrivate?: boolean): string;
   /** Overwrites `to` if it exists. */

@@ -15,6 +15,8 @@ export interface Limits {
   readonly onLine?: ((line: string) => void) | undefined;
   /** What the program reads on its standard input. */
   readonly input?: string | undefined;
+  /** Further variables of its environment. Unlike arguments, other users cannot see them. */
+  readonly variables?: Readonly<Record<string, string>> | undefined;
   /** The folder in which it runs. */
   readonly cwd?: string | undefined;
   /** Interrupts the program as Ctrl-C would, so that it can clean up. */
@@ -183,10 +185,10 @@ function run(
   program: string,
   words: readonly string[],
   searched: string,
-  { seconds, bytes, onLine, input, cwd, signal, isInteractive }: Limits,
+  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive }: Limits,
 ): Promise<Ended> {
   return new Promise((resolve) => {
-    const env = { ...process.env, ...toolVariables, PATH: searched };
+    const env = { ...process.env, ...variables, ...toolVariables, PATH: searched };
     const child = spawn(program, words, {
       env,
       cwd,

@@ -16,6 +16,7 @@ const path = process.getBuiltinModule("node:path");
 /** The maximum file size to read. Sources are limited to 4 MiB, but emitted files are read too and can be larger. */
 const readLimit = 64 * 1024 * 1024;
 const chunkBytes = 64 * 1024;
+const staleMilliseconds = 10 * 60 * 1000;
 
 export function createNodeHost(): Host {
   const output = createStream(1);
@@ -284,6 +285,7 @@ function kindOf(status: () => Stats | Dirent | undefined): EntryKind {
 function writeTemporary(file: string, text: string, isPrivate = false): string {
   const folder = path.dirname(file);
   fs.mkdirSync(folder, { recursive: true });
+  removeStaleTemporaries(folder);
   const found = fs.lstatSync(file, allowMissing);
   const old = found?.isFile() ? found : undefined;
   // Refuse read-only files explicitly. A rename would replace them, since it needs only write access to the folder.
@@ -295,7 +297,8 @@ function writeTemporary(file: string, text: string, isPrivate = false): string {
   const mode = isPrivate ? 0o600 : (old?.mode ?? (isScript ? 0o777 : 0o666));
   try {
     fs.writeFileSync(temporary, text, { flag: "wx", flush: true, mode });
-    if (old !== undefined && !isPrivate) keepOwnerAndMode(temporary, old);
+    if (isPrivate) givePrivateFile(temporary, old);
+    else if (old !== undefined) keepOwnerAndMode(temporary, old);
     // Whatever the umask is: a container may run the script as another user. Scripts hold no secrets.
     else if (isScript) letAllRead(temporary);
   } catch (error) {
@@ -303,6 +306,41 @@ function writeTemporary(file: string, text: string, isPrivate = false): string {
     throw error;
   }
   return temporary;
+}
+
+/** A killed run leaves its temporary files, which may hold passwords. A living run renames its own at once. */
+function removeStaleTemporaries(folder: string): void {
+  try {
+    for (const name of fs.readdirSync(folder)) {
+      const pid = /^\.milvusc-(\d+)-[\da-z]+\.tmp$/.exec(name)?.[1];
+      if (pid === undefined) continue;
+
+      const file = path.join(folder, name);
+      const isOld = Date.now() - fs.lstatSync(file).mtimeMs > staleMilliseconds;
+      if (isOld || !isRunning(Number(pid))) fs.unlinkSync(file);
+    }
+  } catch {
+    // Another run was faster, or the file is another user's. Neither stops this write.
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return codeOf(error) !== "ESRCH";
+  }
+}
+
+/** Only its owner can read the file. So a new one that root writes goes to the owner of its folder. */
+function givePrivateFile(file: string, old: Stats | undefined): void {
+  const made = fs.statSync(file);
+  const { uid, gid } = old ?? (made.uid === 0 ? fs.statSync(path.dirname(file)) : made);
+  try {
+    if (made.uid !== uid || made.gid !== gid) fs.chownSync(file, uid, gid);
+  } catch {
+    if (old !== undefined && made.uid !== uid) throw new HostError("its owner would change");
+  }
 }
 
 function letAllRead(file: string): void {

@@ -11,6 +11,7 @@ export interface ComposeOptions {
   /** Without them, Compose reads the main file and the override file of the current folder. */
   readonly files?: readonly string[];
   readonly envFiles?: readonly string[];
+  readonly profiles?: readonly string[];
 }
 
 /** The command up to its verb, such as `docker compose -p shop -f compose.yaml`. */
@@ -20,6 +21,7 @@ export function composeCommand({
   folder,
   files = [],
   envFiles = [],
+  profiles = [],
 }: ComposeOptions): string {
   return [
     `${tool} compose`,
@@ -27,5 +29,6 @@ export function composeCommand({
     ...(folder === undefined ? [] : [`--project-directory ${pathWord(folder)}`]),
     ...files.map((file) => `-f ${pathWord(file)}`),
     ...envFiles.map((file) => `--env-file ${pathWord(file)}`),
+    ...profiles.map((name) => `--profile ${shellWord(name)}`),
   ].join(" ");
 }

@@ -6,7 +6,7 @@ import type { Load, SourceFile } from "../../base/text/source.ts";
 import { toolVersion } from "../../base/version.ts";
 import { produce } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
-import { assignment, readEnvFiles } from "../../compiler/project/env-files.ts";
+import { readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Built, Installer } from "../../operate/apply/installer.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import type { Environment } from "../../operate/running/tools.ts";
@@ -19,13 +19,14 @@ import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import { type Call, UsageError } from "../command.ts";
-import { type Deployment, readDeployment } from "../doctor/deployment.ts";
+import { type Deployment, readDeployment, withComposeVariables } from "../doctor/deployment.ts";
 
-export interface Subject {
+interface Subject {
   readonly built: Built;
   /** The texts whose secrets must not be printed. */
   readonly sources: readonly SourceFile[];
-  open(environment: Environment): Promise<Installer>;
+  /** On Compose, the files with their variables. */
+  readonly files: Files | undefined;
 }
 
 export function onlyOutput({ plan }: PlannedBuild): NewFiles {
@@ -76,7 +77,7 @@ export async function subjectOf(call: Call, output: NewFiles): Promise<Subject> 
   return {
     built,
     sources: [resolved.origins.placeOf([]).source, ...texts.slice(0, 1), ...loaded],
-    open: (environment) => openInstaller(call, built, environment, compose?.files),
+    files: compose?.files,
   };
 }
 
@@ -111,7 +112,7 @@ async function readOutput(
 
   const compose = target === "compose" ? await readDeployment(call, mainFile, envFiles) : undefined;
   const folder = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
-  const present = withProjectName(folder, host.variable("COMPOSE_PROJECT_NAME"));
+  const present = withComposeVariables(folder, host);
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
   const snapshot = generated(resolved, { entry, target: await entry.load() }, "", present);
   const { value: view, diagnostics } = await sideOf(snapshot);
@@ -125,21 +126,6 @@ async function readOutput(
     : { snapshot, view, compose };
 }
 
-/** The shell's variable also names the project of an application that includes the output. */
-function withProjectName(folder: YamlFolder, project: string | undefined): YamlFolder {
-  const { loadAbove } = folder;
-  if (!project || loadAbove === undefined) return folder;
-
-  const load: Load = (path, from) => {
-    const file = loadAbove(path, from);
-    if (path !== ".env") return file;
-
-    const { name, text } = "name" in file ? file : { name: path, text: "" };
-    return { name, text: `${text}\n${assignment("COMPOSE_PROJECT_NAME", project)}\n` };
-  };
-  return { ...folder, loadAbove: load };
-}
-
 function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {
   const envFile = files?.loaded[".env"];
   const { load } = folder.given;
@@ -149,17 +135,41 @@ function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {
   return { ...folder, given: { ...folder.given, load: withEnv } };
 }
 
-async function openInstaller(
+/** Returns the installer, and the subject with the values of a lost `.env` that the containers still have. */
+export async function openInstaller(
+  call: Call,
+  output: NewFiles,
+  subject: Subject,
+  environment: Environment,
+): Promise<Subject & { readonly installer: Installer }> {
+  const { host } = call;
+  const { built, files } = subject;
+  if (files === undefined)
+    return { ...subject, installer: await openOnKubernetes(call, built, environment) };
+
+  const { Compose } = await import("../../operate/apply/compose/installer.ts");
+  const { openProject } = await import("../../operate/apply/compose/project.ts");
+  const { recoverVariables } = await import("../../operate/apply/secrets/recovery.ts");
+  const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
+  const request = { files, engine: call.value("engine"), paths };
+  const project = await openProject(built, environment, request);
+  const recovered = await recoverVariables(project);
+  if (Object.keys(recovered).length === 0)
+    return { ...subject, installer: new Compose(project, host) };
+
+  // The plan is made as if the shell had the values. Its first step stores them.
+  const variable = (name: string): string | undefined =>
+    Object.hasOwn(recovered, name) ? recovered[name] : host.variable(name);
+  const whole = await subjectOf({ ...call, host: { ...host, variable } }, output);
+  const completed = { ...project, built: whole.built, files: whole.files ?? files, recovered };
+  return { ...whole, installer: new Compose(completed, host) };
+}
+
+async function openOnKubernetes(
   { host, value }: Call,
   built: Built,
   environment: Environment,
-  files: Files | undefined,
 ): Promise<Installer> {
-  if (files !== undefined) {
-    const { openCompose } = await import("../../operate/apply/compose/installer.ts");
-    const paths = { ...host.paths, resolve: host.paths.resolve.bind(null, host.cwd) };
-    return await openCompose(built, environment, { files, engine: value("engine"), paths }, host);
-  }
   if (value("engine") !== undefined) throw new UsageError("--engine is for the target compose");
 
   switch (built.view.target) {

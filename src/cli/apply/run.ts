@@ -16,7 +16,7 @@ import { printErrors } from "../build/report.ts";
 import { type Call, exitCodes } from "../command.ts";
 import { withDefaultProgram } from "../default-program.ts";
 import { tokenOf } from "../doctor/client.ts";
-import { onlyOutput, subjectOf } from "./built.ts";
+import { onlyOutput, openInstaller, subjectOf } from "./built.ts";
 import { checkOptions } from "./options.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, createDoctor, readRequest } from "./request.ts";
@@ -94,18 +94,20 @@ async function openCluster(
     return undefined;
   }
 
-  const { built, sources, open } = await subjectOf(call, onlyOutput(planned));
-  output.hideSecretsOf(sources);
+  const newFiles = onlyOutput(planned);
+  const subject = await subjectOf(call, newFiles);
+  output.hideSecretsOf(subject.sources);
   const environment: Environment = {
     ...computer,
     seconds,
-    context: call.value("context") ?? built.view.context,
+    context: call.value("context") ?? subject.built.view.context,
     prunes: !call.has("no-prune"),
     takeOver: call.host.variable("TAKE_OVER"),
     onOutput: (line) => output.activity(line),
   };
 
-  const installer = await open(environment);
+  const { built, sources, installer } = await openInstaller(call, newFiles, subject, environment);
+  if (built !== subject.built) output.hideSecretsOf(sources);
   output.print(`Looking at ${installer.subject}\n\n`);
   return {
     host: call.host,

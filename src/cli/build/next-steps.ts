@@ -3,6 +3,7 @@
 import { pathWord } from "../../base/text/shell.ts";
 import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
 import { isKubernetes } from "../../compiler/model/queries.ts";
+import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/refusal.ts";
 import { fileOf } from "../../review/guard/destinations.ts";
@@ -42,6 +43,7 @@ export async function nextSteps(
     const emitter = await targetEntries.find(({ name }) => name === target)?.load();
     const isFirst = added.includes(output) && !areMany;
     const canApply = isFirst || (differences.length > 0 && differences.every(isApplicable));
+    const includedBy = verdict?.includers.get(`${cluster} ${target}`);
     const steps = emitter?.nextSteps?.(resolved, {
       folder,
       isFirst,
@@ -52,11 +54,12 @@ export async function nextSteps(
       isRoutineChange: differences.length > 0 && differences.every(isRoutine),
       earlierText: states[0]?.before,
       changedFiles: changed.map(({ path }) => basename(path)),
-      includedBy: verdict?.includers.get(`${cluster} ${target}`),
+      includedBy,
+      variables: joinEnvFiles(readEnvFiles(main, includedBy, (path) => contentOf(host, path)))
+        ?.text,
       project: verdict?.projects.get(`${cluster} ${target}`),
-      read: (name) => contentOf(host, join(folder, name)),
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
-      isTracked: (name) => exposureOf(host, join(folder, name)) === "tracked",
+      isTracked: (path) => exposureOf(host, path) === "tracked",
     });
     if (steps === undefined || steps.length === 0) continue;
     const ofCluster = all.some((one) => one.resolved !== resolved)

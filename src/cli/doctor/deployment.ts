@@ -1,22 +1,26 @@
 /** Finds the files of the deployment that `doctor` is to look at, and reads all that they refer to. */
 
+import type { Host } from "../../base/host/host.ts";
+import { appendLines } from "../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import { contextOf } from "../../compiler/model/target-settings.ts";
-import { assignment, joinEnvFiles } from "../../compiler/project/env-files.ts";
+import { assignment, joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
+import { applicationAbove } from "../../compiler/project/search.ts";
 import { readContext } from "../../compiler/read/node.ts";
 import { formatOf } from "../../compiler/read/read.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import { build } from "../../index.ts";
 import { givenOf, readFileView, referencesIn } from "../../operate/doctor/files.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
-import { sourcesOf } from "../../review/changes/files/snapshot.ts";
+import { sourcesOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
-import { Sources } from "../../review/repository/files/sources.ts";
+import { contentOf, Sources } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
@@ -139,6 +143,49 @@ async function built(call: Call, names: readonly string[]): Promise<readonly Dep
 }
 
 const composeVariables = ["COMPOSE_PROJECT_NAME", "COMPOSE_FILE", "COMPOSE_PROFILES"];
+
+/** Returns the output folder as Compose sees it from this shell, whose variables also count for an including file. */
+export function withComposeVariables(folder: YamlFolder, host: Host): YamlFolder {
+  const { loadAbove } = folder;
+  const lines = composeVariables.flatMap((name) => {
+    const value = host.variable(name);
+    return value ? assignment(name, value) : [];
+  });
+  if (lines.length === 0 || loadAbove === undefined) return folder;
+
+  const load: Load = (path, from) => {
+    const file = loadAbove(path, from);
+    if (path !== ".env") return file;
+
+    const { name, text } = "name" in file ? file : { name: path, text: "" };
+    return { name, text: appendLines(text, lines) };
+  };
+  return { ...folder, loadAbove: load };
+}
+
+/** Returns emitted files with the project and the `.env` of the file that includes them, if there is one. */
+export async function withOwner(call: Call, deployment: Deployment): Promise<Deployment> {
+  const { host } = call;
+  const { main, target, builtFrom } = deployment.files;
+  const entry = targetEntries.find(({ name }) => name === target);
+  if (main[0] === undefined || entry === undefined || target !== "compose" || builtFrom)
+    return deployment;
+
+  const folder = folderWith(host, host.paths.dirname(main[0].name), [], call.value("root"), {});
+  const baseFolder = withComposeVariables(folder, host);
+  const application = await applicationAbove({
+    entry,
+    folder: "",
+    baseFolder,
+    stamp: readStamp(main[0].text),
+  });
+  if (!application?.includes) return deployment;
+
+  const envFiles = readEnvFiles(main[0].name, application.name, (path) => contentOf(host, path));
+  const { files, view } = (await readDeployment(call, main, envFiles)) ?? deployment;
+  const ownerProject = resolvedOf(application.view.place.project);
+  return { ...deployment, view, files: { ...files, ownerProject } };
+}
 
 /** Undefined if the files are in no known format. `envFiles` take the place of `.env`. */
 export async function readDeployment(

@@ -31,7 +31,13 @@ import { logIn } from "../../operate/running/kubernetes/login.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { tokenOf, writeIfSafe } from "./client.ts";
-import { ambiguity, type Deployment, findDeployments, readDeployment } from "./deployment.ts";
+import {
+  ambiguity,
+  type Deployment,
+  findDeployments,
+  readDeployment,
+  withOwner,
+} from "./deployment.ts";
 import { findApplyArguments } from "./program.ts";
 
 export interface Listener {
@@ -72,7 +78,8 @@ export async function observe(
 /** Returns what the doctor sees, with its passwords, and a client if Milvus has answered. */
 async function collect(call: Call, machine: Machine, listener: Listener): Promise<Found> {
   const token = tokenOf(call);
-  const all = await findDeployments(call, call.operands);
+  const deployments = await findDeployments(call, call.operands);
+  const all = await Promise.all(deployments.map((deployment) => withOwner(call, deployment)));
   const open = createSessions(machine, listener.onProgress);
   const onEngine = all.filter(({ files }) => files.target === "compose");
   const isEngineNamed = call.has("engine") || call.has("project");
@@ -206,6 +213,7 @@ async function onContainers(
         ...pick(survey, {
           named,
           project: projectOf(deployment),
+          ownerProject: deployment?.files.ownerProject,
           folder,
           isSameCluster: (container) => isSameCluster(call, deployment, container),
         }),
@@ -310,9 +318,12 @@ async function startedFrom(
   const isRead = used.every((one) => read?.includes(host.realPath(one)));
   const sources = isHere && !isNamed && !isRead ? sourcesAt(used) : [];
   const values = pathsIn("environment_file");
-  // The variables of an application that includes the file win over those beside it.
+  // Only its containers tell that a hand-written file is included. The including project's variables win.
   const inner = deployment?.files.folder ?? folder;
-  const isIncluded = !isHere && isWithin(inner, folder.replaceAll("\\", "/"));
+  const isIncluded =
+    !isHere &&
+    deployment?.files.ownerProject === undefined &&
+    isWithin(inner, folder.replaceAll("\\", "/"));
   const outer = isIncluded ? sourcesAt([paths.join(folder, ".env")]) : [];
   const usual = outer.length > 0 ? [...sourcesAt([paths.join(inner, ".env")]), ...outer] : [];
   const envFiles = values.every((one) => one === paths.join(folder, ".env"))

@@ -9,6 +9,7 @@ import { importFiles } from "../../review/import/import.ts";
 import type { EditedFile } from "../../review/import/importer.ts";
 import { type ImportResult, variantOf } from "../../review/import/plan.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
+import { markGenerated } from "../build/attributes.ts";
 import { ignoreDataFolders } from "../build/data-folders.ts";
 import { type Call, exitCodes, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
@@ -143,6 +144,7 @@ async function finish(
   if (built !== undefined) {
     const main = host.paths.join(request.plan.paths?.folder ?? ".", built.folder, "compose.yaml");
     ignoreDataFolders(host, { resolved: built.resolved, target: "compose", main });
+    markGenerated(host, host.paths.dirname(main));
   }
   return exitCodes.success;
 }

@@ -47,10 +47,11 @@ export interface Written {
   /** The file of an application that includes the main file, and so starts the cluster. */
   readonly includedBy?: string | undefined;
   readonly project?: MergedProject | undefined;
-  /** Reads a file by its path from that folder. */
-  read(path: string): string | undefined;
+  /** Takes a path from that folder. */
   exists(path: string): boolean;
-  /** Whether Git tracks the file. */
+  /** On Compose, the text of each `.env` that gives the file its variables. */
+  readonly variables?: string | undefined;
+  /** Whether Git tracks the file at this path from the current folder. */
   isTracked(path: string): boolean;
 }
 

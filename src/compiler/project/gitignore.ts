@@ -34,3 +34,7 @@ export function findLine(
 export function printIgnoring(envFile: string): string {
   return `printf '\\n/.env\\n' >>${pathWord(envFile.replace(/\.env$/, ".gitignore"))}`;
 }
+
+/** Belongs to each advice to run `git rm --cached`. */
+export const untrackingCaveat =
+  "The next pull deletes the file in other checkouts, so save a copy in each of them first.";

@@ -19,3 +19,7 @@ export function fileOptions(path: string | undefined): readonly string[] {
   const name = path?.replace(/.*[\\/]/, "");
   return name === undefined || mainNames.includes(name) ? [] : ["-f", name];
 }
+
+/** Belongs to each advice to add `name:`. */
+export const nameCaveat =
+  "`name:` counts in every checkout: one that ran under another name gets empty volumes for all its services.";

@@ -5,6 +5,7 @@
 import * as z from "zod/mini";
 import { ClientRequest } from "./client-request.ts";
 import { Release } from "./release.ts";
+import { SavedFiles } from "./saved-files.ts";
 
 const text = z.string();
 const number = z.number();
@@ -314,23 +315,6 @@ const Procedure = z.object({
   trace: maybe(text),
 });
 
-const File = z.object({ name: text, text });
-
-const Files = z.object({
-  target: text,
-  main: z.array(File),
-  /** What the main files refer to, such as `.env`, by the path that they use. */
-  loaded: z.record(text, File),
-  /** The absolute path of their folder. */
-  folder: text,
-  /** The program, if the files were built from it only for this run. */
-  builtFrom: maybe(text),
-  /** The arguments with which `milvusc apply` builds and installs these files, if their program is at hand. */
-  applyArguments: maybe(texts),
-  /** What Compose was given with `--env-file`. Their content is in `loaded`, as `.env`. */
-  envFiles: maybe(texts),
-});
-
 const Observations = z.object({
   observationsVersion: z.literal(1),
   at: number,
@@ -350,7 +334,7 @@ const Observations = z.object({
   place: maybe(text),
   /** Whether the project has another name than its files give it. */
   isPlaceNamed: flag,
-  files: maybe(Files),
+  files: maybe(SavedFiles),
   /** Missing if they could not be listed. */
   containers: maybe(z.array(Container)),
   /** Containers of other projects that share a name, a host port or a network with these, or that dial Milvus. */
@@ -372,7 +356,7 @@ export type Channels = z.infer<typeof Channels>;
 export type Space = z.infer<typeof Space>;
 export type MachineFacts = z.infer<typeof MachineFacts>;
 export type Objects = z.infer<typeof Objects>;
-export type Files = z.infer<typeof Files>;
+export type Files = z.infer<typeof SavedFiles>;
 export type Gap = z.infer<typeof Gap>;
 export type Procedure = z.infer<typeof Procedure>;
 export type Reads = z.infer<typeof Reads>;

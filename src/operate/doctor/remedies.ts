@@ -4,6 +4,7 @@ import { composeCommand } from "../../base/text/compose.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { chooseProfiles } from "../../compiler/project/profiles.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
 import type { Container } from "./observations.ts";
@@ -60,7 +61,10 @@ export function helmStep(system: System, ...words: readonly string[]): RemedySte
 export function applyProgram(system: System): RemedyStep | undefined {
   const { file, files, place, platform } = system;
   const ownPlace = resolvedOf(isKubernetes(system) ? file?.place.namespace : file?.place.project);
-  const isStartedOtherwise = place !== ownPlace || files?.envFiles !== undefined;
+  const isStartedOtherwise =
+    files?.ownerProject === undefined
+      ? place !== ownPlace || files?.envFiles !== undefined
+      : place !== files.ownerProject;
   // `apply` would take the mount of a rescued copy for a move of the data.
   if (files?.applyArguments === undefined || isStartedOtherwise || system.copied.length > 0)
     return undefined;
@@ -88,6 +92,7 @@ export function apply(system: System, ...words: readonly string[]): readonly Rem
     project: system.isPlaceNamed ? place : undefined,
     files: isDefault ? [] : file.files.map(({ source }) => source.name),
     envFiles: files?.envFiles ?? [],
+    profiles: chooseProfiles(file.workloads),
   });
   return [{ command: [compose, "up -d", ...words.map(shellWord)].join(" "), effect: "replaces" }];
 }

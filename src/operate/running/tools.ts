@@ -35,6 +35,7 @@ export interface Environment {
 }
 
 interface Options {
+  readonly variables?: Readonly<Record<string, string>> | undefined;
   readonly input?: string | undefined;
   readonly cwd?: string | undefined;
 }

@@ -124,13 +124,12 @@ export const changeCodes = defineCodes({
 export const includeCodes = defineCodes({
   "ignored-project": {
     severity: "warning",
-    summary: "the Compose file that includes the output does not name the program's project",
+    summary: "the Compose file that includes the output runs as another project than the program's",
     why: "Volumes are named after the project, so under another name Milvus starts empty.",
-    help: "Write the program's `project` as `name:` at the top of the including file.",
+    help: "Use the name of the project that has the data. COMPOSE_PROJECT_NAME in `.env` sets it for one checkout.",
     source: "milvusc explain application",
     messages: {
       other: message`${"file"} includes this cluster, and runs as the project ${"project"}, not ${"ignored"}`,
-      unnamed: message`${"file"} includes this cluster, and takes the project's name from its folder`,
     },
     examples: {
       wrong:

@@ -9,7 +9,8 @@ import { toolVersion } from "../../base/version.ts";
 import { produceAll } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { sourceFrom } from "../repository/files/folders.ts";
+import { readEnvFiles } from "../../compiler/project/env-files.ts";
+import { findIncluder, sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { targetEntries } from "../targets.ts";
 import { compareFolder, type FolderComparison } from "./compare.ts";
@@ -118,11 +119,12 @@ async function loginErrors(
 ): Promise<readonly Diagnostic[]> {
   const found: Diagnostic[] = [];
   for (const { resolved, target, main } of outputs) {
-    const name = host.paths.join(host.paths.dirname(main), ".env");
-    const text = target === "compose" ? contentOf(host, name) : undefined;
-    if (text === undefined) continue;
+    if (target !== "compose") continue;
+    const includer = await findIncluder(host, host.paths.dirname(main), resolved);
+    const files = readEnvFiles(main, includer, (path) => contentOf(host, path));
+    if (files.length === 0) continue;
     const { shortLogins } = await import("./short-logins.ts");
-    found.push(...shortLogins(resolved.deployment, { name, text }));
+    found.push(...shortLogins(resolved.deployment, files));
   }
   return found;
 }

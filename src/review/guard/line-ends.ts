@@ -1,14 +1,14 @@
 /**
  * Plans the .gitattributes beside emitted scripts. Without that file, Git on Windows checks the scripts out with CRLF
- * line ends, and they do not run.
+ * line ends, and they do not run. It also marks data-check.yaml as generated, so that code review folds it.
  */
 import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
+import { checkServicesName } from "../../compiler/model/service-names.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import type { FileState } from "./file-states.ts";
 
 const heading = "# Written by milvusc, which leaves this file alone once you edit it.\n";
-const rule = " text eol=lf";
 
 export interface GitAttributes {
   readonly files: readonly FileState[];
@@ -22,12 +22,15 @@ export function attributesFor(
   folder: string,
   states: readonly FileState[],
 ): GitAttributes {
-  const scripts = states.filter(({ before, after = before }) => after?.startsWith("#!"));
+  const scripts = states.filter(
+    ({ path, before, after = before }) =>
+      after?.startsWith("#!") || host.paths.basename(path) === checkServicesName,
+  );
   const files: FileState[] = [];
   let notes = "";
   for (const [place, own] of groupBy(scripts, ({ path }) => path.replace(/[^/]*$/, ""))) {
     // Nothing happens unless a script changes, so a deleted .gitattributes does not come back at each build.
-    if (own.every(({ state }) => state === "unchanged" || state === "kept")) continue;
+    if (!own.some(needsAttributes)) continue;
     const names = own.flatMap(({ path, after }) => (after ? path.slice(place.length) : []));
     const path = `${place}.gitattributes`;
     const full = host.paths.join(folder, path);
@@ -40,22 +43,37 @@ export function attributesFor(
       if (after !== before?.replaceAll("\r\n", "\n"))
         files.push({ path, state: after === undefined ? "removed" : "changed", before, after });
     } else {
-      const unprotected = names.filter((name) => !keepsLf(before ?? "", name));
+      const unprotected = names.filter(
+        (name) => name !== checkServicesName && !keepsLf(before ?? "", name),
+      );
       if (unprotected.length > 0)
         notes += `note: so that Git keeps LF in the scripts, add to ${full}:\n${linesFor(unprotected, "  ")}`;
+      const isNew = own.some(
+        (file) => file.state === "new" && file.path === place + checkServicesName,
+      );
+      if (isNew && !before?.includes(checkServicesName))
+        notes += `note: to mark a generated file, add to ${full}:\n${linesFor([checkServicesName], "  ")}`;
     }
   }
   return { files, notes };
 }
 
+function needsAttributes({ path, state }: FileState): boolean {
+  if (path.endsWith(checkServicesName)) return state === "new" || state === "removed";
+  return state !== "unchanged" && state !== "kept";
+}
+
 function linesFor(names: readonly string[], indent = ""): string {
-  return names.map((name) => `${indent}/${name}${rule}\n`).join("");
+  const ruleOf = (name: string): string =>
+    name === checkServicesName ? "linguist-generated" : "text eol=lf";
+  return names.map((name) => `${indent}/${name} ${ruleOf(name)}\n`).join("");
 }
 
 /** Whether milvusc wrote this .gitattributes, and nobody has edited it. */
 export function isUntouched(text: string): boolean {
   const plain = text.replaceAll("\r\n", "\n");
-  const names = plain.match(/(?<=^\/)(?:backup\.sh|data-check\.sh|standby\.py)(?= )/gm) ?? [];
+  const names =
+    plain.match(/(?<=^\/)(?:backup\.sh|data-check\.(?:sh|yaml)|standby\.py)(?= )/gm) ?? [];
   return plain === heading + linesFor(names);
 }
 

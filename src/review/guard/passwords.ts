@@ -9,6 +9,7 @@ import type { SourceFile, Span } from "../../base/text/source.ts";
 import { passwordFileCodes } from "../../compiler/emit/own-values/codes.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { hasParentChart, passwordsOf } from "../../compiler/model/own-values.ts";
+import { untrackingCaveat } from "../../compiler/project/gitignore.ts";
 import { targetEntries } from "../targets.ts";
 import { destinationsOf, fromHere, realFolder } from "./destinations.ts";
 import { exposureOf, hasSecrets, listSecretFiles } from "./secret-files.ts";
@@ -126,7 +127,7 @@ async function checkComposeSecrets(
 
   const log = createCollector();
   const at = origins.placeOf(["targets", target, "out"]);
-  for (const path of await listSecretFiles(host, deployment, realFolder(host, folder)))
+  for (const path of await listSecretFiles(host, resolved, realFolder(host, folder)))
     reportExposure(host, path, at, log.add);
   return log.diagnostics;
 }
@@ -145,7 +146,7 @@ function reportExposure(
   createReport(passwordFileCodes, add)("committed-passwords", exposure, {
     at,
     params: { file },
-    help: exposure === "tracked" ? untrack : undefined,
+    help: exposure === "tracked" ? `${untrack} ${untrackingCaveat}` : undefined,
   });
 }
 

@@ -1,11 +1,12 @@
-/** Asks for `name:` in a Compose file that includes the output. Compose ignores the name in an included file. */
+/** Compares the program's `project` with that of the including file. Compose ignores the name in an included file. */
 
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { settingsNamed } from "../../compiler/model/target-settings.ts";
+import { envFileOf } from "../../compiler/project/env-files.ts";
+import { nameCaveat } from "../../compiler/project/names.ts";
 import { applicationAbove } from "../../compiler/project/search.ts";
 import { textAt } from "../../compiler/read/node.ts";
-import { projectOfFolder } from "../../compiler/read/paths.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import { includeCodes } from "../changes/diagnostics.ts";
 import { type Snapshot, sideOf } from "../changes/files/snapshot.ts";
@@ -13,7 +14,7 @@ import { overriddenProjectName } from "../changes/pair.ts";
 
 const code = "ignored-project";
 
-/** Returns a warning if the including file runs as another project, and a note if only its folder's name fits. */
+/** Returns a warning if the including file names another project, and a note if only this checkout does. */
 export async function checkProjectName(output: Snapshot): Promise<readonly Diagnostic[]> {
   const application = await applicationAbove(output);
   const view = application?.includes ? (await sideOf(output)).value : undefined;
@@ -28,26 +29,21 @@ export async function checkProjectName(output: Snapshot): Promise<readonly Diagn
     view: { root },
   } = application;
   const [project, ignored] = [currentText(view.place.project), overriddenProjectName(view)];
+  if (ignored === undefined) return [];
+
   const at = origins.placeOf(["targets", "compose", "project"]);
-  const help = `Write \`name: ${ignored ?? project}\` at the top of ${file}.`;
-  if (ignored !== undefined) {
-    const caveat =
-      `If Milvus or your services already have their data in ${project}, ` +
-      "write that name in both files instead.";
-    const params = { file, project, ignored };
+  const params = { file, project, ignored };
+  if (textAt(root, "name") === undefined) {
+    const help =
+      "That is right for a checkout with its own data. " +
+      `If you have renamed the folder, add COMPOSE_PROJECT_NAME=${ignored} to ${envFileOf(file)}.`;
     return [
-      diagnosticOf(code, includeCodes[code], "other", { at, params, help: `${help} ${caveat}` }),
+      diagnosticOf(code, includeCodes[code], "other", { at, params, help, severity: "note" }),
     ];
   }
 
-  const folder = root.at.source.name.split(/[\\/]/).at(-2);
-  if (textAt(root, "name") !== undefined || projectOfFolder(folder) !== project) return [];
-  return [
-    diagnosticOf(code, includeCodes[code], "unnamed", {
-      at,
-      params: { file },
-      help,
-      severity: "note",
-    }),
-  ];
+  const help =
+    `Write \`name: ${ignored}\` at the top of ${file}. ${nameCaveat} ` +
+    `If Milvus or your services already have their data in ${project}, write that name in both files instead.`;
+  return [diagnosticOf(code, includeCodes[code], "other", { at, params, help })];
 }

@@ -1,10 +1,11 @@
 /** Finds the files with secrets that Git tracks, or does not ignore. */
 
+import type { SecretVariables } from "../../../targets/compose/text.ts";
 import { askGitIfPresent } from "../../base/host/git-command.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import { clientLogin, partsOf } from "../../compiler/model/queries.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
-import { resolvedOf } from "../../compiler/read/value.ts";
 
 /** Returns whether a Compose project of this cluster can have a secret in a file. */
 export function hasSecrets(deployment: Deployment): boolean {
@@ -21,17 +22,29 @@ function listPasswordVariables(deployment: Deployment): readonly string[] {
     .flatMap((part) => (part.kind === "environment" ? part.variable : []));
 }
 
+/** Returns the variables of Compose that hold a secret or a password. */
+export function listSecretVariables(
+  deployment: Deployment,
+  { nameOf }: SecretVariables,
+): readonly string[] {
+  const ofSecrets = deployment.secrets.flatMap(({ name, keys }) =>
+    keys.map(({ key }) => nameOf(name, key)),
+  );
+  return [...new Set([...ofSecrets, ...listPasswordVariables(deployment)])];
+}
+
 /** Returns the files that hold secrets of the Compose project in `folder`. A certificate is public. */
 export async function listSecretFiles(
   host: Host,
-  deployment: Deployment,
+  resolved: Resolved,
   folder: string,
 ): Promise<readonly string[]> {
   const { nameSecretVariables, secretFileSource } = await import(
     "../../../targets/compose/text.ts"
   );
-  const { readVariables } = await import("../../compiler/project/variables.ts");
-  const { nameOf } = nameSecretVariables(deployment);
+  const { readEnvFiles, valueIn } = await import("../../compiler/project/env-files.ts");
+  const { findIncluder } = await import("../repository/files/folders.ts");
+  const { deployment } = resolved;
   const keys = deployment.secrets.flatMap(({ name, keys }) =>
     keys.map((entry) => ({ name, ...entry })),
   );
@@ -40,17 +53,11 @@ export async function listSecretFiles(
     return reading.kind === "text" ? reading.text : "";
   };
 
-  // An application one folder up may include the project, and then its variables count too.
-  const names = [
-    ...keys.map(({ name, key }) => nameOf(name, key)),
-    ...listPasswordVariables(deployment),
-  ];
-  const envFiles = [".env", "../.env"]
-    .map((path) => host.paths.resolve(folder, path))
-    .filter((path) => {
-      const variables = readVariables({ name: path, text: readText(path) });
-      return names.some((name) => resolvedOf(variables.get(name)?.value));
-    });
+  const names = listSecretVariables(deployment, nameSecretVariables(deployment));
+  const main = host.paths.resolve(folder, "compose.yaml");
+  const envFiles = readEnvFiles(main, await findIncluder(host, folder, resolved), readText)
+    .filter(({ text }) => names.some((name) => valueIn(text, name)))
+    .map(({ name }) => name);
 
   const isCertificate = (text: string): boolean =>
     text.includes("BEGIN CERTIFICATE") && !text.includes("PRIVATE KEY");

@@ -14,8 +14,12 @@ import { readVariables } from "../../compiler/project/variables.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { leastLengths, shortCredentials } from "../../compiler/rules/security/short-credentials.ts";
 
-export function shortLogins(deployment: Deployment, file: SourceFile): readonly Diagnostic[] {
-  const [layout, variables] = [layOut(deployment), readVariables(file)];
+export function shortLogins(
+  deployment: Deployment,
+  files: readonly SourceFile[],
+): readonly Diagnostic[] {
+  const layout = layOut(deployment);
+  const variables = new Map(files.flatMap((file) => [...readVariables(file)]));
   const found = deployment.components.flatMap((component) => {
     const login = loginIn(component, component.login);
     if (login === undefined) return [];

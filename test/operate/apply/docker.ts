@@ -54,7 +54,7 @@ export class Docker {
     this.world.changed.push(container.Name.slice(1));
   }
 
-  run(words, { input, cwd, fault }) {
+  run(words, { input, variables, cwd, fault }) {
     const [verb] = words;
     const valuesOf = (option) =>
       words
@@ -93,7 +93,7 @@ export class Docker {
     if (verb !== "compose") return "";
     if (words.includes("version")) return "2.40.0";
 
-    const { services } = this.#load(input ?? this.world.read(cwd, "compose.yaml"));
+    const { services } = this.#load(input ?? this.world.read(cwd, "compose.yaml"), variables);
     const started = Object.entries(services).filter(([, { profiles }]) => !profiles);
     if (words.includes("config"))
       return started.map(([name, service]) => `${name} ${hashOf(service)}\n`).join("");
@@ -133,11 +133,11 @@ export class Docker {
     );
   }
 
-  #load(text) {
+  #load(text, variables) {
     const values =
       parse((this.world.read("deploy", ".env") ?? "").replace(/^(\w+)=/gm, "$1: ")) ?? {};
     const filled = text.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
-      name ? (values[name] ?? "") : "$",
+      name ? (variables?.[name] ?? values[name] ?? "") : "$",
     );
     const file = parse(filled, { merge: true });
 

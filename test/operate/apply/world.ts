@@ -121,7 +121,7 @@ export class World {
   #machine(controller) {
     const failed = { status: 1, output: "", errors: "connection refused" };
     let isKilled = false;
-    const run = async (name, all, { input, cwd, onLine }) => {
+    const run = async (name, all, { input, variables, cwd, onLine }) => {
       const words = all.filter((word) => !/^--(?:kube-)?context=/.test(word));
       const text = [name, ...words].join(" ");
       this.contexts?.push(all.find((word) => !words.includes(word))?.split("=")[1] ?? text);
@@ -138,7 +138,7 @@ export class World {
       if (tool === undefined) return { status: "missing", output: "", errors: "" };
       let ended = failed;
       try {
-        const output = fault === "refused" ? "" : tool.run(words, { input, cwd, fault });
+        const output = fault === "refused" ? "" : tool.run(words, { input, variables, cwd, fault });
         if (fault === undefined) ended = { status: 0, output: output ?? "", errors: "" };
       } catch (error) {
         if (typeof error !== "string") throw error;

@@ -163,27 +163,22 @@ describe("the application includes the output", () => {
   });
 
   test.each([
-    ["", "shop", "note"],
-    ["", "wiki", "warning"],
+    ["", "shop", undefined],
+    ["", "wiki", "note"],
     ["name: shop\n", "wiki", "warning"],
     ["name: wiki\n", "wiki", undefined],
-  ])(
-    "with %j and the project %s, `name:` is asked for in a %s",
-    async (name, project, severity) => {
-      const { host, build } = shop({ "compose.yaml": name + including });
-      const ofBuild = await build(
-        program("", `out "shop/milvus"; project ${project}`),
-        "shop/milvus",
-      );
-      for (const { output, errors } of [ofBuild, await milvuscOn(host, ["check", "c.mvs"])]) {
-        expect(/(\w+)\[ignored-project\]/.exec(output + errors)?.[1]).toBe(severity);
-        expect((output + errors).includes(`Write \`name: ${project}\``)).toBe(
-          severity !== undefined,
-        );
-        expect(errors).not.toContain("Write `project");
-      }
-    },
-  );
+  ])("with %j and the project %s, another name is a %s", async (name, project, severity) => {
+    const { host, build } = shop({ "compose.yaml": name + including });
+    const ofBuild = await build(
+      program("", `out "shop/milvus"; project ${project}`),
+      "shop/milvus",
+    );
+    for (const { output, errors } of [ofBuild, await milvuscOn(host, ["check", "c.mvs"])]) {
+      expect(/(\w+)\[ignored-project\]/.exec(output + errors)?.[1]).toBe(severity);
+      expect((output + errors).includes(`Write \`name: ${project}\``)).toBe(severity === "warning");
+      expect(errors).not.toContain("Write `project");
+    }
+  });
 
   test("its project counts, whatever the program says", async () => {
     const { build } = shop({ "compose.yaml": including });

@@ -28,6 +28,7 @@ describe("a plain build", () => {
     expect((await milvusc(["build", "--check"], { files })).exit).toBe(1);
     const built = await milvusc(["build"], { files });
     expect(Object.keys(built.files).sort()).toEqual([
+      ".gitattributes",
       "cluster.mvs",
       "compose.yaml",
       "data-check.yaml",

@@ -60,7 +60,8 @@ export const ownerRefusals = {
     why: "Volumes carry the project's name, so Milvus would start without its data.",
     help:
       "Write the former name as `project` in `target compose`, or copy the data with `milvusc apply --move`. " +
-      "With `include`, write that name as `name:` in the including file too. " +
+      "With `include`, set COMPOSE_PROJECT_NAME to that name in `.env`. " +
+      "A `name:` in the including file would also rename the volumes of every other checkout. " +
       "If a move is unfinished, finish it first. " +
       'To start empty, run `milvusc destroy` under the former name, and write `allow data-left-behind "REASON"`.',
   },

@@ -23,10 +23,18 @@ export const prerequisiteRefusals = {
     why: "Milvus and your applications would not know a new value.",
     help: "Restore `.env` or the Secret. To store new values instead, see `milvusc explain passwords`.",
   },
+  "conflicting-secret": {
+    summary:
+      "the project's `.env` and the one beside the included file give a password different values",
+    why: "Compose uses the project's value, so an edit of the other would change nothing.",
+    help: "Keep the password only in the `.env` beside the including file.",
+  },
   "tracked-secrets": {
     summary: "Git tracks the file `.env`, into which `apply` would generate passwords",
     why: "The next commit would publish them.",
-    help: "Take the file out of Git. Or choose another folder with `out`, which has a `.env` of its own.",
+    help:
+      "Take the file out of Git. The next pull deletes it in other checkouts. " +
+      "Or choose the passwords yourself, and export them in your shell.",
   },
   "unusable-secret": {
     summary:

@@ -7,10 +7,8 @@ import { subjectOf } from "../../doctor/analyse.ts";
 import { containerOf } from "../../doctor/collect/inspect.ts";
 import { pickCrashLines, searchedLines } from "../../running/crash-log.ts";
 import { isOneOff, projectLabel } from "../../running/docker/objects.ts";
-import type { Environment } from "../../running/tools.ts";
 import type { OwnData } from "../installer.ts";
 import {
-  type Built,
   type Destruction,
   type Findings,
   type Installed,
@@ -21,6 +19,8 @@ import {
 } from "../installer.ts";
 import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
+import { refuseUnproven } from "../secrets/recovery.ts";
+import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
@@ -30,11 +30,9 @@ import { ProjectLock } from "./lock.ts";
 import { planProject } from "./plan.ts";
 import { Watch } from "./progress.ts";
 import {
-  type ComposeRequest,
   type EngineContainer,
   isActive,
   listStartedServices,
-  openProject,
   type Project,
   takeInventory,
 } from "./project.ts";
@@ -44,17 +42,7 @@ import { readWanted } from "./wanted.ts";
 
 const noFindings: Findings = { refusals: [], warnings: [], unchecked: [] };
 
-/** Returns the installer for the engine that has the project. */
-export async function openCompose(
-  built: Built,
-  environment: Environment,
-  request: ComposeRequest,
-  host: Host,
-): Promise<Installer> {
-  return new Compose(await openProject(built, environment, request), host);
-}
-
-class Compose implements Installer {
+export class Compose implements Installer {
   readonly subject: string;
   readonly folder: string;
   readonly doctorOptions: Installer["doctorOptions"];
@@ -63,6 +51,7 @@ class Compose implements Installer {
   readonly records: ProjectRecords;
   readonly secrets: EnvFile;
   readonly #project: Project;
+  readonly #host: Host;
   /** From the last `read`. */
   #comparison: Comparison | undefined;
   #watch: Watch;
@@ -88,21 +77,24 @@ class Compose implements Installer {
     this.records = new ProjectRecords(project, host);
     this.secrets = new EnvFile(project, host);
     this.#project = project;
+    this.#host = host;
     this.#watch = this.#createWatch([]);
   }
 
   async read(): Promise<Installed> {
     const project = this.#project;
-    const missing = refuseMissingInputs(project);
-    if (missing.length > 0) return { ...nothingInstalled, refusals: missing };
+    const ofInputs = [...refuseTwoValues(project, this.#host), ...refuseMissingInputs(project)];
+    if (ofInputs.length > 0) return { ...nothingInstalled, refusals: ofInputs };
 
-    const main = { ...project.main, text: this.secrets.withPlaceholders(project.main.text) };
     const [wanted, inventory] = await Promise.all([
-      readWanted({ ...project, main }),
+      readWanted(project, this.secrets.listPending()),
       takeInventory(project),
     ]);
     const comparison = await compareProject(project, wanted, inventory);
     const { containers, replaced } = comparison;
+    const unproven = refuseUnproven(project, replaced);
+    if (unproven.length > 0) return { ...nothingInstalled, refusals: unproven };
+
     this.#comparison = comparison;
     this.#watch = this.#createWatch(
       containers.filter(
@@ -113,12 +105,16 @@ class Compose implements Installer {
     const planned = planProject(project, comparison);
     const installed = await withRenewal(planned, project, comparison, await this.secrets.read());
     const refusals =
-      installed.steps.length === 0
+      installed.steps.length === 0 && project.recovered === undefined
         ? []
         : [refuseUnfinishedRename, refuseOtherProject, refuseDataInUse].flatMap((refuse) =>
             refuse(project, inventory),
           );
-    return refusals.length > 0 ? { ...installed, notes: [], refusals } : installed;
+    if (refusals.length > 0) return { ...installed, notes: [], refusals };
+    return {
+      ...installed,
+      notes: [...installed.notes, ...describeShadows(project, inventory, this.#host)],
+    };
   }
 
   async check(): Promise<Findings> {
@@ -152,10 +148,11 @@ class Compose implements Installer {
 
 /** The variables and files that `build` asks for. */
 function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
-  const { resolved, folder, exists } = built;
+  const { resolved, folder, exists, view } = built;
   const steps = listMissingInputs(layOut(resolved.deployment), {
     folder,
-    read: (path) => files.loaded[path]?.text,
+    includedBy: view.includer,
+    variables: files.loaded[".env"]?.text,
     exists,
   });
   if (steps.length === 0) return [];

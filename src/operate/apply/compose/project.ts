@@ -1,7 +1,12 @@
 /** Defines `Project`: the Compose files of one cluster, and the engine that runs them. */
 
 import type { Paths } from "../../../base/host/host.ts";
+import { composeCommand } from "../../../base/text/compose.ts";
 import { compareText } from "../../../base/text/lists.ts";
+import { toolText } from "../../../base/text/shell.ts";
+import { valueIn } from "../../../compiler/project/env-files.ts";
+import { fileOptions } from "../../../compiler/project/names.ts";
+import { chooseProfiles } from "../../../compiler/project/profiles.ts";
 import { applicationAbove } from "../../../compiler/project/search.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -18,7 +23,7 @@ import {
   listImageIds,
   type Network,
 } from "../../running/docker/objects.ts";
-import type { Environment } from "../../running/tools.ts";
+import { type Command, commandText, type Environment } from "../../running/tools.ts";
 import type { Built } from "../installer.ts";
 
 export interface ComposeRequest {
@@ -26,6 +31,8 @@ export interface ComposeRequest {
   readonly files: Files;
   readonly engine: string | undefined;
   readonly paths: Paths;
+  /** The lost variables that the containers still have. `files` has them already, and `.env` does not. */
+  readonly recovered?: Readonly<Record<string, string>>;
 }
 
 export interface Project extends Omit<ComposeRequest, "engine"> {
@@ -134,8 +141,39 @@ export function listStartedServices(
 /** Returns the services to name in `up`. Without names, Compose would also start those of an application. */
 export function selectServices(project: Project): readonly string[] {
   const { includer, files } = project.built.view;
-  const isShared = includer !== undefined || files.length > 1;
+  const isShared = includer !== undefined || files.length > 1 || profileOptions(project).length > 0;
   return isShared ? listStartedServices(project).map(({ name }) => name) : [];
+}
+
+/** Returns the options that turn our services on. They overrule COMPOSE_PROFILES, so they repeat its profiles. */
+export function profileOptions(project: Project): readonly string[] {
+  const variable = valueIn(project.files.loaded[".env"]?.text, "COMPOSE_PROFILES");
+  const active = variable?.match(/[^,\s]+/g) ?? [];
+  const profiles = chooseProfiles(listStartedServices(project), active);
+  return profiles.length > active.length ? profiles.map((name) => `--profile=${name}`) : [];
+}
+
+/** Returns `docker compose` with the options that lead to our services from the project's folder. */
+export function composeWords(project: Project): Command {
+  const { engine, built } = project;
+  return [
+    engine.program,
+    "compose",
+    ...fileOptions(built.view.includer),
+    ...profileOptions(project),
+  ];
+}
+
+/** Returns the same command for the user's shell, in the current folder. */
+export function printCompose(project: Project): string {
+  const { engine, folder, built } = project;
+  const { includer } = built.view;
+  const command = composeCommand({
+    tool: toolText(engine.program, engine.tools.environment.context),
+    ...(folder !== "." && { folder }),
+    files: includer !== undefined && fileOptions(includer).length > 0 ? [includer] : [],
+  });
+  return `${command} ${commandText(profileOptions(project))}`.trimEnd();
 }
 
 /** Returns whether a container has a process, or is about to get one. */

@@ -1,11 +1,10 @@
 /** The commands that change a Compose project. None of them deletes a volume. */
 
 import { composeUp } from "../../../compiler/emit/steps.ts";
-import { fileOptions } from "../../../compiler/project/names.ts";
 import type { Network } from "../../running/docker/objects.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { isStore } from "./leftovers.ts";
-import { type EngineContainer, type Project, selectServices } from "./project.ts";
+import { composeWords, type EngineContainer, type Project, selectServices } from "./project.ts";
 
 const idLength = 12;
 
@@ -88,28 +87,22 @@ function runOnIds(
 }
 
 /** Returns the step that gives services new containers, although Compose sees no reason. */
-export function recreateServices(
-  { engine, folder, built }: Project,
-  services: readonly string[],
-): readonly Step[] {
+export function recreateServices(project: Project, services: readonly string[]): readonly Step[] {
   const command = [
-    engine.program,
-    "compose",
-    ...fileOptions(built.view.includer),
+    ...composeWords(project),
     "up",
     "--no-start",
     "--force-recreate",
     "--no-deps",
     ...services,
   ];
-  return services.length === 0 ? [] : [commandStep(command, folder)];
+  return services.length === 0 ? [] : [commandStep(command, project.folder)];
 }
 
 /** Returns the step that runs `up`. */
 export function startServices(project: Project): Step {
-  const { engine, folder: cwd, hasDockerCompose } = project;
+  const { folder: cwd, hasDockerCompose } = project;
   const up = composeUp.slice(2).filter((word) => hasDockerCompose || word !== "--wait");
-  const file = fileOptions(project.built.view.includer);
-  const command = [engine.program, "compose", ...file, ...up, ...selectServices(project)];
+  const command = [...composeWords(project), ...up, ...selectServices(project)];
   return { action: "start-services", command, cwd };
 }

@@ -1,17 +1,19 @@
 /** Hands Compose the files that `up` will read, before the emitted one is on the disk. */
 import * as z from "zod/mini";
-import { fileOptions } from "../../../compiler/project/names.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import { fileOf, type YamlFile } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { type Command, Failure } from "../../running/tools.ts";
-import type { Project } from "./project.ts";
+import { composeWords, type Project, profileOptions } from "./project.ts";
+
+type Variables = Readonly<Record<string, string>>;
 
 /** A call of Compose, without its subcommand. */
 export interface Invocation {
   readonly command: Command;
   readonly input?: string;
+  readonly variables: Variables;
   readonly cwd: string | undefined;
 }
 
@@ -26,14 +28,14 @@ export interface Wanted {
 
 const Model = z.looseObject({ services: z.record(z.string(), z.unknown()) });
 
-/** Returns what `up` will make of the files. */
-export async function readWanted(project: Project): Promise<Wanted> {
+/** Returns what `up` will make of the files. `variables` stand for those that `.env` will have by then. */
+export async function readWanted(project: Project, variables: Variables): Promise<Wanted> {
   const { built, engine, emitted } = project;
   const { view, snapshot } = built;
   if (!project.hasDockerCompose) return { view, invocation: undefined };
-  if (view.includer === undefined) return { view, invocation: invokeDirectly(project) };
+  if (view.includer === undefined) return { view, invocation: invokeDirectly(project, variables) };
 
-  const invocation = await invokeThroughApplication(project);
+  const invocation = await invokeThroughApplication(project, variables);
   if (invocation === undefined) return { view, invocation };
 
   const { command, ...options } = invocation;
@@ -48,7 +50,7 @@ export async function readWanted(project: Project): Promise<Wanted> {
   return { view: value, merged, invocation };
 }
 
-function invokeDirectly(project: Project): Invocation {
+function invokeDirectly(project: Project, variables: Variables): Invocation {
   const { built, engine, paths, main, folder, name } = project;
   // The paths of mounts are part of a service, and Compose spells them as it finds its own folder.
   const cwd = built.exists(".") ? folder : undefined;
@@ -63,7 +65,12 @@ function invokeDirectly(project: Project): Invocation {
     "-f",
     "-",
   ];
-  return { command: [...command, ...nameOverrides(project)], input: main.text, cwd };
+  return {
+    command: [...command, ...nameOverrides(project), ...profileOptions(project)],
+    input: main.text,
+    variables,
+    cwd,
+  };
 }
 
 function nameOverrides({ whole, paths }: Project): readonly string[] {
@@ -74,13 +81,16 @@ function nameOverrides({ whole, paths }: Project): readonly string[] {
  * `include` reads only from the disk. So Compose first resolves our file as that entry would, and the result takes the
  * place of the entry. Returns undefined if the entry is in another included file, or has a variable in its path.
  */
-async function invokeThroughApplication(project: Project): Promise<Invocation | undefined> {
+async function invokeThroughApplication(
+  project: Project,
+  variables: Variables,
+): Promise<Invocation | undefined> {
   const { built, engine, paths, main, whole, folder: cwd, name } = project;
   const compose = [engine.program, "compose"];
   const isWritten = built.files
     .filter(({ path }) => path.endsWith(".yaml"))
     .every(({ path, text }) => built.read(path)?.text === text);
-  if (isWritten) return { command: [...compose, ...fileOptions(built.view.includer)], cwd };
+  if (isWritten) return { command: composeWords(project), variables, cwd };
 
   const application = fieldsOf(whole.files[0]?.documents[0]?.value);
   const isMain = (path: string): boolean => paths.resolve(cwd, path) === paths.resolve(main.path);
@@ -108,7 +118,7 @@ async function invokeThroughApplication(project: Project): Promise<Invocation | 
       "config",
       "--no-consistency",
     ],
-    { input: main.text, cwd },
+    { input: main.text, variables, cwd },
   );
 
   const include = listOf(application.include).filter((item) => item !== entry);
@@ -122,7 +132,9 @@ async function invokeThroughApplication(project: Project): Promise<Invocation | 
       "-f",
       "-",
       ...nameOverrides(project),
+      ...profileOptions(project),
     ],
+    variables,
     input: `${included}\n---\n${JSON.stringify({ ...application, include })}\n`,
     cwd,
   };

@@ -104,7 +104,7 @@ export class ProjectRecords implements Records {
           const surroundings = {
             volumes: unmoved,
             records: others,
-            hasIgnoredMilvus: ofIgnored.some(isMilvus),
+            ignoredOrigins: ofIgnored.filter(isMilvus).map((raw) => containerOf(raw).folder),
           };
           return refuseRename(this.#project, this.#checkouts, surroundings);
         },

@@ -112,6 +112,17 @@ export class Checkouts {
     });
   }
 
+  /** Returns whether a folder exists, and is none of those from which this checkout starts the cluster. */
+  isOtherFolder(folder: string): boolean {
+    const { paths, built } = this.#project;
+    const own = [this.folder, this.#project.folder, built.folder].map((path) =>
+      this.#realPath(paths.resolve(path)),
+    );
+    return (
+      this.#host.kindFollowingLinks(folder) === "directory" && !own.includes(this.#realPath(folder))
+    );
+  }
+
   isGone(folder: string): boolean {
     return this.#project.engine.tools.environment.machine.statusOf(folder) === null;
   }

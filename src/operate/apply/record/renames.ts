@@ -1,6 +1,8 @@
 /** Keeps a program from starting an empty Compose project, while its data is under another project name. */
 
-import { isSetIn } from "../../../compiler/project/env-files.ts";
+import { envFileOf, isSetIn } from "../../../compiler/project/env-files.ts";
+import { nameCaveat } from "../../../compiler/project/names.ts";
+import { entriesAt, get } from "../../../compiler/read/node.ts";
 import { projectOfFolder } from "../../../compiler/read/paths.ts";
 import { overriddenProjectName } from "../../../review/changes/pair.ts";
 import { isEmittedName } from "../compose/leftovers.ts";
@@ -15,8 +17,8 @@ export interface Surroundings {
   readonly volumes: readonly string[];
   /** The records whose data exists, with the newest last. */
   readonly records: readonly DataRecord[];
-  /** Whether a Milvus has a container in the project that `findIgnoredProject` returns. */
-  readonly hasIgnoredMilvus: boolean;
+  /** The folders from which Milvus' containers in the project that `findIgnoredProject` returns were started. */
+  readonly ignoredOrigins: readonly (string | undefined)[];
 }
 
 /** Returns the project of the emitted file, if the file that includes it runs under another name. */
@@ -35,14 +37,13 @@ export function selectVolumes(volumes: readonly string[], project: string): read
 export function refuseRename(
   project: Project,
   checkouts: Checkouts,
-  { volumes, records, hasIgnoredMilvus }: Surroundings,
+  surroundings: Surroundings,
 ): readonly Refusal[] {
+  const { volumes, records } = surroundings;
   const ignored = findIgnoredProject(project, checkouts);
-  if (ignored !== undefined && selectVolumes(volumes, project.name).length === 0) {
-    const isRecorded = records.some(({ cluster }) => cluster.place.project === ignored);
-    if (isRecorded || hasIgnoredMilvus || selectVolumes(volumes, ignored).length > 0)
-      return [refuseOtherName(project, ignored)];
-  }
+  const isNew = !hasVolumes(project, volumes, project.name) && !isConfirmed(project);
+  if (ignored !== undefined && isNew && mayOwnData(project, ignored, checkouts, surroundings))
+    return [refuseOtherName(project, ignored, true)];
 
   const former = records.findLast((record) => isFormerProject(record, project, checkouts));
   const name = former?.cluster.place.project;
@@ -51,7 +52,61 @@ export function refuseRename(
   const isAllowed = project.built.resolved.deployment.allowances
     .filter(({ code, component }) => code === "data-left-behind" && component === undefined)
     .some((allowance) => findUse(allowance, former.allows) === undefined);
-  return isAllowed ? [] : [refuseOtherName(project, name)];
+  return isAllowed
+    ? []
+    : [refuseOtherName(project, name, former.checkout?.file !== checkouts.file)];
+}
+
+/** Returns whether the project `name` has a volume of ours. An import keeps the owner's keys. */
+function hasVolumes({ built }: Project, volumes: readonly string[], name: string): boolean {
+  const keys = entriesAt(built.view.root, "volumes").map(([key]) => key);
+  return (
+    selectVolumes(volumes, name).length > 0 ||
+    keys.some((key) => volumes.includes(`${name}_${key}`))
+  );
+}
+
+/** Returns whether the project `ignored` has data, unless that is known to belong to another checkout. */
+function mayOwnData(
+  project: Project,
+  ignored: string,
+  checkouts: Checkouts,
+  { volumes, records, ignoredOrigins }: Surroundings,
+): boolean {
+  const { paths, folder, main } = project;
+  const record = records.findLast(({ cluster }) => cluster.place.project === ignored);
+  if (record === undefined && ignoredOrigins.length === 0 && !hasVolumes(project, volumes, ignored))
+    return false;
+  if (!isNamedByFolder(project)) return true;
+
+  // After `down`, plain Compose leaves no trace of its folder, but that has the project's name.
+  const neighbour = paths.resolve(
+    folder,
+    "..",
+    ignored,
+    paths.relative(folder, paths.dirname(main.path)),
+  );
+  return !checkouts.isOtherFolder(record?.checkout?.folder ?? ignoredOrigins[0] ?? neighbour);
+}
+
+/** Without `name:` in the including file, each checkout has a project of its own. */
+function isNamedByFolder({ built, whole, paths, folder, name }: Project): boolean {
+  const hasName = whole.files.some(({ documents }) => get(documents[0], "name") !== undefined);
+  return (
+    built.view.includer !== undefined &&
+    !hasName &&
+    projectOfFolder(paths.basename(paths.resolve(folder))) === name
+  );
+}
+
+/** `files` has the variables of the shell in `.env` too. */
+function isNamedByVariable({ files }: Project): boolean {
+  return isSetIn(files.loaded[".env"]?.text, "COMPOSE_PROJECT_NAME");
+}
+
+/** Whoever repeats the folder's name in the variable says that this is no renamed folder. */
+function isConfirmed(project: Project): boolean {
+  return isNamedByFolder(project) && isNamedByVariable(project);
 }
 
 /** An including file without `name:` gets another project with each name of its folder. */
@@ -69,33 +124,40 @@ function isFormerProject(
     .split(/[\\/]/)
     .map(projectOfFolder)
     .includes(cluster.place.project);
-  // A second checkout may have a project of its own, unless that overrides the program's.
-  const isSuccessor =
-    checkouts.isGone(checkout.folder) || findIgnoredProject(project, checkouts) !== undefined;
+  // A second checkout may have a project of its own, unless a written name overrides the program's.
+  const isOverridden =
+    !isNamedByFolder(project) && findIgnoredProject(project, checkouts) !== undefined;
+  const isSuccessor = (checkouts.isGone(checkout.folder) && !isConfirmed(project)) || isOverridden;
   return wasNamedByFolder && isSuccessor && checkouts.nameIfOther(checkout) === undefined;
 }
 
-/** Returns the refusal for a cluster whose data is in the project `former`. */
-export function refuseOtherName(
-  { name, files, built: { view } }: Project,
-  former: string,
-): Refusal {
-  const inIncluder = `\`name: ${former}\` at the top of ${view.includer}`;
-  const inProgram = `\`project "${former}"\` in \`target compose\``;
-  const edits = [
-    ...(view.includer === undefined ? [] : [inIncluder]),
-    ...(overriddenProjectName(view) === former ? [] : [inProgram]),
-  ];
-  // The variable overrules both files. `files` has those of the shell in `.env` too.
-  const isOverruled = isSetIn(files.loaded[".env"]?.text, "COMPOSE_PROJECT_NAME");
-  const starter = view.includer ?? "the program";
+/** Returns the refusal for a cluster whose data is in the project `former`, or that may be a further checkout. */
+export function refuseOtherName(project: Project, former: string, mayBeNew = false): Refusal {
+  const { name, built } = project;
+  const starter = built.view.includer ?? "the program";
+  const ofNewCheckout = `If this checkout is a new one that starts empty, set COMPOSE_PROJECT_NAME to ${name}.`;
   return {
     code: "other-project",
     reason: `the data is in the project ${former}, and ${starter} would start the project ${name} without it`,
     remedy: [
-      isOverruled
-        ? `Set COMPOSE_PROJECT_NAME to ${former}, in your shell and in .env.`
-        : `Write ${edits.join(", and ")}.`,
+      ...adviseOnName(project, former),
+      ...(mayBeNew && isNamedByFolder(project) ? [ofNewCheckout] : []),
     ],
   };
+}
+
+function adviseOnName(project: Project, former: string): readonly string[] {
+  const { view } = project.built;
+  if (isNamedByVariable(project))
+    return [`Set COMPOSE_PROJECT_NAME to ${former}, in your shell and in .env.`];
+
+  const inProgram = `\`project "${former}"\` in \`target compose\``;
+  if (view.includer === undefined) return [`Write ${inProgram}.`];
+
+  const rest = overriddenProjectName(view) === former ? "" : `, and ${inProgram}`;
+  return [
+    `To use that data in this checkout, add COMPOSE_PROJECT_NAME=${former} to ${envFileOf(view.includer)}.`,
+    `Write \`name: ${former}\` at the top of ${view.includer}${rest} only if all checkouts use that name.`,
+    nameCaveat,
+  ];
 }

@@ -2,19 +2,21 @@
 
 import {
   nameSecretVariables,
-  required,
   type SecretVariables,
   secretFileSource,
 } from "../../../../targets/compose/text.ts";
 import { type Host, HostError } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
-import { isSetIn, valueIn, withValue } from "../../../compiler/project/env-files.ts";
-import { patternOf, withPatterns } from "../../../compiler/project/gitignore.ts";
+import { envFileOf, isSetIn, valueIn, withValue } from "../../../compiler/project/env-files.ts";
+import { patternOf, untrackingCaveat, withPatterns } from "../../../compiler/project/gitignore.ts";
 import { exposureOf } from "../../../review/guard/secret-files.ts";
+import { contentOf } from "../../../review/repository/files/sources.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Refusal } from "../codes/index.ts";
 import type { Project } from "../compose/project.ts";
+import type { Step } from "../steps/step.ts";
+import { printReset } from "./reset.ts";
 import {
   type Lookup,
   listGeneratedKeys,
@@ -29,13 +31,13 @@ export class EnvFile implements SecretStore {
   readonly #host: Host;
   readonly #path: string;
   readonly #variables: SecretVariables;
-  /** The text of `.env`, followed by the variables of the shell and of an including project. */
+  /** The text of each `.env`, followed by the variables of the shell and the recovered ones. */
   #text: string;
 
   constructor(project: Project, host: Host) {
     this.#project = project;
     this.#host = host;
-    this.#path = host.paths.join(project.built.folder, ".env");
+    this.#path = envFileOf(project.main.path, project.built.view.includer);
     this.#variables = nameSecretVariables(project.built.resolved.deployment);
     this.#text = project.files.loaded[".env"]?.text ?? "";
     this.recovery = `Copy ${this.#path} from the checkout that installed the cluster.`;
@@ -53,24 +55,46 @@ export class EnvFile implements SecretStore {
     if (exposureOf(this.#host, this.#path) !== "tracked") return undefined;
     return {
       code: "tracked-secrets",
-      reason: `Git tracks ${this.#path}, so the generated passwords would be committed`,
+      reason: `Git tracks ${this.#path}, so the passwords would be committed`,
       remedy: [
         "Take the file out of Git. It stays on this disk:",
         `  git rm --cached ${pathWord(this.#path)}`,
+        untrackingCaveat,
       ],
     };
   }
 
   async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
+    this.#write(
+      Object.entries(values).map(([key, value]) => [this.#nameOf({ secret, key }), value]),
+    );
+  }
+
+  planRecovery(): Step | undefined {
+    const values = Object.entries(this.#project.recovered ?? {});
+    if (values.length === 0) return undefined;
+
+    const description = `copy ${listed(values.map(([name]) => name))} from the containers into ${this.#path}`;
+    return { action: "secret", description, run: async () => this.#write(values) };
+  }
+
+  printReset(keys: readonly SecretKey[], hasRoot: boolean): readonly string[] {
+    return printReset(
+      this.#project,
+      keys.map((key) => this.#nameOf(key)),
+      hasRoot,
+    );
+  }
+
+  #write(values: readonly (readonly [name: string, value: string])[]): void {
     const host = this.#host;
     const file = host.realPath(this.#path) ?? this.#path;
 
     let text = readOrEmpty(host, file);
-    for (const [key, value] of Object.entries(values)) {
-      const name = this.#nameOf({ secret, key });
+    for (const [name, value] of values) {
       if (readValue(text, name).value !== undefined)
         throw new Failure(`${this.#path} already has a value for ${name}`, [
-          "Run this command again. If your shell or another .env sets the variable to nothing, remove that first.",
+          "Run this command again. If your shell sets the variable to nothing, remove that first.",
         ]);
       text = withValue(text, name, value);
       this.#text = withValue(this.#text, name, value);
@@ -84,22 +108,24 @@ export class EnvFile implements SecretStore {
     const name = this.#nameOf(key);
     if (this.#host.variable(name)) return `printenv ${name}`;
 
-    const files = (this.#project.files.envFiles ?? [this.#path]).map((file) => pathWord(file));
-    const own = this.#project.built.read(".env")?.text.split("\n");
-    const isUnquoted = own?.includes(`${name}=${this.#readVariable(key).value}`);
+    const isInOwners = isSetIn(contentOf(this.#host, this.#path), name);
+    const path = isInOwners ? this.#path : envFileOf(this.#project.main.path);
+    const isUnquoted = contentOf(this.#host, path)
+      ?.split("\n")
+      .includes(`${name}=${this.#readVariable(key).value}`);
     return isUnquoted
-      ? `sed -n 's/^${name}=//p' ${pathWord(this.#path)}`
-      : `grep ${name} ${files.join(" ")}`;
+      ? `sed -n 's/^${name}=//p' ${pathWord(path)}`
+      : `grep ${name} ${pathWord(path)}`;
   }
 
-  /** Returns the Compose file with a word for each value that is not generated yet, so that Compose can plan. */
-  withPlaceholders(composeFile: string): string {
-    return listGeneratedKeys(this.#project.built.resolved.deployment)
-      .filter((key) => this.#readVariable(key).value === undefined)
-      .reduce(
-        (text, key) => text.replaceAll(required(this.#nameOf(key)), "not-generated-yet"),
-        composeFile,
-      );
+  /** Returns the variables that `.env` will get, so that Compose can plan. A word stands for each generated one. */
+  listPending(): Readonly<Record<string, string>> {
+    const { built, recovered } = this.#project;
+    const placeholders = listGeneratedKeys(built.resolved.deployment)
+      .map((key) => this.#nameOf(key))
+      .filter((name) => !isSetIn(this.#text, name))
+      .map((name) => [name, "not-generated-yet"]);
+    return { ...Object.fromEntries(placeholders), ...recovered };
   }
 
   #nameOf({ secret, key }: SecretKey): string {

@@ -11,13 +11,14 @@ import { isSameSource, storePasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
 import { includesKey, listGeneratedKeys, type SecretKey, secretKeyOf } from "./store.ts";
 
-/** Returns a step for each secret with `missing` keys, or why they must not be generated. */
+/** Returns a step for each secret with `missing` keys, and one for recovered values, or why there is none. */
 export function planGeneration(
   session: Session,
   history: History,
   missing: readonly SecretKey[],
 ): Pick<Installed, "steps" | "refusals"> {
-  if (missing.length === 0) return { steps: [], refusals: [] };
+  const recovery = session.installer.secrets.planRecovery?.();
+  if (missing.length === 0 && recovery === undefined) return { steps: [], refusals: [] };
 
   const refusal =
     refuseLost(session, history, missing) ??
@@ -25,10 +26,8 @@ export function planGeneration(
     refuseInProcedure(session, missing);
   if (refusal) return { steps: [], refusals: [refusal] };
 
-  return {
-    steps: groupKeys(missing).map(([secret, keys]) => generationStep(session, secret, keys)),
-    refusals: [],
-  };
+  const steps = groupKeys(missing).map(([secret, keys]) => generationStep(session, secret, keys));
+  return { steps: recovery ? [recovery, ...steps] : steps, refusals: [] };
 }
 
 function groupKeys(keys: readonly SecretKey[]): readonly (readonly [string, readonly string[]])[] {
@@ -60,13 +59,21 @@ function refuseLost(
   });
   if (lost.length === 0) return undefined;
 
+  const { secrets } = session.installer;
+  // No password may go into a file that Git tracks.
+  const commands = secrets.refuseAddition?.()
+    ? undefined
+    : secrets.printReset?.(missing, includesKey(missing, root));
+  const reset = commands
+    ? [
+        "If the values are lost, set new ones. Rows and other users stay:",
+        ...commands.map((command) => `  ${command}`),
+      ]
+    : ["If the values are lost, `milvusc explain passwords` shows how to reset them."];
   return {
     code: "lost-secret",
     reason: `the cluster already uses a secret that is missing here (${describeKeys(session, lost)})`,
-    remedy: [
-      session.installer.secrets.recovery,
-      "If the values are lost, `milvusc explain passwords` shows how to reset them.",
-    ],
+    remedy: [secrets.recovery, ...reset],
   };
 }
 
@@ -77,6 +84,14 @@ export function isRunByScript({ request: { procedure } }: Session): boolean {
 
 function refuseInProcedure(session: Session, missing: readonly SecretKey[]): Refusal | undefined {
   if (!isRunByScript(session)) return undefined;
+  if (missing.length === 0)
+    return {
+      code: "lost-secret",
+      reason: `${session.request.procedure} needs passwords that only the containers have`,
+      remedy: [
+        "First run `milvusc apply` with the program that ran last. It copies them into .env.",
+      ],
+    };
   return {
     code: "missing-secret",
     reason: `${session.request.procedure} does not generate secrets (${describeKeys(session, missing)})`,

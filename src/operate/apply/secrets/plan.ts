@@ -37,7 +37,10 @@ export async function planWithSecrets(
   const { deployment } = built.resolved;
   const plan = await planOf(built, read);
   const hasSecrets =
-    deployment.secrets.length > 0 || deployment.authorization || request.setsRootPassword;
+    deployment.secrets.length > 0 ||
+    deployment.authorization ||
+    request.setsRootPassword ||
+    installer.secrets.planRecovery?.();
   if (!hasSecrets || plan.history === undefined) return { installed: read, plan };
 
   const lookUp = await installer.secrets.read();

@@ -129,7 +129,18 @@ async function planRequested(
   for (const present of former)
     if ((await connectAs(session, `root:${present}`)).kind !== "login")
       return { isSettled: true, step };
-  return { isSettled: true, refusal: unknownPassword };
+  return { isSettled: true, refusal: refuseUnknownPassword(session) };
+}
+
+function refuseUnknownPassword({ installer }: Session): Refusal {
+  const commands = installer.secrets.printReset?.([], true);
+  if (commands === undefined) return unknownPassword;
+
+  const reset = [
+    "If that password is lost, reset it. Rows and other users stay:",
+    ...commands.map((command) => `  ${command}`),
+  ];
+  return { ...unknownPassword, remedy: [unknownPassword.remedy[0], ...reset] };
 }
 
 async function isAccepted(session: Session, { value }: Stored): Promise<boolean> {

@@ -2,6 +2,7 @@
 
 import type { Deployment, Template } from "../../../compiler/model/schema.ts";
 import type { Refusal } from "../codes/index.ts";
+import type { Step } from "../steps/step.ts";
 
 export interface SecretKey {
   readonly secret: string;
@@ -32,6 +33,10 @@ export interface SecretStore {
   printReading(key: SecretKey): string;
   /** A sentence on where a lost value may still be. */
   readonly recovery: string;
+  /** Returns the step that stores the lost values that the cluster still has. `read` already returns them. */
+  planRecovery?(): Step | undefined;
+  /** Returns the commands that replace these lost values. With `hasRoot`, Milvus forgets the password of root. */
+  printReset?(keys: readonly SecretKey[], hasRoot: boolean): readonly string[];
   /** The password that `apply` has set last, on a platform whose containers do not get a changed secret. */
   readonly lastPassword?: {
     read(): Promise<string | undefined>;

@@ -87,6 +87,8 @@ async function listAll(session: Session): Promise<readonly Inspected[] | undefin
 }
 
 export interface Wanted {
+  /** The project of an including file, which overrules `project`. */
+  readonly ownerProject?: string | undefined;
   /** The project of `--project`, or the name of a container outside any project. */
   readonly named: string | undefined;
   /** The project that the files name. */
@@ -122,11 +124,12 @@ export function hasLostFiles(raw: Inspected, machine: Machine): boolean {
 
 export function pick(
   { all = [], session: { machine } }: Survey,
-  { named, project, folder, isSameCluster }: Wanted,
+  { named, project: written, ownerProject, folder, isSameCluster }: Wanted,
 ): Picked {
   const inPlace = (place: string): readonly Inspected[] =>
     all.filter((one) => projectOrContainerName(one) === place);
   if (named !== undefined) return { place: named, own: inPlace(named) };
+  const project = ownerProject ?? written;
   const real = (path: string): string => hostPath(machine.realPath(path));
   const folderOf = (raw: Inspected): string | undefined => labelOf(raw, "project.working_dir");
   const isHere = (raw: Inspected): boolean => {
@@ -146,6 +149,15 @@ export function pick(
   const other = all.find((one) => isHere(one) && isMilvus(one));
   if (other !== undefined)
     return { place: projectOrContainerName(other), own: inPlace(projectOrContainerName(other)) };
+  // The including project may have had the written name, before its folder was renamed or with `-p`.
+  const former = written === undefined || namesakes.some(isMilvus) ? [] : inPlace(written);
+  const isAbove = (raw: Inspected): boolean =>
+    isWithin(real(folder), real(folderOf(raw) ?? folder));
+  if (
+    project !== written &&
+    former.some((raw) => isMilvus(raw) && (isAbove(raw) || hasLostFiles(raw, machine)))
+  )
+    return { place: written, own: former };
   // If their files are gone or on another machine, the deployment has moved here.
   const isForeign =
     namesakes.some((one) => !hasLostFiles(one, machine)) && !namesakes.some(isSameCluster);

@@ -19,8 +19,7 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
       `#      target compose { project ${project}; network default { members ${member} } }`,
       "# 2. Build into a subfolder. If the program has `out`, let it name that folder:",
       `#      ${buildCommand(rebuild.files, { ...rebuild.options, out: [folderIn(rebuild, "milvus/")] })}`,
-      `# 3. Write these lines at the top of ${file}:`,
-      `#      name: ${project}`,
+      `# 3. Write this line at the top of ${file}:`,
       "#      include: [milvus/compose.yaml]",
     ],
   };

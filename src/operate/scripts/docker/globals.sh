@@ -2,6 +2,7 @@
 # The cluster, which the job describes. It also defines `old` and `new`, which run Compose with these files.
 own_services=''         # the only services that the script may stop or delete
 own_names=''            # SERVICE=COMPONENT for each `service-name`
+profiles=''             # those that turn these services on, with commas between them
 milvus='' data_check='' # the service to which clients connect, and that of the data check
 edited=''               # a message, if compose.yaml was edited by hand
 advise=''               # the function that says how to go on after a failure

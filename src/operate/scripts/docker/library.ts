@@ -3,6 +3,7 @@
  * have the library for Kubernetes, so no function here may have the name of one there.
  */
 
+import includer from "../../../compiler/emit/scripts/docker/includer.sh?raw";
 import lock from "../../../compiler/emit/scripts/docker/lock.sh?raw";
 import lockGlobals from "../../../compiler/emit/scripts/docker/lock-globals.sh?raw";
 import record from "../../../compiler/emit/scripts/docker/record.sh?raw";
@@ -23,7 +24,7 @@ import volumes from "./volumes.sh?raw";
 
 export function composeLibrary(): Library {
   const jobs = [move, members, switchover, upgradeSteps, upgrade];
-  const sources = [...jobs, source, volumes, hotfixes, project, lock];
+  const sources = [...jobs, source, volumes, hotfixes, project, includer, lock];
   return {
     name: "compose",
     scope: "each move, upgrade and switch on Compose",

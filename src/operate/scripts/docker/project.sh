@@ -6,21 +6,35 @@
 
 engine() { docker "$@"; }
 
-# Runs Compose in this folder. The variables of an application that includes compose.yaml win, as they do there.
+# Runs Compose in this folder. An application that includes compose.yaml names the project, and its variables win.
 current() (
-  parent=$PWD
-  while [ -n "$parent" ]; do
-    parent=${parent%/*}
-    [ -f "$parent/.env" ] || continue
-    case $(grep -hsv '^ *#' "$parent"/*.y*ml | tr "\"'[," ' ' | sed 's| \./| |g') in *" ${PWD#"$parent"/}/compose.yaml"*)
-      export COMPOSE_FILE=compose.yaml
-      set -- --env-file "$parent/.env" "$@"
-      [ ! -e .env ] || set -- --env-file .env "$@"
-      break ;;
-    esac
-  done
+  [ -z "$profiles" ] || export COMPOSE_PROFILES="$profiles"
+  if includer=$(find_includer "$PWD"); then
+    COMPOSE_PROJECT_NAME=$(project_of compose_of_includer "$includer") || exit
+    export COMPOSE_PROJECT_NAME COMPOSE_FILE=compose.yaml
+    for file in "${includer%/*}/.env" .env; do [ ! -e "$file" ] || set -- --env-file "$file" "$@"; done
+  fi
   docker compose "$@"
 )
+
+# compose_of_includer FILE ARGUMENT...: while our file is being replaced, Compose gets only the `name` of that project.
+compose_of_includer() (
+  cd "${1%/*}/" || exit
+  file=$(name_for_compose "$1")
+  shift
+  docker compose ${file:+--file "$file"} "$@" 2>/dev/null && exit
+
+  if [ -n "$file" ]; then
+    name=$(read_name "$file")
+  else
+    for file in compose.y*ml docker-compose.y*ml; do [ ! -e "$file" ] || break; done
+    name=$(read_name "$file" ./*compose.override.y*ml)
+  fi
+  printf '%s\nservices: {none: {image: none}}\n' "$name" | docker compose --project-directory . --file - "$@"
+)
+
+# read_name FILE...: prints the last line `name:`. A byte order mark may precede it.
+read_name() { grep -hs '^[^ #[:alnum:]]*name:' "$@" | tail -n 1; }
 
 # component_of SERVICE
 component_of() (

@@ -77,7 +77,8 @@ install_version() {
   hand_over write
   enter_step "3 of 3: start Milvus $2"
   shift 2
-  for first_service; do (cd "$MILVUSC_FOLDER" && current up -d "$first_service"); done
+  main_file=$(name_for_compose "$(find_includer "$PWD")")
+  for first_service; do (cd "$MILVUSC_FOLDER" && current ${main_file:+--file "$main_file"} up -d "$first_service"); done
   hand_over install
   finish_job
 }

@@ -118,7 +118,6 @@ function projectNameWarning({ name }: OuterApplication, now: ClusterView): reado
   if (written === undefined) return [];
   return [
     `${name} includes this cluster, so it runs in the project ${project}. Commands in its own folder would start ` +
-      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\`, ` +
-      `and \`name: ${project}\` in ${name}`,
+      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\``,
   ];
 }

@@ -36,7 +36,7 @@ export function relocatedNeighbourData(
   const statements = listed(keep.map((path) => `\`${printPath(path)}\``));
   const helpForProgram =
     `Keep the project with ${statements}. If the service already runs in the project ${to}, ` +
-    `write \`name: ${to}\` into the override file.`;
+    `write \`name: ${to}\` into the override file. That also renames the volumes of other checkouts.`;
   return before.neighbours.flatMap((old) => {
     const now = after.neighbours.find(({ name }) => name === old.name);
     return dataMountsOf(old).flatMap((mount) => {

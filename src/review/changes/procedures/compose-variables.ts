@@ -2,16 +2,26 @@
 
 import { shellWord } from "../../../base/text/shell.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { chooseProfiles } from "../../../compiler/project/profiles.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { type Commands, refuse } from "../../changes/shell.ts";
 
-/** Returns the variables that the shell functions read: the image for helper containers, and Milvus' service. */
-export function projectVariables({ workloads }: View): { helper_image: string; milvus: string } {
+/** Returns the variables that the shell functions read: the image for helpers, Milvus' service, and its profiles. */
+export function projectVariables({ workloads }: View): {
+  helper_image: string;
+  milvus: string;
+  profiles?: string;
+} {
   const roles = workloads.filter(({ product }) => product === "milvus");
   const serving =
     roles.find(({ component }) => component === "standalone" || component === "proxy") ?? roles[0];
-  return { helper_image: currentText(serving?.image), milvus: serving?.name ?? "" };
+  const profiles = chooseProfiles(workloads).join(",");
+  return {
+    helper_image: currentText(serving?.image),
+    milvus: serving?.name ?? "",
+    ...(profiles && { profiles }),
+  };
 }
 
 /** The hash in the header of compose.yaml, by which a script knows the file that it was written for. */

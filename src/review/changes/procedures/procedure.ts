@@ -83,7 +83,8 @@ function keepQueue({ product }: Store, { after }: Comparison): Step {
 
 /** What the user must do first, because the copy would be useless otherwise. Undefined if there is nothing. */
 function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined {
-  if (overriddenProjectName(before) !== undefined)
+  const overridden = overriddenProjectName(before);
+  if (overridden !== undefined && overridden !== overriddenProjectName(after))
     return inSteps(
       `${before.includer} names the project, and the commands would work on another one.`,
       [

@@ -34,3 +34,19 @@ test("COMPOSE_PROJECT_NAME in the shell starts no empty project", async () => {
   site.world.host.variable = (name) => ({ COMPOSE_PROJECT_NAME: "other" })[name];
   expect((await site.milvusc("apply")).said).toContain("Set COMPOSE_PROJECT_NAME to shop");
 });
+
+test("a second checkout gets its own project without an edit, and a renamed folder does not", async () => {
+  const site = await install("shop");
+  site.rename("clone");
+  expect((await site.milvusc("apply --dry-run")).said).toMatch(
+    /refused: .*add COMPOSE_PROJECT_NAME=shop to \.env/s,
+  );
+
+  site.world.host.writeFile(".env", "COMPOSE_PROJECT_NAME=clone\n");
+  expect(await site.milvusc("apply --dry-run")).toMatchObject({ outcome: "done" });
+
+  site.world.host.removeFile(".env");
+  site.world.host.writeFile("/home/shop/compose.yaml", "");
+  expect(await site.milvusc("apply")).toMatchObject({ outcome: "done" });
+  expect(await site.readAndWrite("own")).toMatchObject([{ rows: [] }]);
+});

@@ -8,6 +8,9 @@ const memory = "standalone { memory 4Gi }";
 const login = "authorization on { root secret root }";
 const generated = "storage minio { credentials generated secret store }";
 const forbidden = "Error from server (Forbidden):";
+const withOwnNames = program("compose", "authorization on { root generated secret root }", {
+  block: "service-name standalone milvus; service-name etcd meta",
+});
 
 export const prerequisiteExamples: readonly Example[] = [
   {
@@ -37,9 +40,31 @@ export const prerequisiteExamples: readonly Example[] = [
   },
   {
     code: "lost-secret",
-    when: "a new clone has no .env",
+    when: "a new clone has no .env, and the containers are gone",
     installed: program("compose", generated),
-    prepare: (world) => world.clone(program("compose", generated)),
+    prepare(world) {
+      world.docker.containers = [];
+      world.clone(program("compose", generated));
+    },
+  },
+  {
+    code: "lost-secret",
+    when: "the same for root's password, with own names for the services",
+    installed: withOwnNames,
+    prepare(world) {
+      world.docker.containers = [];
+      world.clone(withOwnNames);
+    },
+  },
+  {
+    code: "conflicting-secret",
+    when: "a password was copied into the application's .env, and then changed in the other",
+    program: program("compose", generated),
+    prepare({ host }) {
+      host.writeFile("compose.yaml", "name: shop\ninclude: [deploy/compose.yaml]\n");
+      host.writeFile(".env", "STORE_SECRETKEY=first-word\n");
+      host.writeFile("deploy/.env", "STORE_SECRETKEY=second-word\n");
+    },
   },
   {
     code: "tracked-secrets",

@@ -49,6 +49,7 @@ describe.each(targets)("%s", (target) => {
     expect(milvus.stored).toBe(password);
 
     milvus.stored = undefined;
+    world.docker.containers = [];
     await expectRefusal(world, "lost-secret");
   });
 
@@ -59,6 +60,7 @@ describe.each(targets)("%s", (target) => {
     await succeed(world);
 
     world.clone(program(target, generatedStore));
+    world.docker.containers = [];
     world.kubernetes.remove("Secret shop-minio");
     await expectRefusal(world, "lost-secret");
   });
@@ -149,6 +151,35 @@ test.each([
   await succeed(world);
   expect(world.read("deploy", ".env").replace(/m[\da-f]{32}/, "NEW")).toBe(after);
   expect(world.read("deploy", ".gitignore")).toBe(before === after ? "a" : "a\n/.env\n");
+});
+
+test.each([
+  [both, {}],
+  [ownRoot, { "deploy/.env": "ROOT_PASSWORD='my own $word'\n" }],
+])(
+  "a lost .env comes back from the containers, and nothing restarts: %s",
+  async (statements, files) => {
+    const { world } = create("compose", statements, files);
+    const readLines = () => world.read("deploy", ".env")?.split("\n").sort();
+    await succeed(world);
+    const lines = readLines();
+
+    world.host.removeFile("deploy/.env");
+    const plan = await succeed(world, "--dry-run", "--format=json");
+    expect(readLines()).toBeUndefined();
+
+    const { steps, changed, said } = await succeed(world);
+    expect(steps).toEqual([expect.stringContaining("from the containers into deploy/.env")]);
+    expect([readLines(), changed]).toEqual([lines, []]);
+    expect(plan.said + said).not.toMatch(/m[\da-f]{32}|my own/);
+  },
+);
+
+test("a new secret of the user's does not get the value that it is to replace", async () => {
+  const { world } = create("compose", "");
+  await succeed(world);
+  world.edit(program("compose", generatedStore.replace("generated", "")));
+  await expectRefusal(world, "missing-secret");
 });
 
 test("a Secret keeps its other keys, and a short one is refused", async () => {

@@ -3,19 +3,16 @@
 
 # Descriptor 9 locks the folder of this script. Podman would pass it on to the containers that it starts.
 engine() { "$ENGINE" "$@" 9<&-; }
-compose() (cd "$home" && $compose "$@" 9<&-)
+compose() (cd "$home" && eval "$compose"' "$@"' 9<&-)
 
-# Prints the folder in which Compose has to run: that of this script, or a parent whose Compose file includes ours.
+# Compose has to run in the folder of this script, or in a parent whose Compose file includes ours.
 find_home() {
-  found=$here parent=$here
-  while [ "$parent" != / ]; do
-    parent=$(dirname "$parent")
-    path=${found#"$parent"/}/compose.yaml
-    case $(grep -hsv '^ *#' "$parent"/compose*.y*ml "$parent"/docker-compose*.y*ml) in
-      *[\ \"\'[]"$path"* | *[\ \"\'[]./"$path"*) found=$parent ;;
-    esac
+  home=$here main_file=''
+  while [ -z "$main_file" ] && includer=$(find_includer "$home"); do
+    home=${includer%/*} main_file=$(name_for_compose "$includer")
   done
-  printf '%s\n' "$found"
+  # A file that only adds to the main one cannot be read alone.
+  if [ -n "$main_file" ] && compose -f "$main_file" config >/dev/null 2>&1; then compose="$compose -f $(shell_word "$main_file")"; fi
 }
 
 find_project() {
@@ -23,8 +20,10 @@ find_project() {
   command -v "$ENGINE" >/dev/null || abort "Found neither \`docker compose\` nor podman. PATH is $PATH."
   compose="$ENGINE compose"
   if [ "$ENGINE" = podman ] && command -v podman-compose >/dev/null; then compose=podman-compose; fi
-  if [ "$compose" = podman-compose ]; then up="$compose up -d" no_deps=''; else up="$compose up -d --wait" no_deps=--no-deps; fi
-  if [ -n "${COMPOSE_FILE:-}" ]; then home=$PWD; else home=$(find_home); fi
+  if [ "$compose" = podman-compose ]; then up='up -d' no_deps=''; else up='up -d --wait' no_deps=--no-deps; fi
+  compose=$compose${profile:+ --profile $profile}
+  if [ -n "${COMPOSE_FILE:-}" ]; then home=$PWD; else find_home; fi
+  up="$compose $up"
   config=$(compose config) || abort "Compose cannot read the project in $home."
   project=$(printf '%s\n' "$config" | sed -n 's/^name: //p' | tr -d "\"'")
   project=${COMPOSE_PROJECT_NAME:-${project:-$(basename "$home")}}

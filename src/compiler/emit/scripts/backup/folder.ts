@@ -1,6 +1,7 @@
 /** Generates backup.sh, which copies the stores of a Compose project into a folder, and restores them. */
 import retention from "../../../catalog/backup/retention.sh?raw";
 import { renderTemplate } from "../../template.ts";
+import includer from "../docker/includer.sh?raw";
 import lock from "../docker/lock.sh?raw";
 import lockGlobals from "../docker/lock-globals.sh?raw";
 import record from "../docker/record.sh?raw";
@@ -30,6 +31,8 @@ export interface FolderBackup {
   readonly stopSeconds: number;
   /** A service that runs Milvus. */
   readonly milvus: string;
+  /** A profile that turns Milvus on, if it needs one. */
+  readonly profile?: string | undefined;
   /** The release series, such as `2.6`. */
   readonly line: string;
   readonly stores: readonly Archive[];
@@ -55,7 +58,7 @@ function folderLibrary(): Library {
     deletions: [deletions, record, unlock].map(linesOf),
     functions: [
       retention.trimEnd().split(/\r?\n/),
-      ...[backUp, restore, history, engine, lock].map(linesOf),
+      ...[backUp, restore, history, engine, includer, lock].map(linesOf),
     ],
   };
 }

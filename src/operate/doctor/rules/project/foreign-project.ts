@@ -31,7 +31,7 @@ export const foreignProject = defineSystemRule({
         seen: [`${listed(namesakes.map(({ name }) => name))}: started from ${first.folder}`],
         help:
           "Give this project another name: " +
-          `${edit(system, "write `target compose { project NAME }`", "add `name: NAME`")}. ` +
+          `${edit(system, "write `target compose { project NAME }`", "add COMPOSE_PROJECT_NAME=NAME to .env")}. ` +
           `If those containers are this deployment, run \`milvusc doctor --project ${shellWord(place)}\`.`,
         params: { name: place },
       });
