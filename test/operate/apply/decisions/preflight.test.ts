@@ -200,3 +200,44 @@ test.each([
   const pod = { metadata: { annotations: { "openshift.io/scc": name } } };
   expect(describeConstraints([[pod, pod]])).toHaveLength(doubts);
 });
+
+test.each([
+  ["4", undefined, [expect.stringContaining("may not fit: they request 4 of cpu out of 4")]],
+  ["3", undefined, []],
+  ["4", workload(), []],
+])(
+  "a first start leaves room for Kubernetes' own pods: %s of 4 cores (%#)",
+  (cpu, old, warnings) => {
+    const node = {
+      kind: "Node",
+      metadata: {},
+      status: { allocatable: { memory: "8Gi", cpu: "4" } },
+    };
+    const rollouts = [planRollout(workload({ cpu }), old)];
+    expect(checkNodes({ rollouts, live: [node], forbidden: [] })).toEqual({ warnings });
+  },
+);
+
+test.each([
+  [undefined, "{}", true],
+  ["gp2", "{}", true],
+  ["gp2", '{"ebs.csi.aws.com":"i-1"}', false],
+])(
+  "on EKS, the class %s with the drivers %s lacks a driver: %s",
+  (storageClass, drivers, isLacking) => {
+    const gp2 = {
+      kind: "StorageClass",
+      metadata: { name: "gp2" },
+      provisioner: "kubernetes.io/aws-ebs",
+    };
+    const node = {
+      kind: "Node",
+      metadata: { annotations: { "csi.volume.kubernetes.io/nodeid": drivers } },
+    };
+    const { warnings } = checkStorage({
+      ...situation({}, { image: "b" }, gp2, node),
+      disks: [{ name: "data", storageClass }],
+    });
+    expect(warnings.join().includes("aws-ebs-csi-driver")).toBe(isLacking);
+  },
+);

@@ -38,6 +38,7 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): 
     })
     .filter(({ pool }) => pool.length > 0);
 
+  const isFirstStart = rollouts.every(({ live }) => live === undefined);
   return Object.entries(remedies).flatMap(([resource, remedy]) => {
     const ofPools = demands.map(({ pool }) => {
       const requests = demands
@@ -45,13 +46,43 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): 
         .flatMap(({ replicas, amounts }) =>
           Array<number>(replicas).fill(amounts.get(`requests.${resource}`) ?? 0),
         );
-      return findShortage(resource, requests, pool);
+      return { requests, pool };
     });
-    const shortage = ofPools.find(Boolean);
-    return shortage
-      ? `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or ${remedy}.`
+
+    const [shortage] = ofPools.flatMap(
+      ({ requests, pool }) => findShortage(resource, requests, pool) ?? [],
+    );
+    if (shortage)
+      return `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or ${remedy}.`;
+
+    const [rest] = ofPools.flatMap(
+      ({ requests, pool }) => findSmallRest(resource, requests, pool) ?? [],
+    );
+    return rest && isFirstStart
+      ? `The pods may not fit: ${rest}. If one stays pending, add a node, or ${remedy}.`
       : [];
   });
+}
+
+/** The requests of the control plane, DNS and the network plugin on the one node of kind, rounded up. */
+const systemRequests: Readonly<Record<string, number>> = { cpu: 1, memory: 300 * 2 ** 20 };
+
+function findSmallRest(
+  resource: string,
+  requests: readonly number[],
+  pool: readonly KubeObject[],
+): string | undefined {
+  const capacity = sum(pool.map((node) => readCapacity(node, resource)));
+  const reserve = systemRequests[resource] ?? 0;
+  if (sum(requests) === 0 || sum(requests) + reserve <= capacity + tolerance) return undefined;
+
+  const [requested, available, reserved] = [sum(requests), capacity, reserve].map((amount) =>
+    formatResource(resource, amount),
+  );
+  return (
+    `they request ${requested} of ${resource} out of ${available}, ` +
+    `and Kubernetes' own pods often request about ${reserved}`
+  );
 }
 
 /** In production, a lower limit of CPU is a warning, but a lower request is not. */

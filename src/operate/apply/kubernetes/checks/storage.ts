@@ -33,7 +33,38 @@ export function checkStorage(situation: Situation): Partial<Findings> {
       `There is no ${name ? `StorageClass ${name}` : "default StorageClass"} for ` +
       `${listed(same.map((disk) => disk.name))}. The PVCs stay pending, unless you provide their volumes. ${remedy}.`,
   );
-  return { warnings };
+
+  const isUsed = (storageClass: KubeObject): boolean =>
+    disks.some((disk) =>
+      disk.storageClass
+        ? disk.storageClass === storageClass.metadata.name
+        : isDefault(storageClass),
+    );
+  const usedOrAdvised = unserved.length > 0 ? classes : classes.filter(isUsed);
+  return { warnings: [...warnings, ...checkEbsDriver(usedOrAdvised, situation)] };
+}
+
+const ebsDriver = "ebs.csi.aws.com";
+
+/** EKS comes with the class gp2, but not with its driver. The kubelet lists a node's drivers in an annotation. */
+function checkEbsDriver(
+  classes: readonly KubeObject[],
+  { live, forbidden }: Situation,
+): readonly string[] {
+  const hasDriver = live.some(({ metadata }) =>
+    metadata.annotations?.["csi.volume.kubernetes.io/nodeid"]?.includes(ebsDriver),
+  );
+  if (hasDriver || forbidden.includes("nodes")) return [];
+
+  return classes
+    .filter((storageClass) =>
+      ["kubernetes.io/aws-ebs", ebsDriver].includes(String(fieldsOf(storageClass).provisioner)),
+    )
+    .map(
+      ({ metadata }) =>
+        `The StorageClass ${metadata.name} provides no volumes, because no node has the EBS CSI driver. ` +
+        "On EKS, install the add-on aws-ebs-csi-driver.",
+    );
 }
 
 /** Returns the disks of the operator's resource, which no object of the files shows. */
