@@ -25,6 +25,7 @@ import {
   passwordsSecretOf,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
+import { splitRegistry } from "../../src/compiler/model/registry.ts";
 import { patchesOf, valuesFile } from "./header.ts";
 import { streamingSection } from "./names.ts";
 import { withRepeatedLogin } from "./stores.ts";
@@ -125,16 +126,36 @@ function fluxFiles(
   ];
 }
 
-function helmRepository({ fullName, namespace }: Installation, url: string): Yaml {
+function helmRepository(layout: Installation, url: string): Yaml {
+  const { fullName, namespace } = layout;
+  const registry = /^oci:\/\/([^/]*)/.exec(url)?.[1];
+  const secret = registry && findPullSecret(registry, layout);
   return {
     apiVersion: "source.toolkit.fluxcd.io/v1",
     kind: "HelmRepository",
     metadata: { name: fullName, namespace },
-    spec: { type: url.startsWith("oci://") ? "oci" : undefined, interval: "1h", url },
+    spec: { type: registry && "oci", interval: "1h", url, secretRef: secret && { name: secret } },
   };
 }
 
-/** It has no remediation, because a rollback would start an older Milvus on newer data. */
+/**
+ * Returns the pull secret that must have the login for a registry. Flux rejects a Secret without that login, even for a
+ * public chart (fluxcd/source-controller, KeychainFromSecret).
+ */
+function findPullSecret(
+  registry: string,
+  { deployment, options }: Installation,
+): string | undefined {
+  const hasAllImages = deployment.components.every(
+    ({ image }) => splitRegistry(image)[0] === registry,
+  );
+  return hasAllImages && options.pullSecrets.length === 1 ? options.pullSecrets[0] : undefined;
+}
+
+/**
+ * It has no remediation. A rollback would start an older Milvus on newer data. The remedy for an installation is to
+ * uninstall, but Flux also "installs" over running objects and old PVCs, and counts a slow start as a failure.
+ */
 function helmRelease(layout: Installation, configMap: string): Yaml {
   const { name, namespace, fullName, chart } = layout;
   const neverUninstalled = noted("disabled", { after: "Pruning it would uninstall Milvus." });

@@ -179,6 +179,12 @@ function retryLines(layout: Installation): readonly string[] {
   const { name, namespace, options, context } = layout;
   if (setUpValues(layout).length === 0 || options.lastArgumentOf("parent") !== undefined) return [];
 
+  if (gitOpsOf(layout.deployment, layout.target))
+    return [
+      "Retry:  if the first installation has never started, a corrected commit is not enough.",
+      "        See `milvusc explain gitops`.",
+    ];
+
   const uninstall = printAction(["helm", "uninstall", name, "--namespace", namespace], context);
   return [
     "Retry:  if the first installation has never started, an upgrade does not set its stores up. Use `milvusc apply`,",

@@ -28,6 +28,7 @@ import { type JudgedChanges, judgeChangedFiles } from "./edits/account.ts";
 import { newExclusions, treesOfCommit, treesOfFolders } from "./edits/trees.ts";
 import { filesInMemory } from "./files/memory.ts";
 import { type Compared, compare, compareDeleted, compareNew } from "./pairs/compare.ts";
+import { matchFluxReleases } from "./pairs/flux-releases.ts";
 import { withoutChangesOfPrograms } from "./pairs/installed-output.ts";
 import {
   type MatchedVersions,
@@ -125,7 +126,7 @@ async function compareDeployments(
   const files = await matchFiles(session, old.files, now.files.filter(isOutsideSubmodules));
   const { pairs, fresh, gone } = await matchMoved(
     session,
-    mergeMatches(programs, files),
+    await matchFluxReleases(mergeMatches(programs, files)),
     async () =>
       history
         ? await unmatchedOutside(session, history.commit.top, now.folder)

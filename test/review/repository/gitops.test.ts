@@ -1,5 +1,6 @@
 /** `build`, `check` and `diff` in a repository whose output Argo CD or Flux installs. */
-import { describe, expect, test, vi } from "vitest";
+import { rmSync } from "node:fs";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import {
   application,
@@ -8,6 +9,7 @@ import {
   helmRelease,
   programWith,
 } from "../../support/gitops.ts";
+import { createRepository } from "../../support/repository.ts";
 import { expectCases, release, values } from "./support.ts";
 
 // Each test runs several commands, with Git.
@@ -259,6 +261,104 @@ test("CI stops an edit after which Argo CD would find no chart", async () => {
   });
   edit("cluster.mvs", "gitops argo-cd", "");
   expect(await review()).toContain("no longer finds the chart");
+});
+
+describe("a HelmRelease is replaced with the folder of its imported program", () => {
+  const own = values.replace("mode:", "image: {repository: milvusdb/minio}, mode:");
+  const referring = release("  valuesFrom: [{kind: ConfigMap, name: own}]\n", "{}\n");
+  const generated = (text) => ({
+    "release.yaml": referring,
+    "values.yaml": text,
+    "kustomization.yaml": `resources: [release.yaml]
+configMapGenerator: [{name: own, namespace: search, files: [values.yaml], options: {disableNameSuffixHash: true}}]`,
+  });
+  const inline = {
+    "release.yaml": release("", own),
+    "kustomization.yaml": "resources: [release.yaml]",
+  };
+  const listed = {
+    "release.yaml": referring,
+    "map.yaml": stringify({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: "own", namespace: "search" },
+      data: { "values.yaml": own },
+    }),
+    "kustomization.yaml": "resources: [release.yaml, map.yaml]",
+  };
+  const program = `cluster milvus standalone <
+  milvus 2.6.27
+  standalone { disk 50Gi }
+  storage etcd { image "milvusdb/etcd:3.5.25-r1"; disk 10Gi }
+  storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z"; disk 500Gi }
+  config { minio.bucketName milvus-bucket; minio.rootPath file }
+  target helm { out "apps/new"; namespace search; chart 5.0.19; defaults chart; gitops flux }
+>`;
+
+  test.each([
+    ["inline values", inline, "old", "new", /^0 /],
+    ["a generated ConfigMap", generated(own), "old", "new", /^0 /],
+    ["the same folder", generated(own), "new", "new", /^0 /],
+    ["a ConfigMap in another file", listed, "old", "new", /^0 /],
+    [
+      "another bucket",
+      generated(own.replace("mode:", "bucketName: b, mode:")),
+      "old",
+      "new",
+      /^1 .*\/b\/file becomes/s,
+    ],
+    ["a folder that nothing installs", inline, "old", "", /^1 .*no longer in the files/s],
+  ])("%s", async (_, files, folder, installed, result) => {
+    const { top, write, remove, commit, milvusc } = createRepository();
+    onTestFinished(() => rmSync(top, { recursive: true }));
+    for (const [name, text] of Object.entries(files)) write(`apps/${folder}/${name}`, text);
+    write("apps/kustomization.yaml", `resources: [${folder}]`);
+    commit();
+
+    for (const name of Object.keys(files)) remove(`apps/${folder}/${name}`);
+    write("apps/kustomization.yaml", `resources: [${installed}]`);
+    write("cluster.mvs", program);
+    await milvusc("build");
+    expect(await milvusc("diff", ".", "--against", "main", "--fail-on", "outage")).toMatch(result);
+  });
+});
+
+test.each([
+  ["gitops argo-cd", true],
+  ['gitops argo-cd; set etcd.initialClusterState "existing"', false],
+  ["gitops flux", false],
+  ['gitops flux; set etcd.initialClusterState "new"', true],
+])("with `%s`, a further member of etcd needs another state: %s", async (settings, isAdvised) => {
+  const { edit, milvusc } = await createProject({
+    "cluster.mvs": programWith(settings, "storage etcd(3)"),
+  });
+  edit("cluster.mvs", "etcd(3)", "etcd(5)");
+  expect((await milvusc("build")).includes("Write `set etcd.initialClusterState")).toBe(isAdvised);
+});
+
+test("the manual's correction of a first installation builds without a finding, and Flux uninstalls nothing", async () => {
+  const settings = 'gitops flux; set etcd.initialClusterState "new"; set pulsarv3.initialize true';
+  const { firstBuild, read } = await createProject({
+    "cluster.mvs": programWith(settings, "storage pulsar, etcd(3)"),
+  });
+  expect(firstBuild).not.toContain("warning");
+  expect(read("deploy/prod/values.yaml")).not.toContain("helm uninstall");
+  expect(read("deploy/prod/helm-release.yaml")).not.toContain("remediat");
+});
+
+test.each([
+  ["oci://mirror.example.com/charts", { name: "login" }],
+  ["oci://other.example.com/charts", undefined],
+  ["https://mirror.example.com/charts", undefined],
+])("Flux logs in to %s with %j", async (url, secretRef) => {
+  const { read } = await createProject({
+    "cluster.mvs": programWith(
+      `gitops flux { repository "${url}" }; pull-secret login`,
+      'registry "mirror.example.com/images"',
+    ),
+  });
+  const [repository] = parseAllDocuments(read("deploy/prod/helm-release.yaml"));
+  expect(repository.toJS().spec.secretRef).toEqual(secretRef);
 });
 
 describe("valuesFrom in a render", () => {

@@ -68,6 +68,8 @@ interface Files {
   readonly release?: Embedded | undefined;
   /** Such a release with all values that can be found. Missing if they cannot be read. */
   readonly whole?: WholeRelease | undefined;
+  /** Returns `whole`, also with the hand-written ConfigMaps of its kustomization, which an overlay could replace. */
+  readonly readWithConfigMaps?: () => Promise<WholeRelease | undefined>;
 }
 
 export interface WholeRelease extends Reading {

@@ -9,7 +9,7 @@ import { explained, YamlProblem } from "../yaml.ts";
 import { fileBeside, leadsTo, releasesIn, takesValues } from "./charts.ts";
 import type { FoundDeployment, Reading, Search, WholeRelease } from "./found.ts";
 import { isGenerated } from "./signs.ts";
-import { readValuesFrom } from "./values-from.ts";
+import { type Reach, readValuesFrom } from "./values-from.ts";
 
 /** `earlier` says what the files are by themselves. */
 export async function releasesWithin(
@@ -32,7 +32,8 @@ export async function releasesWithin(
       (hasFile || hasOutput) && release.values === undefined
         ? { state: "values-in-files", sources: [file.source], diagnostics: [] }
         : await readValues(release, file.source, search);
-    if (own) found.push({ ...own, release, whole });
+    const readWithConfigMaps = () => wholeRelease(release, search, "nearby");
+    if (own) found.push({ ...own, release, whole, readWithConfigMaps });
   }
   return found;
 }
@@ -76,11 +77,15 @@ async function readingOf(
 }
 
 /** Lays the files of values and the values in the tool's file over each other, as the tool does. */
-async function wholeRelease(release: Embedded, search: Search): Promise<WholeRelease | undefined> {
+async function wholeRelease(
+  release: Embedded,
+  search: Search,
+  reach: Reach = "certain",
+): Promise<WholeRelease | undefined> {
   const { installation, publisher, isNamed } = release;
   const { source } = release.at;
   if (publisher === "other") return undefined;
-  const referenced = installation && readValuesFrom(installation, search.load);
+  const referenced = installation && readValuesFrom(installation, search.load, reach);
   const unread: Record<string, unknown> = { ...referenced?.unread };
   if (!isNamed) unread["the rest of the release"] = installation?.version ?? "";
   const files: YamlFile[] = [...(referenced?.files ?? [])];

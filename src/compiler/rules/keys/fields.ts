@@ -99,6 +99,9 @@ function walk(placed: Placed, types: readonly string[], found: Walked): void {
   if (types.includes("any") || node.tag === "!reset") return;
   const isNested = node.items !== undefined || node.fields !== undefined;
   if (!isNested && fits(node, types, part.tool === "Compose")) return;
+  // `cpu: null` removes the chart's default.
+  if (part.tool === "the chart" && node.value === null && types.includes("quantity")) return;
+
   const type = node.fields && types.find((one) => /^[A-Z]/.test(one));
   const fields = type && part.schema.fieldsOf(type);
   const prefix = node.items ? "[]" : "{}";

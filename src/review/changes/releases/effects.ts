@@ -28,7 +28,7 @@ import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
 import { type ChartClaim, chartClaimsOf, isKeptByHelm, syncOptionsOf } from "./claims.ts";
 import { editsOfObject, type ObjectEdits } from "./edits.ts";
-import { findChangedJobs, warnAboutSwitch, withoutStepOfTool } from "./syncing.ts";
+import { findChangedJobs, warnAboutSwitch, withoutStepOfTool, withStateOfEtcd } from "./syncing.ts";
 
 /** A comparison, with the old and the new version of the tool's object: a HelmRelease or an Application. */
 interface ComparedRelease extends Comparison {
@@ -49,7 +49,9 @@ export function withGitOpsEffects(
   const [old, now] = [earlier?.object, later?.object];
   const synced = [
     ...findChangedJobs(later, comparison),
-    ...helmChanges.map((change) => withoutStepOfTool(change, comparison)),
+    ...helmChanges
+      .map((change) => withoutStepOfTool(change, comparison))
+      .map((change) => withStateOfEtcd(change, later, comparison)),
   ];
   if (old === undefined || now === undefined)
     return {

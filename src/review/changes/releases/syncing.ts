@@ -4,9 +4,10 @@ import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
 import { isArgo } from "../../../compiler/read/kubernetes/tool-object.ts";
-import { get } from "../../../compiler/read/node.ts";
+import { get, textAt } from "../../../compiler/read/node.ts";
 import { changeOf } from "../compare.ts";
 import type { Change } from "../kind.ts";
+import { addedMembers } from "../kinds/members.ts";
 import { changedJob } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
 
@@ -35,6 +36,33 @@ export function withoutStepOfTool(change: Change, { after }: Comparison): Change
   return change;
 }
 
+/** Argo CD and Kustomize always render the chart as for a first installation. */
+function isRenderedAnew({ object, node }: Installation): boolean {
+  return object ? isArgo(object) : /kustomization\.ya?ml$/.test(node.at.source.name);
+}
+
+/** Returns the change with the value that a further member of etcd needs, if the chart would render the state `new`. */
+export function withStateOfEtcd(
+  change: Change,
+  installation: Installation | undefined,
+  { after }: Comparison,
+): Change {
+  if (change.code !== addedMembers.code || change.object !== "etcd" || !after.chart) return change;
+
+  const isAlwaysFirst = installation
+    ? isRenderedAnew(installation)
+    : gitOpsToolIn(after.files) === "argo-cd";
+  const state = textAt(after.root, "etcd", "initialClusterState");
+  if (state ? state !== "new" : !isAlwaysFirst) return change;
+
+  return {
+    ...change,
+    why: "The chart is rendered with the state `new`, in which a further member does not join the old ones.",
+    help: `Set \`etcd.initialClusterState: existing\`. ${change.help}`,
+    helpForProgram: `Write \`set etcd.initialClusterState "existing"\` into \`target helm\`. ${change.help}`,
+  };
+}
+
 /** The values in the pods of Pulsar's Jobs (templates/*-cluster-initialize.yaml of pulsar 2.7.8 and 3.3.0). */
 const jobInputs = [
   ["pulsar_metadata"],
@@ -46,17 +74,13 @@ const jobInputs = [
   ["extraInitCommand"],
 ];
 
-/** Argo CD and Kustomize always render the chart as for a first installation, with the Jobs that set Pulsar up. */
+/** Returns a change if Pulsar's Jobs, which only a first installation has, would be applied with other pods. */
 export function findChangedJobs(
   installation: Installation | undefined,
   { before, after, isOtherInstallation }: Comparison,
 ): readonly Change[] {
   if (installation === undefined || isOtherInstallation) return [];
-  const { object, node } = installation;
-  const isRenderedAnew = object
-    ? isArgo(object)
-    : /kustomization\.ya?ml$/.test(node.at.source.name);
-  if (!isRenderedAnew) return [];
+  if (!isRenderedAnew(installation)) return [];
 
   const edited = after.workloads
     .filter(
@@ -71,7 +95,7 @@ export function findChangedJobs(
     changeOf(changedJob, {
       object: "Jobs bookie-init and pulsar-init",
       message: `cannot change, but ${edited.join(".")} does`,
-      at: node.at,
+      at: installation.node.at,
       causes: [],
     }),
   ];

@@ -3,6 +3,7 @@
 import ignore from "ignore";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { spanOf } from "../../../base/text/source.ts";
+import { chartRepository } from "../../../compiler/catalog/charts/index.ts";
 import { leavesIn } from "../../../compiler/read/leaves.ts";
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { keyWeight } from "../../changes/harmless.ts";
@@ -169,7 +170,9 @@ function targetInputs(subject: Subject, file: string): readonly Input[] {
       .map((leaf) => ({
         ...leaf,
         value: leaf.value.replace("//milvus-io.", "//zilliztech.").replace(/[./]$/, ""),
-      }));
+      }))
+      // The comparison assumes the official chart, so a release may get its own copy of a shared HelmRepository.
+      .filter(({ value }) => `${value}/` !== chartRepository);
     return leaves.length > 0
       ? { id: `${kind} ${name}`, files: [file], entries: entriesOf(leaves, () => "unknown") }
       : [];

@@ -16,7 +16,7 @@ import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
-import { placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
+import { placeAtFluxFolder, placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
 
 type Program = readonly Resolved[];
 
@@ -79,7 +79,9 @@ async function withBaseFolders(
   }
   // Between files and a program, `placeInOwnFolders` returns a string (the reason) if both use the same folder.
   if ("prefix" in before) {
-    const clusterOutputs = placeAtInstalledOutput(session, before, after as Program);
+    const clusterOutputs =
+      placeAtInstalledOutput(session, before, after as Program) ??
+      placeAtFluxFolder(session, before, after as Program);
     if (clusterOutputs) return { before, after, clusterOutputs };
 
     const separateFolders = await placeInOwnFolders(

@@ -6,9 +6,11 @@
 import type { Files } from "../../../base/host/host.ts";
 import type { Load } from "../../../base/text/source.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
+import { gitOpsOf } from "../../../compiler/model/gitops.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { outOf } from "../../../compiler/model/target-settings.ts";
+import { namespaceOf, outOf, releaseOf } from "../../../compiler/model/target-settings.ts";
 import { joinEnvFiles, readEnvFiles } from "../../../compiler/project/env-files.ts";
+import { kindOf } from "../../../compiler/read/kubernetes/tool-object.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";
 import { type Snapshot, sideOf, type YamlFolder } from "../../changes/files/snapshot.ts";
@@ -94,6 +96,38 @@ export function placeAtInstalledOutput(
 
   const baseFolder = folderWith(now.host, disk.paths.dirname(values.name), [], root, {});
   return [{ resolved, target: stamp.target, baseFolder }];
+}
+
+/** Returns where the program's files are, if they replace the HelmRelease of `files`. */
+export function placeAtFluxFolder(
+  session: Session,
+  files: YamlFolder,
+  program: readonly Resolved[],
+): readonly OutputPlacement[] | undefined {
+  const resolved = findFluxSuccessor(files, program);
+  const [out] = resolved ? outsOf({ ...session, targets: ["helm"] }, [resolved]) : [];
+  if (out === undefined) return undefined;
+
+  const baseFolder = folderWith(session.now.host, out.folder, [], session.root, {});
+  return [{ resolved: out.resolved, target: out.target, baseFolder }];
+}
+
+/** Returns the program's only cluster with the release and the namespace of a hand-written HelmRelease. */
+export function findFluxSuccessor(
+  { found }: YamlFolder,
+  program: readonly Resolved[],
+): Resolved | undefined {
+  const object = found?.release?.installation?.object;
+  const place = found?.whole?.given.place;
+  if (object === undefined || kindOf(object) !== "HelmRelease") return undefined;
+
+  const [successor, namesake] = program.filter(
+    ({ deployment }) =>
+      gitOpsOf(deployment, "helm")?.tool === "flux" &&
+      releaseOf(deployment) === place?.release &&
+      namespaceOf(deployment, "helm") === place.namespace,
+  );
+  return namesake ? undefined : successor;
 }
 
 interface OutFolder {
