@@ -16,7 +16,12 @@ const tools = [
     minimumVersions.docker,
     "`compose`. Older releases keep current images from starting threads",
   ],
-  ["Docker Compose", minimumVersions.compose, "`compose`, whose file has `configs` with `content`"],
+  [
+    "Docker Compose",
+    minimumVersions.compose,
+    "`compose`. Avoid 2.29.0, which interpolates an included file twice, " +
+      "and 2.32.0 and 2.32.1, which drop `depends_on` beside `extends`",
+  ],
   [
     "podman-compose",
     minimumVersions.podmanCompose,
@@ -25,6 +30,11 @@ const tools = [
   ["Podman", minimumVersions.podman, "only `host.docker.internal`"],
   ["Kubernetes", `1.${oldestMinor}`, "`k8s`, whose pods use `preStop: sleep`"],
   ["Helm", minimumVersions.helm, "`helm`"],
+  [
+    "Flux's helm-controller",
+    minimumVersions.helmController,
+    "only `gitops flux` with the Woodpecker service, whose HelmRelease may have `serverSideApply`",
+  ],
   [
     "Milvus operator",
     minimumVersions.operator,

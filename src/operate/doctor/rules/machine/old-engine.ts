@@ -5,6 +5,8 @@ import { loggedByUnready } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { isServing } from "../../system.ts";
 
+const firstInlineConfigs = "2.23.1";
+
 function isBefore(version: string | undefined, least: string): boolean {
   const [plain] = /\d+\.\d+\.\d+/.exec(version ?? "") ?? [];
   return plain !== undefined && compareVersions(plain, least) < 0;
@@ -54,7 +56,7 @@ export const oldEngine = defineSystemRule({
     // podman-compose has versions of its own, from 1.0.
     if (
       inline &&
-      isBefore(composeVersion, minimumVersions.compose) &&
+      isBefore(composeVersion, firstInlineConfigs) &&
       (tool === "docker" || !isBefore(composeVersion, "2.0.0"))
     )
       report("old", {
