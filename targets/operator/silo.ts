@@ -1,21 +1,38 @@
-/**
- * Newer operators install a new object store with Silo's chart, and keep the chart of an existing one. That chart runs
- * `silo server`, which MinIO's image lacks. Silo's image runs in both charts. Sources: pgsty/silo helm/silo/templates,
- * zilliztech/milvus-operator test/operator-upgrade.yaml, and the README of openeverest/provider-milvus for the version.
- */
+/** Fits the object store to both charts with which the operator may install it: MinIO's, and Silo's. */
+import {
+  firstSiloOperator,
+  isSiloImage,
+  siloStrategy,
+} from "../../src/compiler/catalog/charts/silo.ts";
+import type { Yaml } from "../../src/compiler/emit/artifact.ts";
+import { globalValues } from "../../src/compiler/emit/charts/images.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import { stopBeforeStart } from "../../src/compiler/emit/charts/stores.ts";
+import type { Component } from "../../src/compiler/model/schema.ts";
 
-export const firstSiloOperator = "1.3.11";
+/**
+ * Returns the values that only the operator's object store gets. In `global`, MinIO's chart takes the names of pull
+ * secrets, and Silo's takes objects. Both read `imagePullSecrets` alike, but indent a second item wrongly.
+ */
+export function objectStoreValues({ image, count }: Component, layout: Installation): Yaml {
+  const global = globalValues(layout);
+  if (!isSiloImage(image)) return { global };
 
-/** Returns whether an image can run `silo server`. A mirror keeps the last part of the name. */
-export function isSiloImage(image: string): boolean {
-  return /silo[^/]*$/.test(image);
+  const imagePullSecrets = layout.options.pullSecrets.map((name) => ({ name }));
+  return {
+    ...(imagePullSecrets.length === 1 ? { imagePullSecrets } : { global }),
+    [siloStrategy]: count > 1 ? undefined : stopBeforeStart,
+  };
 }
 
 /** Returns the warning for the header and for the end of a build, which cannot know the operator's version. */
 export function warnOfSilo(layout: Installation): readonly string[] {
-  if (slotsOf(layout, "objects").every(({ component }) => isSiloImage(component.image))) return [];
-  return [
-    `Warning: from ${firstSiloOperator}, a new object store needs Silo's image: see \`milvusc explain operator\`.`,
-  ];
+  const warning = `Warning: from ${firstSiloOperator}, a new object store`;
+  return slotsOf(layout, "objects").flatMap(({ component }) => {
+    if (!isSiloImage(component.image))
+      return `${warning} needs Silo's image: see \`milvusc explain operator\`.`;
+    return layout.options.pullSecrets.length > 1
+      ? `${warning} takes only one \`pull-secret\`.`
+      : [];
+  });
 }

@@ -179,7 +179,7 @@ function patch(view: View, spec: object): string {
 
 /**
  * The object store is only stopped. These commands cannot tell whether Helm would keep its PVC, or whether the operator
- * could install it again: see targets/operator/silo.ts.
+ * could install it again: see src/compiler/catalog/charts/silo.ts.
  */
 function tieStoresToResource(view: View): string {
   const stores = entriesAt(view.root, "spec", "dependencies")

@@ -10,7 +10,7 @@ import { roleNames } from "../../compiler/catalog/products.ts";
 import { lineName, lineNamed, stableVersion } from "../../compiler/catalog/version.ts";
 import { type Resolution, resolve } from "../../compiler/compile.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
-import { flagAt } from "../../compiler/read/node.ts";
+import { flagAt, get } from "../../compiler/read/node.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import type { Given, View, Workload } from "../../compiler/read/view.ts";
 import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
@@ -156,7 +156,8 @@ function roleParts({ view, isAdoption }: Draft): Part[] {
   return [...groupBy(all, ({ component }) => component)].map(([role, workloads]) => {
     const count = workloads.reduce((sum, one) => sum + one.count, 0);
     const at = workloads[0]?.countAt ?? workloads[0]?.at;
-    const isScaled = isAdoption && flagAt(workloads[0]?.node, "hpa", "enabled");
+    const hpa = get(workloads[0]?.node, "hpa");
+    const isScaled = isAdoption && (view.chart ? flagAt(hpa, "enabled") : hpa !== undefined);
     return { head: statement(count > 1 && !isScaled ? `${role} x${count}` : role, at), workloads };
   });
 }

@@ -235,6 +235,10 @@ export class Kubernetes {
       return "";
     }
     if (verb === "create" || verb === "replace") return this.#write(JSON.parse(input), verb);
+    if (verb === "annotate" && first.startsWith("secret/")) {
+      const annotations = Object.fromEntries([rest[0].split("=")]);
+      return this.patch(`Secret ${first.split("/")[1]}`, { metadata: { annotations } });
+    }
     if (verb === "patch" && first === "--local")
       return stringify(merge(parse(read(after("-f"))), parse(read(after("--patch-file")))));
     if (verb === "patch" && first.startsWith("persistentvolumeclaim/")) {

@@ -87,7 +87,7 @@ const dependencies = [
 ] as const;
 
 /** The chart whose subcharts and defaults the operator bundles. */
-const operatorChart = "5.0.19";
+export const operatorChart = "5.0.19";
 
 /** The dependencies, with our values laid over the Milvus chart's as in the operator's `defaultValuesByDependency`. */
 export function renderDependencies([resource = "", beside = ""]: readonly string[], helm: Helm) {

@@ -280,3 +280,21 @@ test("each map in a list of Helmfile is checked", async () => {
     "unknown-chart-key replicaz",
   ]);
 });
+
+const claimTemplate = (enabled) =>
+  `volumeMounts: [{ name: cache, mountPath: /cache }], statefulSet: { enabled: ${enabled}, volumeClaimTemplates: [{ metadata: { name: cache } }] }`;
+
+test.each([
+  [`queryNode: { ${claimTemplate(true)} }`, []],
+  [`queryNode: { ${claimTemplate(false)} }`, ["missing-value"]],
+  [`queryNode: { ${claimTemplate(true).replace("cache", "other")} }`, ["missing-value"]],
+  ["rollingUpdate: { maxSurge: 1 }, mixCoord: { toolResources: { limits: { cpu: 1 } } }", []],
+  ["proxy: { hpa: { maxReplicas: 3 }, serviceIPFamilyPolicy: PreferDualStack }", []],
+  ["proxy: { hpa: { minReplicas: 2 } }", ["invalid-field"]],
+])("the newer fields of the operator: %s", async (fields, codes) => {
+  const text = `apiVersion: milvus.io/v1beta1
+kind: Milvus
+metadata: { name: shop }
+spec: { mode: cluster, components: { image: "milvusdb/milvus:v2.6.27", ${fields} } }`;
+  expect((await check([{ name: "milvus.yaml", text }])).map(({ code }) => code)).toEqual(codes);
+});

@@ -271,3 +271,18 @@ test.each([
   const { spec } = resourceOf(only(`cluster a ${mode} < milvus 2.6.27; ${body} >`));
   expect(spec.config.common?.gracefulStopTimeout).toBe(seconds);
 });
+
+test("Silo's image gets values that both charts read", () => {
+  const { spec } = resourceOf(
+    only(
+      'cluster a standalone < storage minio { image "pgsty/silo:1" }; target operator { pull-secret login } >',
+    ),
+  );
+  const { values } = spec.dependencies.storage.inCluster;
+  expect(values.global).toBeUndefined();
+  expect(values).toMatchObject({
+    imagePullSecrets: [{ name: "login" }],
+    DeploymentUpdate: { maxSurge: 0, maxUnavailable: 1 },
+    deploymentUpdate: { maxSurge: 0, maxUnavailable: 1 },
+  });
+});

@@ -109,7 +109,7 @@ function flags({ command = [] }: Component, names: readonly string[]): Variable[
  * By default, a second pod starts first, and on another node waits for the disk for ever. `type: Recreate` would be
  * rejected where server-side apply has taken the Deployment over, because its old `rollingUpdate` stays.
  */
-const stopBeforeStart = { maxSurge: 0, maxUnavailable: 1 };
+export const stopBeforeStart = { maxSurge: 0, maxUnavailable: 1 };
 
 function minio(store: Store, layout: Installation): Values {
   const { component } = store;

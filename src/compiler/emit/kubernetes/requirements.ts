@@ -2,13 +2,16 @@
 
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
+import { siloKeys } from "../../catalog/charts/silo.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import { passwordsOf } from "../../model/own-values.ts";
+import { loginIn } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { releaseOf } from "../../model/target-settings.ts";
 import { printRandomValues } from "../random-values.ts";
 import type { InstallStep } from "../steps.ts";
 import { type Layout, printKubectl } from "./layout.ts";
+import { onlySecret } from "./text.ts";
 
 export interface RequiredObject {
   /** Such as `Secret root`. */
@@ -58,7 +61,9 @@ export function listRequiredObjects(layout: Layout): readonly RequiredObject[] {
   const isApplied = gitOpsOf(deployment, layout.target) === undefined;
   return [
     ...options.pullSecrets.map((name) => describePullSecret(name, create)),
-    ...deployment.secrets.map((secret) => describeSecret(secret, create, isApplied)),
+    ...deployment.secrets.map((secret) =>
+      describeSecret(secret, create, isApplied, listCopiedKeys(secret.name, layout)),
+    ),
     ...describeMountedObjects(deployment.components, create),
   ];
 }
@@ -89,14 +94,29 @@ function describePullSecret(name: string, create: string): RequiredObject {
   };
 }
 
+type CopiedKeys = readonly (typeof siloKeys)[number][];
+
+/** The operator's object store has MinIO's chart or Silo's, so its Secret gets the keys of both. */
+function listCopiedKeys(secret: string, { deployment, target }: Layout): CopiedKeys {
+  const readsSecret = (store: Component): boolean =>
+    store.product === "minio" &&
+    onlySecret(loginIn(store, store.login)?.password.value ?? "")?.secret === secret;
+  return target === "operator" && deployment.components.some(readsSecret) ? siloKeys : [];
+}
+
 /** Passwords are read from the terminal, because arguments would be saved in the shell history. */
 function describeSecret(
   { name, purpose, keys }: Deployment["secrets"][number],
   create: string,
   isApplied: boolean,
+  copies: CopiedKeys,
 ): RequiredObject {
   const title = `Secret ${name}`;
   const command = `${create} secret generic ${name}`;
+  const renamings = copies.map(({ key, original }) => `s/^${original}=/${key}=/p`);
+  const copying = copies.length === 0 ? "" : `sed -n 'p; ${renamings.join("; ")}' | `;
+  const fromInput = `${copying}${command} --from-env-file=/dev/stdin`;
+
   if (keys.every(({ isGenerated }) => isGenerated)) {
     const values = printRandomValues(keys.map(({ key }) => key));
     return {
@@ -105,21 +125,21 @@ function describeSecret(
       explanation: isApplied
         ? `(${purpose}), which \`milvusc apply\` generates. By hand:`
         : `(${purpose}), before the first sync:`,
-      lines: [`${values} | ${command} --from-env-file=/dev/stdin`],
+      lines: [`${values} | ${fromInput}`],
     };
   }
   if (keys.some(({ file }) => file)) {
-    const files = keys.map(({ key }) => `--from-file=${key}=${key}`);
+    const files = [
+      ...keys.map(({ key }) => `--from-file=${key}=${key}`),
+      ...copies.map(({ key, original }) => `--from-file=${key}=${original}`),
+    ];
     return { title, explanation: `(${purpose}):`, lines: [[command, ...files].join(" ")] };
   }
 
   return {
     title,
     explanation: `(${purpose}). Run this, enter the lines below it, then press Ctrl-D:`,
-    lines: [
-      `${command} --from-env-file=/dev/stdin`,
-      ...keys.map(({ key, hint }) => `${key}=<${hint}>`),
-    ],
+    lines: [fromInput, ...keys.map(({ key, hint }) => `${key}=<${hint}>`)],
   };
 }
 

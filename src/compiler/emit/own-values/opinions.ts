@@ -121,6 +121,9 @@ function storeSwitch(leaf: Leaf, { key, component, section, layout, canPin }: Su
     case "DeploymentUpdate.maxSurge":
     case "DeploymentUpdate.maxUnavailable":
       return { ...opinionIf(true, leaf), yieldsTo: [[...section, "DeploymentUpdate"]] };
+    case "deploymentUpdate.maxSurge":
+    case "deploymentUpdate.maxUnavailable":
+      return { ...opinionIf(true, leaf), yieldsTo: [[...section, "deploymentUpdate"]] };
     case "affinity.anti_affinity":
       return opinionIf(leaf.value === false, leaf);
     case "gracePeriod":

@@ -75,6 +75,7 @@ export const besideStorePods: readonly string[] = [
     (key) => `service.${key}`,
   ),
   "DeploymentUpdate",
+  "deploymentUpdate",
   "ingress",
   "pdb",
   "podDisruptionBudget",
@@ -100,7 +101,8 @@ export function subchartWorkload(chart: Subchart, manifests: Manifests): Workloa
   // A single MinIO is a Deployment with a claim of its own, which can grow and does not touch the pod.
   const hasOwnClaim = product === "minio" && values.value("mode")?.text !== "distributed";
   const ofClaim = hasOwnClaim ? ["persistence.annotations"] : [];
-  const section = withoutPaths(values.overrides(), [...besideStorePods, ...ofDisks, ...ofClaim]);
+  const written = product === "minio" ? withOwnPullSecrets(values.overrides()) : values.overrides();
+  const section = withoutPaths(written, [...besideStorePods, ...ofDisks, ...ofClaim]);
   const services =
     product === "pulsar" ? ["-proxy", "-broker"] : ["", "-headless", `-0.${full.text}-headless`];
   return {
@@ -119,6 +121,15 @@ export function subchartWorkload(chart: Subchart, manifests: Manifests): Workloa
     isRolling: own.count > 2,
     fixed: fixedOf(chart, hasOwnClaim || chart.growsClaims ? [] : (own.mounts ?? [])),
   };
+}
+
+/** MinIO's chart has two keys for pull secrets, which give the same pods. */
+function withOwnPullSecrets(section: Fields): Fields {
+  const names = fieldsOf(section.global).imagePullSecrets;
+  if (!Array.isArray(names) || names.length === 0) return section;
+
+  const imagePullSecrets = names.map((name) => ({ name }));
+  return { ...withoutPaths(section, ["global.imagePullSecrets"]), imagePullSecrets };
 }
 
 function imageIn(section: Fields, image: Value | undefined): Fields {

@@ -1,7 +1,8 @@
+import { isSiloImage, siloKeys } from "../../catalog/charts/silo.ts";
 import { brokerKeys, objectKeys } from "../../catalog/charts/traps.ts";
 import { objectApiAt } from "../../catalog/stores/clouds.ts";
 import { ofKind } from "../../read/kubernetes/objects.ts";
-import { get } from "../../read/node.ts";
+import { flagAt, get, itemsAt, type YamlNode } from "../../read/node.ts";
 import { nameOf, objectNamed, objectsOf, otherNamespace } from "../pods.ts";
 import { defineFileRule } from "../rule.ts";
 import { isEmitted } from "../view-queries.ts";
@@ -18,12 +19,14 @@ function isTrue(found: Found, key: string): boolean {
 }
 
 /** The keys that the Secret of this name lacks, if the files have it. */
-function lackedKeys({ view, text, path }: Found): readonly string[] {
+function lackedKeys({ view, scope, text, path }: Found): readonly string[] {
   const secret = objectNamed(view, "Secret", text);
-  const keys = Object.values(path.includes("kafka") ? brokerKeys : objectKeys);
-  return keys.filter(
-    (key) => secret && !get(secret, "data", key) && !get(secret, "stringData", key),
-  );
+  const isLacked = (key: string) =>
+    secret && !get(secret, "data", key) && !get(secret, "stringData", key);
+
+  const mayBeSilo = !view.chart && isSiloImage(scope.value("image", "repository")?.text ?? "");
+  if (mayBeSilo && !siloKeys.some(({ key }) => isLacked(key))) return [];
+  return Object.values(path.includes("kafka") ? brokerKeys : objectKeys).filter(isLacked);
 }
 
 /** The installers have some volumes of their own, and the operator takes `_remove` as an order. */
@@ -31,7 +34,18 @@ function hasVolume({ view, scope, text }: Found): boolean {
   const shared = view.chart ? view.values : view.values?.part("components");
   const volumes = [scope, shared].flatMap((one) => one?.items("volumes") ?? []);
   const own = /^(?:milvus-|tools$|disk$|data$|_remove$)/;
-  return own.test(text) || volumes.some((one) => get(one, "name")?.value === text);
+  return (
+    own.test(text) ||
+    volumes.some((one) => get(one, "name")?.value === text) ||
+    hasClaimTemplate(scope.node, text)
+  );
+}
+
+/** The operator can run a role as a StatefulSet, whose pods get a volume for each template. */
+function hasClaimTemplate(role: YamlNode | undefined, name: string): boolean {
+  const set = get(role, "statefulSet");
+  const templates = flagAt(set, "enabled") ? itemsAt(set, "volumeClaimTemplates") : [];
+  return templates.some((template) => get(template, "metadata", "name")?.value === name);
 }
 
 function apiOfEndpoint({ text }: Found): string | undefined {
@@ -212,8 +226,10 @@ const traps: readonly Trap[] = [
     when: (found) =>
       !hasVolume(found) &&
       // In a resource, each role may bring the volume for a shared mount.
-      !found.roles.every(({ node }) =>
-        JSON.stringify(get(node, "volumes")?.value ?? "").includes(`"${found.text}"`),
+      !found.roles.every(
+        ({ node }) =>
+          JSON.stringify(get(node, "volumes")?.value ?? "").includes(`"${found.text}"`) ||
+          hasClaimTemplate(node, found.text),
       ),
     says: ({ text }) => `is "${text}", but "volumes" has no such entry`,
     help: "Add the volume, or correct the name.",

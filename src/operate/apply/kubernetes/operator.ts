@@ -94,7 +94,7 @@ async function readOperator(
     milvusWorkloads(namespace, running),
     running,
   );
-  const store = await planObjectStore(built.view, namespace, resource, running);
+  const store = await planObjectStore(built, namespace, resource, running);
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
   const applyBeside = built.files
     .slice(1, 2)
@@ -118,6 +118,7 @@ async function readOperator(
     ],
     steps: [
       ...applied.steps.first,
+      ...store.firstSteps,
       ...(applied.outdated.includes(resource)
         ? [resourceStep(built)]
         : (await judgeResource(namespace, live, running)).steps),

@@ -50,11 +50,23 @@ export class NamespaceSecrets implements SecretStore {
   async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
     const live = await this.#find(secret);
     if (Object.keys(values).some((key) => valueIn(live, key) !== undefined))
-      throw new Failure(`the Secret ${secret} has changed since the plan was made`, [
-        "Run this command again.",
-      ]);
+      throw changedSincePlan(secret);
 
     await this.#write(secret, live, values);
+  }
+
+  /** Gives each `key` the value of its `original`, unless it has one by now. */
+  async copyKeys(
+    secret: string,
+    pairs: readonly { readonly key: string; readonly original: string }[],
+  ): Promise<void> {
+    const live = await this.#find(secret);
+    const copies = pairs.map(({ key, original }) => {
+      const value = valueIn(live, key) ?? valueIn(live, original);
+      if (value === undefined) throw changedSincePlan(secret);
+      return [key, value];
+    });
+    await this.#write(secret, live, Object.fromEntries(copies));
   }
 
   printReading({ secret, key }: SecretKey): string {
@@ -84,6 +96,12 @@ export class NamespaceSecrets implements SecretStore {
       input,
     });
   }
+}
+
+function changedSincePlan(secret: string): Failure {
+  return new Failure(`the Secret ${secret} has changed since the plan was made`, [
+    "Run this command again.",
+  ]);
 }
 
 function secretNamed(name: string): KubeObject {

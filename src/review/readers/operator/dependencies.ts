@@ -3,6 +3,7 @@
  * apis/milvus.io/v1beta1/milvus_webhook.go, pkg/controllers/configmaps.go).
  */
 import { chartNamed } from "../../../compiler/catalog/charts/index.ts";
+import { isSiloImage, siloStrategy } from "../../../compiler/catalog/charts/silo.ts";
 import { splitAddresses } from "../../../compiler/read/cluster/dialled.ts";
 import { type Layer, layerOfNode } from "../../../compiler/read/cluster/settings.ts";
 import { hostOf } from "../../../compiler/read/cluster/stores.ts";
@@ -51,14 +52,16 @@ export function storeDefaults(name: string, isCluster: boolean, chartVersion: un
 }
 
 /** The release of the operator and `chartVersion` choose between two charts of etcd, and two of Pulsar. */
-export function unreadValues({ name, product = "", node }: Workload): readonly Ignored[] {
+export function unreadValues({ name, product = "", node, image }: Workload): readonly Ignored[] {
   const sections = product === "pulsar" ? ["pulsarv3", "pulsar"] : [product];
   const parts = [defaultsChart, oldDefaultsChart]
     .map(chartNamed)
     .flatMap((chart) => sections.map((section) => ({ chart, section })));
+  const isSilo = image !== undefined && isSiloImage(image.text);
   const unread = unreadKeys(node, {
     reads: (...path) =>
       /^(?:kube-prometheus-stack|monitoring|extra)$/.test(path[0] ?? "") ||
+      (isSilo && path[0] === siloStrategy) ||
       parts.some(({ chart, section }) => chart.reads(section, ...path)),
     keysAt: (...path) => parts.flatMap(({ chart, section }) => chart.keysAt(section, ...path)),
   });

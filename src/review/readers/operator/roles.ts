@@ -32,8 +32,15 @@ export const roleFields: readonly string[] = [
 
 /** Fields that change other objects, and replace no pod. */
 const besidePods = {
-  ofAll: ["disableMetric", "metricInterval", "metricLabels", "imageUpdateMode"],
-  ofRole: ["ingress", "serviceAnnotations", "serviceLabels"],
+  ofAll: ["disableMetric", "metricInterval", "metricLabels", "imageUpdateMode", "rollingUpdate"],
+  ofRole: [
+    "ingress",
+    "serviceAnnotations",
+    "serviceLabels",
+    "serviceIPFamilyPolicy",
+    "rollingUpdate",
+    "hpa",
+  ],
 };
 
 export function fieldsBesidePods({ spec }: Resource): Fields {
@@ -89,7 +96,11 @@ function role(name: string, resource: Resource): Workload {
     product: "milvus",
     at: own.at,
     node: own.node,
-    ...countOf(own.value("replicas"), leastReplicas(objects, component)),
+    ...countOf(
+      own.value("hpa", "minReplicas"),
+      own.value("replicas"),
+      leastReplicas(objects, component),
+    ),
     ...splitInto(
       own.items("groups").map((group) => ({
         name: textAt(group, "name") ?? "",

@@ -1,20 +1,24 @@
 /** The object store that the operator installs as the Helm release NAME-minio: whether it would start, and its stop. */
-import { firstSiloOperator, isSiloImage } from "../../../../../targets/operator/silo.ts";
+
+import { firstSiloOperator, isSiloImage } from "../../../../compiler/catalog/charts/silo.ts";
 import { imageOf } from "../../../../compiler/catalog/images.ts";
 import { compareVersions } from "../../../../compiler/catalog/version.ts";
-import { fieldsOf } from "../../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
 import { hasTimedOut, parseReading } from "../../../running/kubernetes/reader.ts";
 import { ownWorkloads } from "../../../scripts/kubernetes/own-workloads.ts";
-import type { Findings } from "../../installer.ts";
+import { hasKeepPolicy } from "../../helm/leftovers.ts";
+import type { Built } from "../../installer.ts";
 import { commandStep, type Step } from "../../steps/step.ts";
 import { listContainers } from "../checks/pods.ts";
 import type { Namespace } from "../namespace.ts";
 import { referTo } from "../removal.ts";
+import { emptyStorePlan, planSiloKeys, type StoreChart, type StorePlan } from "./store-secret.ts";
 
 export interface Obstacle {
   readonly reason: string;
+  readonly remedy: readonly string[];
   /** False if the operator's version is unknown. */
   readonly isCertain: boolean;
 }
@@ -44,21 +48,48 @@ export function selectStoreWorkloads(
 /** Returns why the object store of the resource would not start, if the operator installed it now. */
 export async function findInstallObstacle(
   namespace: Namespace,
-  { spec }: KubeObject,
+  resource: KubeObject,
 ): Promise<Obstacle | undefined> {
-  const { external, inCluster } = fieldsOf(fieldsOf(spec?.dependencies).storage);
-  const { repository } = fieldsOf(fieldsOf(fieldsOf(inCluster).values).image);
-  if (external || typeof repository !== "string" || isSiloImage(repository)) return undefined;
+  const misfit = findSiloMisfit(readStoreValues(resource));
+  if (misfit === undefined) return undefined;
 
   const version = await readOperatorVersion(namespace);
-  const fact = `installs a new object store with Silo's chart, which cannot start the image ${repository}`;
-  if (version === undefined)
+  if (chartOfNewStore(version) === "minio") return undefined;
+
+  const fact = `installs a new object store with Silo's chart, which ${misfit.reason}`;
+  const reason = version
+    ? `operator ${version} ${fact}`
+    : `from ${firstSiloOperator}, the operator ${fact}, and its version is unknown`;
+  return { reason, remedy: misfit.remedy, isCertain: version !== undefined };
+}
+
+function readStoreValues({ spec }: KubeObject): Fields {
+  const { external, inCluster } = fieldsOf(fieldsOf(spec?.dependencies).storage);
+  return external ? {} : fieldsOf(fieldsOf(inCluster).values);
+}
+
+function findSiloMisfit({ image, global }: Fields): Omit<Obstacle, "isCertain"> | undefined {
+  const { repository } = fieldsOf(image);
+  if (typeof repository === "string" && !isSiloImage(repository))
     return {
-      reason: `from ${firstSiloOperator}, the operator ${fact}, and its version is unknown`,
-      isCertain: false,
+      reason: `cannot start the image ${repository}`,
+      remedy: [
+        "Give the store the image of Silo, a fork of MinIO that reads its disks:",
+        `  storage minio { image "${imageOf("silo", "all")}" }`,
+        "If the program has a `registry`, copy that image into it, and write its name there.",
+      ],
     };
-  if (compareVersions(version, firstSiloOperator) < 0) return undefined;
-  return { reason: `operator ${version} ${fact}`, isCertain: true };
+
+  if (listOf(fieldsOf(global).imagePullSecrets).length <= 1) return undefined;
+  return {
+    reason: "takes only one pull secret",
+    remedy: ["Put the logins for all registries into one Secret, and keep only its `pull-secret`."],
+  };
+}
+
+function chartOfNewStore(operatorVersion: string | undefined): StoreChart {
+  if (operatorVersion === undefined) return "unknown";
+  return compareVersions(operatorVersion, firstSiloOperator) < 0 ? "minio" : "silo";
 }
 
 /** An operator in the cluster's own namespace counts first. Among several, the newest counts. */
@@ -85,42 +116,52 @@ function readVersion(operator: KubeObject): readonly string[] {
     .slice(0, 1);
 }
 
-/** Returns a refusal if a new object store would not start, or the step that starts one which `destroy` has stopped. */
+/** Returns what the object store needs to start, or why it would not. `steps` start one that `destroy` has stopped. */
 export async function planObjectStore(
-  view: View,
+  built: Built,
   namespace: Namespace,
   resource: KubeObject,
   running: readonly KubeObject[],
-): Promise<Pick<Findings, "refusals" | "unchecked"> & { readonly steps: readonly Step[] }> {
-  const count = view.workloads.find(({ product }) => product === "minio")?.count;
-  const workloads = selectStoreWorkloads(view, running, `${namespace.instance}-minio`);
+): Promise<StorePlan & { readonly steps: readonly Step[] }> {
+  const release = `${namespace.instance}-minio`;
+  const count = built.view.workloads.find(({ product }) => product === "minio")?.count;
+  const workloads = selectStoreWorkloads(built.view, running, release);
   const steps = workloads
     .filter(({ spec }) => count && spec?.replicas === 0)
     .map((store) => commandStep(namespace.kubectl("scale", referTo(store), `--replicas=${count}`)));
 
   // The pods stay while a StatefulSet is created again.
   const hasPods = running.some(
-    ({ kind, metadata }) =>
-      kind === "Pod" && metadata.labels?.release === `${namespace.instance}-minio`,
+    ({ kind, metadata }) => kind === "Pod" && metadata.labels?.release === release,
   );
-  const obstacle =
-    workloads.length > 0 || hasPods ? undefined : await findInstallObstacle(namespace, resource);
-  if (obstacle === undefined) return { steps, refusals: [], unchecked: [] };
-  if (!obstacle.isCertain)
-    return {
-      steps,
-      refusals: [],
-      unchecked: [`whether the object store starts: ${obstacle.reason}`],
-    };
+  const isNew = workloads.length === 0 && !hasPods;
+  const obstacle = isNew ? await findInstallObstacle(namespace, resource) : undefined;
+  if (obstacle) return { ...reportObstacle(obstacle), steps };
 
-  const remedy = [
-    "Give the store the image of Silo, a fork of MinIO that reads its disks:",
-    `  storage minio { image "${imageOf("silo", "all")}" }`,
-    "If the program has a `registry`, copy that image into it, and write its name there.",
-  ];
-  return {
-    steps,
-    refusals: [{ code: "unstartable-store", reason: obstacle.reason, remedy }],
-    unchecked: [],
-  };
+  if (readStoreValues(resource).existingSecret !== release) return { ...emptyStorePlan, steps };
+
+  // A store that runs with MinIO's chart needs no further keys.
+  const keeping = await planKeeping(namespace, release);
+  const runsSilo = workloads.some(({ metadata }) => metadata.labels?.chart?.startsWith("silo-"));
+  if (!isNew && !runsSilo) return { ...emptyStorePlan, firstSteps: keeping, steps };
+
+  const chart = runsSilo ? "silo" : chartOfNewStore(await readOperatorVersion(namespace));
+  const keys = await planSiloKeys(built, namespace, release, chart);
+  return { ...keys, firstSteps: [...keeping, ...keys.firstSteps], steps };
+}
+
+/** The chart's own Secret has the same name. Helm would delete it, with its new values, when the chart drops it. */
+async function planKeeping(namespace: Namespace, release: string): Promise<readonly Step[]> {
+  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: release } };
+  const { objects } = await namespace.tryFind([secret]);
+  if (selectReleased(objects, release).every(hasKeepPolicy)) return [];
+
+  const policy = "helm.sh/resource-policy=keep";
+  return [commandStep(namespace.kubectl("annotate", referTo(secret), policy, "--overwrite"))];
+}
+
+function reportObstacle({ reason, remedy, isCertain }: Obstacle): StorePlan {
+  return isCertain
+    ? { ...emptyStorePlan, refusals: [{ code: "unstartable-store", reason, remedy }] }
+    : { ...emptyStorePlan, unchecked: [`whether the object store starts: ${reason}`] };
 }

@@ -1,0 +1,74 @@
+/** The Secret with the login of the operator's object store. The operator itself never changes it. */
+import { listed } from "../../../../base/text/lists.ts";
+import { firstSiloOperator, siloKeys } from "../../../../compiler/catalog/charts/silo.ts";
+import { objectKeys } from "../../../../compiler/catalog/charts/traps.ts";
+import type { Built, Findings, Refusal } from "../../installer.ts";
+import { NamespaceSecrets } from "../../secrets/namespace.ts";
+import { includesKey, listGeneratedKeys } from "../../secrets/store.ts";
+import type { Step } from "../../steps/step.ts";
+import type { Namespace } from "../namespace.ts";
+
+export type StoreChart = "minio" | "silo" | "unknown";
+
+export interface StorePlan extends Pick<Findings, "refusals" | "unchecked"> {
+  /** They run before the operator gets the resource. */
+  readonly firstSteps: readonly Step[];
+}
+
+export const emptyStorePlan: StorePlan = { firstSteps: [], refusals: [], unchecked: [] };
+
+/** Returns the step that gives a generated Secret the keys of Silo's chart, or why the store could not use it. */
+export async function planSiloKeys(
+  built: Built,
+  namespace: Namespace,
+  secret: string,
+  chart: StoreChart,
+): Promise<StorePlan> {
+  const secrets = new NamespaceSecrets(built, namespace);
+  const lookUp = await secrets.read();
+  const readKey = (key: string): string | undefined => lookUp({ secret, key }).value;
+
+  // Other checks report a Secret that is unreadable or missing.
+  const password = { secret, key: objectKeys.password };
+  const isGenerated = includesKey(listGeneratedKeys(built.resolved.deployment), password);
+  if (lookUp(password).isUnreadable || (!isGenerated && readKey(password.key) === undefined))
+    return emptyStorePlan;
+
+  const missing = siloKeys.filter(({ key }) => readKey(key) === undefined);
+  const unequal = siloKeys.find(
+    (pair) => !missing.includes(pair) && readKey(pair.key) !== readKey(pair.original),
+  );
+  if (unequal) {
+    const choice = isGenerated ? `, or remove ${unequal.key}, which \`apply\` then copies` : "";
+    return refuseForSilo(chart, {
+      code: "unusable-secret",
+      reason: `the keys ${unequal.key} and ${unequal.original} of the Secret ${secret} differ`,
+      remedy: [`Store the same value in both${choice}.`],
+    });
+  }
+  if (missing.length === 0) return emptyStorePlan;
+
+  const keys = listed(missing.map(({ key }) => key));
+  const copying = `${listed(missing.map(({ original }) => original))} to ${keys} in the Secret ${secret}`;
+  if (!isGenerated)
+    return refuseForSilo(chart, {
+      code: "missing-secret-key",
+      reason: `Secret ${secret} lacks ${keys}, which a store of operator ${firstSiloOperator} or later reads`,
+      remedy: [`Copy ${copying}.`],
+    });
+
+  const run = async (): Promise<void> => await secrets.copyKeys(secret, missing);
+  return {
+    ...emptyStorePlan,
+    firstSteps: [{ action: "secret", description: `copy ${copying}`, run }],
+  };
+}
+
+/** Returns a plan with the refusal, if the store is known to have Silo's chart. */
+function refuseForSilo(chart: StoreChart, refusal: Refusal): StorePlan {
+  return {
+    firstSteps: [],
+    refusals: chart === "silo" ? [refusal] : [],
+    unchecked: chart === "unknown" ? [`whether the object store starts: ${refusal.reason}`] : [],
+  };
+}
