@@ -1,7 +1,7 @@
 /** Edits of YAML text that leave all other bytes alone. Each function takes a node as its own file has it. */
 import type { Edit } from "../../base/diagnostics/diagnostic.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { entriesAt, itemsAt, type YamlNode } from "../../compiler/read/node.ts";
+import { entriesAt, itemsAt, leavesOf, type YamlNode } from "../../compiler/read/node.ts";
 import { commentsIn } from "../../compiler/read/yaml.ts";
 
 /** A finding gets no fix here. The message is the reason, as a clause. */
@@ -45,8 +45,8 @@ export function replaceValue(node: YamlNode, value: NewValue): Edit {
 }
 
 /**
- * Adds entries to a map, after its last entry that fits on one line, or else at its top. At the very end of a map, two
- * edits for different depths could meet, and a block of text could lose its last empty lines.
+ * Adds entries to a map, after its last entry that fits on one line. The end of the map is only the second choice,
+ * because edits for different depths meet there. The top is the last one.
  */
 export function addEntries(map: YamlNode, entries: NewEntries): Edit {
   const { source, start } = map.at;
@@ -59,7 +59,18 @@ export function addEntries(map: YamlNode, entries: NewEntries): Edit {
 
   const last = short.findLast(({ keyAt }) => keyAt && columnOf(source, keyAt.start) === column);
   const lines = blockLines(entries, source, indentStepOf(map));
-  return addLines(map, last, lines);
+  return addLines(map, last ?? findValueOnLastLine(map), lines);
+}
+
+/** Returns undefined if the map ends in something longer, such as a block of text, whose empty lines may count. */
+function findValueOnLastLine(map: YamlNode): YamlNode | undefined {
+  const { source, end } = map.at;
+  const [, leaf] =
+    leavesOf(map).findLast(([, node]) => hasOwnKey(map, node) && isOnOneLine(node)) ?? [];
+  if (leaf === undefined) return undefined;
+
+  const rest = source.text.slice(lineEnd(source, leaf.at.end), end);
+  return /^ *[^\s#]/m.test(rest) ? undefined : leaf;
 }
 
 export function addItems(list: YamlNode, items: readonly string[]): Edit {
@@ -115,7 +126,7 @@ export function listToMap(list: YamlNode, values: Readonly<Record<string, NewEnt
 }
 
 /** False for an entry that `<<` has merged in. */
-export function hasOwnKey(map: YamlNode, { keyAt }: YamlNode): boolean {
+function hasOwnKey(map: YamlNode, { keyAt }: YamlNode): boolean {
   return keyAt !== undefined && map.at.start <= keyAt.start && keyAt.start < map.at.end;
 }
 

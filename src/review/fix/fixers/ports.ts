@@ -2,6 +2,7 @@
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
+import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
@@ -51,6 +52,11 @@ function bindToLoopback(view: View, server: Workload, port: Port): readonly Fiel
   refuseVariable(marked.at);
   if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);
   refuseClientsOfHostPort(view, port);
+
+  const isAttu3 =
+    server.product === "attu" && releaseOf(currentText(server.image)).startsWith("3.");
+  if (isAttu3 && server.mounts.length === 0)
+    throw new Unfixable(`${server.name} has no volume, and may lose its users with its container`);
 
   // Compose makes one port of equal entries in several files, but only as long as they are equal.
   return entries

@@ -1,0 +1,243 @@
+/** `check --fix-yaml`: the fixes that test/oracles/fix-yaml.test.ts does not draw, and each reason against a fix. */
+import { describe, expect, test } from "vitest";
+import { resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { milvusc } from "../../support/command-line.ts";
+
+const main = "compose.yaml";
+const check = (files, ...words) => milvusc(["check", Object.keys(files)[0], ...words], { files });
+const fixAll = (files, ...words) => check(files, "--fix-yaml", "--unsafe-fixes", ...words);
+
+const noRestart = yamlOf({ etcd: "restart:" });
+const oldMilvus = "image: milvusdb/milvus:v2.5.4";
+const minioTag = "RELEASE.2024-12-18T13-15-44Z";
+const unchecked = (store, ...lines) => ({
+  [store]: ["healthcheck:", ...lines],
+  standalone: "depends_on: [etcd, minio]",
+});
+
+describe("the command", () => {
+  const files = { [main]: yamlOf({ etcd: "restart:", standalone: "ports: [9091:9091]" }) };
+
+  test("--fix changes no YAML, and the last line counts both classes", async () => {
+    const ran = await check(files, "--fix", "--unsafe-fixes");
+    expect(ran.files).toEqual(files);
+    expect(ran.errors).toMatch(/; --fix-yaml can fix up to 1, or 2 with --unsafe-fixes\n$/);
+  });
+
+  test("prints each consequence, and ends with what restarts", async () => {
+    const { exit, errors } = await fixAll(files, "--strict");
+    expect([exit, ...errors.split("\n")]).toEqual([
+      0,
+      "compose.yaml:",
+      "  fixed exposed-metrics: publish port 9091 of standalone on 127.0.0.1 only",
+      "    warning: Other hosts can no longer reach port 9091 of standalone.",
+      "  fixed missing-restart-policy: add `restart: unless-stopped` to etcd",
+      "fixed 2 problems in 1 YAML file",
+      "deploying compose.yaml restarts etcd and standalone, with an outage",
+      "",
+    ]);
+  });
+
+  test("--diff writes neither YAML nor programs", async () => {
+    const both = { ...files, "a.mvs": "cluster a standalone < milvus 2.6.27; host 'h' >\n" };
+    const ran = await check(both, "a.mvs", "--fix", "--fix-yaml", "--diff");
+    expect([ran.exit, ran.files]).toEqual([1, both]);
+    expect(ran.output.match(/^\+.*/gm)).toEqual([
+      "+++ b/a.mvs",
+      '+cluster a standalone < milvus 2.6.27; host "h" >',
+      "+++ b/compose.yaml",
+      "+    restart: unless-stopped",
+    ]);
+    expect(await check({ [main]: yamlOf({}) }, "--diff")).toMatchObject({ exit: 0, output: "" });
+  });
+
+  test("JSON and SARIF carry the fixes", async () => {
+    const { diagnostics } = JSON.parse((await check(files, "--format=json")).output);
+    expect(diagnostics.flatMap(({ fixes }) => fixes)).toMatchObject([
+      { safe: true, edits: [{ file: main, text: "\n    restart: unless-stopped" }] },
+      { safe: false, warning: expect.any(String), edits: [{ text: "127.0.0.1:9091:9091" }] },
+    ]);
+    const { runs } = JSON.parse((await check(files, "--format=sarif")).output);
+    expect(runs[0].results[1].fixes[0].description.text).toContain("Other hosts");
+  });
+
+  test.each(["--fix-yaml -", "--diff -", "--diff --format=json"])("refuses %s", async (words) => {
+    expect((await milvusc(["check", ...words.split(" ")], { files })).exit).toBe(2);
+  });
+});
+
+const release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: milvus }
+spec:
+  chart: { spec: { chart: milvus, version: 4.2.58 } }
+  values:
+    minio: { image: { repository: milvusdb/minio } }
+    image: { all: { tag: v2.5.4 } }
+`;
+
+test.each([
+  [
+    "a check without its tool",
+    yamlOf({ etcd: "healthcheck: { test: curl localhost:2379 }" }),
+    "curl localhost:2379",
+    '["CMD", "etcdctl", "endpoint", "health"]',
+  ],
+  [
+    "a short start",
+    yamlOf({ standalone: "healthcheck: { test: curl localhost:9091/healthz, interval: 5s }" }),
+    "5s }",
+    "5s, start_period: 90s }",
+  ],
+  [
+    "a mirrored image in an anchor",
+    `x-image: &image 'example.com/milvusdb/milvus:v2.5.4'\n${yamlOf({ standalone: "image: *image" })}`,
+    "2.5.4",
+    "2.5.27",
+  ],
+  [
+    "Attu's release",
+    yamlOf({ attu: ["image: zilliz/attu:v2.3.10", "MILVUS_URL: standalone:19530"] }),
+    "2.3.10",
+    "2.6.5",
+  ],
+  ["the chart's tag", values('image: { all: { tag: "v2.5.4" } }'), "2.5.4", "2.5.27"],
+  [
+    "the tag in a parent chart's values",
+    "milvus:\n  cluster: { enabled: true }\n  image: { all: { tag: v2.5.4 } }\n",
+    "2.5.4",
+    "2.5.27",
+  ],
+  ["the tag in a HelmRelease", release, "2.5.4", "2.5.27"],
+  [
+    "the chart's MinIO",
+    values(`minio: { image: { repository: minio/minio, tag: ${minioTag} } }`),
+    "minio/",
+    "milvusdb/",
+  ],
+  [
+    "the chart's default MinIO",
+    "# milvusc:place chart=5.0.19\nimage:\n  all:\n    tag: v2.6.27\n",
+    /$/,
+    `minio:\n  image:\n    repository: milvusdb/minio\n    tag: ${minioTag}\n`,
+  ],
+  ["a store's Service", values("minio: { service: { type: NodePort } }"), "NodePort", "ClusterIP"],
+  [
+    "the operator's image",
+    resource("mode: cluster", `components: { ${oldMilvus} }`),
+    "2.5.4",
+    "2.5.27",
+  ],
+  [
+    "the operator's MinIO",
+    resource(
+      `dependencies: { storage: { inCluster: { values: { image: { repository: minio/minio, tag: ${minioTag} } } } } }`,
+    ),
+    "minio/",
+    "milvusdb/",
+  ],
+])("fixes %s", async (_, text, from, to) => {
+  const { files, errors } = await fixAll({ "a.yaml": text });
+  expect(files["a.yaml"], errors).toBe(text.replace(from, to));
+});
+
+test("keeps the operator from deleting PVCs in production", async () => {
+  const text = resource(
+    "dependencies: { etcd: { inCluster: { deletionPolicy: Delete, pvcDeletion: true } } }",
+  );
+  const { files, errors } = await check({ "a.yaml": text }, "--fix-yaml", "--as=production");
+  expect(files["a.yaml"], errors).toBe(text.replace("true", "false"));
+});
+
+test("a MinIO without curl is asked with its client", async () => {
+  const text = yamlOf(unchecked("minio", "image: minio/minio:RELEASE.2024-01-16T16-07-38Z"));
+  const { files, errors } = await check({ [main]: text }, "--fix-yaml");
+  expect(files[main], errors).toContain("mc ready local");
+  expect(files[main]).toContain("2024-01-16");
+});
+
+test.each([
+  ["etcd has no volume", { etcd: ["restart:", "volumes:"] }],
+  // Compose 2.26 replaces Milvus together with etcd.
+  ["standalone has no volume", { etcd: "restart:", standalone: "volumes:" }],
+  ["standalone has no volume", resource(`components: { ${oldMilvus} }`)],
+  ["turned off on purpose", { etcd: 'restart: "no"' }],
+  ["turned off on purpose", { standalone: "healthcheck: { disable: true }" }],
+  ["chosen on purpose", { standalone: "ports: [192.0.2.1:9091:9091]" }],
+  ["from a variable", { standalone: `ports: ["\${PORT:-9091}:9091"]` }],
+  ["from a variable", { standalone: `image: milvusdb/milvus:\${TAG:-v2.5.4}` }],
+  ["digest", { standalone: `${oldMilvus}@sha256:${"0".repeat(64)}` }],
+  ["no release of Milvus 2.3", { standalone: "image: milvusdb/milvus:v2.3.5" }],
+  ["which release wrote the data", { minio: "image: minio/minio" }],
+  ["no public image", { minio: "image: minio/minio:RELEASE.2022-03-17T06-34-49Z" }],
+  ["knows no health check", unchecked("etcd", "image: example/etcd:v3.5.25")],
+  ["may not reach minio", unchecked("minio", "volumes: [./m:/data, ./c:/root/.minio/certs]")],
+  [
+    "through the host",
+    { minio: "ports: [9000:9000]", app: ["image: a", "S3: host.docker.internal:9000"] },
+  ],
+  [
+    "Swarm",
+    { standalone: ["depends_on: [etcd]", "deploy: { placement: { constraints: [a==b] } }"] },
+  ],
+  [
+    "app shares the value",
+    { standalone: "depends_on: &stores [etcd]", app: ["image: a", "depends_on: *stores"] },
+  ],
+  [
+    "app shares the value",
+    `${noRestart.replace("etcd:\n", "etcd: &etcd\n")}  app: { <<: *etcd, image: a, command: a, volumes: [] }\n`,
+  ],
+  [
+    "would also change services.app.restart",
+    { etcd: "restart:", app: ["extends: etcd", "image: a", "command: a"] },
+  ],
+  [
+    "would add open-management-port",
+    {
+      standalone: [
+        "image: milvusdb/milvus:v2.6.13",
+        "ports: [127.0.0.1:9091:9091]",
+        'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+      ],
+    },
+  ],
+  ["`nodePort` needs", values("minio: { service: { type: NodePort, nodePort: 30900 } }")],
+  ["is generated", `# Code generated by a script. DO NOT EDIT.\n${noRestart}`],
+  ["is a template", { etcd: ["restart:", 'container_name: "{{ prefix }}-etcd"'] }],
+])("changes nothing, and says why: %s", async (reason, example) => {
+  const files = { [main]: yamlOf(example) };
+  const ran = await fixAll(files);
+  expect(ran.files).toEqual(files);
+  expect(ran.errors).toMatch(new RegExp(`skipped .*${reason}`));
+});
+
+test.each([
+  ["etcd has no volume", noRestart, "etcd: { volumes: !reset [] }"],
+  ["knows no health check", yamlOf(unchecked("etcd")), "etcd: { image: example/etcd:v3.5.25 }"],
+])("a variant that is not named counts too: %s", async (reason, text, service) => {
+  const files = { [main]: text, "compose.ci.yaml": `services:\n  ${service}\n` };
+  const ran = await fixAll(files, "--format=json");
+  expect(ran.files).toEqual(files);
+  expect(ran.errors).toMatch(new RegExp(`in compose.yaml with compose.ci.yaml, .*${reason}`));
+  expect((await check(files, "--format=json")).output).not.toContain('"edits"');
+});
+
+test("a file that includes the named one counts too", async () => {
+  const files = {
+    "db/milvus.yaml": noRestart,
+    "db/test.yaml": "services:\n  etcd: { command: etcd --data-dir /tmp/etcd }\n",
+    [main]: "include:\n  - path: [db/milvus.yaml, db/test.yaml]\n",
+  };
+  expect((await fixAll(files)).files).toEqual(files);
+});
+
+test.each([
+  { [main]: `# milvusc: allow missing-restart-policy "a test"\n${noRestart}` },
+  {
+    [main]: noRestart,
+    ".milvusc.yaml": "allow: [{ code: missing-restart-policy, reason: a test }]",
+  },
+])("leaves an allowed finding alone", async (files) => {
+  expect(await fixAll(files)).toMatchObject({ files, errors: "fixed nothing in YAML files\n" });
+});
