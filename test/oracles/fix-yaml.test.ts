@@ -3,13 +3,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
+import { runs } from "../generator/runs.ts";
 import { drawnProjects } from "../review/fix/drawn.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { milvusc } from "../support/command-line.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
 
-const [numRuns, seed] = [Number(process.env.RUNS ?? 10), Number(process.env.SEED ?? 1)];
+const { numRuns, seed } = runs(60);
 
 const checkWith = (line) => expect.objectContaining({ test: ["CMD", ...line.split(" ")] });
 const onLoopback = (service) => {
@@ -91,11 +92,14 @@ function judge(tool, seed) {
       const cwd = mkdtempSync(join(oracleFolder(), "fix-yaml-"));
       onTestFinished(() => rmSync(cwd, { recursive: true }));
       for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
-      const config = async (...options) =>
-        JSON.parse(
-          (await commandOrThrow([...tool.words, ...options, "config", "--format=json"], { cwd }))
-            .output,
+      const config = async (...options) => {
+        const { output } = await commandOrThrow(
+          [...tool.words, ...options, "config", "--format=json"],
+          { cwd },
         );
+        // An extension only holds an anchor, which changes with its service.
+        return JSON.parse(output, (key, value) => (key.startsWith("x-") ? undefined : value));
+      };
 
       const isUnsafe = index % 3 > 0;
       const words = ["check", "--fix-yaml", ...(isUnsafe ? ["--unsafe-fixes"] : [])];

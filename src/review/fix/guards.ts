@@ -1,8 +1,10 @@
 /** The reasons against a fix that need no trial: whose file it is, who shares an anchor, and data without a volume. */
 import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
+import { dataFolders } from "../../compiler/read/cluster/disks.ts";
 import { isGenerated } from "../../compiler/read/find/signs.ts";
 import { entriesAt, get, itemsAt, type YamlNode } from "../../compiler/read/node.ts";
+import type { Value } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
@@ -101,11 +103,24 @@ export function withDependents(
 
 export function refuseLostContainer(view: View, replaced: readonly string[]): void {
   const affected = withDependents(view, replaced);
-  const disk = view.stores
-    .flatMap(({ disks }) => disks)
-    .find(({ kind, workload }) => kind === "none" && affected.has(workload));
-  if (disk)
-    throw new Unfixable(
-      `${disk.workload} has no volume for ${disk.path}, and would lose its data with its container`,
-    );
+  const allDisks = view.stores.flatMap(({ disks }) => disks);
+
+  for (const workload of [...view.workloads, ...view.neighbours]) {
+    const { name } = workload;
+    const disks = allDisks.filter((disk) => disk.workload === name);
+    if (!affected.has(name) || disks.length === 0) continue;
+
+    if (disks.some(({ kind }) => kind === "none"))
+      throw new Unfixable(`${name} has no volume for its data, which a new container would lose`);
+    if (disks.some(({ source }) => source.kind === "unknown") || hasGuessedFolders(workload))
+      throw new Unfixable(`the files do not show that ${name} keeps its data on a volume`);
+  }
+}
+
+/** If nothing names a store's folder, the view takes each mount for one, even that of a start script. */
+function hasGuessedFolders(workload: Workload): boolean {
+  const folders = workload.isInstalled ? [] : dataFolders(workload);
+  const isCredible = ({ at, text }: Value): boolean =>
+    at !== undefined || /data(?:\/|$)/.test(text);
+  return folders.length > 0 && !folders.some(isCredible);
 }

@@ -161,6 +161,10 @@ test.each([
   // Compose 2.26 replaces Milvus together with etcd.
   ["standalone has no volume", { etcd: "restart:", standalone: "volumes:" }],
   ["standalone has no volume", resource(`components: { ${oldMilvus} }`)],
+  [
+    "do not show that minio",
+    { minio: ["restart:", "command:", "entrypoint: /a.sh", "volumes: [./a.sh:/a.sh]"] },
+  ],
   ["turned off on purpose", { etcd: 'restart: "no"' }],
   ["turned off on purpose", { standalone: "healthcheck: { disable: true }" }],
   ["chosen on purpose", { standalone: "ports: [192.0.2.1:9091:9091]" }],

@@ -68,13 +68,14 @@ function workingHealthOf(context: LintContext, server: Workload): Health {
   if (origin === "minio") {
     const address = currentText(flagOf(server, "address")) || option("MINIO_ADDRESS");
     const isUsual = ["", `:${objectPort}`, `0.0.0.0:${objectPort}`].includes(address);
+    const startsServer = server.command.some(({ text }) => /\bserver\b/.test(text));
     const hasTls =
       /true/i.test(currentText(settingOf(context.view, "minio.useSSL"))) ||
       server.mounts.some(({ path }) => path.includes("certs"));
     // Behind `latest` or a variable, the host may have any release.
     const isPinned = server.image?.kind === "known" && hasRelease(image);
     return onlyIf(
-      isUsual && !hasTls,
+      startsServer && isUsual && !hasTls,
       minioHealth(isPinned ? checkByRelease(image) : checkWithCurlOrClient),
     );
   }
