@@ -16,7 +16,11 @@ import {
   fullPoolStrategy,
   progressDeadline,
 } from "../../src/compiler/emit/kubernetes/pod.ts";
-import { autoscaler, disruptionBudget } from "../../src/compiler/emit/kubernetes/scaling.ts";
+import {
+  autoscaler,
+  disruptionBudget,
+  minReadySecondsOf,
+} from "../../src/compiler/emit/kubernetes/scaling.ts";
 import { cronJob, serviceAccount } from "../../src/compiler/emit/kubernetes/scheduled.ts";
 import { configMapName, isStateful } from "../../src/compiler/emit/kubernetes/volumes.ts";
 import { nestSettings } from "../../src/compiler/emit/settings-file.ts";
@@ -169,6 +173,7 @@ function statefulFields(
   return {
     serviceName: headlessName(component),
     podManagementPolicy: hasPeers || isReplaced ? "Parallel" : undefined,
+    minReadySeconds: minReadySecondsOf(component),
     ordinals:
       first === 0
         ? undefined

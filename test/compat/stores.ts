@@ -36,6 +36,8 @@ function kubernetesStores(objects) {
     .filter(({ spec }) => spec?.template?.spec.containers.some(({ image }) => runsStore(image)))
     .filter(({ kind }) => kind === "StatefulSet")
     .map(({ metadata: { name, namespace }, spec }) => {
+      // The pause of a rolling restart is no part of the pods.
+      delete spec.minReadySeconds;
       const mounted = (spec.template.spec.volumes ?? []).map(({ configMap }) => configMap?.name);
       const files = objects
         .filter(({ kind, metadata }) => kind === "ConfigMap" && mounted.includes(metadata.name))

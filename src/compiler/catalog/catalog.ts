@@ -241,6 +241,8 @@ export interface Product {
   readonly voters?: string;
   /** How many members can fail while clients keep working. Undefined if the product has at most one member. */
   readonly survives?: (members: number) => number;
+  /** For so long after its probe passes, a member may not yet serve. A rolling restart must wait for that. */
+  readonly joinSeconds?: number;
   readonly defaultSizes: (count: number) => DefaultSizes;
   /**
    * Sizes one process for a workload. Products with several kinds of process, such as Pulsar, return a size that fits

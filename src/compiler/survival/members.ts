@@ -18,3 +18,11 @@ export function fullestDomain(count: number, domains: number): number {
 export function allowedEvictions(product: string, count: number): number {
   return Math.max(1, Math.min(spareMembers(product, count), fullestDomain(count, 2)));
 }
+
+/**
+ * Returns the seconds that a rolling restart waits after each member, if its probe passes too early. A stricter probe
+ * would change the pod template, and so restart the stores of existing clusters.
+ */
+export function restartPause(product: string, count: number): number | undefined {
+  return count > 1 ? productOf(product)?.joinSeconds : undefined;
+}

@@ -373,9 +373,16 @@ test("no remedy runs `up` while that would leave data behind", async () => {
 test("each rule has a test, a code of its own and an explanation", async () => {
   const tested = [
     ...savedNames,
-    ...["health", "logins", "requests", "causes", "procedures", "kubernetes", "certificates"].map(
-      (name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), "utf8"),
-    ),
+    ...[
+      "health",
+      "logins",
+      "requests",
+      "causes",
+      "procedures",
+      "kubernetes",
+      "certificates",
+      "members",
+    ].map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), "utf8")),
     ...inLogs.map(({ code }) => code),
     ...cases.map(([one]) => one ?? ""),
   ];

@@ -216,6 +216,8 @@ export const kafka: Product = {
   members: { least: 1, most: 9 },
   voters: "controllers of kafka",
   // With 3 or more members, each message has 3 replicas and a write needs 2 of them, so one member can fail.
+  // The port opens before the replicas of its partitions are in sync again.
+  joinSeconds: 30,
   survives: (members) => (members >= 3 ? 1 : 0),
   defaultSizes,
   sizeFor: (footprint) => {

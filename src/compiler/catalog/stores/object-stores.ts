@@ -86,6 +86,8 @@ export function loginVariables({ login }: ServerFacts): LoginVariables {
 /** What MinIO and the servers that imitate it have: a web UI on a port of its own, and erasure sets. */
 export const likeMinio = {
   survives: survivedDrives,
+  // The port opens before the member has reached its peers and read the drives.
+  joinSeconds: 30,
   exposable: ["api", "console"],
   console: "console",
 } as const satisfies Partial<Product>;

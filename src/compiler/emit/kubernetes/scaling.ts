@@ -2,7 +2,7 @@
 
 import { formatBytes } from "../../model/quantity.ts";
 import type { Component } from "../../model/schema.ts";
-import { allowedEvictions } from "../../survival/members.ts";
+import { allowedEvictions, restartPause } from "../../survival/members.ts";
 import { noted, type Yaml } from "../artifact.ts";
 import type { Labels, Layout } from "./layout.ts";
 import { type KubernetesObject, object } from "./objects.ts";
@@ -61,4 +61,9 @@ function autoscalerSpec(component: Component): Readonly<Record<string, Yaml>> {
     { before: "One pod at a time, so that the others can take over its work." },
   );
   return { minReplicas: count, maxReplicas: maxCount, metrics, behavior: { scaleDown } };
+}
+
+/** Returns the `minReadySeconds` of a StatefulSet. */
+export function minReadySecondsOf({ product, count }: Component): number | undefined {
+  return restartPause(product, count);
 }

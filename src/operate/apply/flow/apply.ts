@@ -76,7 +76,23 @@ async function readPlan(session: Session): Promise<Plan> {
   const { request } = session;
   const { installed, plan } = await planWithSecrets(session, await readInstalled(session));
   const isInPlace = request.procedure === "--upgrade in-place";
-  return isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
+  const settled = isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
+  return await weighRestarts(session, settled);
+}
+
+/** Compose replaces all members of a store together, which is an outage in any case. */
+async function weighRestarts(
+  { built, environment, installer }: Session,
+  plan: Plan,
+): Promise<Plan> {
+  const { view } = built;
+  const isRolling = plan.difference.changes.some(({ code }) => code === "rolling-restart");
+  if (view.target === "compose" || !isRolling) return plan;
+
+  const { Namespace } = await import("../kubernetes/namespace.ts");
+  const { withStoreRestarts } = await import("../kubernetes/store-restarts.ts");
+  const namespace = new Namespace(view, environment, installer.doctorOptions.context);
+  return await withStoreRestarts(plan, view, namespace);
 }
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {

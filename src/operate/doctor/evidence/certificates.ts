@@ -25,7 +25,13 @@ export function describeServed({ milvus, validFrom, validTo }: Served, { at }: S
 }
 
 function formatMinute(seconds: number): string {
-  return `${new Date(seconds * 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+  // This locale writes `2027-01-05 09:30`.
+  const format = new Intl.DateTimeFormat("sv", {
+    dateStyle: "short",
+    timeStyle: "short",
+    timeZone: "UTC",
+  });
+  return `${format.format(seconds * 1000)} UTC`;
 }
 
 /** Returns undefined if no certificate was seen. */

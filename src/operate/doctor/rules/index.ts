@@ -79,6 +79,7 @@ import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts
 import { refusedStoreLogin } from "./stores/refused-store-login.ts";
 import { skewedClock } from "./stores/skewed-clock.ts";
 import { uncheckedData } from "./stores/unchecked-data.ts";
+import { unreadyMember } from "./stores/unready-member.ts";
 import { unwritableLog } from "./stores/unwritable-log.ts";
 
 export const systemRules: readonly SystemRule[] = [
@@ -124,6 +125,7 @@ export const systemRules: readonly SystemRule[] = [
   sharedMetadata,
   stoppedContainer,
   unresponsiveContainer,
+  unreadyMember,
   leaderlessEtcd,
   wrongStoreAddress,
   stalledEtcd,

@@ -1,0 +1,55 @@
+/** A member of a store is named before its effects on Milvus. */
+import { expect, test } from "vitest";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { examine, metrics } from "./cluster.ts";
+
+const pending = { state: "created", answer: undefined, startedAt: undefined };
+const starting = { health: "starting", answer: { isGood: false, text: "HTTP status 503" } };
+
+/** Returns the findings on Kubernetes. `members` are the changes to MinIO's pods, and `null` is a missing one. */
+async function findings(members, { lag = 60, milvus = {} } = {}) {
+  const { seen } = await examine({ answers: { "9091/metrics": metrics("ASSIGNED", 0, lag) } });
+  const pod = (service, index, change) => ({
+    ...seen.containers.find((container) => container.service === service),
+    name: `${service}-${index}`,
+    pod: { container: service, owner: "StatefulSet" },
+    createdAt: seen.at - 100,
+    ...change,
+  });
+  const minio = members.flatMap((change, index) => (change ? pod("minio", index, change) : []));
+  const workloads = [{ kind: "StatefulSet", name: "minio", wanted: members.length }];
+
+  const { diagnostics } = await analyse({
+    ...seen,
+    platform: { tool: "kubectl" },
+    containers: [pod("etcd", 0), pod("standalone", 0, milvus), ...minio],
+    objects: { workloads, claims: [], events: [] },
+  });
+  return diagnostics.map(({ severity, code, message }) => `${severity} ${code} ${message}`);
+}
+
+test.each([pending, starting, null])(
+  "the member comes in place of hanging writes: %j",
+  async (member) => {
+    expect(await findings([member, {}, {}, {}])).toEqual([
+      "error unready-member minio-0 is not ready, and the store can lose no other member",
+    ]);
+  },
+);
+
+test("members that only lack their quorum are not named", async () => {
+  expect(await findings([null, pending, starting, starting])).toEqual([
+    "error unready-member minio-0 and minio-1 are not ready, and the store has too few members left",
+  ]);
+});
+
+test("while Milvus works, it is a warning", async () => {
+  expect(await findings([{}, pending, {}, {}, {}, {}], { lag: 0 })).toEqual([
+    "warning unready-member minio-1 is not ready, and the store can lose 1 more",
+  ]);
+});
+
+test("a whole store and a first start are not reported", async () => {
+  expect(await findings([{}, {}, {}, {}])).toEqual([expect.stringContaining("unwritable-log")]);
+  expect(await findings([pending, {}, {}, {}], { milvus: pending })).toEqual([]);
+});
