@@ -1,0 +1,223 @@
+"""Measures what a client sees while pods fail, and prints a line of JSON for each event. Use a cluster for tests.
+
+events:
+  evict:KIND    evicts the busiest proxy, mixcoord, streamingnode, querynode, datanode, etcd or minio
+  freeze:KIND   stops its processes until service is back
+  host          freezes what one of three hosts would hold at worst: the busiest third of each kind, rounded up
+  load          overloads the machine, and looks for failovers although no pod has failed
+  restart:KIND  a rolling restart of etcd or minio
+
+KUBECONFIG names the cluster, and PASSWORD is root's. The exit code is 1 if service did not return, a failover had no
+cause, or an acknowledged row is lost.
+"""
+import argparse
+import json
+import math
+import os
+import signal
+import subprocess
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from typing import Callable
+
+from client import Client, Failure, retry
+from pods import ACTIVITY, KINDS, ROLES, Namespace, Pod, frozen
+from traffic import TIMEOUT_SECONDS, Data, Traffic
+
+USUAL_EVENTS = [*(f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS), "host", "load"]
+EVENTS = [*USUAL_EVENTS, "restart:etcd", "restart:minio"]
+RECOVERY_SECONDS = 400
+
+
+def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
+    deadline = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(2)
+    return True
+
+
+def connect(options: argparse.Namespace, timeout: float) -> Client:
+    keepalive = {
+        "grpc.keepalive_time_ms": options.keepalive * 1000,
+        "grpc.keepalive_timeout_ms": 5000,
+        "grpc.http2.ping_timeout_ms": 5000,
+        "grpc.http2.max_pings_without_data": 0,
+    }
+    return Client(options.address, os.environ.get("PASSWORD", ""), timeout, keepalive if options.keepalive else None)
+
+
+@dataclass
+class Trial:
+    """One event, on a connection of its own."""
+
+    options: argparse.Namespace
+    namespace: Namespace
+    traffic: Traffic
+
+    def run(self, event: str) -> dict:
+        if not self.await_recovery():
+            return {"passed": False, "error": "the cluster did not serve before the event"}
+
+        before = {pod.uid: pod.restarts for pod in self.namespace.pods()}
+        verb, *kind = event.split(":")
+        result = getattr(self, verb)(*kind)
+
+        end, load = time.monotonic(), round(os.getloadavg()[0], 1)
+        has_recovered = self.await_recovery()
+        return result | {
+            "passed": result["passed"] and has_recovered,
+            "load": load,
+            "gap afterwards": round(max(self.traffic.longest_gap(stream, end) for stream in self.traffic.streams), 1),
+            "restarted": [pod.name for pod in self.namespace.pods() if pod.restarts > before.get(pod.uid, 0)],
+        }
+
+    def await_recovery(self) -> bool:
+        # A thawed role needs a moment to notice that its session has expired, and to exit.
+        time.sleep(TIMEOUT_SECONDS)
+        return wait_until(lambda: self.traffic.is_steady(8) and self.namespace.is_ready(), RECOVERY_SECONDS)
+
+    def await_service(self, start: float) -> dict:
+        time.sleep(self.options.steady)
+        is_back = wait_until(lambda: self.traffic.is_steady(self.options.steady), self.options.limit)
+        return {"passed": is_back, "seconds": round(time.monotonic() - start), **self.traffic.summarize(start)}
+
+    def evict(self, kind: str) -> dict:
+        pod = self.namespace.busiest_first(kind)[0]
+        start = time.monotonic()
+        self.namespace.evict(pod)
+        wait_until(lambda: all(other.uid != pod.uid for other in self.namespace.pods(kind)), RECOVERY_SECONDS)
+        return {"pods": [pod.name], **self.await_service(start)}
+
+    def freeze(self, kind: str) -> dict:
+        return self.freeze_pods(self.namespace.busiest_first(kind)[:1])
+
+    def host(self) -> dict:
+        kinds = map(self.namespace.busiest_first, KINDS)
+        return self.freeze_pods([pod for pods in kinds for pod in pods[: math.ceil(len(pods) / 3)]])
+
+    def freeze_pods(self, pods: list[Pod]) -> dict:
+        with frozen(pods) as list_ended:
+            result = self.await_service(time.monotonic())
+            ended = list_ended()
+
+        # A lost host restarts nothing, so service that returns with the kubelet's help does not count.
+        passed = result["passed"] and not ended
+        return {"pods": [pod.name for pod in pods], **result, "passed": passed, "no longer frozen": ended}
+
+    def restart(self, kind: str) -> dict:
+        start = time.monotonic()
+        for verb in ("restart", "status"):
+            self.namespace.kubectl("rollout", verb, f"statefulset/{kind}")
+        return self.await_service(start)
+
+    def load(self) -> dict:
+        duties = self.read_duties()
+        since, start = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()), time.monotonic()
+        rows = overload(self.options)
+        result = {"bulk rows": rows, "peak load": round(os.getloadavg()[0], 1), **self.await_service(start)}
+
+        logs = [self.namespace.kubectl("logs", pod.name, f"--since-time={since}") for pod in self.namespace.pods(*ROLES)]
+        timeouts = sum(log.count(b"keepalive ping failed") for log in logs)
+        changed = [name for name, duty in self.read_duties().items() if duty != duties.get(name)]
+        passed = result["passed"] and not timeouts and not changed
+        return result | {"passed": passed, "keepalive timeouts": timeouts, "failovers": changed}
+
+    def read_duties(self) -> dict:
+        """Returns what a failover changes: a role's process, the active coordinator, or a streaming node's channels."""
+        duties = {pod.name: pod.container for pod in self.namespace.pods(*ROLES)}
+        duties["active mixcoord"] = self.namespace.busiest_first("mixcoord")[0].name
+        for pod in self.namespace.pods("streamingnode"):
+            duties[f"channels of {pod.name}"] = set(self.namespace.metrics(pod, ACTIVITY[pod.kind]))
+        return duties
+
+
+def overload(options: argparse.Namespace) -> int:
+    """Runs four busy loops for each core, beside four clients that insert at full speed. Returns their rows."""
+    collection, deadline = f"bulk_{int(time.time())}", time.monotonic() + options.load_seconds
+
+    def insert_until_deadline(_: int) -> int:
+        rows = 0
+        with connect(options, 30) as client:
+            while time.monotonic() < deadline:
+                with suppress(Failure):
+                    client.insert(collection, range(500))
+                    rows += 500
+        return rows
+
+    with connect(options, 120) as client, ExitStack() as loops, ThreadPoolExecutor(4) as pool:
+        client.create(collection, shards=2)
+        for _ in range(4 * os.cpu_count()):
+            loop = loops.enter_context(subprocess.Popen(["sh", "-c", "while :; do :; done"]))
+            loops.callback(loop.kill)
+        return sum(pool.map(insert_until_deadline, range(4)))
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("namespace")
+    parser.add_argument("address", help="HOST:PORT of a Service for the proxies")
+    parser.add_argument("events", nargs="*", default=USUAL_EVENTS, help="default: all but the restarts")
+    parser.add_argument("--copies", type=int, default=0, help="also search a collection with so many loaded copies")
+    parser.add_argument("--keepalive", type=int, default=10, help="seconds between the client's pings; 0: as pymilvus")
+    parser.add_argument("--steady", type=int, default=15, help="service is back after so many seconds without an error")
+    parser.add_argument("--limit", type=int, default=180, help="seconds to wait for that")
+    parser.add_argument("--load-seconds", type=int, default=120)
+    options = parser.parse_intermixed_args()
+
+    if "KUBECONFIG" not in os.environ:
+        parser.error("set KUBECONFIG")
+    if unknown := set(options.events) - set(EVENTS):
+        parser.error(f"unknown events: {', '.join(unknown)}")
+    return options
+
+
+def measure(event: str, options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
+    kind = event.partition(":")[2]
+    if kind and not namespace.pods(kind):
+        return {"skipped": f"the cluster has no {kind}"}
+
+    with connect(options, TIMEOUT_SECONDS) as client, Traffic(client, data) as traffic:
+        try:
+            return Trial(options, namespace, traffic).run(event)
+        except (Failure, subprocess.SubprocessError) as error:
+            return {"passed": False, "error": str(error)}
+
+
+def compare_rows(options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
+    with connect(options, 120) as client:
+        stored = retry(lambda: data.read_stored_keys(client, namespace), pause=5)
+    return {
+        "passed": data.acknowledged <= stored,
+        "acknowledged": len(data.acknowledged),
+        "lost": len(data.acknowledged - stored),
+        "stored despite an error": len(stored - data.acknowledged),
+    }
+
+
+def main() -> int:
+    options = parse_options()
+    namespace = Namespace(options.namespace)
+    # By default, this signal would leave the pods frozen.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    with connect(options, 120) as client:
+        data = retry(lambda: Data(client, options.copies), pause=5)
+
+    results = []
+
+    def report(event: str, result: dict) -> None:
+        results.append(result)
+        print(json.dumps({"event": event, **result}), flush=True)
+
+    for event in options.events:
+        report(event, measure(event, options, namespace, data))
+    report("rows", compare_rows(options, namespace, data))
+    return int(any(result.get("passed") is False for result in results))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
