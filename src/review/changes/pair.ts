@@ -16,6 +16,8 @@ export interface ClusterView extends View {
   readonly companions?: readonly string[];
   /** The Compose file that includes this deployment, and so names its project. */
   readonly includer?: string | undefined;
+  /** The files come from a program that has `project` in `target compose`. */
+  readonly hasWrittenProject?: boolean | undefined;
   /** Reads the Compose projects in the folders around the files. */
   readonly projects?: (() => readonly View[]) | undefined;
   /** Set if there is no `.env` here. The machine that runs the cluster may have one. */

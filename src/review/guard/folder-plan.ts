@@ -23,6 +23,7 @@ import {
   newFilesOf,
 } from "./file-states.ts";
 import { type BuildRequest, clusterNames, type FolderBuild } from "./request.ts";
+import { hasSecrets } from "./secret-files.ts";
 import type { FolderVerdict } from "./verdict.ts";
 
 export interface FolderPlan {
@@ -120,7 +121,9 @@ async function loginErrors(
   const found: Diagnostic[] = [];
   for (const { resolved, target, main } of outputs) {
     if (target !== "compose") continue;
-    const includer = await findIncluder(host, host.paths.dirname(main), resolved);
+    const includer = hasSecrets(resolved.deployment)
+      ? await findIncluder(host, host.paths.dirname(main), resolved)
+      : undefined;
     const files = readEnvFiles(main, includer, (path) => contentOf(host, path));
     if (files.length === 0) continue;
     const { shortLogins } = await import("./short-logins.ts");

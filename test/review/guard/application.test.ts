@@ -180,6 +180,14 @@ describe("the application includes the output", () => {
     }
   });
 
+  test("a checkout of another name can move its data without an edit", async () => {
+    const { build } = shop({ "compose.yaml": including });
+    await build(program("", "project wiki"), "shop/milvus");
+    expect(
+      (await build(program("storage etcd(3)", "project wiki"), "shop/milvus")).errors,
+    ).toContain("--move");
+  });
+
   test("its project counts, whatever the program says", async () => {
     const { build } = shop({ "compose.yaml": including });
     expect((await build(standalone(), "shop/milvus")).errors).toMatch(

@@ -4,7 +4,6 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
-import { settingsNamed } from "../../../compiler/model/target-settings.ts";
 import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -43,9 +42,7 @@ export async function effectOnApplication(
     above?.view.mode === undefined && isSameResolved(above?.view.place.project, now.place.project);
   const outer = above && sharesProject ? clashesWithApplication(above.view, old, now) : [];
   // guard/project-name.ts reports a `project` that the program has.
-  const isNamed =
-    after.resolved && settingsNamed(after.resolved.deployment, "compose", "project").length > 0;
-  const warnings = above && !isNamed ? projectNameWarning(above, now) : [];
+  const warnings = above && !now.hasWrittenProject ? projectNameWarning(above, now) : [];
   const foreign = await handWrittenAt(after);
   const view = foreign && (await sideOf(foreign)).view;
   if (foreign === undefined || view === undefined) {

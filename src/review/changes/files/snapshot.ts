@@ -13,6 +13,7 @@ import { type OutputFile, plain } from "../../../compiler/emit/artifact.ts";
 import type { Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Target } from "../../../compiler/emit/target.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
+import { settingsNamed } from "../../../compiler/model/target-settings.ts";
 import { applicationAbove } from "../../../compiler/project/search.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
 import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
@@ -202,6 +203,8 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
           folder,
           companions,
           includer: includer?.name ?? baseFolder?.includer,
+          hasWrittenProject:
+            resolved && settingsNamed(resolved.deployment, "compose", "project").length > 0,
           projects: await projectsNear(snapshot, view),
           missingEnv: reader.companions?.includes(".env") ? missingEnvOf(snapshot) : undefined,
         };

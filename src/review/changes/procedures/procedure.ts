@@ -84,7 +84,9 @@ function keepQueue({ product }: Store, { after }: Comparison): Step {
 /** What the user must do first, because the copy would be useless otherwise. Undefined if there is nothing. */
 function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined {
   const overridden = overriddenProjectName(before);
-  if (overridden !== undefined && overridden !== overriddenProjectName(after))
+  // In a further checkout, the scripts take the project from the including file.
+  const isOtherCheckout = after.hasWrittenProject && overridden === overriddenProjectName(after);
+  if (overridden !== undefined && !isOtherCheckout)
     return inSteps(
       `${before.includer} names the project, and the commands would work on another one.`,
       [
