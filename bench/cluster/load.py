@@ -1,0 +1,69 @@
+"""Measures inserts and searches of single rows, by clients that wait for each answer."""
+import itertools
+import time
+from concurrent.futures import ThreadPoolExecutor
+from statistics import median
+from typing import Callable
+
+from client import Client, retry
+from rounds import Figures
+
+COLLECTION = "bench"
+SECONDS = 4
+SEARCHED_ROWS = 10_000
+keys = itertools.count()
+
+
+def insert_row(client: Client) -> None:
+    client.insert(COLLECTION, [next(keys)])
+
+
+def wait_for_insert(address: str, is_new: bool = False) -> None:
+    def attempt() -> None:
+        # A kept connection would add gRPC's growing pauses between its attempts.
+        with Client(address, timeout=10) as client:
+            if is_new:
+                client.create(COLLECTION)
+            insert_row(client)
+
+    retry(attempt)
+
+
+def measure_requests(address: str, name: str, request: Callable[[Client], None]) -> Figures:
+    def time_requests(_: int) -> list[float]:
+        with Client(address) as client:
+            request(client)
+            times = [time.monotonic()]
+            while times[-1] < times[0] + SECONDS:
+                request(client)
+                times.append(time.monotonic())
+        return [end - start for start, end in itertools.pairwise(times)]
+
+    figures = {}
+    for count, clients in (1, "1 client"), (16, "16 clients"):
+        with ThreadPoolExecutor(count) as pool:
+            latencies = list(pool.map(time_requests, range(count)))
+        figures[f"{name}, {clients}, ms"] = 1000 * median(itertools.chain(*latencies))
+        figures[f"{name}, {clients}, per second"] = sum(len(series) / sum(series) for series in latencies)
+    return figures
+
+
+def measure_inserts(address: str) -> Figures:
+    return measure_requests(address, "insert", insert_row)
+
+
+def load_searched_rows(address: str) -> None:
+    with Client(address) as client:
+        client.create("searched")
+        client.insert("searched", range(SEARCHED_ROWS))
+        client.load("searched")
+        retry(lambda: client.search("searched"))
+
+
+def measure_searches(address: str) -> Figures:
+    def search(client: Client) -> None:
+        key = next(keys) % SEARCHED_ROWS
+        nearest = client.search("searched", near=key)
+        assert nearest[:1] == [key], f"the nearest rows to {key} are {nearest}"
+
+    return measure_requests(address, "search", search)

@@ -1,0 +1,113 @@
+"""Compares the starter of `milvusc init` with Milvus' official Compose file for a standalone.
+
+The official file gets the starter's images and queue, volumes in place of its folders, and one port on loopback.
+The exit code is 1 if the starter misses an aim.
+"""
+import json
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from load import load_searched_rows, measure_inserts, measure_searches, wait_for_insert
+from project import ADDRESS, Project, edits_for_queue, read_compose_file
+from rounds import Figures, compare, create_parser
+
+# The ratios to the official file that the starter should not exceed, with Woodpecker.
+AIMS = {
+    "insert, 1 client, ms": 0.25,
+    "insert, 16 clients, ms": 1,
+    "first start, s": 1.3,
+    "later start, s": 1.3,
+    "up --wait, s": 0.4,
+    "restart, s": 0.55,
+    "idle CPU, s a minute": 1.1,
+}
+SETTLING_SECONDS = 10
+
+
+def adapt_official(file: Path, starter: Project, folder: Path) -> Project:
+    ours = read_compose_file(starter.file)["services"]
+    services = read_compose_file(file)["services"]
+    if services.keys() != ours.keys():
+        sys.exit(f"{file} must have exactly these services: {', '.join(ours)}")
+
+    for name, service in services.items():
+        service.pop("container_name", None)
+        service["image"] = ours[name]["image"]
+        service["ports"] = ours[name].get("ports", [])
+        service["volumes"] = [f"{name}:{volume['target']}" for volume in service["volumes"]]
+    services["standalone"]["environment"]["MQ_TYPE"] = ours["standalone"]["environment"]["MQ_TYPE"]
+
+    adapted = folder / "official.json"
+    adapted.write_text(json.dumps({"services": services, "volumes": {name: {} for name in services}}))
+    return Project(adapted)
+
+
+def measure_life_cycle(project: Project, idle_seconds: float) -> Figures:
+    def time_command(*words: str) -> float:
+        begin = time.monotonic()
+        project.compose(*words)
+        return time.monotonic() - begin
+
+    with project, ThreadPoolExecutor() as background:
+        start = time.monotonic()
+        waiting = background.submit(time_command, "up", "--wait")
+        wait_for_insert(ADDRESS, is_new=True)
+        figures = {"first start, s": time.monotonic() - start}
+
+        time.sleep(SETTLING_SECONDS)
+        figures |= project.measure_idling(idle_seconds)
+        figures["up --wait, s"] = waiting.result()
+
+        start = time.monotonic()
+        project.compose("restart")
+        wait_for_insert(ADDRESS)
+        figures["restart, s"] = time.monotonic() - start
+
+        figures["down, s"] = time_command("down")
+        start = time.monotonic()
+        project.compose("up", "--detach")
+        wait_for_insert(ADDRESS)
+        figures["later start, s"] = time.monotonic() - start
+
+        # Last, or the quicker subject would have more rows to recover at each start.
+        return figures | measure_inserts(ADDRESS)
+
+
+def measure_with_searches(project: Project) -> Figures:
+    with project:
+        project.compose("up", "--detach")
+        wait_for_insert(ADDRESS, is_new=True)
+        load_searched_rows(ADDRESS)
+        return measure_searches(ADDRESS) | measure_inserts(ADDRESS)
+
+
+def main(folder: Path) -> None:
+    parser = create_parser(__doc__)
+    parser.add_argument("file", type=Path, help="deployments/docker/standalone/docker-compose.yml of Milvus")
+    parser.add_argument("--idle", type=float, default=60, help="the seconds of idling")
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--against", type=Path, help="dist/milvusc.js of another release, whose starter also runs")
+    choice.add_argument("--search", action="store_true", help="only search and insert, with RocksMQ, as 2.3 can")
+    options = parser.parse_args()
+
+    starter = Project.from_starter(folder / "init", edits=edits_for_queue("rocksmq") if options.search else {})
+    projects = {"official": adapt_official(options.file, starter, folder), "init": starter}
+    if options.against:
+        projects["other release"] = Project.from_starter(folder / "other", milvusc=options.against)
+    if options.search:
+        compare(projects, measure_with_searches, options.runs)
+        return
+
+    medians = compare(projects, lambda project: measure_life_cycle(project, options.idle), options.runs)
+    misses = [title for title, aim in AIMS.items() if medians["init"][title] > aim * medians["official"][title]]
+    for title in misses:
+        print(f"{title}: ABOVE {AIMS[title]}")
+    sys.exit(1 if misses else 0)
+
+
+if __name__ == "__main__":
+    with TemporaryDirectory(prefix="milvusc-bench-") as temporary:
+        main(Path(temporary))

@@ -1,0 +1,77 @@
+"""A Compose project of a benchmark, on a local Docker engine on Linux."""
+import json
+import os
+import time
+from pathlib import Path
+from typing import Sequence
+
+from rounds import MILVUSC, Figures, build_starter, prepare_images, run
+
+ADDRESS = "127.0.0.1:19864"
+
+
+def read_compose_file(file: Path) -> dict:
+    return json.loads(run("docker", "compose", "-f", file, "config", "--format", "json"))
+
+
+def edits_for_queue(queue: str) -> dict[str, str]:
+    """Returns the edits that give the starter another queue, or Woodpecker with Milvus' own interval."""
+    return {"storage woodpecker": f"storage {queue}", r"^  config \{ woodpecker\..*\n": ""}
+
+
+class Project:
+    """Leaving its `with` block deletes the containers and the volumes."""
+
+    def __init__(self, file: Path):
+        self.file = file
+        prepare_images("MILVUSC_LIVE_PREPARE", file)
+
+    @classmethod
+    def from_starter(
+        cls, folder: Path, init: Sequence[str] = (), edits: dict[str, str] | None = None, milvusc: Path = MILVUSC
+    ) -> "Project":
+        build_starter(folder, init, {"127.0.0.1:19530": ADDRESS} | (edits or {}), milvusc)
+        return cls(folder / "compose.yaml")
+
+    def __enter__(self) -> "Project":
+        self.compose("pull", "--policy", "missing")
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.compose("down", "--volumes", "--timeout", "0")
+
+    def compose(self, *words: str) -> str:
+        return run("docker", "compose", "-p", f"milvusc-bench-{os.getpid()}", "-f", self.file, *words)
+
+    def measure_idling(self, seconds: float) -> Figures:
+        processes = run("docker", "inspect", "-f", "{{.State.Pid}}", *self.compose("ps", "-q").split()).split()
+        before = sum(map(read_cpu_seconds, processes))
+        time.sleep(seconds)
+        return {
+            "idle CPU, s a minute": (sum(map(read_cpu_seconds, processes)) - before) * 60 / seconds,
+            "idle memory, MiB": sum(map(read_memory_bytes, processes)) / 2**20,
+        }
+
+
+def find_cgroup(process: str, controller: str) -> Path:
+    """Returns the folder with the counters of a process' container, with cgroup v1 or v2."""
+    entries = [line.split(":", 2) for line in Path(f"/proc/{process}/cgroup").read_text().splitlines()]
+    folders = {name: Path(f"/sys/fs/cgroup/{name}{path}") for _, names, path in entries for name in names.split(",")}
+    return folders.get(controller) or folders[""]
+
+
+def read_counters(file: Path) -> dict[str, int]:
+    return {name: int(value) for name, value in map(str.split, file.read_text().splitlines())}
+
+
+def read_cpu_seconds(process: str) -> float:
+    cgroup = find_cgroup(process, "cpuacct")
+    if (cgroup / "cpuacct.usage").exists():
+        return int((cgroup / "cpuacct.usage").read_text()) / 1e9
+    return read_counters(cgroup / "cpu.stat")["usage_usec"] / 1e6
+
+
+def read_memory_bytes(process: str) -> int:
+    """Returns the memory without cached files, which count for whichever container read them first."""
+    counters = read_counters(find_cgroup(process, "memory") / "memory.stat")
+    return counters["anon"] if "anon" in counters else counters["total_rss"]
