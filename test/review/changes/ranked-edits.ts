@@ -60,6 +60,7 @@ export const rankedEdits: readonly RankedEdit[] = [
   ),
   edit(D("«config { log.level warn }»"), "restart", together, recreated),
   edit(D(`${standby}; «config { log.level warn }»`), "restart", together),
+  edit(D("config { rootCoord.dmlChannelNum «2|4» }"), "restart", together, recreated),
   edit(D("mixcoord { memory «4|5»Gi }"), "restart", together, recreated),
   edit(D("proxy { memory «2|3»Gi }"), "restart", together),
   edit(D('querynode x2 { «variables { GOGC "200" }» }'), "restart", together),

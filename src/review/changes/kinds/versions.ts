@@ -312,6 +312,12 @@ const skippedMerge = defineChange({
   },
 });
 
+const channelsKey = "rootCoord.dmlChannelNum";
+
+function countChannels(view: View): number {
+  return Number(resolvedOf(settingOf(view, channelsKey)) ?? 16);
+}
+
 const fewerChannels = defineChange({
   code: "fewer-channels",
   rank: "outage",
@@ -326,17 +332,51 @@ const fewerChannels = defineChange({
     after: "standalone < milvus 2.6.18; storage rocksmq; config { rootCoord.dmlChannelNum 4 } >",
   },
   find(comparison) {
-    const key = "rootCoord.dmlChannelNum";
-    const countIn = (view: View) => Number(resolvedOf(settingOf(view, key)) ?? 16);
-    const [from, to] = [countIn(comparison.before), countIn(comparison.after)];
+    const [from, to] = [countChannels(comparison.before), countChannels(comparison.after)];
     return findVersionChange(comparison, (old, now) => {
       if (!(to < from) || isAtLeast(old, "2.6.0") || !isAtLeast(now, "2.6.0")) return false;
       return {
-        object: key,
+        object: channelsKey,
         message: `from ${from} to ${to} channels`,
-        causes: [["configuration", key]],
+        causes: [["configuration", channelsKey]],
       };
     });
+  },
+});
+
+const permanentChannels = defineChange({
+  code: "permanent-channels",
+  rank: "restart",
+  summary: "the number of channels changes, and Milvus never removes one",
+  why: "From 2.6 on, Milvus keeps each channel that it has created. A lower number only limits the shards of new collections.",
+  help: "You cannot undo this: Milvus never removes a channel.",
+  source: "milvus-io/milvus internal/streamingcoord/server/balancer/channel/manager.go @2.6.11",
+  example: {
+    target: "helm",
+    before: "distributed < milvus 2.6.27; mixcoord x2; config { rootCoord.dmlChannelNum 2 } >",
+    after: "distributed < milvus 2.6.27; mixcoord x2; config { rootCoord.dmlChannelNum 4 } >",
+  },
+  find({ before, after }) {
+    const version = versionOf(before);
+    const settings = [before, after].map((view) => settingOf(view, channelsKey));
+    const isUnknown = settings.some((setting) => setting && !Number(resolvedOf(setting)));
+    if (version === undefined || !isAtLeast(version, "2.6.0") || isUnknown) return [];
+
+    const [from, to] = [countChannels(before), countChannels(after)];
+    if (from === to) return [];
+
+    const loweringHelp =
+      `Keep ${from}. Milvus goes on using all its channels, so this saves nothing, ` +
+      "and a data check would miss writes to the higher ones.";
+    return [
+      {
+        object: channelsKey,
+        message: `from ${from} to ${to} channels`,
+        causes: [["configuration", channelsKey]],
+        at: settings[1]?.at,
+        ...(to < from && { help: loweringHelp }),
+      },
+    ];
   },
 });
 
@@ -350,4 +390,5 @@ export const versionChanges = [
   olderPatch,
   pinnedVersion,
   fewerChannels,
+  permanentChannels,
 ];
