@@ -4,6 +4,7 @@
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
+import { fewChannels, quickHealthCheck, quickInserts, quickProbes } from "./starter-tuning.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -82,6 +83,12 @@ ${lines.expose}
   expose client 127.0.0.1:19530
 
 ${lines.target}
+
+${quickInserts}
+
+${fewChannels}
+
+${target === "compose" ? quickHealthCheck : quickProbes}
 
   // Remove the \`//\` before a statement to use it.
 ${target === "operator" ? "" : webUi}${lines.authentication}

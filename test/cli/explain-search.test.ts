@@ -66,6 +66,8 @@ describe("a word that is no name", () => {
     ["change port", "connecting"],
     ["rotate secret", "passwords"],
     ["subnet", "compose"],
+    ["slow", "configuration"],
+    ["inserts are slow", "configuration"],
     ["backup", "backups"],
   ])("the last line for %s names the guide %s", async (words, name) => {
     const { output } = await explain(...words.split(" "));

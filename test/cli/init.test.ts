@@ -20,6 +20,10 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     const built = await milvusc(["build"], { files: ran.files });
     expect(built.exit).toBe(0);
     expect(built.errors).not.toMatch(/^(?:warning|note)/m);
+    const output = Object.values(built.files).join("");
+    expect(output).toMatch(/segmentSyncPolicy:\s+maxInterval: "?30ms/);
+    expect(output).toContain("dmlChannelNum: 2\n");
+    expect(output).toContain(target === "compose" ? "interval: 4s\n" : "periodSeconds: 2\n");
     if (target === "compose") {
       expect(built.errors).toContain(
         "Connect:  http://127.0.0.1:19530 from this machine, without authentication\n",
@@ -54,6 +58,8 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
     expect(text).toMatch(/^ {2}environment production$.*managementMetricsOnly true/ms);
     expect(text).not.toContain("allow");
+    expect(text).toContain("maxInterval 30ms");
+    expect(text).not.toContain("dmlChannelNum");
     const isEtcdUnconfined = target === "compose" && mode === "distributed";
     expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);
     const hasGoal = mode === "distributed" && target !== "compose";

@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { command, lastOf } from "../support/command.ts";
 import { forward } from "./forward.ts";
-import { milvusVersion, smoke, usualQueue } from "./smoke.ts";
+import { milvusVersion, smoke, usualQueue, woodpeckerKeySed } from "./smoke.ts";
 import { nextPatch } from "./upgraded.ts";
 
 const milvusc = join(import.meta.dirname, "../../dist/milvusc.js");
@@ -68,6 +68,7 @@ export class Applied {
     const all = [
       `s/milvus ${stableVersion}/milvus ${milvusVersion}/`,
       `s/storage woodpecker/storage ${usualQueue}/`,
+      woodpeckerKeySed,
       "s|// standalone { cpu.*|standalone { memory 256Mi..3Gi }|",
       ...(this.target === "compose" ? [`s/127.0.0.1:19530/127.0.0.1:${port}/`] : []),
       ...(this.target === "helm" && chart ? [`s/out "deploy"/&; chart ${version}/`] : []),

@@ -1,7 +1,7 @@
 /** The starter with `data-check-script file`, which has the data check in data-check.sh. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
-import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
+import { milvusVersion, smoke, usualQueue, withClusters, woodpeckerKeySed } from "./smoke.ts";
 
 const project = "first-steps";
 const patience = 1_200_000;
@@ -18,7 +18,7 @@ await withClusters(() => {
     await cluster.shell("milvusc init");
     // With this umask, only the owner could read a new file. Milvus 3.0 is not that user.
     await cluster.shell(`set -e; umask 077
-      sed -i.old -E 's/^  milvus .*/  milvus ${milvusVersion}/; s/storage woodpecker/storage ${usualQueue}/
+      sed -i.old -E 's/^  milvus .*/  milvus ${milvusVersion}/; s/storage woodpecker/storage ${usualQueue}/; ${woodpeckerKeySed}
         s/:19530/:${place.port}/; s/^    project .*/project ${project}/; s/script extends/script file/' cluster.mvs
       milvusc build`);
     await cluster.start();

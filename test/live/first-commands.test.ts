@@ -2,7 +2,14 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
-import { canSearch, milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
+import {
+  canSearch,
+  milvusVersion,
+  smoke,
+  usualQueue,
+  withClusters,
+  woodpeckerKeySed,
+} from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const patience = 1_200_000;
@@ -11,7 +18,7 @@ const placeAt = (port) => ({ host: "127.0.0.1", port, user: "", password: "" });
 /** Only what lets the test run with each Milvus series, and beside a cluster on the usual port. */
 const adapt = (port) =>
   `sed -i.old -E 's/^  milvus .*/  milvus ${milvusVersion}/; s/:19530/:${port}/
-    s/storage woodpecker/storage ${usualQueue}/' cluster.mvs`;
+    s/storage woodpecker/storage ${usualQueue}/; ${woodpeckerKeySed}' cluster.mvs`;
 
 await withClusters(() => {
   describe("in an empty folder", () => {

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { isAtLeast, stableVersion } from "../../src/compiler/catalog/version.ts";
 import { type Block, edited, recipe, withVariables } from "../docs/recipes.ts";
 import { Cluster } from "./cluster.ts";
-import { milvusVersion, python, smoke, usualQueue } from "./smoke.ts";
+import { milvusVersion, python, smoke, usualQueue, woodpeckerKeySed } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 /** `apply` starts the files that it writes, so the images must be known before. */
@@ -123,7 +123,10 @@ export class Reader {
   async init(): Promise<void> {
     await this.cluster.remove();
     await this.shell("milvusc init");
-    await this.write("cluster.mvs", this.adapted(await this.shell("cat cluster.mvs")));
+    await this.write(
+      "cluster.mvs",
+      this.adapted(await this.shell(`sed '${woodpeckerKeySed}' cluster.mvs`)),
+    );
   }
 
   /** The situation at the beginning of a recipe. */

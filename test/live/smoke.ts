@@ -14,6 +14,9 @@ export const canSearch = !(process.env.MILVUSC_SKIP ?? "").split(",").includes("
 /** The queue of a standalone that the release's users run most. */
 export const usualQueue = /^2\.[2-5]\./.test(milvusVersion) ? "rocksmq" : "woodpecker";
 
+/** A script for `sed` that removes the starters' key of Woodpecker, if the release lacks that queue. */
+export const woodpeckerKeySed = usualQueue === "woodpecker" ? "" : "/segmentSyncPolicy/d";
+
 export const python = process.env.MILVUSC_LIVE_PYTHON ?? "python3";
 
 /** The command if `MILVUSC_SMOKE` is not set. Words in braces are replaced, and no shell is used. */

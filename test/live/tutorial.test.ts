@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { shortened, show, steps, Terminal } from "../docs/tutorial.ts";
 import { withOracle } from "../oracles/support.ts";
-import { canSearch, milvusVersion, usualQueue, withClusters } from "./smoke.ts";
+import { canSearch, milvusVersion, usualQueue, withClusters, woodpeckerKeySed } from "./smoke.ts";
 
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const python = process.env.MILVUSC_LIVE_PYTHON ?? "python3";
@@ -44,7 +44,7 @@ function adapted(
   return inProgram
     .reduce((text, [from, to]) => text.replaceAll(from, to), withoutSearch(script))
     .replaceAll("books", project)
-    .replace(/milvusc init.*/, `$&; sed -i.old ${edits} cluster.mvs`)
+    .replace(/milvusc init.*/, `$&; sed -i.old ${edits} -e '${woodpeckerKeySed}' cluster.mvs`)
     .replace("milvusc apply", (apply) => `${images}; ${apply}`)
     .replace(/\S*\.venv\/bin\/python/, `${python} -W ignore`);
 }
