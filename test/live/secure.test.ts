@@ -55,7 +55,14 @@ function testsFor(target) {
     slow,
     async ({ onTestFinished }) => {
       const cluster = open(target, onTestFinished);
-      const fewer = ["/proxy/!s/ x2 / /", "s/etcd(3)/etcd/", "s/minio(4)/minio/"];
+      const fewer = [
+        "/proxy/!s/ x[23] / /",
+        "s/etcd(3)/etcd/",
+        "s/minio([46])/minio/",
+        "s/; spread host//",
+        "/^  survive /d",
+        "/LoadReplicaNumber/d",
+      ];
       const edits = ["s|// tls server|tls server|", "s|authorization on|// &|"];
       await cluster.init("distributed", ...fewer, ...edits);
       await cluster.storeCertificate();

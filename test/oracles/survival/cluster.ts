@@ -115,6 +115,7 @@ async function install(call, namespace, objects, nodes) {
     wanted += spec.replicas ?? 0;
   }
 
+  let hasVolumes = false;
   async function provision({ metadata: { name, uid, annotations }, spec }) {
     const node = annotations?.["volume.kubernetes.io/selected-node"];
     if (spec.volumeName || !node) return;
@@ -133,21 +134,21 @@ async function install(call, namespace, objects, nodes) {
   }
 
   /** Starts the pods that have a node, until `findRest` finds nothing or the rounds are over. Returns what it found. */
-  async function runUntil(findRest, rounds = 300) {
+  async function runUntil(findRest, rounds = 120) {
     const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
     for (let round = 0; ; round += 1) {
       const pods = await list("Pod");
       const rest = await findRest(pods);
       if (rest.length === 0 || round === rounds) return rest;
 
-      await Promise.all((await list("PersistentVolumeClaim")).map(provision));
+      if (!hasVolumes) await Promise.all((await list("PersistentVolumeClaim")).map(provision));
       const placed = pods.filter((pod) => pod.spec.nodeName && pod.status.phase !== "Running");
       await Promise.all(
         placed.map(({ metadata }) =>
           call("PATCH", `${path("Pod")}/${metadata.name}/status`, { status }),
         ),
       );
-      await sleep(300);
+      await sleep(500);
     }
   }
 
@@ -165,15 +166,17 @@ async function install(call, namespace, objects, nodes) {
       ),
     /** Returns the pods that a budget keeps on the node, and uncordons it. */
     async drain(node, rounds) {
+      hasVolumes = true;
       await taint(node, "node.kubernetes.io/unschedulable");
       const kept = await runUntil(async (pods) => {
         const names = namesOf(pods.filter(({ spec }) => spec.nodeName === node));
-        for (const name of names)
-          await call("POST", `${path("Pod")}/${name}/eviction`, {
+        const evict = (name) =>
+          call("POST", `${path("Pod")}/${name}/eviction`, {
             apiVersion: "policy/v1",
             kind: "Eviction",
             metadata: { name },
           });
+        await Promise.all(names.map(evict));
         return names;
       }, rounds);
       await taint(node);

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { groupBy } from "../../../src/base/text/lists.ts";
 import { starter } from "../../../src/cli/starters.ts";
 import { sizeOf } from "../../../src/compiler/model/size.ts";
@@ -45,9 +45,15 @@ const found = findApiServer({ ...newest, variable: "", port: 16783 });
 let cluster: Awaited<ReturnType<typeof startCluster>>;
 
 beforeAll(async () => {
-  found.oracle?.start();
-  if (found.oracle)
-    cluster = await startCluster(process.env[newest.programs], found.oracle.kubeconfig());
+  const server = found.oracle;
+  if (server === undefined) return;
+  server.start();
+  // The controller manager exits if the server is not healthy within ten seconds.
+  await vi.waitUntil(() => server.kubectl(["get", "--raw", "/healthz"]).status === 0, {
+    timeout: 200_000,
+    interval: 500,
+  });
+  cluster = await startCluster(process.env[newest.programs], server.kubeconfig());
 }, 300_000);
 
 afterAll(() => {
@@ -55,14 +61,14 @@ afterAll(() => {
   found.oracle?.stop();
 });
 
-/** Nodes that are just large enough for one domain to be missing. A zone has two hosts. */
+/** Nodes that are just large enough for one domain to be missing. One zone has two hosts. */
 function nodesFor(deployment, hosts) {
   const { unit, domains = 3 } = deployment.survival;
-  const length = hosts ?? (unit === "zone" ? 2 * domains : domains);
+  const length = hosts ?? (unit === "zone" ? domains + 1 : domains);
   const zones = unit === "zone" ? domains : 3;
 
   const { cpuMillicores, memoryBytes } = sizeOf(deployment);
-  const share = 1 / Math.max(1, length - length / domains);
+  const share = 1 / Math.max(1, Math.min(length, domains) - 1);
   const cpu = `${Math.ceil(cpuMillicores.request * share) + 8000}m`;
   const allocatable = {
     cpu,
