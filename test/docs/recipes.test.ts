@@ -97,7 +97,7 @@ const expectations = {
   "Go from standalone to distributed": {
     has: { "compose.yaml": ["\n  mixcoord:", "etcd(1)/by-dev minio(1)/a-bucket/files woodpecker"] },
   },
-  "Move to another host": { has: { "backup.sh": ["./backups"] } },
+  "Move to another host": { has: { "backup.sh": ['"$HOME"/milvus-backups'] } },
   "Move from Compose to Kubernetes": {
     program: programOf("standalone", version, stores, "expose client 127.0.0.1:19530", compose),
     has: {

@@ -207,7 +207,8 @@ await withClusters(() => {
   test("move to another machine", async () => {
     const reader = await started("machine", 21740);
     const [edit, leave, arrive] = recipe("moving-data", "Move to another host");
-    reader.words.set("rsync -a", "mkdir ../new; cp -a").set("NEW-MACHINE:shop/", "../new/");
+    reader.words.set("rsync -a", "mkdir -p ../new; cp -a").set("NEW-MACHINE:shop/", "../new/");
+    reader.words.set("~/milvus-backups", "./milvus-backups").set("NEW-MACHINE:", "../new/");
     await reader.shell("touch .env");
     await reader.follow(edit, leave);
     await reader.shell("docker compose down -v");

@@ -248,7 +248,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
       compose.replace('ports: ["127', "env_file: [notes.txt]\n    $&"),
     );
 
-    const passed = await shell(`mkdir sub; mv cluster.mvs compose.yaml sub; rm -f data-check.yaml
+    const passed = await shell(`mkdir sub; mv cluster.mvs compose.yaml data-check.yaml sub
       milvusc build sub/cluster.mvs; echo TZ=UTC >notes.txt; commit
       ${preCommit} install; echo Shop >README.md; commit`);
     expect(passed.isGood, passed.text).toBe(true);
