@@ -5,7 +5,9 @@ import { clusterName, kubernetesBlocks, out } from "./kubernetes-blocks.ts";
 
 /** Like `orEnv`, for a name on the host. Projects often start such names with one variable. */
 function nameForms(value: string, before = ""): string {
-  return `${before} env VARIABLE:variable DEFAULT:optional-text suffix SUFFIX:text | ${orEnv(value, before)}`;
+  const variable = `${before} env VARIABLE:variable`;
+  const suffix = "suffix SUFFIX:text";
+  return `${variable} DEFAULT:optional-text ${suffix} | ${variable} ${suffix} | ${orEnv(value, before)}`;
 }
 
 const below = "below env VARIABLE:variable";
@@ -60,7 +62,7 @@ export const targetBlocks = {
       ),
       profiles: entry(
         "Compose profiles of a component, which then starts only with one of them",
-        "COMPONENT:member off | COMPONENT:member NAMES:text…",
+        "COMPONENT:member off | COMPONENT:member NAMES:optional-text…",
         {
           keyBy: ["component"],
           list: "values",
@@ -69,12 +71,28 @@ export const targetBlocks = {
         },
       ),
       data: entry(
-        "folder for the data of all components, or folder or volume of one component. A volume with only a `key` is named after the project",
+        "folder for the data of all components, or folder or volume of one component. A `key` follows the project",
         dataForms,
         {
           keyBy: ["component"],
           example: 'target compose { data all "./volumes" }',
           default: "a volume for each component",
+        },
+      ),
+      "volume-options": entry(
+        "how Docker creates the volume with this key. After a change, Compose offers to delete that volume",
+        "KEY:text off | KEY:text",
+        {
+          keyBy: ["key"],
+          settings: {
+            driver: entry("the volume's driver", "NAME:text"),
+            option: entry("an option of the driver", nameForms("VALUE:text", "KEY:text"), {
+              keyBy: ["key"],
+            }),
+            label: entry("a label of the volume", nameForms("VALUE:text", "KEY:text"), {
+              keyBy: ["key"],
+            }),
+          },
         },
       ),
       "data-path": entry(

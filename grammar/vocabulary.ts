@@ -253,7 +253,8 @@ export const statements = {
     settings: {
       root: entry(
         "password of the Milvus user root. Without KEY, the key is `password`. `apply` creates a `generated` one",
-        `${secret} KEY:secret-key | ${secret} | generated ${secret} | env VARIABLE:variable DEFAULT:optional-text | env VARIABLE:variable`,
+        `${secret} KEY:secret-key | ${secret} | generated ${secret} | ` +
+          "env VARIABLE:variable DEFAULT:optional-text | env VARIABLE:variable",
         {
           change: [
             newValue,

@@ -31,6 +31,7 @@ const codes = defineCodes({
       keys: message`"key" needs one key for each volume: expected ${"needed"}, found ${"given"}`,
       takenKey: message`another volume has the key "${"key"}"`,
       dataPath: message`"data-path" cannot move the data folder of ${"subject"}`,
+      noVolume: message`the project creates no volume for data with the key "${"key"}"`,
       configMap: message`Compose cannot mount the ConfigMap "${"name"}"`,
       label: message`"${"suffix"}" is part of the name of this folder, not a label for SELinux`,
       reserved: message`the label "${"key"}" is reserved for Compose or milvusc`,

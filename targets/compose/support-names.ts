@@ -21,6 +21,7 @@ import {
   wordFor,
   wordsOf,
 } from "../../src/compiler/model/target-settings.ts";
+import { volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, isDockerName, ownName } from "./names.ts";
 import type { summary } from "./summary.ts";
@@ -41,6 +42,21 @@ export function checkNames(layout: Layout, limits: ComposeLimits): void {
   checkProfiles(layout, limits);
   checkVolumeKeys(layout, limits);
   checkDataPaths(layout, limits);
+  checkVolumeOptions(layout, limits);
+}
+
+function checkVolumeOptions({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+  const created = dataPlacesOf(deployment)
+    .filter(({ source }) => source === undefined || source.kind === "volume")
+    .map(({ key }) => key);
+  for (const { path, key } of volumeOptionsOf(deployment))
+    if (!created.includes(key))
+      unsupported(
+        "noVolume",
+        path,
+        { key },
+        "Write the key of `data`, or the name of a component without one.",
+      );
 }
 
 function checkDataPaths(
@@ -61,8 +77,9 @@ function checkProfiles({ deployment }: Layout, { unsupported }: ComposeLimits): 
   const scheduled = deployment.components.filter(({ schedule }) => schedule !== undefined);
   const reserved = [dataCheckName(deployment), ...scheduled.map(({ name }) => name)];
 
+  // Compose turns the empty profile on if no other is chosen.
   for (const { path, names } of profileSettingsOf(deployment))
-    for (const name of names)
+    for (const name of names.filter(Boolean))
       if (!isDockerName(name)) unsupported("name", path, { name }, characters);
       else if (reserved.includes(name))
         unsupported("reservedName", path, { name }, "Choose another name.");

@@ -19,6 +19,7 @@ import {
   type Place,
   projectOf,
 } from "../../src/compiler/model/target-settings.ts";
+import { volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
 import { type Hosts, partsInSettings } from "./hosts.ts";
 import { ellipsisName, variableName } from "./names.ts";
 
@@ -53,9 +54,11 @@ export function isValidDefault(fallback: string): boolean {
 
 export function renderPlace(place: Place): string {
   if (typeof place === "string") return literal(place);
-  return place.default === undefined
-    ? required(place.variable)
-    : `\${${place.variable}:-${literal(place.default)}}${literal(place.suffix ?? "")}`;
+
+  const { variable, default: fallback, suffix = "" } = place;
+  const reference =
+    fallback === undefined ? required(variable) : `\${${variable}:-${literal(fallback)}}`;
+  return reference + literal(suffix);
 }
 
 /** Returns the host port of an entry of `ports`. Docker chooses one if it is empty. */
@@ -203,6 +206,9 @@ function userParts(deployment: Deployment): readonly UserPart[] {
     ...nameSettingsOf(deployment).map(({ name }) => name),
     ...deployment.publications.map(hostPortOf),
     ...dataSettingsOf(deployment).flatMap(({ sources }) => sources.map(({ base }) => base)),
+    ...volumeOptionsOf(deployment).flatMap(({ options, labels }) =>
+      [...options, ...labels].map(([, value]) => value),
+    ),
     ...dockerNetworksOf(deployment).map(({ name }) => name),
     ...deployment.components.flatMap(({ files }) => partsInSettings(files)),
   ].filter(

@@ -11,6 +11,7 @@ import {
   dataSettingsOf,
   within,
 } from "../../src/compiler/model/target-settings.ts";
+import { type VolumeOptions, volumeOptionsOf } from "../../src/compiler/model/volume-options.ts";
 import type { Layout } from "./layout.ts";
 import { dataCheckName, ownName } from "./names.ts";
 import { literal, renderPlace } from "./text.ts";
@@ -82,7 +83,10 @@ export function volumeDeclarations(layout: Layout): Yaml {
   for (const { component, key, source } of dataPlacesOf(layout.deployment)) {
     if (isAnonymous(component) || source?.kind === "folder") continue;
     const external = source?.kind === "external" ? true : undefined;
-    declared.set(key, source === undefined ? {} : { external, name: sourceText(source) });
+    declared.set(key, {
+      ...(source && { external, name: sourceText(source) }),
+      ...optionFields(key, layout),
+    });
   }
   const check = dataCheckName(layout.deployment);
   if (check !== undefined) declared.set(check, {});
@@ -90,6 +94,16 @@ export function volumeDeclarations(layout: Layout): Yaml {
     for (const { key, source } of logPlaces(component, layout).values())
       if (source === undefined) declared.set(key, {});
   return nonEmpty(declared);
+}
+
+function optionFields(key: string, { deployment }: Layout): Readonly<Record<string, Yaml>> {
+  const block = volumeOptionsOf(deployment).find((candidate) => candidate.key === key);
+  if (block === undefined) return {};
+
+  const mapOf = (pairs: VolumeOptions["options"]): Yaml =>
+    nonEmpty(new Map(pairs.map(([name, value]) => [name, renderPlace(value)])));
+  const { driver, options, labels } = block;
+  return { driver: driver && literal(driver), driver_opts: mapOf(options), labels: mapOf(labels) };
 }
 
 /** Whether to use anonymous volumes. Replicas must not share a volume, and cannot each be given a named one. */

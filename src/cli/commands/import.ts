@@ -13,7 +13,7 @@ export const importCommand: Command = {
   ],
   about: [
     "Reads a Compose file, Helm values or the operator's resource. Later files override earlier ones, " +
-      "and `-` is standard input. Passwords are not copied into the program.",
+      "and `-` is standard input. The program gets no password that Git does not have already.",
     "For Helm and the operator, the program emits what you have, so nothing restarts. With --out NAME.mvs, " +
       "the values that no statement says go into NAME.values.yaml.",
     "For Compose, the program keeps the data and the names. With --in-place, your file includes the emitted one " +

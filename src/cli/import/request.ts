@@ -16,6 +16,7 @@ import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
 import { givenOf } from "../given.ts";
 import { hidesCommands, scriptAdvice } from "../script.ts";
+import { openCheckout } from "./checkout.ts";
 
 export interface ImportRequest {
   readonly files: readonly SourceFile[];
@@ -94,6 +95,7 @@ export async function readRequest(call: Call, program: string): Promise<ImportRe
       root: root && (paths.relative(folder, paths.resolve(cwd, root)) || "."),
       exists: (name) => host.kindOf(paths.join(folder, name)) !== "nothing",
       read: (name) => contentOf(host, paths.join(folder, name)),
+      checkout: openCheckout(host, folder),
       nameOf: (source) => pathOf(source) && paths.relative(folder, paths.resolve(cwd, source.name)),
     },
   };

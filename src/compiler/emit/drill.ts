@@ -18,6 +18,7 @@ import {
   releaseOf,
   resourceNameOf,
 } from "../model/target-settings.ts";
+import { volumeOptionsOf } from "../model/volume-options.ts";
 
 /** Header lines on restoring a backup into a copy. `commandFor` restores a backup such as `prod/BACKUP`. */
 export function restoreLines(
@@ -172,6 +173,7 @@ function ownProject(deployment: Deployment, copy: string): readonly string[] {
       .filter(({ kind }) => kind === "container")
       .map(({ subject }) => `container-name ${subject} off`),
     ...dataSettingsOf(deployment).map(({ subject }) => `data ${subject} "./${copy}-${subject}"`),
+    ...volumeOptionsOf(deployment).map(({ key }) => `volume-options "${key}" off`),
     ...(dockerNetworksOf(deployment).length === 0 ? [] : ["shared-networks off"]),
   ];
 }

@@ -66,6 +66,8 @@ export interface Given {
   readonly trustsNames?: boolean | undefined;
   /** Nothing says that the files start together. Their tool may be given further ones. */
   readonly isVariant?: boolean | undefined;
+  /** The files are passed with `-f`, so Compose adds no override file. */
+  readonly hasAllFiles?: boolean | undefined;
   /** Which of `View.clusters` to read, from 0. */
   readonly cluster?: number | undefined;
   /** The name of the folder that holds the files, which is Compose's default project. */

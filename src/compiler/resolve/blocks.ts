@@ -79,7 +79,7 @@ function argumentsOf(
   // `env NAME` replaces an argument. Take that argument's name from the last syntax form, which has no `env`.
   for (const part of entry.forms.at(-1) ?? [])
     if (typeof part === "object" && part.type !== "member" && typeof reference === "object")
-      result[part.name] = reference as TargetSetting["arguments"][string];
+      result[part.name] ??= reference as TargetSetting["arguments"][string];
   return result;
 }
 

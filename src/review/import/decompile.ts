@@ -13,7 +13,7 @@ import type { Deployment } from "../../compiler/model/schema.ts";
 import { flagAt, get } from "../../compiler/read/node.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import type { Given, View, Workload } from "../../compiler/read/view.ts";
-import type { Dialect, Draft, Note, Obstacle } from "./draft.ts";
+import type { Dialect, Draft, Note, Obstacle, Sharing } from "./draft.ts";
 import {
   block,
   joinCluster,
@@ -36,6 +36,7 @@ export interface DecompilePlan {
   readonly given?: Given;
   readonly purpose: "check" | "import";
   readonly importer?: Dialect | undefined;
+  readonly sharing?: Sharing | undefined;
 }
 
 export interface Decompiled {
@@ -66,6 +67,7 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
     isCheck: plan.purpose === "check",
     isAdoption: plan.purpose === "import" && plan.importer?.kind === "adoption",
     importer: plan.importer,
+    sharing: plan.sharing,
     omitted: [],
     obstacles: [],
     tasks: [],

@@ -34,7 +34,18 @@ export interface Obstacle {
   readonly workload?: string | undefined;
 }
 
+/** What a program has to know if every checkout of a project will use it. */
+export interface Sharing {
+  /** The variables that each checkout has set already. No other may become required. */
+  readonly required: ReadonlySet<string>;
+  /** Whether a value comes from the project's `.env` through `env_file`. */
+  isInEnvFile(span: Span): boolean;
+  /** Whether Git has these lines, so that they are no secret. */
+  isTracked(span: Span): boolean;
+}
+
 export interface Draft {
+  readonly sharing?: Sharing | undefined;
   readonly view: View;
   readonly given: Given;
   readonly name: string;

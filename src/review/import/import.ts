@@ -17,6 +17,16 @@ const here: NonNullable<ImportPlan["paths"]> = {
   program: "cluster.mvs",
   exists: () => false,
   read: () => undefined,
+  checkout: {
+    filesIn: () => [],
+    listOtherFiles: () => [],
+    shortestPath: (path) => path,
+    nameOfFolder: () => "",
+    isTracked: () => false,
+    wouldIgnore: () => false,
+    isIgnored: () => false,
+    readTracked: () => "",
+  },
   nameOf: ({ name }) => name,
   outFor: (subfolder) => subfolder,
 };
@@ -69,6 +79,7 @@ export async function importFiles(
     needsRoot,
     isInPlace: plan.switchBy === "edit",
     old,
+    named: sources.length,
     mainFiles,
     overrides: companions.filter(isYamlName),
   };

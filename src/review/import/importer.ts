@@ -6,8 +6,9 @@ import type { Given, View } from "../../compiler/read/view.ts";
 import type { TargetEntry } from "../changes/platform.ts";
 import type { Step } from "../changes/step.ts";
 import type { Adopter } from "./adopt/adopter.ts";
-import type { Assignment, Dialect, Note, Obstacle } from "./draft.ts";
+import type { Assignment, Dialect, Note, Obstacle, Sharing } from "./draft.ts";
 import type { EntriesOf } from "./ledger.ts";
+import type { Settled } from "./settle.ts";
 
 /** An entry of the registry. A format without an importer can only be checked and compared. */
 export interface ImportEntry extends TargetEntry {
@@ -36,6 +37,9 @@ export interface Importer extends Dialect {
 export interface InPlace {
   needsOwnFolder(view: View, files: OldFiles): boolean;
   chooseFolder(view: View, files: OldFiles): string;
+  findIncluders(files: OldFiles, given: Given): readonly Includer[];
+  sharedPart(whole: View, given: Given, named: number): View | readonly Obstacle[];
+  sharingOf(view: View, files: OldFiles, given: Given): Sharing;
   seenFromBelow(view: View): View;
   /** Those that show without trying the edit. */
   obstacles(before: View, after: View, files: OldFiles): readonly Obstacle[];
@@ -48,11 +52,35 @@ export interface EditRequest {
   readonly after: View;
   readonly emitted: readonly OutputFile[];
   readonly folder: string;
-  /** The passwords that the old files have as text. */
+  /** The passwords that the old files have as text, and Git does not. */
   readonly assignments: readonly Assignment[];
   readonly files: OldFiles;
   readonly given: Given;
-  readonly variants: readonly SourceFile[];
+  readonly tasks: readonly Note[];
+  readonly program: Pick<Settled, "covers">;
+  readonly includers: readonly Includer[];
+}
+
+/** A Compose file that includes the imported one. */
+export interface Includer {
+  readonly path: string;
+  readonly project: string;
+}
+
+/** The disk and the Git repository around the old files. Paths start at their folder. */
+export interface Checkout {
+  /** `folder` is empty, or ends with a slash. */
+  filesIn(folder: string): readonly string[];
+  /** The files that may be Compose files of the same project. */
+  listOtherFiles(): readonly string[];
+  shortestPath(path: string): string;
+  nameOfFolder(path: string): string;
+  isTracked(path: string): boolean;
+  /** Whether a new file at this path would stay out of the next commit. */
+  wouldIgnore(path: string): boolean;
+  isIgnored(source: SourceFile): boolean;
+  /** Returns the text that Git has of a file, or an empty one. */
+  readTracked(source: SourceFile): string;
 }
 
 export interface EditedFile {
@@ -80,6 +108,9 @@ export interface OldFiles {
   readonly program: string;
   /** The old files, relative to that folder. Empty if they came from standard input. */
   readonly old: readonly string[];
+  /** How many of them the user has named. Compose finds the others by itself. */
+  readonly named: number;
+  readonly checkout: Checkout;
   /** The names that the format's tool finds by itself. */
   readonly mainFiles: readonly string[];
   readonly overrides: readonly string[];

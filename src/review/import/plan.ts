@@ -19,7 +19,10 @@ export interface ImportPlan {
   /** The findings of `check` about the files. */
   check(): Promise<readonly Diagnostic[]>;
   /** Where the files are, for the commands. By default all are in the current folder. */
-  readonly paths?: Pick<OldFiles, "folder" | "program" | "root" | "exists" | "read"> & {
+  readonly paths?: Pick<
+    OldFiles,
+    "folder" | "program" | "root" | "exists" | "read" | "checkout"
+  > & {
     nameOf(source: SourceFile): string | undefined;
     /** The value of `out` that names this subfolder of the old file's folder. */
     outFor(subfolder: string): string;

@@ -56,7 +56,8 @@ export async function proveProgram(
   const view = isBelow ? importer.inPlace.seenFromBelow(before) : before;
   const variant = isBelow ? variantOf(files.old[0]) : undefined;
   const name = [resolvedOf(before.place.project), variant].filter(Boolean).join("-");
-  const written = decompile(view, { name, given, purpose: "import", importer });
+  const sharing = isBelow ? importer.inPlace.sharingOf(before, files, given) : undefined;
+  const written = decompile(view, { name, given, purpose: "import", importer, sharing });
   const obstacles = [...unclear, ...written.obstacles];
   if (obstacles.length > 0) return obstacles;
 

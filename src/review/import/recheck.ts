@@ -41,14 +41,18 @@ export async function recheckProgram(
   const entry = plan.entries.find(({ name }) => name === view?.target);
   if (view?.mode === undefined || entry === undefined)
     return notCompared("no Milvus was found there", diagnostics);
-  if ((await entry.importer?.())?.kind !== "switch")
+  const importer = await entry.importer?.();
+  if (importer?.kind !== "switch")
     return notCompared("--check is for Compose files. Use `milvusc diff OLD NEW`");
 
   const target = await entry.load();
   const limits = target.supports(cluster);
   if (limits.some(isError)) return notCompared("the program has errors", limits);
 
-  const before = withGroupsApart(view);
+  const whole = withGroupsApart(view);
+  const shared =
+    folder === "." ? whole : importer.inPlace.sharedPart(whole, plan.given, sources.length);
+  const before = "root" in shared ? shared : whole;
   const after = await readBack(produce(cluster, target, plan), entry, before, plan.given, folder);
   const snapshot = generated(cluster, { entry, target }, "");
   const risks = compareForSwitch(before, after, await plan.loadPlatform(entry))

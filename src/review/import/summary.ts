@@ -7,7 +7,7 @@ import type { View } from "../../compiler/read/view.ts";
 import { accountsOf, rows } from "./accounts.ts";
 import { interfaceOf } from "./differences.ts";
 import type { Note } from "./draft.ts";
-import { type Difference, type Entry, replacedWorkloads } from "./ledger.ts";
+import { type Difference, type Entry, replacedWorkloads, successorOf } from "./ledger.ts";
 import { linesOf } from "./report.ts";
 
 /** The comparison of the stores has shown that these lead to the same data, and only the cluster reads them. */
@@ -31,8 +31,9 @@ function isRoutine({ before, after }: Difference): boolean {
   return isInside || after.value.text === `docker.io/${before.value.text}`;
 }
 
-/** Whether a variable has got today's port as its default, or Milvus takes its old login from the store's variable. */
+/** Whether a variable has got an empty default or today's port, or Milvus takes its old login from the store's variable. */
 function isSameToday(before: Entry["standard"], after: Entry): boolean {
+  if (after.value.text.replaceAll(":-}", "}") === before?.value.text) return true;
   if (after.name.startsWith("ports "))
     return after.value.text.replace(/:-\d+\}/, "}") === before?.value.text;
 
@@ -84,7 +85,9 @@ export function summarizeChanges(
     ({ component, isTask }) => !isTask && !replaced.some((old) => old.component === component),
   );
 
-  const profiles = replaced.flatMap(({ node }) => itemsAt(node, "profiles"));
+  const profiles = replaced
+    .filter((old) => itemsAt(successorOf(old, before, after)?.node, "profiles").length === 0)
+    .flatMap(({ node }) => itemsAt(node, "profiles"));
 
   const lists = Object.entries({
     "Milvus now starts without its profile too": [...new Set(profiles.map(({ value }) => value))],

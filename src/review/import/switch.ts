@@ -8,7 +8,7 @@ import { newSharedNames, whatChanges, whatStays } from "./differences.ts";
 import type { Note, Obstacle } from "./draft.ts";
 import type { Edit, Importer } from "./importer.ts";
 import type { Attempt, ImportResult } from "./plan.ts";
-import { folderVariablesOf, type Proven, proveProgram } from "./proven.ts";
+import { type Proven, proveProgram } from "./proven.ts";
 import { inFolder, linesOf, type Report, renderReport, switchScript } from "./report.ts";
 import { movedClients } from "./statements/ports.ts";
 import { shortened, summarizeChanges, summarizeLosses, summarizeStays } from "./summary.ts";
@@ -30,18 +30,25 @@ export async function planSwitch(
   if (!isInPlace && !isOffered) return await planScript(before, importer, attempt, []);
 
   const folder = plan.edited?.folder ?? inPlace.chooseFolder(before, files);
-  const proven = await proveProgram(before, importer, attempt, folder);
+  const { given } = plan;
+  const includers = inPlace.findIncluders(files, given);
+  const project =
+    given.place?.project ?? (includers.length === 1 ? includers[0]?.project : undefined);
+  const shared = inPlace.sharedPart(before, { ...given, place: { project } }, files.named);
+  const proven = "root" in shared ? await proveProgram(shared, importer, attempt, folder) : shared;
   if (!("after" in proven))
     return isInPlace ? proven : await planScript(before, importer, attempt, proven);
 
   const assignments = proven.tasks.flatMap(({ assignment }) => assignment ?? []);
-  const { given, variants = [] } = plan;
-  const edit = inPlace.edit({ ...proven, assignments, files, given, variants });
+  const edit = inPlace.edit({ ...proven, assignments, files, given, includers });
   if (!isInPlace) {
     // The edit will write the passwords.
     const tasks = "files" in edit ? tasksBeside(edit, proven) : proven.tasks;
     const next = offerOf(attempt, "files" in edit ? [] : edit);
-    return resultOf({ ...proven, tasks }, attempt, { next });
+    return resultOf({ ...proven, tasks }, attempt, {
+      next,
+      changes: "files" in edit ? edit.changes : [],
+    });
   }
   if (!("files" in edit)) return edit;
   if (hasErrors(proven.program.diagnostics)) return errorsOf(proven);
@@ -53,7 +60,7 @@ export async function planSwitch(
   const tasks = tasksBeside(edit, proven);
   const { resolved } = proven.program;
   return {
-    ...resultOf({ ...proven, tasks }, attempt, { next, edit }),
+    ...resultOf({ ...proven, tasks }, attempt, { next, edit, changes: edit.changes }),
     files: edit.files,
     ...(resolved && { built: { resolved, folder } }),
   };
@@ -115,24 +122,21 @@ interface Ending {
   readonly next: readonly string[];
   readonly handover?: Step;
   readonly edit?: Edit;
+  /** What an edit changes besides the services, also if it is only offered. */
+  readonly changes?: readonly string[];
 }
 
 function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): ImportResult {
-  const { before, after, program, folder } = proven;
+  const { before, after, program } = proven;
   const { stays, changes, added, lost } = plan.isBrief ? briefLists(proven) : fullLists(proven);
   // After an edit, no second import can show the rest.
   const onOneScreen =
     plan.isBrief && !ending.edit ? shortened : (lines: readonly string[]) => lines;
-  const variables = folder === "." ? [] : folderVariablesOf(before);
 
   const report: Report = {
     stated: [...(plan.given.scripts?.keys() ?? [])],
     stays,
-    changes: [
-      ...onOneScreen(changes),
-      ...variables.map((name) => `a relative path in ${name} now starts at ${folder}/`),
-      ...(ending.edit?.changes ?? []),
-    ],
+    changes: [...onOneScreen(changes), ...(ending.changes ?? [])],
     added,
     lost: onOneScreen(lost),
     tasks: [

@@ -29,11 +29,11 @@ import { newExclusions, treesOfCommit, treesOfFolders } from "./edits/trees.ts";
 import { filesInMemory } from "./files/memory.ts";
 import { type Compared, compare, compareDeleted, compareNew } from "./pairs/compare.ts";
 import { matchFluxReleases } from "./pairs/flux-releases.ts";
+import { matchFilesAndIncluders } from "./pairs/imported.ts";
 import { withoutChangesOfPrograms } from "./pairs/installed-output.ts";
 import {
   type MatchedVersions,
   type Matches,
-  matchFiles,
   matchMoved,
   unmatchedOutside,
 } from "./pairs/matching.ts";
@@ -123,7 +123,12 @@ async function compareDeployments(
     history ? old.programs : [],
     now.programs.filter(isOutsideSubmodules),
   );
-  const files = await matchFiles(session, old.files, now.files.filter(isOutsideSubmodules));
+  const files = await matchFilesAndIncluders(
+    session,
+    old.files,
+    now.files.filter(isOutsideSubmodules),
+    now.includers,
+  );
   const { pairs, fresh, gone } = await matchMoved(
     session,
     await matchFluxReleases(mergeMatches(programs, files)),

@@ -39,6 +39,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "committed-passwords unignored": "the same",
   "partial-effect dedicated": "needs --target: test/targets/effects/advice.test.ts",
   "unsupported-by-compose keys": "asserted in test/targets/compose/keys-and-profiles.test.ts",
+  "unsupported-by-compose noVolume": "the same",
   "unsupported-by-compose takenKey": "the same",
   "unsupported-by-compose dataPath": "the same",
   "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",

@@ -38,7 +38,7 @@ test.each([
   ["storage woodpecker", milvus({ environment: { MQ_TYPE: "woodpecker" } })],
   ['data standalone "volumes/milvus" below env DATA "."', standalone()],
   ['data etcd "meta data" below env DISK\n', composeFiles["a required variable"]],
-  ['data standalone "work_milvus_data"', inVolumes()],
+  ['data standalone key "milvus_data"', inVolumes()],
   [
     'data etcd "./all/meta"',
     standalone({ etcd: { command: "etcd --data-dir /all/meta", volumes: ["./all:/all"] } }),
@@ -169,7 +169,7 @@ test("standard input has no folder that names the project", async () => {
   const input = inVolumes();
   expect((await milvusc(["import", "-"], { input })).errors).toContain("--project NAME");
   const { output } = await milvusc(["import", "-", "--project", "shop"], { input });
-  expect(output).toContain('"shop_milvus_data"');
+  expect(output).toMatch(/project shop.*key "milvus_data"/s);
 });
 
 test("--out writes a new file, and never an existing one", async () => {

@@ -18,7 +18,6 @@ const inPlace = (files, name = main) => run(`import ${name} --in-place`, files);
 const edited = `# The shop.
 x-limits: &limits {mem_limit: 1g}
 
-name: work
 include: [milvus/compose.yaml]
 # All that runs.
 services:
@@ -32,9 +31,6 @@ services:
     depends_on: [vectors]
 
   minio: {image: "example/files:1", networks: [shop]}
-
-volumes:
-  objects:
 
 networks:
   shop:
@@ -63,9 +59,9 @@ test("written passwords go into a file that Git ignores, and nowhere else", asyn
   const { files, errors } = await inPlace({ [main]: application });
   const holders = Object.keys(files).filter((name) => files[name].includes("hunter2"));
 
-  expect(holders.sort()).toEqual([`${main}.before-import`, "milvus/.env"]);
-  expect(files["milvus/.env"]).toContain("MILVUS_MINIO_SECRET_KEY='hunter2$key'\n");
-  expect(files["milvus/.gitignore"]).toBe("/.env\n");
+  expect(holders.sort()).toEqual([".env", `${main}.before-import`]);
+  expect(files[".env"]).toContain("MILVUS_MINIO_SECRET_KEY='hunter2$key'\n");
+  expect(files[".gitignore"]).toContain("/.env\n");
   expect(files[".gitignore"]).toContain("/*.before-import*\n");
   expect(errors).not.toContain("hunter2");
 });
@@ -79,19 +75,18 @@ test.each([
     [main]: `name: a\n${before}${standalone()}`,
     "other.yml": other,
   });
-  expect(files[main]).toBe(`name: a\n${after}`);
+  expect(files[main]).toBe(
+    `name: a\n# Note: a relative path in DATA now starts at milvus/: make it absolute.\n${after}`,
+  );
 });
 
-test("what an override file says about Milvus goes into the program", async () => {
+test("what an override file says about Milvus stays there", async () => {
   const override = "docker-compose.override.yml";
-  const { files, errors } = await inPlace({
-    [main]: standalone({ app }),
-    [override]: "services:\n  etcd:\n    volumes: [./milvus/etcd:/etcd]\n",
-  });
+  const text = "services:\n  etcd:\n    volumes: [./milvus/etcd:/etcd]\n";
+  const { files } = await inPlace({ [main]: standalone({ app }), [override]: text });
 
-  expect(files[override]).toBe("services: {}\n");
-  expect(files["cluster.mvs"]).toMatch(/out "milvus-generated".*data etcd "..\/milvus\/etcd"/s);
-  expect(errors).toContain(`cp ${override}.before-import ${override}`);
+  expect(files[override]).toBe(text);
+  expect(files["cluster.mvs"]).toMatch(/out "milvus-generated".*data etcd "volumes\/etcd"/s);
 });
 
 test.each([
@@ -111,16 +106,11 @@ test.each([
   ],
   [
     "db has a volume or network whose key",
-    inVolumes(
-      { db: { image: "db", volumes: ["minio:/data"] } },
-      { volumes: { etcd: null, objects: null, milvus_data: null, minio: null } },
+    standalone(
+      { db: { image: "db", volumes: ["data-check:/data"] } },
+      { volumes: { "data-check": { name: "orders" } } },
     ),
     {},
-  ],
-  [
-    "with docker-compose.prod.yml, the edited file would use other data",
-    standalone(),
-    { "docker-compose.prod.yml": "services: {minio: {volumes: [/prod:/objects]}}" },
   ],
 ])("it writes nothing, and says: %s", async (words, text, more) => {
   expect(await refused({ [main]: text, ...more }, "--in-place")).toContain(words);
@@ -237,14 +227,15 @@ test("after the copy of unsaved data, the printed import edits a file of any nam
   expect(ran.files["dev.mvs"]).toContain('data etcd "../copied-data/etcd"');
 });
 
-test("the report says that a profile is gone, and nothing of a port that stays", async () => {
+test("the report says nothing of a profile and a port that stay", async () => {
   const profiles = ["vectors"];
   const milvus = { profiles, ports: [`${variable("PORT")}:19530`] };
   const text = standalone({ etcd: { profiles }, minio: { profiles }, milvus });
-  const { errors } = await inPlace({ [main]: text, ".env": "PORT=19531" });
+  const { files, errors } = await inPlace({ [main]: text, ".env": "PORT=19531" });
 
-  expect(errors).toContain("Milvus now starts without its profile too: vectors");
-  expect(errors).not.toContain("PORT");
+  expect(files["cluster.mvs"]).toMatch(/env PORT 0.*profiles all "vectors"/s);
+  expect(errors).toContain("docker compose --profile vectors up -d");
+  expect(errors).not.toMatch(/PORT|its profile/);
 });
 
 test("an external volume, and a login that is the same today, are no news", async () => {
@@ -254,7 +245,7 @@ test("an external volume, and a login that is the same today, are no news", asyn
     [main]: inVolumes({ minio: { environment } }, { volumes }),
   });
 
-  expect(files["cluster.mvs"]).toContain('data minio external "objects"');
+  expect(files["cluster.mvs"]).toContain('data minio key "objects" external "objects"');
   expect(errors).not.toMatch(/external|accessKeyID/);
 });
 

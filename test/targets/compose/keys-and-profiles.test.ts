@@ -72,6 +72,7 @@ test.each([
   ['data etcd key meta name "./meta"', "not a valid name"],
   ['profiles all "$A"', "not a valid name"],
   ['data-path standalone "/a"', "cannot move the data folder of standalone"],
+  ["volume-options other { driver nfs }", "creates no volume"],
   ["profiles all data-check", "reserved"],
 ])("%s is an error", async (block, words) => {
   expect(await build(block)).toMatchObject({ exit: 1, errors: expect.stringContaining(words) });

@@ -217,6 +217,12 @@ const others: Readonly<Record<string, string>> = {
   "target compose network members": "target compose { «network apps { members all }» }",
   "target compose service-name": 'target compose { «service-name standalone "milvus"» }',
   "target compose profiles": 'target compose { «profiles all "vectors"» }',
+  "target compose volume-options driver":
+    'target compose { volume-options "etcd" { «driver "local"» } }',
+  "target compose volume-options option":
+    'target compose { volume-options "etcd" { «option "type" "nfs"» } }',
+  "target compose volume-options label":
+    'target compose { volume-options "etcd" { «label "backup" "daily"» } }',
   "target compose data-path": 'target compose { «data-path minio "/minio_data"» }',
   "target compose container-name": 'target compose { «container-name standalone "milvus"» }',
   "target compose data-check-script": "target compose { «data-check-script file» }",
@@ -387,6 +393,7 @@ export const argumentValues: Readonly<Record<string, readonly string[]>> = {
   "standby-of address url": ['"https://b.example.com:443"', '"https://c.example.com:443"'],
   "passwords keys": ["minio.accessKey", "spec.dependencies.storage.inCluster.values.accessKey"],
   "expose more": ["127.0.0.1:9003", "127.0.0.1:9004"],
+  "volume-options key": ['"etcd"', '"minio"'],
   "chart chart": ["5.0.4", "5.0.5"],
   "network members except": ["minio", "etcd"],
   "join members except": ["minio", "etcd"],
@@ -444,6 +451,8 @@ export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, wh
     "the default password is not written anyway",
   ],
   [/-name «[^»]*» off/, /compose/, "no parent names either component"],
+  [/volume-options «[^»]*» off/, /compose/, "no parent gives either volume options"],
+  [/profiles «[^»]*» off/, /compose/, "no parent gives either component a profile"],
   [/expose «.*» off/, /./, "neither endpoint is exposed by default"],
   [/«refine 8\|refine 6»/, /compose/, "the memory is rounded to the same size"],
   [/ivf_rabitq.*«nlist/, /./, "the memory is rounded to the same size"],

@@ -180,7 +180,10 @@ const onProject = (all: readonly Workload[], isMain: boolean): readonly Demand[]
   },
 ];
 
-export function composeProblems({ view, isMain }: LintContext): readonly Problem[] {
+export function composeProblems({
+  view,
+  isMain,
+}: Pick<LintContext, "view" | "isMain">): readonly Problem[] {
   const { root, files, workloads, neighbours } = view;
   const { maps } = walked(view);
   const all = [...workloads, ...neighbours];

@@ -30,6 +30,7 @@ import {
   word,
 } from "../statement.ts";
 import { logMounts } from "./log-files.ts";
+import { embeddedEtcdFile, keptSwitches } from "./own-wiring.ts";
 import { argumentFor, isConfidential } from "./passwords.ts";
 import { fixedText } from "./values.ts";
 
@@ -39,6 +40,7 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
   // Without `image`, Milvus, MinIO and Pulsar would get that of milvusc. The others keep that of the chart.
   const needsImage =
     isMilvus(plain) || (knowsDefaults(draft.view) && !["etcd", "kafka"].includes(plain.product));
+  const etcdFile = plain.name === "standalone" ? embeddedEtcdFile(draft, workload) : undefined;
   return present([
     optional(image(draft, workload), !needsImage),
     optional(range(draft, workload, "cpu")),
@@ -48,11 +50,14 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
     optional(
       block("variables", [
         ...(plain.name === "standalone" && !draft.isAdoption ? ownFolders(draft, plain) : []),
+        ...(isMilvus(plain) ? keptSwitches(draft) : []),
+        etcdFile?.variable,
         ...[...workload.variables, ...etcdOptions(workload)].map(([name, one]) =>
           variable(draft, plain, name, one),
         ),
       ]),
     ),
+    etcdFile?.mount,
     ...own,
   ]);
 }
@@ -217,6 +222,6 @@ function variable(
   // A file of variables is often shared with the application, whose passwords may have any name.
   if (isShared && (isMilvus(plain) || !name.startsWith(`${plain.product.toUpperCase()}_`)))
     return undefined;
-  const argument = argumentFor(draft, name, value, isConfidential(name, value));
+  const argument = argumentFor(draft, name, value, isConfidential(name, value), given);
   return argument !== undefined && statement(`${word(usual?.name ?? name)} ${argument}`, at);
 }

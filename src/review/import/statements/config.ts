@@ -14,18 +14,21 @@ import { productOf } from "../../../compiler/catalog/products.ts";
 import { hasFeature, mayHaveNewKeys } from "../../../compiler/catalog/version.ts";
 import { dependencyOf } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Setting, type Store, settingOf } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
 import { block, type Maybe, optional, quoted, statement, word } from "../statement.ts";
 import { isLoadKey, loadSettings } from "./groups.ts";
-import { argumentFor, fromVariable, isConfidential } from "./passwords.ts";
+import { argumentFor, fromVariable, isConfidential, sharedPassword } from "./passwords.ts";
 import { certificates } from "./stores.ts";
-import { fixedText, isTrue, secretOf } from "./values.ts";
+import { fixedText, isTrue, secretOf, sharedReference, variableOf } from "./values.ts";
 
 export function security(draft: Draft): Maybe[] {
+  const ownSwitch = loginSwitch(draft);
   const [logins, tls] = ["authorizationEnabled", "tlsMode"].map((name) => {
     const value = settingOf(draft.view, `common.security.${name}`);
+    if (ownSwitch && name === "authorizationEnabled")
+      return known(String(ownSwitch.isOn), value?.at);
     if (value !== undefined && fixedText(draft, value, name) === undefined)
       draft.obstacles.push({
         what: `${name} is not known`,
@@ -44,10 +47,24 @@ export function security(draft: Draft): Maybe[] {
   ];
 }
 
+/** Returns the variable with which each checkout turns authentication on or off, and its default. */
+export function loginSwitch(draft: Draft): { name: string; isOn: boolean } | undefined {
+  const value = settingOf(draft.view, "common.security.authorizationEnabled");
+  if (draft.sharing === undefined || value === undefined) return undefined;
+
+  const name = sharedReference(draft, value)?.split(" ")[1];
+  return name ? { name, isOn: isTrue(known(variableOf(value)?.standard ?? "")) } : undefined;
+}
+
+/** Whether no checkout needs the setting. Another `.env` may have another value than this one. */
+function isAlwaysDefault({ version, sharing }: Draft, key: string, value: Value): boolean {
+  return isDefault(version, key, value) && !(value.at && sharing?.isInEnvFile(value.at));
+}
+
 function rootPassword(draft: Draft): Maybe {
   const key = "common.security.defaultRootPassword";
   const value = settingOf(draft.view, key);
-  if (value === undefined || isDefault(draft.version, key, value)) return undefined;
+  if (value === undefined || isAlwaysDefault(draft, key, value)) return undefined;
   if (!hasFeature(draft.version, "rootPassword")) return undefined;
   const own = secretOf(value);
   if (own?.key === "password") return statement(`root secret ${word(own.name)}`, value.at);
@@ -55,6 +72,10 @@ function rootPassword(draft: Draft): Maybe {
     return statement(`root secret ${word(own.name)} ${quoted(own.key)}`, value.at);
   // `config` takes these: any key of a Secret, and a plain password for the rule that reports it.
   if (own !== undefined || (draft.isCheck && value.kind === "known")) return undefined;
+
+  const shared = sharedPassword(draft, value, "Milvus");
+  if (shared !== undefined)
+    return statement(`root ${shared.replace(/^"/, 'env MILVUS_ROOT_PASSWORD "')}`, value.at);
   return (
     !draft.isAdoption &&
     statement(`root ${fromVariable(draft, "MILVUS_ROOT_PASSWORD", value)}`, value.at)
@@ -115,7 +136,7 @@ export function config(draft: Draft, plain: Deployment): Maybe {
     const isRegion = key === "minio.region" && view.stores[1]?.placement === "deployed";
     const isSoft = isRegion || (key === authorityKey && given.get(name) === "");
     if (given.has(name) && (!isSoft || given.get(name) === value.text)) return undefined;
-    if (isDefault(version, key, value)) return undefined;
+    if (isAlwaysDefault(draft, key, value)) return undefined;
     const found = findKey(version, key)?.key;
     const isRead = found !== undefined && isReadBy(version, found);
     // A copied milvus.yaml is full of keys of other releases, and nobody chose them.
@@ -125,9 +146,16 @@ export function config(draft: Draft, plain: Deployment): Maybe {
     const mayBeNew = found === undefined && mayHaveNewKeys(version);
     if (!isRead && !isCheck && !mayBeNew) return undefined;
     const isFlag = found?.type === "bool" && /^(?:true|false|[tf01])$/i.test(value.text);
-    const argument = isFlag
-      ? String(isTrue(value))
-      : argumentFor(draft, key, value, isHiddenKey(version, setting));
+    const argument =
+      isFlag && !(value.at && draft.sharing?.isInEnvFile(value.at))
+        ? String(isTrue(value))
+        : argumentFor(
+            draft,
+            key,
+            value,
+            isHiddenKey(version, setting),
+            String(found?.default ?? ""),
+          );
     const written = argument !== undefined && statement(`${word(key)} ${argument}`, at ?? value.at);
     return optional(written, !isNeeded);
   });

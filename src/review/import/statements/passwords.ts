@@ -7,7 +7,7 @@ import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
-import { fixedText, reference, secretOf, variableOf } from "./values.ts";
+import { fixedText, reference, secretOf, sharedReference, variableOf } from "./values.ts";
 
 /** Whether a variable or key may hold a password, by its name or by a login in a URL. */
 export function isConfidential(name: string, value: Value): boolean {
@@ -23,16 +23,32 @@ export function argumentFor(
   name: string,
   value: Value,
   isHidden: boolean,
+  standard = "",
 ): string | undefined {
+  const shared = isHidden ? sharedPassword(draft, value, standard) : undefined;
+  if (shared !== undefined) return shared;
+
   if (isHidden && !isPublicLogin(value) && !draft.isCheck && value.kind !== "unknown") {
     const variable = name.toUpperCase().replace(/\W/g, "_");
     if (!draft.isAdoption) return fromVariable(draft, variable, value);
     return reference(value);
   }
-  const symbol = reference(value);
+  const symbol = sharedReference(draft, value, standard);
   if (symbol !== undefined) return symbol;
   const text = fixedText(draft, value, name);
   return text === undefined ? undefined : word(text);
+}
+
+/** Returns the argument with which each checkout keeps its password, unless that would give Git a new one. */
+export function sharedPassword(draft: Draft, value: Value, standard: string): string | undefined {
+  const { sharing } = draft;
+  if (sharing === undefined || value.at === undefined) return undefined;
+
+  const hasText = value.kind === "known" || variableOf(value)?.standard !== undefined;
+  if (hasText && !sharing.isInEnvFile(value.at) && !sharing.isTracked(value.at)) return undefined;
+
+  const text = value.kind === "known" && value.text ? quoted(value.text) : undefined;
+  return sharedReference(draft, value, standard) ?? text;
 }
 
 /** `env NAME`. The value's own variable is kept, but not its default, which is a password too. */
@@ -51,7 +67,7 @@ export function fromVariable(draft: Draft, name: string, value: Value): string {
 }
 
 /** MinIO's documented user and password, which Milvus has as defaults. They are no secret. */
-const publicLogin = String(productOf("minio")?.wellKnownCredentials?.password);
+export const publicLogin = String(productOf("minio")?.wellKnownCredentials?.password);
 
 export function isPublicLogin(value: Value): boolean {
   return value.text === publicLogin || variableOf(value)?.standard === publicLogin;
@@ -69,7 +85,8 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
     ]);
   }
   const isPublic = user.text === publicLogin && password.text === publicLogin;
-  if (isPublic && isDeployed && !(draft.isCheck && at)) return undefined;
+  const isOwnChoice = at !== undefined && draft.sharing?.isInEnvFile(at);
+  if (isPublic && isDeployed && !isOwnChoice && !(draft.isCheck && at)) return undefined;
   if (draft.isAdoption) return statement("credentials given", at);
   const setting = (keyword: string, value: Value): Maybe => {
     const variable = `MILVUS_${store.product}_${keyword}`.toUpperCase().replaceAll("-", "_");
@@ -78,7 +95,9 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
     const isAccount = value === user && store.product === "azure";
     const isShown = draft.isCheck || isAccount || isPublicLogin(value);
     const isKept = isShown && plain !== undefined && secretOf(value) === undefined;
-    const argument = isKept ? plain : fromVariable(draft, variable, value);
+    const argument =
+      sharedPassword(draft, value, publicLogin) ??
+      (isKept ? plain : fromVariable(draft, variable, value));
     return statement(`${keyword} ${argument}`, value.at);
   };
   return statement("credentials", at, [

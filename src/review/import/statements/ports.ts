@@ -29,7 +29,8 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
         continue;
       }
       const endpoint = endpointOf(draft, workload, port, plain);
-      const number = fixedText(draft, port.published, what, component);
+      const isOpen = draft.sharing && variablePort(draft, port, "") && !resolvedOf(port.published);
+      const number = isOpen ? "0" : fixedText(draft, port.published, what, component);
       const address = fixedText(draft, port.address, what, component);
       // Without its address, the port would be open on all of them.
       if (endpoint === undefined || (port.address !== undefined && address === undefined)) continue;
@@ -41,7 +42,7 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
       const earlier = found.get(endpoint);
       const fixed = hostOf(address) + (number ?? "0");
       if (earlier === undefined) {
-        const words = (isExact && variablePort(port, hostOf(address))) || fixed;
+        const words = (isExact && variablePort(draft, port, hostOf(address))) || fixed;
         found.set(endpoint, statement(`expose ${endpoint} ${words}`, port.at));
         if (isExact && words === fixed) owners.set(endpoint, workload);
       } else if (owners.get(endpoint) === workload && !earlier.words.split(" ").includes(fixed)) {
@@ -55,10 +56,10 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
   return [...found].sort(([a], [b]) => +(b === "client") - +(a === "client")).map(([, one]) => one);
 }
 
-/** Returns `env NAME PORT` for a port from a variable. Today's value stands in for a missing default. */
-function variablePort({ published }: Port, host: string): string | undefined {
+/** Returns `env NAME PORT` for a port from a variable. Without a default, a shared program lets Docker choose. */
+function variablePort({ sharing }: Draft, { published }: Port, host: string): string | undefined {
   const variable = published && variableOf(published);
-  const standard = variable?.standard ?? currentText(published);
+  const standard = variable?.standard ?? (sharing ? "0" : currentText(published));
   return variable && /^\d+$/.test(standard) ? `env ${variable.name} ${host}${standard}` : undefined;
 }
 

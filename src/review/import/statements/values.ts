@@ -1,5 +1,6 @@
 /** Turns values of a view into arguments of statements. */
-import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
+import { resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
@@ -26,6 +27,33 @@ export function reference(value: Value): string | undefined {
   if (secret !== undefined) return `secret ${word(secret.name)} ${quoted(secret.key)}`;
   if (variable?.standard === undefined) return variable && `env ${variable.name}`;
   return `env ${variable.name} ${quoted(variable.standard)}`;
+}
+
+/**
+ * Like `reference`, but leaves the value to each checkout if the program is shared. `standard` is in effect for one
+ * whose `env_file` lacks the variable.
+ */
+export function sharedReference(
+  { sharing }: Draft,
+  value: Value,
+  standard = "",
+): string | undefined {
+  if (sharing === undefined) return reference(value);
+  if (value.at && sharing.isInEnvFile(value.at))
+    return `env ${textOfSpan(value.at)} ${quoted(standard)}`;
+
+  const [, name] = (value.kind === "symbolic" && /^\$\{(\w+)(?::?-)?\}$/.exec(value.text)) || [];
+  return name && !sharing.required.has(name) ? `env ${name} ""` : reference(value);
+}
+
+/** Like `reference`, for a name on the host, in which a text may follow the variable. */
+export function nameReference(draft: Draft, value: Value): string | undefined {
+  const [first, suffix, more] = value.kind === "symbolic" ? value.parts : [];
+  if (typeof first !== "object" || typeof suffix !== "string" || more) return reference(value);
+
+  // A script serves one checkout, and checks the names that it has today.
+  const start = draft.sharing && sharedReference(draft, symbolic(first));
+  return start && `${start} suffix ${quoted(suffix)}`;
 }
 
 /** Today's text of a value, for a setting that takes no variable. */

@@ -2,18 +2,16 @@
 
 import { isReservedLabel } from "../../../../targets/compose/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { isMilvus } from "../../../compiler/model/queries.ts";
-import type { Component, Deployment } from "../../../compiler/model/schema.ts";
-import { dataPlacesOf } from "../../../compiler/model/target-settings.ts";
+import type { Deployment } from "../../../compiler/model/schema.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
-import { joined, resolvedOf, symbolic, type Value } from "../../../compiler/read/value.ts";
-import type { Mount, Network, View, Workload } from "../../../compiler/read/view.ts";
+import type { Network, View, Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../../import/draft.ts";
 import { type Maybe, quoted, statement, word } from "../../import/statement.ts";
-import { clientRole, fixedSetting, fixedText, reference } from "../../import/statements/values.ts";
-import { nameStatements, servicesOf } from "./names.ts";
+import { clientRole, fixedSetting, nameReference } from "../../import/statements/values.ts";
+import { dataPath, dataStatement, volumeOptions } from "./data.ts";
+import { nameArgument, nameStatements, servicesOf } from "./names.ts";
+import { profileStatements } from "./profiles.ts";
 
 export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   const { view } = draft;
@@ -22,7 +20,10 @@ export function targetBlock(draft: Draft, plain: Deployment): Maybe {
   const project = view.place.project && nameArgument(draft, view.place.project, word);
   return statement("target compose", undefined, [
     project !== undefined && statement(`project ${project}`, view.place.project?.at),
-    ...plain.components.map((component) => data(draft, component, plain)),
+    ...(draft.sharing ? profileStatements(view, plain) : []),
+    ...plain.components.map((component) => dataStatement(draft, component, plain)),
+    ...plain.components.map((component) => dataPath(draft, component)),
+    ...(draft.sharing ? volumeOptions(draft, plain) : []),
     !draft.isCheck && checkScript(carried),
     !draft.isCheck && selinux(carried),
     ...(draft.isCheck
@@ -73,89 +74,6 @@ export function ownNetwork({ view, isCheck }: Draft): Maybe {
   return isTaken && statement("network milvus-backend", undefined, members);
 }
 
-function nameArgument(draft: Draft, value: Value, write = quoted): string | undefined {
-  if (draft.isCheck && resolvedOf(value) === undefined) return undefined;
-  const symbol = reference(value);
-  const text = symbol ?? fixedText(draft, value, `the name ${value.text}`);
-  return symbol ?? (text && write(text));
-}
-
-/** The mount that must be at the component's data folder in the new container. */
-function dataMount(view: View, service: Workload, component: Component): Mount | undefined {
-  const disks = view.stores.flatMap((store) => store.disks);
-  const disk = disks.find(({ workload }) => workload === service.name);
-  const mounts = service.mounts.filter(({ kind }) => kind === "folder" || kind === "volume");
-  const usual = mounts.find(({ path }) => path === component.volumes[0]?.path);
-  // Milvus and the queues have folders of their own below the mount.
-  const hasFolders = isMilvus(component) || productOf(component.product)?.kind === "queue";
-  if (disk === undefined || (hasFolders && usual)) return usual;
-  const mount = mounts.find(({ source }) => source.text === disk.source.text);
-  const folder = component.volumes[0]?.path ?? "";
-  if (hasFolders && mount?.kind === "folder" && folder.startsWith(`${mount.path}/`))
-    return { ...mount, source: joined([mount.source, folder.slice(mount.path.length)]) };
-  if (mount?.kind !== "folder" || disk.below === "" || isMilvus(component)) return mount;
-  return { ...mount, source: joined([mount.source, `/${disk.below}`]) };
-}
-
-function data(draft: Draft, component: Component, plain: Deployment): Maybe {
-  const { view } = draft;
-  const usual = dataPlacesOf(plain).filter((one) => one.component === component);
-  const mounts = servicesOf(view, component).flatMap(
-    (one) => dataMount(view, one, component) ?? [],
-  );
-  const [first, second] = mounts;
-  if (usual.length === 0 || first === undefined) return undefined;
-  const isExternal = first.kind === "volume" && (first.isExternal || hasOptions(view, first));
-  const isUsual = ({ source }: Mount, member: number): boolean =>
-    source.text === `${view.place.project?.text}_${usual[member]?.name}`;
-  if (!isExternal && mounts.every(isUsual)) return undefined;
-  const places = mounts.map((mount) => dataArgumentOf(draft, mount));
-  const below = places[0]?.below;
-  if (places.some((place) => place === undefined || place.below !== below)) return undefined;
-  const form = second ? "each " : isExternal ? "external " : "";
-  const list = places.map((place) => place?.argument).join(" ");
-  return statement(
-    `data ${component.name} ${form}${list}${below ? ` below ${below}` : ""}`,
-    first.at,
-  );
-}
-
-/** Compose offers to delete a volume whose definition has changed, unless it is external. */
-function hasOptions({ root, place }: View, { source }: Mount): boolean {
-  const declared = entriesAt(root, "volumes");
-  const isPlain = ([name, { value }]: readonly [string, YamlNode]): boolean =>
-    name === "name" || (name === "driver" && value === "local");
-  return declared.some(([key, node]) => {
-    const name = textAt(node, "name") ?? `${place.project?.text}_${key}`;
-    return (name === source.text || name.includes("$")) && !entriesAt(node).every(isPlain);
-  });
-}
-
-/** A variable in the place of data is never replaced by its value: the user's shell may set another. */
-function dataArgumentOf(
-  draft: Draft,
-  mount: Mount,
-): { argument: string; below?: string } | undefined {
-  const { source, kind, at } = mount;
-  const whole = source.kind === "known" ? quoted(source.text) : reference(source);
-  if (whole !== undefined) return { argument: whole };
-  const [first, rest, more] = source.kind === "symbolic" ? source.parts : [];
-  const below = typeof first === "object" && !more ? reference(symbolic(first)) : undefined;
-  if (kind === "folder" && below && typeof rest === "string" && rest.startsWith("/"))
-    return { argument: quoted(rest.slice(1)), below };
-  // The commands of the switch verify that a volume of this name exists.
-  const name = kind === "volume" ? nameArgument(draft, source) : undefined;
-  if (name !== undefined) return { argument: name };
-  const help = "Write the path out, or let one variable stand at its start.";
-  draft.obstacles.push({
-    what: `a program cannot name ${source.text}`,
-    span: at,
-    help,
-    kind: "unresolved",
-  });
-  return undefined;
-}
-
 function networks(draft: Draft, services: readonly Workload[]): Maybe[] {
   const { root, place, neighbours } = draft.view;
   const dialsOut = draft.view.stores.some(({ placement }) => placement === "external");
@@ -186,7 +104,11 @@ function networks(draft: Draft, services: readonly Workload[]): Maybe[] {
       `members ${dialled.length === services.length ? "all" : [...names].join(", ")}`,
     );
     const isCreated = !network.isExternal && isPlainNetwork(node);
-    const name = isCreated && hasUsualName ? undefined : nameArgument(draft, network.name);
+    // A written name stays the same in each checkout, also if it begins with this project.
+    const followsProject = hasUsualName && !(draft.sharing && get(node, "name"));
+    const symbol = isCreated ? nameReference(draft, network.name) : undefined;
+    const name =
+      isCreated && followsProject ? undefined : (symbol ?? nameArgument(draft, network.name));
     if (!isCreated) return name !== undefined && statement(`join ${name}`, node?.keyAt, [members]);
     return statement(`network ${word(key)}`, node?.keyAt, [
       name !== undefined && statement(`name ${name}`),

@@ -260,7 +260,7 @@ function topLevel({ workloads, place }: View, key: string, node: YamlNode): Entr
         ),
   );
   const standard = standardOf(key === "volumes" ? "local" : "bridge");
-  // The program gives a volume another key.
+  // The program may give a volume another key.
   const realNameOf = (name: string, one: YamlNode): string =>
     textAt(one, "name") ?? (get(one, "external") ? name : `${place.project?.text}_${name}`);
 

@@ -3,6 +3,7 @@
 import { composeCommand } from "../../../base/text/compose.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
+import { isSetIn } from "../../../compiler/project/env-files.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, View, Workload } from "../../../compiler/read/view.ts";
 import { buildCommand, indented, refuse } from "../../changes/shell.ts";
@@ -210,7 +211,7 @@ function aboutFiles(files: OldFiles): string[] {
 
 function aboutFileList({ root }: View, { load }: Given): string[] {
   const file = load?.(".env", root.at.source);
-  const isSet = file && "name" in file && /^\s*(?:export\s+)?COMPOSE_FILE\s*=/m.test(file.text);
+  const isSet = file && "name" in file && isSetIn(file.text, "COMPOSE_FILE");
   const advice = `After the switch, remove COMPOSE_FILE from .env: Compose would not use ${ours}.`;
   return isSet ? [advice] : [];
 }

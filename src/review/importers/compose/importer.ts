@@ -13,6 +13,8 @@ import { handover } from "./handover.ts";
 import { editInPlace } from "./in-place/edit.ts";
 import { chooseFolder, needsOwnFolder, seenFromBelow } from "./in-place/layout.ts";
 import { obstaclesToEdit } from "./in-place/obstacles.ts";
+import { sharedPart, sharingOf } from "./in-place/shared.ts";
+import { findIncluders } from "./in-place/ways.ts";
 import { obstaclesIn, obstaclesOfFiles } from "./obstacles.ts";
 import { workaround } from "./workaround.ts";
 
@@ -38,6 +40,9 @@ export const importer: Importer = {
   inPlace: {
     needsOwnFolder,
     chooseFolder,
+    findIncluders,
+    sharedPart,
+    sharingOf,
     seenFromBelow,
     obstacles: obstaclesToEdit,
     edit: editInPlace,

@@ -4,12 +4,12 @@ import { ownHost } from "../../../../targets/compose/names.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import type { Component, Deployment } from "../../../compiler/model/schema.ts";
 import { defaultNames, isSplit } from "../../../compiler/model/service-names.ts";
-import { currentText } from "../../../compiler/read/value.ts";
+import { currentText, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../../import/draft.ts";
 import { membersOf } from "../../import/ledger.ts";
-import { type Maybe, statement, word } from "../../import/statement.ts";
-import { clientRole, fixedText, reference } from "../../import/statements/values.ts";
+import { type Maybe, quoted, statement, word } from "../../import/statement.ts";
+import { clientRole, fixedText, nameReference, reference } from "../../import/statements/values.ts";
 
 /** In the order of their numbers, which is that of the drives of an object store. */
 export function servicesOf(view: View, { name }: Component): readonly Workload[] {
@@ -44,7 +44,7 @@ export function nameStatements(draft: Draft, plain: Deployment): Maybe[] {
 function containerName(draft: Draft, { name, component, containerName: value }: Workload): Maybe {
   if (value === undefined) return undefined;
 
-  const symbol = reference(value);
+  const symbol = nameReference(draft, value);
   const text = symbol ?? fixedText(draft, value, `container_name of ${name}`);
   return !!text && statement(`container-name ${component} ${symbol ?? word(text)}`, value.at);
 }
@@ -79,4 +79,12 @@ function aliases(view: View, plain: Deployment, named: readonly Workload[]): May
         }),
       ),
     );
+}
+
+/** Returns the argument for a name that may be one variable. */
+export function nameArgument(draft: Draft, value: Value, write = quoted): string | undefined {
+  if (draft.isCheck && resolvedOf(value) === undefined) return undefined;
+  const symbol = reference(value);
+  const text = symbol ?? fixedText(draft, value, `the name ${value.text}`);
+  return symbol ?? (text && write(text));
 }

@@ -95,9 +95,14 @@ function volumeMount(node: YamlNode, project: Project): Mount {
     return { ...common, kind: "none", source: known("") };
   const option = (one: string) => currentText(valueAt(project, volume, "driver_opts", one));
   const server = /addr=[^,]*/.exec(option("o"))?.[0];
+  const folder =
+    (project.given.folder ?? "") + baseOf(project, get(volume, "driver_opts", "device"));
+  const device = bindsFolder(volume)
+    ? hostPath(known(option("device")), folder).text
+    : option("device");
   const backing = isExternal
     ? undefined
-    : [textAt(volume, "driver") ?? "local", server, option("device")].filter(Boolean).join(" ");
+    : [textAt(volume, "driver") ?? "local", server, device].filter(Boolean).join(" ");
   const subPath = valueAt(project, node, "volume", "subpath")?.text;
   return {
     ...common,
@@ -107,6 +112,11 @@ function volumeMount(node: YamlNode, project: Project): Mount {
     subPath,
     backing,
   };
+}
+
+/** Whether Compose takes the volume's `device` for a path from its file (compose-go paths/resolve.go). */
+export function bindsFolder(volume: YamlNode | undefined): boolean {
+  return textAt(volume, "driver") === "local" && textAt(volume, "driver_opts", "o") === "bind";
 }
 
 /** Normalizes a path of the host, and puts `folder` before it if it is relative, also in `${DATA:-./data}`. */

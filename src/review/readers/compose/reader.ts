@@ -112,7 +112,8 @@ function readProject(passed: readonly YamlFile[], given: Given): Result<View | u
     return [];
   };
   const environment: Environment = beside(".env").map((one) => readVariables(one))[0] ?? new Map();
-  const more = passed.length === 1 ? laterFiles(main, environment, beside) : [];
+  const more =
+    passed.length === 1 && !given.hasAllFiles ? laterFiles(main, environment, beside) : [];
   const files = [...passed, ...more.flatMap((source) => log.take(loadYaml(source)) ?? [])];
   for (const at of files.flatMap(({ repeatedKeys }) => repeatedKeys))
     report("invalid-yaml", "syntax", {
@@ -185,7 +186,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
 }
 
 /** The names in `${NAME?}` and `${NAME:?}`. After `$$`, that is only text. */
-function requiredVariables(root: YamlNode): ReadonlySet<string> {
+export function requiredVariables(root: YamlNode): ReadonlySet<string> {
   // The lookbehind follows the dollar sign. In front of it, it would be tried at each character.
   const references = JSON.stringify(root.value).matchAll(/\$(?<!\$\$)\{(\w+):?\?/g);
   return new Set(Array.from(references, ([, name = ""]) => name));

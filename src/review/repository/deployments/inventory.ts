@@ -36,6 +36,8 @@ export interface Inventory {
   readonly folder: string;
   readonly programs: readonly InventoryItem<readonly Resolved[] | Broken>[];
   readonly files: readonly InventoryItem<YamlFolder>[];
+  /** The hand-written Compose projects that include the output of a program. They are not among `files`. */
+  readonly includers: readonly InventoryItem<YamlFolder>[];
   readonly landmarks: Landmarks;
 }
 
@@ -47,7 +49,7 @@ export async function inventoryOf(
   const { host, projects, isOld } = origin;
   const landmarks = noLandmarks();
   if (host.kindFollowingLinks(folder) !== "directory")
-    return { folder, programs: [], files: [], landmarks };
+    return { folder, programs: [], files: [], includers: [], landmarks };
   const { paths, cwd } = host;
   // The flags supply facts that YAML files may lack, such as the version of Milvus.
   const { root, given: factsFromFlags } = plan;
@@ -66,16 +68,21 @@ export async function inventoryOf(
     const { side, texts } = await compiled(sources.open([path]), sources, isOld);
     programs.push({ ...itemOf(path, side), texts });
   }
+  const includers: InventoryItem<YamlFolder>[] = [];
   const files = (await deploymentsIn(plan, origin, folder, groups)).flatMap((found) => {
     const [{ name, text }] = found.sources;
     // Generated files are compared through their program, and so are Compose files that override or include them.
-    if (listing.hasPrograms && isEmitted(found)) return [];
+    const hasProgram = listing.hasPrograms && isEmitted(found);
     const stamp = readStamp(text);
     if (stamp === undefined) {
       const texts = [{ path: paths.basename(name), text }];
       const own = folderWith(host, paths.dirname(name), texts, root, factsFromFlags);
-      return itemOf(name, { ...own, isExplicitFileList: true, found });
+      const item = itemOf(name, { ...own, isExplicitFileList: true, found });
+      if (!hasProgram) return item;
+      includers.push(item);
     }
+    if (stamp === undefined || hasProgram) return [];
+
     // The stamp (the header of a generated file) has the file's path from the folder of `build --out`.
     const out = paths.join(name, (stamp.path ?? "file").replace(/[^/]+/g, ".."));
     const isBelow = isInside(host, paths.resolve(cwd, out), paths.resolve(cwd, folder));
@@ -86,6 +93,7 @@ export async function inventoryOf(
     folder,
     landmarks,
     programs,
+    includers,
     files: uniqueBy(files, ({ path, side }) => side.found ?? path),
   };
 }

@@ -2,35 +2,45 @@
 
 import { composeCommand } from "../../../../base/text/compose.ts";
 import { listed } from "../../../../base/text/lists.ts";
-import { pathWord } from "../../../../base/text/shell.ts";
-import { splitAtColons } from "../../../../compiler/project/variables.ts";
+import { pathWord, shellWord } from "../../../../base/text/shell.ts";
+import { valueIn } from "../../../../compiler/project/env-files.ts";
+import { withPatterns } from "../../../../compiler/project/gitignore.ts";
 import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
-import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../../compiler/read/node.ts";
-import { currentText } from "../../../../compiler/read/value.ts";
-import type { Workload } from "../../../../compiler/read/view.ts";
+import { entriesAt, get, type YamlNode } from "../../../../compiler/read/node.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { Edit, EditedFile, EditRequest, OldFiles } from "../../../import/importer.ts";
 import { replacedWorkloads } from "../../../import/ledger.ts";
+import { isYamlName } from "../../../import/plan.ts";
+import { profileNamesOf } from "../profiles.ts";
+import { staysBehind } from "./layout.ts";
 import { LineEditor } from "./lines.ts";
-import { obstaclesToEdit } from "./obstacles.ts";
-import { proveEdit } from "./proof.ts";
+import { findHome, obstaclesToEdit } from "./obstacles.ts";
+import { listCaveats, privateValues } from "./private-values.ts";
+import { proveEdit, withPasswords } from "./proof.ts";
+import { folderOf } from "./tree.ts";
 
 /** Returns the files to write, in an order that leaves a valid project after each of them. */
 export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
   const { before, after, files, folder } = request;
   const emitted = request.emitted.map(({ path, text }) => ({ path: `${folder}/${path}`, text }));
-  const obstacles = [...obstaclesToEdit(before, after, files), ...filesInTheWay(emitted, files)];
+  const obstacles = [
+    ...obstaclesToEdit(before, after, files),
+    ...filesInTheWay(emitted, files),
+    ...ignoredFiles(emitted, files),
+    ...privateValues(request),
+    ...unsharedPasswords(request),
+  ];
   if (obstacles.length > 0) return obstacles;
 
+  const home = findHome(before, replacedWorkloads(before, after));
   const edited = before.files.flatMap(({ source, documents: [document] }, index) => {
-    const text = document && editDocument(document, index === 0, request);
+    const text = document && editDocument(document, index === home, request);
     const path = files.old[index];
     return path === undefined || text === undefined || text === source.text
       ? []
       : { path, text, replaces: source.text, copy: copyNameOf(path, source.text, files) };
   });
-  const passwords = passwordFiles(request);
-  const proof = proveEdit(request, [...emitted, ...passwords, ...edited]);
+  const proof = proveEdit(request, [...emitted, ...edited]);
   if (proof.obstacles.length > 0) return proof.obstacles;
 
   // The old file may hold passwords.
@@ -39,20 +49,30 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
     text: replaces,
     isPrivate: true,
   }));
-  const up = `${composeOf(files)} up -d`;
+  const up = upCommand(request);
   const restores = edited.map(({ copy, path }) => `cp ${pathWord(copy)} ${pathWord(path)}`);
-  const moved = `passwords are now in ${folder}/.env, which Git ignores: copy it to other checkouts`;
+  const moved = "passwords move to .env, which Git ignores: copy them to other checkouts";
+  const folded = files.old.slice(home + 1, before.files.length);
+  const includers = request.includers.map(({ path }) => path);
+  const choice = `choose YOUR-FILE, with which you start Milvus: ${[files.old[0], ...includers].join(", ")}`;
   const unset = `set ${listed(proof.unset)}: Compose now stops without a value`;
   return {
-    files: [...ignoreCopies(files), ...copies, ...emitted, ...passwords, ...edited],
-    changes: passwords.length > 0 ? [moved] : [],
-    tasks: proof.unset.length > 0 ? [{ what: unset }] : [],
+    files: [...privateFiles(request), ...copies, ...emitted, ...edited],
+    changes: [
+      ...listCaveats(request),
+      ...folded.map((name) => `what ${name} says of Milvus now holds without that file too`),
+      ...(request.assignments.length > 0 ? [moved] : []),
+    ],
+    tasks: [
+      ...(proof.unset.length > 0 ? [{ what: unset }] : []),
+      ...(includers.length > 1 ? [{ what: choice }] : []),
+    ],
     forward: up,
     back: [...restores, up].join(" && "),
   };
 }
 
-function editDocument(document: YamlNode, isMain: boolean, request: EditRequest): string {
+function editDocument(document: YamlNode, isHome: boolean, request: EditRequest): string {
   const { before, after, folder } = request;
   const editor = new LineEditor(document);
   const replaced = replacedWorkloads(before, after);
@@ -62,64 +82,62 @@ function editDocument(document: YamlNode, isMain: boolean, request: EditRequest)
   );
 
   // The emitted file declares these too, in other words, which Compose 2 refuses. The proof compares their meaning.
-  const redefined = isMain ? redefinitionsOf(document, after.root) : [];
-  for (const section of ["volumes", "networks"].filter((name) => editor.isBlock(name)))
-    editor.remove(section, [
-      ...redefined.filter((entry) => entry.section === section).map(({ key }) => key),
-      ...(section === "volumes" ? unusedVolumes(replaced, request) : []),
-    ]);
+  const redefined = isHome ? redefinitionsOf(document, after.root) : [];
+  const networks = redefined.filter(({ section }) => section === "networks").map(({ key }) => key);
+  const volumes = isHome ? entriesAt(after.root, "volumes").map(([key]) => key) : [];
+  for (const [section, keys] of Object.entries({ volumes, networks }))
+    if (editor.isBlock(section)) editor.remove(section, keys);
 
-  if (isMain) {
+  if (isHome) {
     const [include, path] = [get(document, "include"), `${folder}/compose.yaml`];
-    if (get(before.root, "name") === undefined)
-      editor.addField(`name: ${plainOrQuoted(currentText(before.place.project))}`);
+    for (const caveat of listCaveats(request)) editor.addComment(`Note: ${caveat}.`, include);
     if (include === undefined) editor.addField(`include: [${path}]`);
     else editor.addItem(include, path);
   } else if (editor.isEmpty) editor.addField("services: {}");
   return editor.text;
 }
 
-/** YAML would take some project names for a number or a boolean. */
-function plainOrQuoted(name: string): string {
-  const isPlain =
-    /^[a-z][\w-]*$/.test(name) && !/^(?:true|false|null|yes|no|on|off|y|n)$/.test(name);
-  return isPlain ? name : JSON.stringify(name);
-}
+/** Returns the files that give the project's `.env` the passwords, and keep them and the copies out of Git. */
+function privateFiles({ assignments, files }: EditRequest): readonly EditedFile[] {
+  const [ignored, env] = [files.read(".gitignore"), files.read(".env")];
+  const filled = withPasswords(env, assignments);
+  const patterns = ["/*.before-import*", ...(filled === env ? [] : ["/.env"])];
+  const isUnreadable = ignored === undefined && files.exists(".gitignore");
+  const text = isUnreadable ? undefined : withPatterns(ignored, patterns);
 
-/** Returns the volumes that only the removed services mount. One with options stays, as the record of them. */
-function unusedVolumes(replaced: readonly Workload[], { before, variants }: EditRequest): string[] {
-  const keysOf = ({ node }: Workload): string[] =>
-    itemsAt(node, "volumes").flatMap(
-      (mount) => textAt(mount, "source") ?? splitAtColons(textAt(mount) ?? "")[0] ?? [],
-    );
-  const others = [...before.workloads, ...before.neighbours].filter(
-    (service) => !replaced.includes(service),
-  );
-  const isUsed = (key: string): boolean =>
-    [...others.flatMap(keysOf), ...variants.map(({ text }) => text)].some((text) =>
-      text.split(/[^\w.-]+/).some((name) => name.replace(/^-/, "") === key),
-    );
-  const hasOptions = (key: string): boolean =>
-    entriesAt(before.root, "volumes", key).some(
-      ([field, { value }]) => !["name", "external"].includes(field) && value !== "local",
-    );
-
-  return replaced.flatMap(keysOf).filter((key) => !isUsed(key) && !hasOptions(key));
-}
-
-/** The variables of an included file come from the `.env` beside it, unless the including project sets them. */
-function passwordFiles({ assignments, files, folder }: EditRequest): readonly EditedFile[] {
-  const lines = assignments.map(({ name, text }) => {
-    const escaped = text.replace(/["\\$]/g, "\\$&").replaceAll("\n", "\\n");
-    return /['\\\n]/.test(text) ? `${name}="${escaped}"\n` : `${name}='${text}'\n`;
-  });
-  if (lines.length === 0 || files.exists(`${folder}/.env`)) return [];
-
-  const ignored = files.read(`${folder}/.gitignore`);
   return [
-    { path: `${folder}/.gitignore`, text: `/.env\n${ignored ?? ""}`, replaces: ignored },
-    { path: `${folder}/.env`, text: [...new Set(lines)].join(""), isPrivate: true },
+    ...(text === undefined ? [] : [{ path: ".gitignore", text, replaces: ignored }]),
+    ...(filled === undefined || filled === env
+      ? []
+      : [{ path: ".env", text: filled, replaces: env, isPrivate: true }]),
   ];
+}
+
+/** A password that moves to `.env` is missing in every clone, where Compose would then refuse the whole project. */
+function unsharedPasswords({ assignments, files, tasks }: EditRequest): Obstacle[] {
+  const { checkout, old, exists, read } = files;
+  if (assignments.length === 0) return [];
+
+  const span = tasks.find(({ assignment }) => assignment)?.span;
+  if (checkout.isTracked(old[0] ?? "")) {
+    const help =
+      "Let one variable without a default stand for the whole value, and set it in .env.";
+    return [{ what: "the program cannot keep this password for other checkouts", span, help }];
+  }
+
+  const isUnfit = checkout.isTracked(".env") || (exists(".env") && read(".env") === undefined);
+  const help = "Make .env readable, and run `git rm --cached .env` if Git tracks it.";
+  return isUnfit ? [{ what: ".env cannot take this password", span, help }] : [];
+}
+
+function ignoredFiles(emitted: readonly EditedFile[], files: OldFiles): Obstacle[] {
+  return emitted
+    .filter(({ path }) => isYamlName(path) && staysBehind(path, files))
+    .map(({ path }) => ({
+      what: `Git ignores ${path}, which every clone would need`,
+      span: undefined,
+      help: `Narrow the pattern that \`git check-ignore -v ${path}\` shows.`,
+    }));
 }
 
 function filesInTheWay(emitted: readonly EditedFile[], files: OldFiles): Obstacle[] {
@@ -140,20 +158,31 @@ function copyNameOf(path: string, text: string, files: OldFiles): string {
   return copy;
 }
 
-/** Returns the `.gitignore` that keeps the copies, with their passwords, out of the next commit. */
-function ignoreCopies({ exists, read }: OldFiles): readonly EditedFile[] {
-  const [path, pattern] = [".gitignore", "/*.before-import*"];
-  const replaces = read(path);
-  const old = replaces ?? "";
-  const isUnreadable = replaces === undefined && exists(path);
-  if (isUnreadable || old.includes(pattern)) return [];
-
-  const separator = old === "" || old.endsWith("\n") ? "" : "\n";
-  return [{ path, replaces, text: `${old}${separator}${pattern}\n` }];
-}
-
-function composeOf({ old, overrides, mainFiles, exists }: OldFiles): string {
+/** Returns the command that starts Milvus as before. The file that includes the edited one decides the project. */
+function upCommand({ files, given, includers, before, after }: EditRequest): string {
+  const { old, overrides, mainFiles, exists } = files;
+  const [includer, another] = includers;
+  const paths = includer === undefined ? old : [includer.path];
+  const home = folderOf(paths[0]);
   const isFound =
-    old[0] === mainFiles.find(exists) && old.slice(1).every((name) => overrides.includes(name));
-  return composeCommand({ files: isFound ? [] : old });
+    paths[0] === mainFiles.map((name) => home + name).find(exists) &&
+    paths.slice(1).every((name) => overrides.includes(name));
+  const named = another
+    ? ["YOUR-FILE"]
+    : isFound
+      ? []
+      : paths.map((path) => path.slice(home.length));
+
+  const active = valueIn(files.read(`${home}.env`), "COMPOSE_PROFILES")?.split(",") ?? [""];
+  const profiles = [...active];
+  for (const names of replacedWorkloads(before, after).map(profileNamesOf))
+    if (!names.some((name) => profiles.includes(name))) profiles.push(...names.slice(0, 1));
+  const options = profiles.length > active.length ? profiles.filter(Boolean) : [];
+
+  const command = [
+    composeCommand({ project: given.place?.project, files: named }),
+    ...options.map((name) => `--profile ${shellWord(name)}`),
+    "up -d",
+  ].join(" ");
+  return home === "" || another ? command : `(cd ${pathWord(home)} && ${command})`;
 }

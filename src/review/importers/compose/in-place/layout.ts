@@ -27,11 +27,16 @@ export function chooseFolder({ workloads, neighbours }: View, files: OldFiles): 
 
   const variant = variantOf(files.old[0]) ?? "milvus";
   const name = variant.startsWith("milvus") ? variant : `milvus-${variant}`;
-  if (isFree(name)) return name;
+  if (isFree(name) && !staysBehind(`${name}/compose.yaml`, files)) return name;
 
   let folder = `${name}-generated`;
   for (let count = 2; !isFree(folder); count += 1) folder = `${name}-generated-${count}`;
   return folder;
+}
+
+/** Whether a commit would have the edited file, but not this new one. */
+export function staysBehind(path: string, { checkout, old }: OldFiles): boolean {
+  return checkout.wouldIgnore(path) && checkout.isTracked(old[0] ?? "");
 }
 
 /** Returns the view with its relative folders as a file in a subfolder must name them. */

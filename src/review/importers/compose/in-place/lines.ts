@@ -55,6 +55,13 @@ export class LineEditor {
     this.#addLine(comment === 0 ? services : comment, indentOf(this.#lines[services] ?? "") + text);
   }
 
+  /** Adds a top-level comment above a field, or else where `addField` adds one. */
+  addComment(text: string, field: YamlNode | undefined): void {
+    const comment = `# ${text.replace(/[\p{Cc}\u2028\u2029]/gu, " ")}`;
+    if (field?.keyAt === undefined) this.addField(comment);
+    else this.#addLine(this.#locate(field.keyAt).line, comment);
+  }
+
   /** Adds a first item to a list. */
   addItem(list: YamlNode, item: string): void {
     const { line, column } = this.#locate(list.at);
@@ -62,7 +69,14 @@ export class LineEditor {
     if (text[column] === "[") {
       const separator = list.items?.length ? ", " : "";
       this.#removed.add(line);
-      this.#added.set(line, text.slice(0, column + 1) + item + separator + text.slice(column + 1));
+      this.#added.set(
+        line,
+        (this.#added.get(line) ?? "") +
+          text.slice(0, column + 1) +
+          item +
+          separator +
+          text.slice(column + 1),
+      );
     } else this.#addLine(line, `${indentOf(text)}- ${item}`);
   }
 

@@ -1,6 +1,7 @@
 /** What keeps Compose from making the switch by itself, after an edit of the owner's file. */
 
 import { listed } from "../../../../base/text/lists.ts";
+import { pathWord } from "../../../../base/text/shell.ts";
 import { readStamp } from "../../../../compiler/emit/stamp.ts";
 import { get, spanOfNode } from "../../../../compiler/read/node.ts";
 import type { View, Workload } from "../../../../compiler/read/view.ts";
@@ -20,7 +21,8 @@ export function obstaclesToEdit(before: View, after: View, files: OldFiles): Obs
     return [{ what: "milvusc has already generated this Milvus", span: emitted.at, help }];
   }
 
-  const isOneFolder = files.old.length === before.files.length && !/[\\/]/.test(files.old.join());
+  const paths = files.old.slice(0, before.files.length);
+  const isOneFolder = paths.length === before.files.length && !/[\\/]/.test(paths.join());
   if (!isOneFolder)
     return [{ what: "only files of one folder can be edited", span: undefined, help: viaScript }];
 
@@ -47,12 +49,23 @@ function renamedServices(replaced: readonly Workload[], { workloads }: View): Ob
 function definedElsewhere(replaced: readonly Workload[], { included = [] }: View): Obstacle[] {
   return replaced
     .filter(({ at }) => included.some(({ name }) => name === at.source.name))
-    .map(({ name, at }) => ({ what: `${name} is in an included file`, span: at, help: viaScript }));
+    .map(({ name, at }) => ({
+      what: `${name} is in an included file`,
+      span: at,
+      help: `Import that file: milvusc import ${pathWord(at.source.name)} --in-place`,
+    }));
 }
 
 /** Compose finds an override file by itself, and the copy of unsaved data tells the owner to pass its file. */
 function isAlwaysPassed(name: string, { overrides }: OldFiles): boolean {
   return overrides.includes(name) || name.startsWith(mountsFileStem);
+}
+
+/** Returns the index of the file that gets the `include`: the first with a service of the cluster. */
+export function findHome({ files }: View, replaced: readonly Workload[]): number {
+  return files.findIndex(({ documents }) =>
+    replaced.some(({ name }) => get(documents[0], "services", name)),
+  );
 }
 
 function uneditableFiles(replaced: readonly Workload[], view: View, files: OldFiles): Obstacle[] {
@@ -69,7 +82,7 @@ function uneditableFiles(replaced: readonly Workload[], view: View, files: OldFi
         return { what: "the services are not on lines of their own", span, help };
       }
       // Without this file, the first one starts another Milvus, or none.
-      if (index > 0 && !isAlwaysPassed(files.old[index] ?? "", files))
+      if (index > findHome(view, replaced) && !isAlwaysPassed(files.old[index] ?? "", files))
         return { what: `${files.old[0]} also starts without this file`, span, help: viaScript };
       return [];
     }),

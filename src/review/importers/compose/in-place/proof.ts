@@ -1,23 +1,29 @@
-/** Reads the edited project back before anything is written, and compares it with the old one. */
+/** Reads the edited project back before anything is written, and compares it with the old one in each way to run it. */
 
-import { type Load, type SourceFile, spanOf } from "../../../../base/text/source.ts";
-import { isSameTree, redefinitionsOf } from "../../../../compiler/read/includes.ts";
-import {
-  entriesAt,
-  get,
-  mapNode,
-  spanOfNode,
-  type YamlNode,
-} from "../../../../compiler/read/node.ts";
-import { currentText, resolvedOf } from "../../../../compiler/read/value.ts";
-import type { Given, Store, View, Workload } from "../../../../compiler/read/view.ts";
-import { loadYaml } from "../../../../compiler/read/yaml.ts";
-import type { Obstacle } from "../../../import/draft.ts";
+import { type SourceFile, spanOf } from "../../../../base/text/source.ts";
+import { readStamp } from "../../../../compiler/emit/stamp.ts";
+import { isSetIn, withValue } from "../../../../compiler/project/env-files.ts";
+import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
+import { get, spanOfNode } from "../../../../compiler/read/node.ts";
+import { currentText } from "../../../../compiler/read/value.ts";
+import type { View } from "../../../../compiler/read/view.ts";
+import type { Assignment, Obstacle } from "../../../import/draft.ts";
+import { commonEntries } from "../../../import/entries.ts";
 import type { EditedFile, EditRequest } from "../../../import/importer.ts";
-import { replacedWorkloads } from "../../../import/ledger.ts";
-import { missing } from "../../../import/plan.ts";
-import { reader } from "../../../readers/compose/reader.ts";
+import { compareEntries, type Difference, replacedWorkloads } from "../../../import/ledger.ts";
+import { entriesOf } from "../entries.ts";
+import {
+  type Comparison,
+  changedInterfaces,
+  changedLogins,
+  changedNetworks,
+  changedServices,
+  changedStores,
+  newErrors,
+} from "./compare.ts";
 import { viaScript } from "./obstacles.ts";
+import { folderOf, ProjectTree, parse, type Way } from "./tree.ts";
+import { completed, type FileSet, listFileSets, listSurroundings } from "./ways.ts";
 
 interface Proof {
   readonly obstacles: readonly Obstacle[];
@@ -25,48 +31,135 @@ interface Proof {
   readonly unset: readonly string[];
 }
 
-export function proveEdit(request: EditRequest, written: readonly EditedFile[]): Proof {
-  const { before, after, files, variants } = request;
-  const newFiles = new Map(written.map(({ path, text }) => [path, { name: path, text }]));
-  const oldSources = before.files.map(({ source }) => source);
-  const sources = oldSources.map((source, index) => ({
-    ...source,
-    text: newFiles.get(files.old[index] ?? "")?.text ?? source.text,
-  }));
-  // The edited file must name the project by itself, and the emitted services have no start script.
-  const load: Load = (path, from) =>
-    newFiles.get(path) ?? request.given.load?.(path, from) ?? missing;
-  const given = { ...request.given, load, place: undefined, scripts: undefined };
-
-  const edited = readProject(sources, given);
-  if (edited?.mode === undefined)
-    return { obstacles: [unreadableEdit(sources, oldSources)], unset: [] };
-
-  const ofVariants = variants.flatMap((variant) => {
-    const old = readProject([...oldSources.slice(0, 1), variant], request.given);
-    const now = readProject([...sources.slice(0, 1), variant], given);
-    const isSame = old && now && changedStores(old, now).length === 0;
-    const what = `with ${variant.name}, the edited file would use other data`;
-    return isSame ? [] : { what, span: undefined, help: viaScript };
-  });
-  const findings = [
-    otherProject(before, edited),
-    changedStores(before, edited),
-    changedServices(request, edited),
-    changedNetworks(before, edited),
-    conflicts(before, after, edited),
-    ofVariants,
-  ];
-  return {
-    // Later findings often follow from the first.
-    obstacles: findings.find((obstacles) => obstacles.length > 0) ?? [],
-    unset: edited.required.filter((variable) => !before.required.includes(variable)),
-  };
+interface Trial {
+  readonly request: EditRequest;
+  /** The importer's own way, whose differences are in the report. */
+  readonly reported: Comparison;
+  readonly oldTree: ProjectTree;
+  compare(way: Way): Comparison | undefined;
 }
 
-function readProject(sources: readonly SourceFile[], given: Given): View | undefined {
-  const files = sources.flatMap((source) => loadYaml(source).value ?? []);
-  return files.length < sources.length ? undefined : reader.read(files, given).value;
+export function proveEdit(request: EditRequest, written: readonly EditedFile[]): Proof {
+  const { before, after, files, given, assignments } = request;
+  const oldTree = new ProjectTree(files, given);
+  // The emitted services have no start script.
+  const newTree = new ProjectTree(files, { ...given, scripts: undefined }, written);
+  const replaced = replacedWorkloads(before, after).map(({ name }) => name);
+  const compare = (way: Way): Comparison | undefined => {
+    const old = oldTree.read(way);
+    const now = newTree.read({ ...way, env: withPasswords(way.env, assignments) });
+    return old && now && { old, now, replaced };
+  };
+
+  const paths = files.old.slice(0, before.files.length);
+  const reported = compare(ownWay(paths, before, request));
+  if (reported?.now.mode === undefined) {
+    const openAll = (tree: ProjectTree) => paths.flatMap((path) => tree.open(path) ?? []);
+    return { obstacles: [unreadableEdit(openAll(newTree), openAll(oldTree))], unset: [] };
+  }
+
+  for (const set of listFileSets(before, files, oldTree)) {
+    const obstacles = proveFileSet(set, { request, reported, oldTree, compare });
+    if (obstacles.length > 0) return { obstacles, unset: [] };
+  }
+  const isNew = (variable: string): boolean =>
+    !reported.old.required.includes(variable) && !/^(?:PWD|HOME) /.test(variable);
+  return { obstacles: [], unset: reported.now.required.filter(isNew) };
+}
+
+/** Returns the text of a `.env` with each password whose variable it does not set. */
+export function withPasswords(
+  env: string | undefined,
+  assignments: readonly Assignment[],
+): string | undefined {
+  return assignments.reduce(
+    (filled, { name, text }) => (isSetIn(filled, name) ? filled : withValue(filled, name, text)),
+    env,
+  );
+}
+
+function ownWay(paths: readonly string[], view: View, { files, given }: EditRequest): Way {
+  const env = files.read(`${folderOf(paths[0])}.env`);
+  return { files: paths, project: given.place?.project, env: completed(env ?? "", env, view) };
+}
+
+/** Returns the obstacles of the first way with these files that differs. Each names that way. */
+function proveFileSet({ files: paths, isUnlikely }: FileSet, trial: Trial): readonly Obstacle[] {
+  const { request, oldTree, compare } = trial;
+  const view = oldTree.read({ files: paths });
+  if (view === undefined) return [];
+
+  const isImported =
+    paths.join() === request.files.old.slice(0, request.before.files.length).join();
+  const options = isImported ? "" : `with -f ${paths.join(" -f ")}`;
+  const own = { ...ownWay(paths, view, request), title: "" };
+  const others = isUnlikely ? [] : listSurroundings(view, folderOf(paths[0]), request.files);
+
+  for (const way of [own, ...others]) {
+    const comparison = compare({ ...way, files: paths });
+    const obstacles = comparison
+      ? isUnlikely
+        ? changedStores(comparison)
+        : findDifferences(comparison, way === own, trial)
+      : [unreadableEdit([], [])];
+    if (obstacles.length === 0) continue;
+
+    const lead = [options, way.title].filter(Boolean);
+    return obstacles.map((obstacle) => ({
+      ...obstacle,
+      what: [...lead, obstacle.what].join(", "),
+    }));
+  }
+  return [];
+}
+
+/** The last checks do not depend on variables or on the project's name, so one way is enough for them. */
+function findDifferences(
+  comparison: Comparison,
+  isOwn: boolean,
+  { request, reported }: Trial,
+): readonly Obstacle[] {
+  const known = changedInterfaces(reported).filter(({ field }) => field !== "profiles");
+  const findings = [
+    changedServices(comparison),
+    changedStores(comparison),
+    changedLogins(comparison),
+    changedInterfaces(comparison).filter(
+      ({ what, count }) => !known.some((change) => change.what === what && change.count >= count),
+    ),
+    changedNetworks(comparison),
+    ...(isOwn
+      ? [
+          conflicts(comparison.now, request),
+          newErrors(comparison),
+          overruledValues(comparison, reported),
+        ]
+      : []),
+  ];
+  // Later findings often follow from the first.
+  return findings.find((obstacles) => obstacles.length > 0) ?? [];
+}
+
+/** Returns the values of a further file that lose against the emitted one, such as a key against a variable. */
+function overruledValues(comparison: Comparison, reported: Comparison): Obstacle[] {
+  const listLosses = ({ old, now }: Comparison): readonly Difference[] =>
+    compareEntries(old, now, (view, service) =>
+      service ? [...commonEntries(view, service), ...entriesOf(view, service)] : [],
+    ).filter(({ before }) => before?.value.at !== undefined && before.covered === undefined);
+  const placeOf = ({ before }: Difference): string =>
+    `${before?.value.at?.source.name}:${before?.value.at?.start}`;
+  const known = new Set(listLosses(reported).map(placeOf));
+
+  return listLosses(comparison)
+    .filter((loss) => !known.has(placeOf(loss)))
+    .filter(
+      ({ before, after }) => !after || currentText(before?.value) !== currentText(after.value),
+    )
+    .map(({ subject, before }) => ({
+      what: `${before?.name} of ${subject} would lose its effect`,
+      span: before?.value.at,
+      help: "The variables of the emitted file win over mounted files and `env_file`. Set it under `environment`.",
+    }));
 }
 
 function unreadableEdit(
@@ -74,7 +167,7 @@ function unreadableEdit(
   oldSources: readonly SourceFile[],
 ): Obstacle {
   const aliases = sources
-    .flatMap((source) => loadYaml(source).diagnostics)
+    .flatMap((source) => parse(source).diagnostics)
     .map(({ primary }) => primary.source.text.slice(primary.start, primary.end))
     .filter((text) => text.startsWith("*"));
   if (aliases[0] === undefined)
@@ -92,95 +185,19 @@ function unreadableEdit(
   };
 }
 
-function otherProject(before: View, edited: View): Obstacle[] {
-  const [old, now] = [before, edited].map(({ place }) => currentText(place.project));
-  const what = `the files name the project ${now}, and not ${old}`;
-  const help = `Write ${old} there, and import again.`;
-  return old === now ? [] : [{ what, span: get(before.root, "name")?.at, help }];
-}
+/** Compose 2 refuses a project in which an included file declares something in other words. */
+function conflicts({ files, included = [] }: View, { after }: EditRequest): Obstacle[] {
+  const includers = files
+    .flatMap(({ documents }) => documents)
+    .filter((document) => get(document, "include"));
+  const handWritten = included.filter(({ text }) => readStamp(text) === undefined);
+  if (handWritten.length === included.length) return [];
 
-function changedStores(before: View, edited: View): Obstacle[] {
-  const locationOf = ({ product, names, disks }: Store): string => {
-    const paths = disks.map(({ source, below }) =>
-      `${currentText(source)}/${below}`.replace(/\/$/, ""),
-    );
-    const prefixes = Object.values(names).map(currentText);
-    return JSON.stringify([product, prefixes.sort(), [...new Set(paths)].sort()]);
-  };
-  const hasOtherLogin = (old: Store, now: Store): boolean =>
-    (["user", "password"] as const).some((part) => {
-      const [was, is] = [old, now].map(({ login }) => resolvedOf(login?.[part]));
-      return Boolean(was && is) && was !== is;
-    });
-
-  return before.stores.flatMap((old, index) => {
-    const now = edited.stores[index];
-    if (now === undefined || locationOf(old) !== locationOf(now))
-      return {
-        what: `the data of ${old.product} would be elsewhere`,
-        span: old.at,
-        help: viaScript,
-      };
-
-    const help = "Give Milvus the login that the store has, also in .env, and import again.";
-    const what = `Milvus would log in to ${old.product} with other credentials`;
-    return hasOtherLogin(old, now) ? { what, span: old.login?.password?.at, help } : [];
-  });
-}
-
-/** Each service that stays in the file must keep its fields, and the volumes and networks that they name. */
-function changedServices({ before, after }: EditRequest, edited: View): Obstacle[] {
-  const placesOf = ({ mounts, networks }: Workload): string =>
-    JSON.stringify([
-      mounts.map(({ source, backing }) => [currentText(source), backing]),
-      networks.map(({ name }) => currentText(name)),
-    ]);
-  const replaced = replacedWorkloads(before, after);
-
-  return [...before.workloads, ...before.neighbours]
-    .filter((service) => !replaced.includes(service))
-    .flatMap((old) => {
-      const now = [...edited.workloads, ...edited.neighbours].find(({ name }) => name === old.name);
-      if (now === undefined || !isSameTree(old.node, now.node)) {
-        const help = "Write out what it takes from a service of Milvus, or give it another name.";
-        return { what: `the edit would change the service ${old.name}`, span: old.at, help };
-      }
-      const what = `${old.name} has a volume or network whose key the emitted file needs`;
-      const help = "Give it another key, and keep its real name with `name:`. Then import again.";
-      return placesOf(old) === placesOf(now) ? [] : { what, span: old.at, help };
-    });
-}
-
-/** Compose would recreate such a network, or could no longer create it after `down`. */
-function changedNetworks(before: View, edited: View): Obstacle[] {
-  const networksOf = ({ workloads, neighbours }: View) =>
-    [...workloads, ...neighbours].flatMap(({ networks }) => networks);
-  const optionsOf = ({ root }: View, key: string): YamlNode => {
-    const fields = entriesAt(root, "networks", key);
-    return mapNode(
-      fields.filter(([name, { value }]) => value && name !== "name"),
-      root.at,
-    );
-  };
-
-  return networksOf(before)
-    .filter(({ isExternal }) => !isExternal)
-    .filter((old) =>
-      networksOf(edited)
-        .filter(({ name }) => currentText(name) === currentText(old.name))
-        .some(({ key }) => !isSameTree(optionsOf(before, old.key), optionsOf(edited, key))),
-    )
-    .map(({ key }) => ({
-      what: `the network ${key} has options that a program cannot declare`,
-      span: get(before.root, "networks", key)?.keyAt,
-      help: viaScript,
+  return [...includers, ...handWritten.map((source) => parse(source).value?.documents[0])]
+    .flatMap((document) => redefinitionsOf(document, after.root))
+    .map(({ section, key, node }) => ({
+      what: `the emitted file declares ${section}.${key} too`,
+      span: spanOfNode(node),
+      help: "Remove this entry if another file declares it too, or else write it on a line of its own.",
     }));
-}
-
-function conflicts(before: View, after: View, edited: View): Obstacle[] {
-  return redefinitionsOf(edited.files[0]?.documents[0], after.root).map(({ section, key }) => ({
-    what: `the emitted file declares ${section}.${key} too`,
-    span: spanOfNode(get(before.root, section) ?? before.root),
-    help: "Write this entry on a line of its own, or give it another key. Then import again.",
-  }));
 }

@@ -1,0 +1,64 @@
+/** Variables that a program usually sets by itself, and that an imported Compose file must keep. */
+
+import { environmentName } from "../../../compiler/catalog/configuration.ts";
+import { productOf } from "../../../compiler/catalog/products.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
+import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
+import { settingOf, storeOf, type Workload } from "../../../compiler/read/view.ts";
+import type { Draft } from "../draft.ts";
+import { type Maybe, quoted, type Statement, statement } from "../statement.ts";
+import { loginSwitch } from "./config.ts";
+import { sharedReference } from "./values.ts";
+
+/** Returns the variables with which a checkout turns authentication on, or points Milvus at another store. */
+export function keptSwitches(draft: Draft): Maybe[] {
+  const { view, sharing } = draft;
+  if (sharing === undefined) return [];
+
+  const addresses = view.stores.map(({ product, placement }) => {
+    const key = productOf(product)?.addressKey;
+    const value = key === undefined ? undefined : settingOf(view, key);
+    // The emitted stores listen on their usual ports.
+    if (!key || !value || placement !== "deployed" || !/:(?:2379|9000)$/.test(currentText(value)))
+      return undefined;
+
+    const argument = sharedReference(draft, value, currentText(value));
+    return argument !== undefined && statement(`${environmentName(key)} ${argument}`, value.at);
+  });
+  const login = loginSwitch(draft);
+  return [
+    ...addresses,
+    login && statement(`COMMON_SECURITY_AUTHORIZATIONENABLED env ${login.name} "${login.isOn}"`),
+  ];
+}
+
+/** Returns the statements that keep the owner's file for the embedded etcd, with its quota and timeouts. */
+export function embeddedEtcdFile(
+  { view, isCheck, isAdoption, obstacles }: Draft,
+  { mounts }: Workload,
+): { readonly variable: Statement; readonly mount: Statement } | undefined {
+  const setting = settingOf(view, "etcd.config.path");
+  const path = resolvedOf(setting);
+  if (isCheck || isAdoption || !path || storeOf(view, "metadata")?.product !== "embedded-etcd")
+    return undefined;
+
+  const mount = mounts.findLast((candidate) => isWithin(path, candidate.path));
+  if (mount === undefined) return undefined;
+
+  const source = mount.kind === "folder" ? resolvedOf(mount.source) : undefined;
+  if (source === undefined) {
+    const help = `Put them into a file, and mount it under \`volumes\`: ./embedEtcd.yaml:${path}`;
+    obstacles.push({
+      what: "a program cannot keep these settings of the embedded etcd",
+      span: mount.at,
+      help,
+    });
+    return undefined;
+  }
+
+  const from = statement(`from ${quoted(source + path.slice(mount.path.length))}`);
+  return {
+    variable: statement(`ETCD_CONFIG_PATH ${quoted(path)}`, setting?.at),
+    mount: statement(`mount ${quoted(path)}`, mount.at, [from]),
+  };
+}

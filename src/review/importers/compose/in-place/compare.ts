@@ -1,0 +1,279 @@
+/** Compares the whole project before and after the edit, in one way to run it. */
+
+import { groupBy } from "../../../../base/text/lists.ts";
+import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { withRegistry } from "../../../../compiler/model/registry.ts";
+import { mayStartWithout } from "../../../../compiler/model/service-profiles.ts";
+import { serverCredential } from "../../../../compiler/read/cluster/object-servers.ts";
+import { isSameTree } from "../../../../compiler/read/includes.ts";
+import {
+  entriesAt,
+  flagAt,
+  get,
+  mapNode,
+  spanOfNode,
+  type YamlNode,
+} from "../../../../compiler/read/node.ts";
+import { currentText, resolvedOf, variableNamesOf } from "../../../../compiler/read/value.ts";
+import { type Store, settingOf, type View, type Workload } from "../../../../compiler/read/view.ts";
+import { composeProblems } from "../../../../compiler/rules/keys/compose-problems.ts";
+import type { Obstacle } from "../../../import/draft.ts";
+import { commandParts, etcdVariable } from "../../../import/options.ts";
+import { publicLogin } from "../../../import/statements/passwords.ts";
+import { isTrue } from "../../../import/statements/values.ts";
+import { profileNamesOf } from "../profiles.ts";
+import { viaScript } from "./obstacles.ts";
+
+export interface Comparison {
+  readonly old: View;
+  readonly now: View;
+  /** The names of the services that move into the emitted file. */
+  readonly replaced: readonly string[];
+}
+
+const servicesOf = ({ workloads, neighbours }: View): readonly Workload[] => [
+  ...workloads,
+  ...neighbours,
+];
+
+const findService = (view: View, wanted: string): Workload | undefined =>
+  servicesOf(view).find(({ name }) => name === wanted);
+
+function movedServices({
+  old,
+  now,
+  replaced,
+}: Comparison): readonly (readonly [Workload, Workload])[] {
+  return replaced.flatMap((name) => {
+    const [was, is] = [old, now].map((view) => findService(view, name));
+    return was && is ? [[was, is] as const] : [];
+  });
+}
+
+export function changedStores({ old, now }: Comparison): Obstacle[] {
+  const locationOf = ({ product, placement, addresses, names, disks }: Store): string => {
+    const paths = disks.map(({ source, below }) =>
+      `${currentText(source)}/${below}`.replace(/\/$/, ""),
+    );
+    const hosts = placement === "external" ? addresses.map(currentText) : [];
+    const prefixes = Object.values(names).map(currentText);
+    const devices = [...new Set(disks.map(({ backing }) => backing))];
+    return JSON.stringify([product, hosts, devices, prefixes.sort(), [...new Set(paths)].sort()]);
+  };
+
+  return old.stores.flatMap((store, index) => {
+    const successor = now.stores[index];
+    if (successor !== undefined && locationOf(store) === locationOf(successor)) return [];
+
+    const [disk] = store.disks;
+    const [variable] = currentText(disk?.source).startsWith(".")
+      ? variableNamesOf(disk?.source)
+      : [];
+    const help = variable
+      ? `A relative path in ${variable} would start at the emitted file. Make it absolute, or leave it unset.`
+      : viaScript;
+    return {
+      what: `the data of ${store.product} would be elsewhere`,
+      span: disk?.source.at ?? store.at,
+      help,
+    };
+  });
+}
+
+export function changedLogins(comparison: Comparison): Obstacle[] {
+  const { old, now } = comparison;
+  const parts = ["user", "password"] as const;
+
+  const ofServers = movedServices(comparison).flatMap((pair) =>
+    parts.flatMap((part) => {
+      const [was, is] = pair.map((service) => serverCredential(service, part));
+      if ((currentText(was) || publicLogin) === (currentText(is) || publicLogin)) return [];
+
+      const [name] = [...pair[1].variables].find(([, { value }]) => value === is) ?? [part];
+      const help = `Set it as ${name} under \`environment\`, and import again.`;
+      return { what: `${pair[0].name} would have another ${part}`, span: was?.at, help };
+    }),
+  );
+
+  const ofClient = old.stores.flatMap((store, index) => {
+    const isOther = parts.some((part) => {
+      const [was, is] = [store, now.stores[index]].map((side) => resolvedOf(side?.login?.[part]));
+      return Boolean(was && is) && was !== is;
+    });
+    const help = "Give Milvus the login that the store has, also in .env, and import again.";
+    const what = `Milvus would log in to ${store.product} with other credentials`;
+    return isOther ? { what, span: store.login?.password?.at, help } : [];
+  });
+
+  const [was, is] = [securityOf(old), securityOf(now)];
+  const ofMilvus = Object.keys(was)
+    .filter((key) => was[key] !== is[key])
+    .map((key) => ({
+      what: `Milvus would have another ${key}`,
+      span: settingOf(old, `common.security.${key}`)?.at,
+      help: "Set it under `environment`, as a text or as one variable, and import again.",
+    }));
+  return [...ofServers, ...ofClient, ...ofMilvus];
+}
+
+function securityOf(view: View): Readonly<Record<string, unknown>> {
+  const settingAt = (key: string) => settingOf(view, `common.security.${key}`);
+  return {
+    authorizationEnabled: isTrue(settingAt("authorizationEnabled")),
+    defaultRootPassword: currentText(settingAt("defaultRootPassword")) || "Milvus",
+    tlsMode: Number(currentText(settingAt("tlsMode"))),
+  };
+}
+
+/** What others rely on, by the field that sets it. */
+const interfaceFields: Readonly<Record<string, (service: Workload) => readonly string[]>> = {
+  profiles: profileNamesOf,
+  image: ({ image }) => [withRegistry(currentText(image))],
+  container_name: ({ containerName }) => [currentText(containerName)],
+  ports: ({ ports }) =>
+    ports.map(
+      ({ address, published }) =>
+        `${currentText(address) || "0.0.0.0"}:${currentText(published) || 0}`,
+    ),
+  networks: ({ networks }) => networks.map(({ name }) => currentText(name)),
+};
+
+export interface InterfaceChange extends Obstacle {
+  readonly field: string;
+  /** How many values are gone or new. */
+  readonly count: number;
+}
+
+export function changedInterfaces(comparison: Comparison): InterfaceChange[] {
+  return movedServices(comparison).flatMap(([old, now]) =>
+    Object.entries(interfaceFields).flatMap(([field, listValues]) => {
+      const [was, is] = [listValues(old), listValues(now)];
+      const gone = was.filter((value) => !is.includes(value));
+      // Each program adds private networks.
+      const added = field === "networks" ? [] : is.filter((value) => !was.includes(value));
+      const count = gone.length + added.length;
+
+      const span = get(old.node, field)?.at ?? old.at;
+      const help =
+        "A program cannot follow this value. Write out the one that all checkouts should have.";
+      return count === 0
+        ? []
+        : { what: `\`${field}\` of ${old.name} would change`, span, help, field, count };
+    }),
+  );
+}
+
+/** Each service that stays in its file must keep its fields, and the volumes and networks that they name. */
+export function changedServices({ old, now, replaced }: Comparison): Obstacle[] {
+  const placesOf = ({ mounts, networks }: Workload): string =>
+    JSON.stringify([
+      mounts.map(({ source, backing, isExternal }) => [currentText(source), backing, isExternal]),
+      networks.map(({ name }) => currentText(name)),
+    ]);
+
+  return servicesOf(old).flatMap((service) => {
+    const { name, at: span } = service;
+    const successor = findService(now, name);
+    // The reader leaves `extends` in a service whose base is gone.
+    if (replaced.includes(name) && successor && !get(successor.node, "extends")) return [];
+
+    if (successor === undefined || !isSameTree(service.node, successor.node)) {
+      const help = "Write out what it takes from a service of Milvus, or give it another name.";
+      return { what: `the edit would change the service ${name}`, span, help };
+    }
+    const what = `${name} has a volume or network whose key the emitted file needs`;
+    const help = "Give it another key, and keep its real name with `name:`. Then import again.";
+    return placesOf(service) === placesOf(successor) ? [] : { what, span, help };
+  });
+}
+
+/** Compose would recreate such a network, or could no longer create it after `down`. */
+export function changedNetworks({ old, now }: Comparison): Obstacle[] {
+  const networksOf = (view: View) => servicesOf(view).flatMap(({ networks }) => networks);
+  const optionsOf = ({ root }: View, key: string): YamlNode => {
+    const fields = entriesAt(root, "networks", key);
+    return mapNode(
+      fields.filter(([name, { value }]) => value && name !== "name"),
+      root.at,
+    );
+  };
+
+  return networksOf(old)
+    .filter(({ isExternal }) => !isExternal)
+    .filter((network) =>
+      networksOf(now)
+        .filter(({ name }) => currentText(name) === currentText(network.name))
+        .some(({ key }) => !isSameTree(optionsOf(old, network.key), optionsOf(now, key))),
+    )
+    .map(({ key }) => ({
+      what: `the network ${key} has options that a program cannot declare`,
+      span: get(old.root, "networks", key)?.keyAt,
+      help: viaScript,
+    }));
+}
+
+/** Returns what Compose or etcd would newly refuse, because a further file does not suit the emitted services. */
+export function newErrors({ old, now }: Comparison): Obstacle[] {
+  const earlier = errorsOf(old).map(({ what }) => what);
+  return errorsOf(now).filter(({ what }) => !earlier.includes(what));
+}
+
+function errorsOf(view: View): Obstacle[] {
+  const ofFields = composeProblems({ view, isMain: false }).map(({ key, node, problem, help }) => ({
+    what: `Compose would stop, because "${key}" ${problem}`,
+    span: spanOfNode(node),
+    help,
+  }));
+  return [
+    ...ofFields,
+    ...view.workloads.flatMap((service) => [
+      ...missingDependencies(service, view),
+      ...repeatedOptions(service),
+      ...repeatedKeys(service),
+    ]),
+  ];
+}
+
+function missingDependencies(service: Workload, view: View): Obstacle[] {
+  return entriesAt(service.node, "depends_on").flatMap(([name, wait]) => {
+    const dependency = findService(view, name);
+    const mayBeOff =
+      !dependency || mayStartWithout(profileNamesOf(service), profileNamesOf(dependency));
+    if (!mayBeOff || flagAt(wait, "required") === false) return [];
+
+    const help = `There, give ${service.name} a \`depends_on\` for it with \`required: false\`.`;
+    return {
+      what: `${service.name} would need ${name}, which may be off`,
+      span: get(dependency?.node, "profiles")?.at,
+      help,
+    };
+  });
+}
+
+/** etcd exits if it gets an option also as a variable. */
+function repeatedOptions({ name, product, command, variables }: Workload): Obstacle[] {
+  return (product === "etcd" ? commandParts(command).options : [])
+    .filter((option) => variables.has(etcdVariable(option.name)))
+    .map((option) => ({
+      what: `${name} would get ${option.name} twice, and exit`,
+      span: variables.get(etcdVariable(option.name))?.at,
+      help: "Take it out of the further file, and import again.",
+    }));
+}
+
+/** Milvus takes several spellings of a variable. Compose merges only equal ones, and passes them in any order. */
+function repeatedKeys({ name, product, variables }: Workload): Obstacle[] {
+  const settings = [...variables].filter(([key]) => product === "milvus" && !/_proxy$/i.test(key));
+  const spellings = groupBy(settings, ([key]) => normalizeKey(key));
+  return [...spellings.values()].flatMap(([first, second]) => {
+    if (!first || !second || currentText(first[1].value) === currentText(second[1].value))
+      return [];
+
+    const what = `${name} would get both ${first[0]} and ${second[0]}`;
+    return {
+      what,
+      span: second[1].at,
+      help: `Spell it ${first[0]} in all files, and import again.`,
+    };
+  });
+}

@@ -1,0 +1,132 @@
+/** `import --in-place` in a Git repository. test/oracles/import/ways.test.ts asks Compose about drawn projects. */
+import { rmSync } from "node:fs";
+import { expect, onTestFinished, test } from "vitest";
+import { createRepository } from "../../support/repository.ts";
+import { application, embedded, inVolumes, standalone, variable } from "./files.ts";
+
+const main = "compose.yaml";
+const override = "compose.override.yaml";
+const production = "compose.prod.yaml";
+
+function committed(files) {
+  const repository = createRepository();
+  onTestFinished(() => rmSync(repository.top, { recursive: true }));
+  for (const [name, text] of Object.entries({ ".gitignore": "*.env\n", ...files }))
+    repository.write(name, text);
+  repository.commit();
+  return {
+    ...repository,
+    importing: (name = main, ...more) => repository.milvusc("import", name, ...more, "--in-place"),
+  };
+}
+
+const withVariables = (environment) => standalone({ milvus: { environment } });
+const amended = (services) => ({ [main]: standalone(), [production]: `services: ${services}` });
+
+test.each([
+  ['secret-key "hunter2$key"', application],
+  [
+    'ETCD_ENDPOINTS env META "etcd:2379"',
+    withVariables({ ETCD_ENDPOINTS: variable("META:-etcd:2379") }),
+  ],
+  [
+    'AUTHORIZATIONENABLED env LOGIN "true"',
+    withVariables({ COMMON_SECURITY_AUTHORIZATIONENABLED: variable("LOGIN:-true") }),
+  ],
+  [
+    'mount "/embed.yaml" { from "../embed.yaml" }',
+    embedded("/var/lib/milvus/meta").replace(
+      "    volumes:\n",
+      "      ETCD_CONFIG_PATH: /embed.yaml\n$&      - ./embed.yaml:/embed.yaml\n",
+    ),
+  ],
+])("the program keeps %s", async (words, text) => {
+  const { importing, read } = committed({ [main]: text, "embed.yaml": "election-timeout: 2500\n" });
+  expect(await importing()).toMatch(/^0 /);
+  expect(read("cluster.mvs")).toContain(words);
+});
+
+test.each([
+  [
+    "with the variables of .env.example, the data of etcd would be elsewhere",
+    { [main]: standalone(), ".env.example": "DATA=./data" },
+  ],
+  [
+    "in a clone without .env, `image` of milvus would change",
+    { [main]: standalone().replace("v2.6.27", variable("TAG:-v2.6.26")), ".env": "TAG=v2.6.27" },
+  ],
+  [
+    "STORE decides where the data",
+    {
+      [main]: withVariables({ MINIO_ADDRESS: variable("STORE") }),
+      ".env": "STORE=s3.example.com:443",
+    },
+  ],
+  [
+    "Git ignores this file",
+    { [main]: standalone({ milvus: { env_file: "own.env" } }), "own.env": "LOG_LEVEL=warn" },
+  ],
+  [
+    `-f ${production}, minio would have another password`,
+    amended("{minio: {environment: {MINIO_SECRET_KEY: walnut77secret}}}"),
+  ],
+  ['Compose would stop, because "mem_limit"', amended("{etcd: {mem_limit: 3g}}")],
+  ["would get both", amended("{milvus: {environment: {minio.region: eu-west-1}}}")],
+  ["which every clone would need", { [main]: standalone(), ".gitignore": "milvus*" }],
+  ["would get --name twice", amended("{etcd: {environment: {ETCD_NAME: own}}}")],
+  ["would change the service copy", amended(`{copy: {extends: {file: ${main}, service: minio}}}`)],
+  [
+    "ETCD_SNAPSHOT_COUNT of etcd would lose its effect",
+    { ...amended("{etcd: {env_file: etcd.conf}}"), "etcd.conf": "ETCD_SNAPSHOT_COUNT=7" },
+  ],
+  [
+    `without ${override}, etcd keeps /etcd inside`,
+    {
+      [main]: standalone({ etcd: { volumes: [] } }),
+      [override]: "services: {etcd: {volumes: [./own:/etcd]}}",
+    },
+  ],
+])("it writes nothing, and says: %s", async (words, files) => {
+  const { importing, git } = committed(files);
+  expect(await importing()).toContain(words);
+  expect(String(git("status", "--porcelain"))).toBe("");
+});
+
+test("a password that is only a local edit does not reach the program", async () => {
+  const { importing, write } = committed({ [main]: application });
+  write(main, application.replaceAll("hunter2", "private"));
+  expect(await importing()).toMatch(/^1 .*cannot keep this password/s);
+});
+
+test("an included file is imported into the project that includes it", async () => {
+  const part = "parts/search.yaml";
+  const { importing, read } = committed({
+    [main]: `name: shop\ninclude: [${part}]\n`,
+    [part]: inVolumes(),
+  });
+
+  expect(await importing()).toContain(`milvusc import ${part} --in-place`);
+  expect(await importing(part)).toContain("cd -- parts && (cd ../ && docker compose up -d)");
+  expect(read("parts/search.mvs")).toContain("project shop");
+});
+
+test("a Milvus in a second file stays optional", async () => {
+  const first = "services: {db: {image: db}}\n";
+  const { importing, read } = committed({ [main]: first, [production]: inVolumes() });
+
+  expect(await importing(main, production)).toContain(`-f ${main} -f ${production} up -d`);
+  expect([read(main), read(production)]).toEqual([first, expect.stringContaining("include:")]);
+});
+
+test("diff passes an import whose further files move the data, until one of them changes too", async () => {
+  const { importing, milvusc, edit } = committed({
+    ...amended("{minio: {volumes: [/srv/big:/objects]}}"),
+    [override]: "services: {etcd: {volumes: [./own:/etcd], ports: [2379:2379]}}",
+  });
+  const diff = () => milvusc("diff", "--against", "HEAD", "--fail-on", "data");
+  expect(await importing()).toMatch(/^0 /);
+  expect(await diff()).toMatch(/^0 (?!.*no longer)/s);
+
+  edit(production, "/srv/big", "/srv/other");
+  expect(await diff()).toMatch(/^1 /);
+});
