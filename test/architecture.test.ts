@@ -191,8 +191,9 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/review/importers": {
     modules: [
-      ...reading,
+      ...finding,
       "src/compiler/rules/view-queries.ts",
+      "src/compiler/rules/keys/compose-problems.ts",
       "src/compiler/catalog/charts",
       "src/compiler/emit",
       "src/review/changes",

@@ -31,7 +31,7 @@ function isRoutine({ before, after }: Difference): boolean {
   return isInside || after.value.text === `docker.io/${before.value.text}`;
 }
 
-/** Whether a variable has got an empty default or today's port, or Milvus takes its old login from the store's variable. */
+/** Whether a variable has got a default without effect, or Milvus takes its old login from the store's variable. */
 function isSameToday(before: Entry["standard"], after: Entry): boolean {
   if (after.value.text.replaceAll(":-}", "}") === before?.value.text) return true;
   if (after.name.startsWith("ports "))

@@ -1,4 +1,4 @@
-/** One person imports and commits. In a colleague's clone, the oldest and the newest Compose then give what they gave. */
+/** One person imports and commits. In a clone, the oldest and the newest Compose then give what they gave. */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -18,6 +18,15 @@ export function definitionOf(
   const options = new Set(
     JSON.stringify(volumes ?? "").match(/(?<=[:,]|"selinux":")[zZ](?=[,"])/g),
   );
+  // The hash has the key of a volume, so another key for the same name replaces the container.
+  const keyOf = (name: string): string | undefined =>
+    entriesAt(project.root, "volumes")
+      .map(([key]) => key)
+      .find((key) => currentText(declared(project, "volumes", key).name) === name);
+  const keys = mounts.flatMap(
+    ({ kind, source }) => (kind === "volume" && keyOf(currentText(source))) || [],
+  );
+
   return pruned({
     ...inLongForm(without(service, "depends_on", "scale", "pull_policy", "profiles")),
     deploy: pruned(without(fieldsOf(deploy), "replicas")),
@@ -25,6 +34,7 @@ export function definitionOf(
     ...(get(node, "deploy")?.fields && { "deploy section": true }),
     volumes: [
       ...options,
+      ...keys,
       ...mounts.map(({ path, kind, source, subPath, isReadOnly }) =>
         [kind, currentText(source), subPath, path, isReadOnly ? "ro" : ""].join(" "),
       ),
