@@ -113,7 +113,8 @@ function describeSecret(
 ): RequiredObject {
   const title = `Secret ${name}`;
   const command = `${create} secret generic ${name}`;
-  const renamings = copies.map(({ key, original }) => `s/^${original}=/${key}=/p`);
+  // With `=` after a key, plans would take the next word for a password, and hide it.
+  const renamings = copies.map(({ key, original }) => `s/^${original}/${key}/p`);
   const copying = copies.length === 0 ? "" : `sed -n 'p; ${renamings.join("; ")}' | `;
   const fromInput = `${copying}${command} --from-env-file=/dev/stdin`;
 

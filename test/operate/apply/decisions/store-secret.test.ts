@@ -32,7 +32,7 @@ test("a new Secret has both pairs before the operator gets the resource", async 
   const { exit, steps } = await world.apply();
   const { data } = secretIn(world);
   expect([exit, data.rootUser, data.rootPassword]).toEqual([0, data.accesskey, data.secretkey]);
-  expect(steps.join()).toMatch(/generate .*copy .*milvus\.yaml/);
+  expect(steps.join()).toMatch(/generate .*copy .* rootPassword .*milvus\.yaml/);
   expect((await world.apply()).changed).toEqual([]);
 });
 
