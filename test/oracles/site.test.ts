@@ -76,8 +76,9 @@ withOracle("site", findBrowser, (command) => {
     const textOf = (name) => readFileSync(join(folder, name), "utf8").replace(/<[^>]*>/g, "");
     expect(textOf("index.html")).toMatch(/without mistakes.*cluster prod.*npm install.*error\[/s);
     expect(textOf("examples.html")).toContain("standby-of");
-    // A program can allow this refusal, but its cause is in no program.
-    for (const code of knownCodes().filter((name) => name !== "foreign-project"))
+    // A program can allow these refusals, but their causes are in no program.
+    const refusals = ["foreign-project", "dropped-protection"];
+    for (const code of knownCodes().filter((name) => !refusals.includes(name)))
       expect(textOf(`rules/${code}.html`), code).toMatch(/Wrong.*Right|Before.*After/s);
   });
 
