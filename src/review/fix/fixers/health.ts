@@ -185,12 +185,34 @@ export const fixUnorderedStart: Fixer = (context) => {
   const waits = roles.flatMap((role) => {
     const servers = late.filter((server) => needs(role, server));
     const byLayer = groupBy(servers, (server) => layerForWait(view, role, server));
-    return [...byLayer].map(([layer, awaited]) => waitUntilHealthy(role, layer, awaited));
+    const layers = new Set([...findMixedLists(view, role, servers), ...byLayer.keys()]);
+    return [...layers].map((layer) => waitUntilHealthy(role, layer, byLayer.get(layer) ?? []));
   });
 
   const added = unchecked.length > 0 ? `add a health check to ${namesOf(unchecked)}, and ` : "";
   return { title: `${added}let Milvus wait for ${namesOf(late)}`, fields: [...checks, ...waits] };
 };
+
+/**
+ * Returns the layers whose `depends_on` lists other services too, and so must become a map. If a later file gives one
+ * entry of a list a condition, Compose 2.26 gives it to all entries.
+ */
+function findMixedLists(
+  view: View,
+  role: Workload,
+  servers: readonly Workload[],
+): readonly YamlNode[] {
+  const isServer = (service: unknown): boolean => servers.some(({ name }) => name === service);
+  const isMixed = (services: readonly unknown[]): boolean =>
+    services.some(isServer) && !services.every(isServer);
+
+  const layers = layersOf(view, role);
+  const awaited = (role.waitsFor ?? []).map(({ workload }) => workload);
+  if (isMixed(awaited) && layers.some((layer) => get(layer, "extends")))
+    throw new Unfixable(`${role.name} may inherit a part of \`depends_on\``);
+
+  return layers.filter((layer) => isMixed(itemsAt(layer, "depends_on").map(({ value }) => value)));
+}
 
 /** A main file must still start without its override file, so the wait never comes before the health check. */
 function layerForWait(view: View, role: Workload, server: Workload): YamlNode {
