@@ -56,6 +56,8 @@ class Life {
     const login = this.hasLogin ? "authorization on { root generated secret root }" : "";
     world.edit(program(target, login, { version }));
     const { password, stored, needsLogin } = milvus;
+    const ofContainer =
+      target === "compose" ? milvus.variables?.COMMON_SECURITY_DEFAULTROOTPASSWORD : undefined;
 
     // The run is killed at the first call that follows a change of the secret, the password or the containers.
     const states = new Set();
@@ -73,7 +75,7 @@ class Life {
     const former = isRollback ? this.restored : (password ?? milvus.password);
     const isAsked = words.includes(flag) || (former === "Milvus" && (isRollback || !needsLogin));
     expect(isAsked ? [former, milvus.stored] : [former]).toContain(milvus.password);
-    if (stored !== undefined || needsLogin) expect(milvus.stored).toBe(stored);
+    if (stored !== undefined || needsLogin) expect(milvus.stored).toBe(stored ?? ofContainer);
 
     if (milvus.stored) this.passwords.add(milvus.stored);
     this.#expectNoLeak(result.said);
