@@ -37,6 +37,9 @@ export interface SizedWorkload {
   readonly loadGroups: readonly string[];
 }
 
+/** A larger number is a typo. It must not derive thousands of nodes, so `unloadable-replicas` reports it. */
+const mostCopies = 32;
+
 export function planWorkload(context: DeployContext, config: KeyValues): SizedWorkload | undefined {
   const bound = context.cluster.body.get("workload");
   if (bound === undefined) return undefined;
@@ -62,7 +65,7 @@ export function planWorkload(context: DeployContext, config: KeyValues): SizedWo
       workload,
       sizing,
       mappedBytes: mappedOf(workload, config).diskBytes,
-      copies: loadedCopies(config),
+      copies: Math.min(loadedCopies(config), mostCopies),
       loadGroups: loadGroupsIn(config),
     }
   );

@@ -47,6 +47,11 @@ test.each([
   );
 });
 
+test("`survive node` is not corrected to `zone`", () => {
+  const { diagnostics } = compileText(cluster("survive node of 5"));
+  expect(diagnostics).toMatchObject([{ help: "Write `survive host of 5`.", fixes: [] }]);
+});
+
 test("a goal changes no output", () => {
   const text = followHelps(cluster("survive host of 5"));
   expect(outputOf(compileText(text))).toEqual(
@@ -71,6 +76,13 @@ test.each([
     counts,
   );
   expect(described(checked)).not.toMatch(/^error|^warning/m);
+});
+
+test("an absurd number of copies is an error, and no size", () => {
+  const text = cluster(
+    `survive host; workload { vectors 1M; dim 768 }; ${twice.replace("2", "99999999999")}`,
+  );
+  expect(described(compileText(text))).toContain("error[unloadable-replicas]");
 });
 
 test("the smallest share of the nodes must hold a copy, and the fix keeps a range", () => {

@@ -60,6 +60,8 @@ export function helpForArguments(written: ast.Entry): string | undefined {
   const values = ownValues(written).join(" ");
   if (word === "credentials" && /^env\b/.test(values))
     return "Write `credentials { access-key env USER_VARIABLE; secret-key env PASSWORD_VARIABLE }`.";
+  if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
+    return `Write \`survive ${values.replace(/^\w+/, "host")}\`.`;
 
   const question = { ...surroundingsIn(undefined), word, written };
   const isTaint = word === "tolerate" && /=|NoSchedule|NoExecute|Equal/.test(values);
