@@ -12,6 +12,8 @@ export interface Note {
   readonly component?: string | undefined;
   /** Set for the task of putting a password into a variable. It is never printed. */
   readonly assignment?: Assignment | undefined;
+  /** Set for the task of saving a text beside the old files. */
+  readonly file?: { readonly path: string; readonly text: string };
 }
 
 export interface Assignment {

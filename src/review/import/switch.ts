@@ -107,7 +107,7 @@ function offerOf({ plan, files }: Attempt, obstacles: readonly Obstacle[]): read
 }
 
 function tasksBeside(edit: Edit, { tasks }: Proven): readonly Note[] {
-  return [...tasks.filter(({ assignment }) => assignment === undefined), ...edit.tasks];
+  return [...tasks.filter(({ assignment, file }) => !assignment && !file), ...edit.tasks];
 }
 
 function errorsOf({ program }: Proven): readonly Obstacle[] {

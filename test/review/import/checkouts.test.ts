@@ -130,3 +130,16 @@ test("diff passes an import whose further files move the data, until one of them
   edit(production, "/srv/big", "/srv/other");
   expect(await diff()).toMatch(/^1 /);
 });
+
+test("inline settings of the embedded etcd become a file", async () => {
+  const fields =
+    "      ETCD_CONFIG_PATH: /e.yaml\n    configs: [{source: embed, target: /e.yaml}]\n$&";
+  const services = embedded("/var/lib/milvus/meta").replace("    volumes:\n", fields);
+  const { importing, read } = committed({
+    [main]: `${services}configs: {embed: {content: "election-timeout: 2500"}}\n`,
+  });
+
+  expect(await importing()).toMatch(/^0 /);
+  expect(read("embedEtcd.yaml")).toBe("election-timeout: 2500");
+  expect(read("milvus/compose.yaml")).toContain("source: ../embedEtcd.yaml");
+});

@@ -2,9 +2,10 @@
 
 import { environmentName } from "../../../compiler/catalog/configuration.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
+import { get, textAt } from "../../../compiler/read/node.ts";
+import { isWithin, normalPath } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
-import { settingOf, storeOf, type Workload } from "../../../compiler/read/view.ts";
+import { type Mount, settingOf, storeOf, type Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, type Statement, statement } from "../statement.ts";
 import { loginSwitch } from "./config.ts";
@@ -34,9 +35,10 @@ export function keptSwitches(draft: Draft): Maybe[] {
 
 /** Returns the statements that keep the owner's file for the embedded etcd, with its quota and timeouts. */
 export function embeddedEtcdFile(
-  { view, isCheck, isAdoption, obstacles }: Draft,
+  draft: Draft,
   { mounts }: Workload,
 ): { readonly variable: Statement; readonly mount: Statement } | undefined {
+  const { view, isCheck, isAdoption, obstacles } = draft;
   const setting = settingOf(view, "etcd.config.path");
   const path = resolvedOf(setting);
   if (isCheck || isAdoption || !path || storeOf(view, "metadata")?.product !== "embedded-etcd")
@@ -45,7 +47,7 @@ export function embeddedEtcdFile(
   const mount = mounts.findLast((candidate) => isWithin(path, candidate.path));
   if (mount === undefined) return undefined;
 
-  const source = mount.kind === "folder" ? resolvedOf(mount.source) : undefined;
+  const source = mount.kind === "folder" ? resolvedOf(mount.source) : fileOfConfig(draft, mount);
   if (source === undefined) {
     const help = `Put them into a file, and mount it under \`volumes\`: ./embedEtcd.yaml:${path}`;
     obstacles.push({
@@ -61,4 +63,19 @@ export function embeddedEtcdFile(
     variable: statement(`ETCD_CONFIG_PATH ${quoted(path)}`, setting?.at),
     mount: statement(`mount ${quoted(path)}`, mount.at, [from]),
   };
+}
+
+/** Returns the path of an entry of `configs`, from the emitted file. Inline content has to become a file. */
+function fileOfConfig(
+  { view, sharing, tasks }: Draft,
+  { kind, source }: Mount,
+): string | undefined {
+  const config = kind === "file" ? get(view.root, "configs", source.text) : undefined;
+  const text = textAt(config, "content");
+  const path = text === undefined ? textAt(config, "file") : "embedEtcd.yaml";
+  if (path === undefined || (text ?? path).includes("$")) return undefined;
+
+  if (text !== undefined)
+    tasks.push({ what: `save this content as ${path}`, span: config?.keyAt, file: { path, text } });
+  return normalPath(sharing && !/^[/~]/.test(path) ? `../${path}` : path);
 }

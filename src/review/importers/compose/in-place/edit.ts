@@ -22,7 +22,11 @@ import { folderOf } from "./tree.ts";
 /** Returns the files to write, in an order that leaves a valid project after each of them. */
 export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
   const { before, after, files, folder } = request;
-  const emitted = request.emitted.map(({ path, text }) => ({ path: `${folder}/${path}`, text }));
+  const saved = request.tasks.flatMap(({ file }) => file ?? []);
+  const emitted = [
+    ...saved,
+    ...request.emitted.map(({ path, text }) => ({ path: `${folder}/${path}`, text })),
+  ];
   const obstacles = [
     ...obstaclesToEdit(before, after, files),
     ...filesInTheWay(emitted, files),
@@ -60,6 +64,7 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
     files: [...privateFiles(request), ...copies, ...emitted, ...edited],
     changes: [
       ...listCaveats(request),
+      ...saved.map(({ path }) => `the embedded etcd now reads ${path}, and no longer \`configs\``),
       ...folded.map((name) => `what ${name} says of Milvus now holds without that file too`),
       ...(request.assignments.length > 0 ? [moved] : []),
     ],
