@@ -49,7 +49,7 @@ test("the edit that check offers keeps them, and gives another project its own",
     program = program.replace(new RegExp(`${head} .*`), fix);
   const ran = await build({ ...frozen, "cluster.mvs": program });
 
-  expect(ran.errors).toContain("outage");
+  expect(ran.errors).toContain("warning[interrupted-service]");
   expect(ran.errors).not.toContain("fixed-volume-name");
   for (const project of ["shop", "test"])
     expect(mountsOf(ran.files, project)).toEqual(expectedIn(project));

@@ -106,7 +106,7 @@ test("an included file is imported into the project that includes it", async () 
   });
 
   expect(await importing()).toContain(`milvusc import ${part} --in-place`);
-  expect(await importing(part)).toContain("cd -- parts && (cd ../ && docker compose up -d)");
+  expect(await importing(part)).toContain("cd -- parts && cd ../ && docker compose up -d");
   expect(read("parts/search.mvs")).toContain("project shop");
 });
 
@@ -141,5 +141,5 @@ test("inline settings of the embedded etcd become a file", async () => {
 
   expect(await importing()).toMatch(/^0 /);
   expect(read("embedEtcd.yaml")).toBe("election-timeout: 2500");
-  expect(read("milvus/compose.yaml")).toContain("source: ../embedEtcd.yaml");
+  expect(read("milvus/compose.yaml")).toContain('source: "../embedEtcd.yaml"');
 });

@@ -270,7 +270,7 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
     expect(await diff("mall")).toMatch(/^0 .*which it takes over/s);
 
     for (const edited of [
-      program.replace(/data minio .*/, ""),
+      program.replace(/(?:data minio|volume-options) .*/g, ""),
       program.replace("project mall", "project other"),
     ]) {
       write("mall/cluster.mvs", edited);

@@ -189,5 +189,5 @@ function upCommand({ files, given, includers, before, after }: EditRequest): str
     ...options.map((name) => `--profile ${shellWord(name)}`),
     "up -d",
   ].join(" ");
-  return home === "" || another ? command : `(cd ${pathWord(home)} && ${command})`;
+  return home === "" || another ? command : `cd ${pathWord(home)} && ${command}`;
 }
