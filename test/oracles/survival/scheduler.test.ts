@@ -189,8 +189,8 @@ withOracle(
   "helm",
   () => (found.oracle ? findHelms() : found),
   ([helm]) => {
-    judge("helm", (texts) => renderRelease(texts, helm).objects);
     // Only the stores: the operator itself creates the roles.
     judge("operator", (texts) => renderDependencies(texts, helm), programs.slice(0, 1));
+    judge("helm", (texts) => renderRelease(texts, helm));
   },
 );
