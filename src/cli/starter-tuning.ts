@@ -3,19 +3,23 @@
  * programs keep their configuration. bench/README.md has the measurements.
  */
 
-export const quickInserts = `  // An insert waits for Woodpecker's next upload, by default 200ms. Less means more, smaller objects.
+export const quickInserts = `\
+  // An insert waits for Woodpecker's next upload, by default 200ms. Less means more, smaller objects.
   // Remove this line for a cloud's object store, which bills each upload.
   config { woodpecker.logstore.segmentSyncPolicy.maxInterval 30ms }`;
 
 /** Not for production: Milvus never removes a channel, and the number limits shards and streaming nodes. */
-export const fewChannels = `  // Two channels in place of 16 start sooner and need less CPU, but a collection has at most two shards.
+export const fewChannels = `\
+  // Two channels in place of 16 start sooner and need less CPU, but a collection has at most two shards.
   // You can add channels later, but not remove them.
   config { rootCoord.dmlChannelNum 2 }`;
 
 /** Docker waits one interval before its first check. The retries keep the default's 90 seconds of patience. */
-export const quickHealthCheck = `  // Docker sees sooner that Milvus is ready. Each check costs a little CPU.
+export const quickHealthCheck = `\
+  // Docker sees sooner that Milvus is ready. Each check costs a little CPU.
   healthcheck { interval 4s; retries 23 }`;
 
 /** Not for production, where requests should leave a failed pod sooner. */
-export const quickProbes = `  // Kubernetes sees sooner that Milvus is ready, but takes 90 seconds in place of 30 to see that it is not.
+export const quickProbes = `\
+  // Kubernetes sees sooner that Milvus is ready, but takes 90 seconds in place of 30 to see that it is not.
   healthcheck { interval 2s; retries 45 }`;

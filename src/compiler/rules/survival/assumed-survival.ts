@@ -60,7 +60,7 @@ export const assumedSurvival = defineRule({
           help: "Write `tainted-nodes skip` in the `target` block.",
         }),
         ...(kind === "preference" && {
-          why: "If a node is full or missing at the first start, another one gets its pods, and volumes keep them there.",
+          why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
           help: "Check the nodes with `kubectl get pods -o wide`, and then `allow` this note.",
         }),
       });

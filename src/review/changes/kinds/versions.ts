@@ -348,7 +348,7 @@ const permanentChannels = defineChange({
   code: "permanent-channels",
   rank: "restart",
   summary: "the number of channels changes, and Milvus never removes one",
-  why: "From 2.6 on, Milvus keeps each channel that it has created. A lower number only limits the shards of new collections.",
+  why: "From 2.6 on, Milvus never removes a channel. A lower number only limits the shards of new collections.",
   help: "You cannot undo this: Milvus never removes a channel.",
   source: "milvus-io/milvus internal/streamingcoord/server/balancer/channel/manager.go @2.6.11",
   example: {
