@@ -271,7 +271,7 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
 
     for (const edited of [
       program.replace(/(?:data minio|volume-options) .*/g, ""),
-      program.replace("project mall", "project other"),
+      program.replace("project mall", 'project other; data etcd "mall_etcd"'),
     ]) {
       write("mall/cluster.mvs", edited);
       expect(await diff("mall")).toMatch(/^1 .*data at risk/s);
