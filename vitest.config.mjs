@@ -19,6 +19,7 @@ const slow = [
   "compiler/networks/reach",
   "compiler/read/{emitted,layout}",
   "compiler/rules/{advice,alone,installers,output}",
+  "compiler/survival/goal",
   "compiler/syntax/limits",
   "docs/recipe*",
   "operate/apply/{apply,destroy,properties,record,summary}",

@@ -47,12 +47,11 @@ const application = `services:
 `;
 
 /** Each way in begins in a folder of its own. */
-const waysIn = { "init &&": "new", "--in-place": "shop", "--as production": "production" };
+const waysIn = { "init &&": "new", "docker-compose.yml": "shop", "--as production": "production" };
 
 /** What stands in for the programs that would install something, or that need a cluster. */
 const standIns = `npm() { echo "npm $*"; }
 npx() { "$@"; }
-helm() { echo 'image: { all: { tag: v2.6.27 } }'; }
 milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
 
 test("each block is one command line, and all can be pasted in their order", async () => {
@@ -77,7 +76,7 @@ test("each block is one command line, and all can be pasted in their order", asy
   expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
   expect(read("shop/docker-compose.yml")).toContain("milvus/compose.yaml");
   expect(read("production/deploy/deployment-mixcoord.yaml")).toContain("milvus-root");
-  expect(read("shop.mvs")).toContain("namespace search");
+  expect(read("shop/docker-compose.yml.before-import")).toContain("restart: unless-stopped");
 });
 
 test("the output of check and diff", async () => {
