@@ -73,7 +73,6 @@ function forScheduling({ kind, metadata: { name }, spec }, objects) {
     spec.template.spec;
   const pod = {
     containers: containers.map(({ name, resources }) => ({ name, image: "none", resources })),
-    terminationGracePeriodSeconds: 0,
     ...{ affinity, topologySpreadConstraints, nodeSelector, tolerations },
   };
   const scaler = objects.find((object) => object.spec?.scaleTargetRef?.name === name);
@@ -134,7 +133,7 @@ async function install(call, namespace, objects, nodes) {
   }
 
   /** Starts the pods that have a node, until `findRest` finds nothing or the rounds are over. Returns what it found. */
-  async function runUntil(findRest, rounds = 120) {
+  async function runUntil(findRest, rounds = 600) {
     const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
     for (let round = 0; ; round += 1) {
       const pods = await list("Pod");
@@ -142,13 +141,16 @@ async function install(call, namespace, objects, nodes) {
       if (rest.length === 0 || round === rounds) return rest;
 
       if (!hasVolumes) await Promise.all((await list("PersistentVolumeClaim")).map(provision));
+      // A pod stops for one round. If it vanished at once, its budget could count its successor as evicted for minutes.
+      for (const { metadata } of pods.filter((pod) => pod.metadata.deletionTimestamp))
+        await call("DELETE", `${path("Pod")}/${metadata.name}?gracePeriodSeconds=0`);
       const placed = pods.filter((pod) => pod.spec.nodeName && pod.status.phase !== "Running");
       await Promise.all(
         placed.map(({ metadata }) =>
           call("PATCH", `${path("Pod")}/${metadata.name}/status`, { status }),
         ),
       );
-      await sleep(500);
+      await sleep(250);
     }
   }
 
@@ -183,7 +185,8 @@ async function install(call, namespace, objects, nodes) {
       return kept;
     },
     async remove() {
-      for (const kind of Object.keys(collections)) await call("DELETE", path(kind));
+      for (const kind of Object.keys(collections))
+        await call("DELETE", `${path(kind)}?gracePeriodSeconds=0`);
       await call("DELETE", "/api/v1/nodes");
     },
   };

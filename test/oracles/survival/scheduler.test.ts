@@ -172,7 +172,7 @@ withOracle(
       const [node] = [...groupBy(members, ({ spec }) => spec.nodeName)].find(
         ([, own]) => own.length === 2,
       );
-      expect(await running.drain(node, 10)).toContainEqual(expect.stringMatching(/^minio/));
+      expect(await running.drain(node, 20)).toContainEqual(expect.stringMatching(/^minio/));
     });
 
     test("without `tainted-nodes skip`, a control plane keeps members of MinIO pending", async () => {
