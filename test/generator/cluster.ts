@@ -245,6 +245,8 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...(choice.isUnchecked && head.environment !== "production"
         ? [entry("data-check", "off")]
         : []),
+      // A random cluster meets no goal. test/compiler/survival draws those that do.
+      ...(choice.isUnchecked ? [entry("survive", "off")] : []),
       ...(choice.off && isOff ? [entry(choice.off, "off")] : []),
       ...Object.values(chosen).map((dependency) => dependency.entry),
       ...console,

@@ -6,6 +6,7 @@ import { asDeployed } from "../../../src/compiler/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { isMilvus, shareNetwork } from "../../../src/compiler/model/queries.ts";
 import { nameSettingsOf } from "../../../src/compiler/model/service-names.ts";
+import { dataPathOf } from "../../../src/compiler/model/target-settings.ts";
 import { withExtended } from "../../support/compose-project.ts";
 import { readCompose } from "./from-compose.ts";
 import { graphOf, withoutAliases } from "./from-ir.ts";
@@ -45,12 +46,26 @@ export function composeDifferences(one: Resolved, files: readonly OutputFile[]):
   const names = new Set(deployment.components.map(({ name }) => name));
   const text = withoutAliases(withComponentNames(files, deployment), deployment);
   const found = readCompose(text, (name) => names.has(name), isConfigured(one));
-  const wanted = graphOf(deployment);
+  const wanted = withDataPaths(graphOf(deployment), deployment);
   const ports = new Set(deployment.publications.map(({ port }) => String(port)));
   return [
     ...shown(differences(named({ ...wanted, edges: new Set(), published: ports }, found), found)),
     ...connections(wanted, found.pairs, deployment),
   ];
+}
+
+/** `data-path` must move both the mount and the folder in the command. */
+function withDataPaths(graph: Graph, deployment: Resolved["deployment"]): Graph {
+  const nodes = new Map(graph.nodes);
+  for (const component of deployment.components) {
+    const path = dataPathOf(component, deployment);
+    if (path === undefined) continue;
+
+    const node = nodes.get(component.name);
+    const command = node.command.replace(new RegExp(`(?<=[ =])${node.kept[0]}`), path);
+    nodes.set(component.name, { ...node, command, kept: [path] });
+  }
+  return { ...graph, nodes };
 }
 
 /** Returns the main file with what it extends. Each own name, also in an address, becomes the component. */

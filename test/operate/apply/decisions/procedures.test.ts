@@ -71,7 +71,7 @@ test.each([
   ["move", "older-milvus", ["older-milvus"]],
   ["move", "skipped-version", ["skipped-version"]],
 ])("%s with the change %s", (procedure, code, refused) => {
-  const plan = { difference: { changes: [{ code, rank: "data", causes: [] }] } };
+  const plan = { difference: { changes: [{ code, rank: "data", causes: [] }] }, refusals: [] };
   const { refusals } = settlePlan(plan, [{ code: "missing-secret" }], settledCodes[procedure]);
   expect(refusals.map((refusal) => refusal.code)).toEqual(["missing-secret", ...refused]);
 });
