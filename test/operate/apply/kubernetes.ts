@@ -191,6 +191,7 @@ export class Kubernetes {
           : [{ name: container.name, ready: isReady, started: isReady, restartCount: 0, state }],
       },
     });
+    if (kind === "StatefulSet") this.#copyFirstPod(workload);
 
     const [available] = workload.status?.conditions ?? [];
     const status = isReady ? "True" : "False";
@@ -210,6 +211,19 @@ export class Kubernetes {
         ...(kind === "Deployment" && completed === revision ? [progressing] : []),
       ],
     };
+  }
+
+  /** The other members of a store do as the first does. */
+  #copyFirstPod({ metadata, spec }) {
+    const titleAt = (index) => `Pod ${metadata.name}-${index}`;
+    for (let index = 1; index < spec.replicas || this.objects.has(titleAt(index)); index++) {
+      const pod = structuredClone(this.objects.get(titleAt(0)));
+      pod.metadata.name = `${metadata.name}-${index}`;
+      pod.metadata.uid += `-${index}`;
+
+      if (index < spec.replicas) this.objects.set(titleAt(index), pod);
+      else this.objects.delete(titleAt(index));
+    }
   }
 
   run(all, { input, cwd, fault }) {
