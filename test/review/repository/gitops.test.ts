@@ -307,7 +307,14 @@ configMapGenerator: [{name: own, namespace: search, files: [values.yaml], option
       "new",
       /^1 .*\/b\/file becomes/s,
     ],
-    ["a folder that nothing installs", inline, "old", "", /^1 .*no longer in the files/s],
+    // The second cause is the one that `diff` gives if Kustomize is not installed.
+    [
+      "a folder that nothing installs",
+      inline,
+      "old",
+      "",
+      /^1 .*data at risk.*(?:no longer in the files|resources: edited)/s,
+    ],
   ])("%s", async (_, files, folder, installed, result) => {
     const { top, write, remove, commit, milvusc } = createRepository();
     onTestFinished(() => rmSync(top, { recursive: true }));
