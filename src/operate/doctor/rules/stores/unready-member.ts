@@ -10,7 +10,7 @@ import { isStore, isUnwell, type Member, milvusOf, nameOf, type System } from ".
 export const unreadyMember = defineSystemRule({
   code: "unready-member",
   severity: "error",
-  effect: "none",
+  effect: "starts",
   mayBeEffect: true,
   summary: "a member of a store is missing or not ready",
   symptoms: ["writes hang after a node was lost or drained"],
