@@ -97,5 +97,5 @@ test("every message is in a golden", () => {
       })
       .map(([variant]) => `${code} ${variant}`),
   );
-  expect(missing).toEqual(Object.keys(exceptions));
+  expect(missing.sort()).toEqual(Object.keys(exceptions).sort());
 });

@@ -366,7 +366,7 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
   "node-port": ["31000", "31001"],
   "object-kind": ["pod", "service"],
   "object-name": ["first", "second"],
-  "optional-text": ["first", "second"],
+  "optional-text": ["firstvalue", "secondvalue"],
   path: ['"./a"', '"./b"'],
   port: ["4317", "4318"],
   positive: ["2", "3"],
