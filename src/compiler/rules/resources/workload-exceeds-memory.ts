@@ -146,7 +146,10 @@ function checkDisk({ deployment, report }: Context, needs: Needs): void {
 /** Whether the component holds collections, and a copy has too little memory for the workload. */
 export function lacksMemory(deployment: Deployment, { role }: Pick<Component, "role">): boolean {
   const needs = needsOf(deployment);
-  return needs !== undefined && memoryIfTooSmall(deployment, needs)?.component.role === role;
+  if (needs === undefined) return false;
+
+  const room = roomForCopy(deployment, memoryOfNode);
+  return room?.component.role === role && room.bytes < needs.memoryBytes;
 }
 
 /** Ignores limits that are too low even to start, which `insufficient-memory` reports. */
