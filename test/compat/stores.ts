@@ -48,7 +48,7 @@ function kubernetesStores(objects) {
 
 /** A subchart gets its own section and `global`. The header's command names its release, namespace and version. */
 function helmStores(documents, text) {
-  const values = documents.find(({ kind }) => kind === undefined);
+  const values = documents.find(({ kind, nameReference }) => !kind && !nameReference);
   const command =
     /helm (?:--kube-context \S+ )?upgrade --install \S+ \S+ --version \S+ --namespace \S+/.exec(
       text,

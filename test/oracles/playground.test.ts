@@ -73,11 +73,11 @@ withOracle("playground", findBrowser, (command) => {
     await page.keyboard.type("3");
     await page.locator(".cm-lintRange-warning", { hasText: "minio" }).waitFor();
     expect(await page.locator("#problems li").textContent()).toContain("minio loses all data");
-    await page.getByRole("button", { name: "Fix: write minio(4)" }).click();
+    await page.getByRole("button", { name: "Fix: write minio(6)" }).click();
     await page.getByText("No problems").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
-    const [file] = await filesOf(distributed, "compose");
+    const [file] = await filesOf(distributed.replace("minio(4)", "minio(6)"), "compose");
     expect(await clipboard(page)).toBe(file?.text);
   }, 120_000);
 

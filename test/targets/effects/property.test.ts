@@ -26,13 +26,10 @@ test("the property has each setting that all Kubernetes targets share", () => {
   const { k8s, operator } = kubernetesBlocks;
   const shared = Object.keys(k8s.settings).filter((name) => name in operator.settings);
   // The first four name no object. `identity` is a short form of `annotate serviceaccount`.
-  expect(shared.filter((name) => !tried.includes(name))).toEqual([
-    "out",
-    "context",
-    "gitops",
-    "network-policies",
-    "identity",
-  ]);
+  // `tainted-nodes` changes only a store's `spread`, which the scheduler judges in oracles/survival.
+  expect(new Set(shared.filter((name) => !tried.includes(name)))).toEqual(
+    new Set(["out", "context", "gitops", "network-policies", "identity", "tainted-nodes"]),
+  );
 });
 
 test("the property fails without the diagnostics", () => {
