@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect } from "vitest";
+import { isSample } from "../generator/runs.ts";
 import { etcd, minio, options, test, until, withStores } from "./data-check/cluster.ts";
 import { keysOfChannel, logKeys, logObjects } from "./data-check/woodpecker.ts";
 import { segmentKeys, segmentObjects, usedKeys } from "./stores.ts";
@@ -97,6 +98,16 @@ const combinations = Object.values(states)
   )
   .filter(canOccur);
 
+/** The first and the last combination that each row decides. */
+const ends = [
+  ...new Set(
+    rows.flatMap((row) => {
+      const decided = combinations.filter((one) => rowOf(one) === row);
+      return [decided[0], decided.at(-1)];
+    }),
+  ),
+];
+
 /** All clusters share one bucket, because MinIO takes long to create one. */
 const bucket = "table";
 
@@ -167,18 +178,17 @@ withStores(() => {
   });
 
   describe("at a start", options, () => {
-    test.for(combinations)("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
-      expect(await verdictAtStart(cluster, combination)).toBe(rowOf(combination)?.start);
-    });
+    test.for(isSample ? ends : combinations)(
+      "%s, %s, %s, %s",
+      async (combination, { cluster, expect }) => {
+        expect(await verdictAtStart(cluster, combination)).toBe(rowOf(combination)?.start);
+      },
+    );
   });
 
   describe("while Milvus runs", options, () => {
     // The loop finds the states as a start does, so the two ends of each row are enough.
-    const ends = rows.flatMap((row) => {
-      const decided = combinations.filter((one) => rowOf(one) === row);
-      return [decided[0], decided.at(-1)];
-    });
-    test.for([...new Set(ends)])("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
+    test.for(ends)("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
       expect(await verdictWhileRunning(cluster, combination)).toBe(rowOf(combination)?.running);
     });
   });

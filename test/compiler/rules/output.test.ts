@@ -7,6 +7,7 @@ import { produceAll } from "../../../src/compiler/emit/produce.ts";
 import { rules } from "../../../src/compiler/rules/index.ts";
 import { check, compile, loadTargets } from "../../../src/index.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
+import { isSample, sampleOf } from "../../generator/runs.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";
 
@@ -55,7 +56,7 @@ test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => 
   const own = exceptions.filter((exception) => exception.codes.includes(code));
   const [used, differences] = [new Set(), []];
   let compared = 0;
-  for (const text of [...wrong, ...right]) {
+  for (const text of [...sampleOf(wrong, 4), ...sampleOf(right, 4)]) {
     // The further right cases matter where a second check could differ from the first. One target shows that.
     const isFurtherRight = right.indexOf(text) > 0;
     if (isFurtherRight && !rule.yaml.check) continue;
@@ -77,6 +78,9 @@ test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => 
   }
   expect(compared).toBeGreaterThan(0);
   expect.soft(differences).toEqual([]);
+
+  // The case that needs an exception may be outside the sample.
+  if (isSample) return;
   expect(
     own.filter((exception) => !used.has(exception)),
     "exceptions that are not needed",

@@ -7,6 +7,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
 import { build, diff } from "../../../src/index.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
@@ -190,7 +191,7 @@ describe.each(["compose", "k8s", "helm", "operator"])(
       const { shell, write, milvusc, top } = await built(shop("", { target }));
       shell("commit");
       const names = readdirSync(join(top, "deploy"));
-      for (const [at, name] of names.entries())
+      for (const [at, name] of sampleOf(names, target === "k8s" ? 3 : 1).entries())
         for (const loss of process.env.EVERY ? losses : [losses[at % losses.length]]) {
           shell(`git reset -q --hard; ${loss} deploy/${name}`);
           for (const [body, exit] of [

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { isSample } from "../../../generator/runs.ts";
 import { program, up } from "../machine.ts";
 import { moveOf, plain, upgradeOf, whileCopying } from "./jobs.ts";
 import { faults, machine, withFault } from "./machine.ts";
@@ -29,14 +30,14 @@ const draw = fc.record({
   choice: fc.noBias(fc.nat(1)),
   startsByHand: fc.boolean(),
 });
-const numRuns = Number(process.env.INTERRUPTIONS ?? 3);
+const numRuns = Number(process.env.INTERRUPTIONS ?? (isSample ? 2 : 3));
 
 describe.each(Object.keys(jobs))("%s", (name) => {
   const [files, before, commands, rivals] = jobs[name];
   const seed = Object.keys(jobs).indexOf(name);
   const cases = fc
     .sample(draw, { seed, numRuns })
-    .map((one, at) => ({ ...one, kind: kinds[(at + 3 * seed) % kinds.length] }));
+    .map((one, at) => ({ ...one, kind: kinds[(at + numRuns * seed) % kinds.length] }));
   let requests = 0;
 
   function prepared() {
