@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { sampleOf } from "../generator/runs.ts";
 import { rankedEdits, rankOn } from "../review/changes/ranked-edits.ts";
 import { diffOn } from "../review/changes/support.ts";
 import { commandOrThrow } from "../support/command.ts";
@@ -163,7 +164,7 @@ withOracle(
       );
     }
 
-    test.for(edits.map((edit) => [edit.title, edit]))(
+    test.for(sampleOf(edits, 3).map((edit) => [edit.title, edit]))(
       "%s",
       { timeout: 120_000 },
       async ([, { sides, rank }]) => {

@@ -10,7 +10,7 @@ import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
 import { compileProgram, isAccepted } from "../generator/compiled.ts";
 import { oneCluster } from "../generator/program.ts";
-import { runs } from "../generator/runs.ts";
+import { runs, sampleOf } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 import {
   emit,
@@ -124,7 +124,7 @@ function checkWith(server: ApiServer): void {
   });
 
   describe("the API server accepts", () => {
-    test.each([...fixtureDeployments(), ...examplesFor("k8s")])(
+    test.each([...sampleOf(fixtureDeployments(), 3), ...examplesFor("k8s")])(
       "%s",
       (_name, one) => check([one]),
       minutes,

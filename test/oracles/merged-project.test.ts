@@ -3,12 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, onTestFinished, test } from "vitest";
+import { isSample } from "../generator/runs.ts";
 import { builtIfAccepted, drawnProjects } from "../review/guard/drawn-projects.ts";
 import { createIdleImage, idleImage, removeIdleImage } from "./apply/project.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, run, withOracle } from "./support.ts";
 
-const { SEED = 1, PROJECTS = 150, STARTED_PROJECTS = 0 } = process.env;
+const { SEED = 1, PROJECTS = isSample ? 50 : 150, STARTED_PROJECTS = 0 } = process.env;
 
 const top = mkdtempSync(join(oracleFolder(), "merged-"));
 afterAll(() => rmSync(top, { recursive: true }));
