@@ -10,6 +10,7 @@ import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { compose } from "../../targets/compose/target.ts";
 import { orderedProgram } from "../compiler/order/programs.ts";
 import { program } from "../generator/program.ts";
+import { sampleOf } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 import { compileText } from "../support/compile.ts";
 import { compileFixture } from "../support/fixture.ts";
@@ -36,7 +37,7 @@ function checkAll(tool: ComposeTool): void {
   afterAll(() => rmSync(work, { recursive: true, force: true }));
   const checker = new ComposeChecker(tool, work);
 
-  test.each(readdirSync(fixtures).sort())(
+  test.each(sampleOf(readdirSync(fixtures).sort(), 2))(
     "%s",
     async (fixture) => {
       const checked = compileFixture(join(fixtures, fixture));
@@ -63,7 +64,7 @@ function checkAll(tool: ComposeTool): void {
 
   test("hostile texts are read as they were written", async ({ task }) => {
     const programs = ["2.4.0", "2.6.27"].flatMap((version) =>
-      hostileTexts.map((single) => hostileProgram(version, hostileTexts, single)),
+      sampleOf(hostileTexts, 4).map((single) => hostileProgram(version, hostileTexts, single)),
     );
     task.meta.cases = programs.length;
     await inParallel(programs, async (text) => {

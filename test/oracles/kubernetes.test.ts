@@ -10,7 +10,7 @@ import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
 import { compileProgram, isAccepted } from "../generator/compiled.ts";
 import { oneCluster } from "../generator/program.ts";
-import { runs, sampleOf } from "../generator/runs.ts";
+import { isSample, runs, sampleOf } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 import {
   emit,
@@ -141,7 +141,11 @@ function checkWith(server: ApiServer): void {
             check(texts.map(resolveText));
             task.meta.cases = (task.meta.cases ?? 0) + texts.length;
           }),
-          { ...runs(Math.ceil(Number(process.env.MILVUSC_COUNT ?? 300) / 10)), endOnFailure: true },
+          {
+            ...runs(Math.ceil(Number(process.env.MILVUSC_COUNT ?? 300) / 10)),
+            ...(isSample && { numRuns: 1 }),
+            endOnFailure: true,
+          },
         );
       },
       30 * minutes,
