@@ -77,7 +77,7 @@ withOracle("playground", findBrowser, (command) => {
     await page.getByText("No problems").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
-    const [file] = await filesOf(distributed.replace("minio(4)", "minio(6)"), "compose");
+    const [file] = await filesOf(distributed.replace("minio(4),", "minio(6),"), "compose");
     expect(await clipboard(page)).toBe(file?.text);
   }, 120_000);
 
