@@ -14,7 +14,9 @@ import { findHelms, renderRelease } from "./charts/render.ts";
 import { findCompose } from "./compose-tool.ts";
 import { run, withOracle } from "./support.ts";
 
-const all = (await Promise.all(fc.sample(programs, runs(400)).map(outputsOf))).flat();
+// Few of these programs pass, so a tenth of them would leave a target without any.
+const drawn = fc.sample(programs, { ...runs(1), numRuns: 400 });
+const all = (await Promise.all(drawn.map(outputsOf))).flat();
 
 function sampleFor(target: string): readonly Output[] {
   return all
