@@ -51,10 +51,12 @@ const needOtherPrograms = ["oracles/**", "live/**"];
 // With UPDATE=1, some tests only write their golden.
 const expect = { requireAssertions: process.env.UPDATE !== "1" };
 
+const longest = /\/lifetime\/on-|\/oracles\/(?:installed|action|site|apply\/kubernetes)\./;
+
 /** Without a cache, Vitest starts small files last. The longest tests are in such files, and would leave a worker idle. */
 class LongestFirst extends BaseSequencer {
   async sort(files) {
-    const isLongest = ({ moduleId }) => moduleId.includes("/lifetime/on-");
+    const isLongest = ({ moduleId }) => longest.test(moduleId);
     return (await super.sort(files)).sort((one, other) => isLongest(other) - isLongest(one));
   }
 }
@@ -63,6 +65,11 @@ function offline(selection, nodeOptions = []) {
   // With this variable, each Node that a test starts would first read all certificates.
   delete process.env.NODE_EXTRA_CA_CERTS;
 
+  // Each worker loads the compiler once.
+  return configure({ dir: "test", isolate: false, ...selection }, nodeOptions);
+}
+
+function configure(selection, nodeOptions = []) {
   return {
     resolve: {
       // The build of yaml that the bundles contain. Its build for Node reads the environment for each token.
@@ -71,7 +78,6 @@ function offline(selection, nodeOptions = []) {
       },
     },
     test: {
-      dir: "test",
       ...selection,
       expect,
       coverage: {
@@ -80,8 +86,6 @@ function offline(selection, nodeOptions = []) {
         reporter: ["html", "json", "json-summary"],
         reportOnFailure: true,
       },
-      // Each worker loads the compiler once.
-      isolate: false,
       // By default, Vitest leaves one core free.
       maxWorkers: availableParallelism(),
       sequence: { sequencer: LongestFirst },
@@ -106,10 +110,8 @@ export default ({ mode }) => {
       ]);
     case "slow":
       return offline({ include: slow });
-    case "oracles": {
-      const reporters = ["default", "./test/oracles/table.ts"];
-      return { test: { dir: "test/oracles", testTimeout: 60_000, expect, reporters } };
-    }
+    case "oracles":
+      return configure({ dir: "test/oracles", reporters: ["default", "./test/oracles/table.ts"] });
     case "live":
       return { test: { dir: "test/live", fileParallelism: false, testTimeout: 30_000 } };
     default:

@@ -41,4 +41,4 @@ const ratios = Array.from({ length: runs }, (_, round) => {
 });
 
 const ratio = median(ratios);
-process.stdout.write(`${ratio.toFixed(2)} times the other checkout, ${verdict(ratio, 1.2)}\n`);
+process.stdout.write(`${ratio.toFixed(2)} times the other checkout, ${verdict(ratio, 1)}\n`);

@@ -91,7 +91,7 @@ jobs:
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v2
-      - run: RUNS=1 MILVUSC_GOALS=20 MILVUSC_PAIRS=8 .ci/run oracles
+      - run: RUNS=1 MILVUSC_COUNT=100 MILVUSC_GOALS=20 MILVUSC_PAIRS=8 .ci/run oracles
   seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

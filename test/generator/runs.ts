@@ -23,7 +23,7 @@ export function runs(count: number, ...fixed: unknown[]) {
   };
 }
 
-/** All cases of a sweep, or in a sample the first of each `step` cases. */
-export function sampleOf<Case>(cases: readonly Case[], step: number): Case[] {
-  return cases.filter((_, index) => !isSample || index % step === 0);
+/** All cases of a sweep, or in a sample one of each `step`. Sweeps that differ in `turn` get other cases. */
+export function sampleOf<Case>(cases: readonly Case[], step: number, turn = 0): Case[] {
+  return cases.filter((_, index) => !isSample || index % step === turn % step);
 }

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect } from "vitest";
-import { isSample } from "../generator/runs.ts";
+import { isSample, sampleOf } from "../generator/runs.ts";
 import { etcd, minio, options, test, until, withStores } from "./data-check/cluster.ts";
 import { keysOfChannel, logKeys, logObjects } from "./data-check/woodpecker.ts";
 import { segmentKeys, segmentObjects, usedKeys } from "./stores.ts";
@@ -177,8 +177,11 @@ withStores(() => {
     expect(rows.filter((row) => !combinations.some((one) => rowOf(one) === row))).toEqual([]);
   });
 
+  // In a sample, each store gets the cases that the other leaves out.
+  const turn = product === "seaweedfs" ? 1 : 0;
+
   describe("at a start", options, () => {
-    test.for(isSample ? ends : combinations)(
+    test.for(isSample ? sampleOf(ends, 2, turn) : combinations)(
       "%s, %s, %s, %s",
       async (combination, { cluster, expect }) => {
         expect(await verdictAtStart(cluster, combination)).toBe(rowOf(combination)?.start);
@@ -188,7 +191,8 @@ withStores(() => {
 
   describe("while Milvus runs", options, () => {
     // The loop finds the states as a start does, so the two ends of each row are enough.
-    test.for(ends)("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
+    const own = sampleOf(ends, 2, turn + 1);
+    test.for(own)("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
       expect(await verdictWhileRunning(cluster, combination)).toBe(rowOf(combination)?.running);
     });
   });

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { starterModes } from "../../src/cli/starters.ts";
+import { sampleOf } from "../generator/runs.ts";
 import { listFiles } from "../support/fixture.ts";
 import { findApiServer, newest } from "./api-server.ts";
 import { Checkout } from "./apply/checkout.ts";
@@ -55,7 +56,7 @@ function testTargets(apiServer, targets) {
       follow(await checkout.milvusc("build"));
     });
 
-    for (const [name, text] of listExamples(target))
+    for (const [name, text] of sampleOf(listExamples(target), 2))
       test(`examples/${name}`, slow, async () => {
         const checkout = openCheckout();
         // Two examples have the same namespace.

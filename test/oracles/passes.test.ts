@@ -1,7 +1,7 @@
 /** Compose and a strict API server accept what has passed `check --strict`, and its ports hold in what they read. */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { patience, runs } from "../generator/runs.ts";
+import { isSample, patience, runs } from "../generator/runs.ts";
 import {
   composeProblems,
   documentsOf,
@@ -21,7 +21,7 @@ const all = (await Promise.all(drawn.map(outputsOf))).flat();
 function sampleFor(target: string): readonly Output[] {
   return all
     .filter((output) => output.target === target && output.networks.length > 0)
-    .slice(0, 10);
+    .slice(0, isSample ? 4 : 10);
 }
 
 const compose = await findCompose();

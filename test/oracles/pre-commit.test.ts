@@ -12,6 +12,7 @@ import {
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { compose } from "../compiler/read/support.ts";
+import { isSample } from "../generator/runs.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run, withOracle } from "./support.ts";
 
@@ -266,21 +267,29 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     expect(ran.isGood, ran.text).toBe(true);
   }, 120_000);
 
-  test("the manual's hook works without pre-commit", async () => {
-    const [[install], [hook]] = [await recipesWith("npm install"), await recipesWith("#!/bin/sh")];
-    const { folder, shell } = await starter("plain-hook");
-    writeFileSync(join(folder, ".git/hooks/pre-commit"), hook, { mode: 0o755 });
+  // It builds milvusc from Git once more, as the first test does.
+  test.skipIf(isSample)(
+    "the manual's hook works without pre-commit",
+    async () => {
+      const [[install], [hook]] = [
+        await recipesWith("npm install"),
+        await recipesWith("#!/bin/sh"),
+      ];
+      const { folder, shell } = await starter("plain-hook");
+      writeFileSync(join(folder, ".git/hooks/pre-commit"), hook, { mode: 0o755 });
 
-    const first = await shell(
-      `echo {} >package.json; echo node_modules >>.gitignore\n${install}commit`,
-    );
-    expect(first.isGood, first.text).toBe(true);
+      const first = await shell(
+        `echo {} >package.json; echo node_modules >>.gitignore\n${install}commit`,
+      );
+      expect(first.isGood, first.text).toBe(true);
 
-    writeFileSync(join(folder, "bad.mvs"), bad);
-    const stopped = await shell("commit");
-    expect([stopped.isGood, stopped.text]).toEqual([
-      false,
-      expect.stringContaining("error[unexpected-sign]"),
-    ]);
-  }, 900_000);
+      writeFileSync(join(folder, "bad.mvs"), bad);
+      const stopped = await shell("commit");
+      expect([stopped.isGood, stopped.text]).toEqual([
+        false,
+        expect.stringContaining("error[unexpected-sign]"),
+      ]);
+    },
+    900_000,
+  );
 });

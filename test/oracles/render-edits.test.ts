@@ -2,6 +2,7 @@
 import { readdirSync } from "node:fs";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { isSample, sampleOf } from "../generator/runs.ts";
 import { editsOf, filesOf, type Texts } from "../review/repository/every-edit/edits.ts";
 import { createRepository } from "../support/repository.ts";
 import { findRenderers } from "./renderers.ts";
@@ -45,7 +46,7 @@ withOracle("renderers", findRenderers, (searched) => {
       const before = objectsOfMilvus();
       expect(before).toContain("milvus");
       const [reaching, missed]: string[][] = [[], []];
-      for (const { title, files: edited } of editsOf(files)) {
+      for (const { title, files: edited } of sampleOf(editsOf(files), 5)) {
         checkOut(edited);
         if ((objectsOfMilvus() ?? before) === before) continue;
         reaching.push(title);
@@ -61,7 +62,7 @@ withOracle("renderers", findRenderers, (searched) => {
             missed.push([title, ...flags].join(" "));
         }
       }
-      expect(reaching.length).toBeGreaterThan(20);
+      expect(reaching.length).toBeGreaterThan(isSample ? 3 : 20);
       expect(missed).toEqual([]);
     });
   });

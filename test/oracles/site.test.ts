@@ -6,6 +6,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pagePaths } from "../../scripts/manual-layout.ts";
 import { knownCodes } from "../../src/review/codes.ts";
+import { sampleOf } from "../generator/runs.ts";
 import { listFiles } from "../support/fixture.ts";
 import { findBrowser, startBrowser } from "./browser.ts";
 import { lastLines, oracleFolder, run, withOracle } from "./support.ts";
@@ -150,8 +151,10 @@ withOracle("site", findBrowser, (command) => {
       const page = await browser.newPage({ viewport: { width, height }, javaScriptEnabled: false });
       onTestFinished(() => page.close());
       const cutOff = [];
-      for (const name of listFiles(folder).filter((one) => one.endsWith(".html"))) {
-        if (!readFileSync(join(folder, name), "utf8").includes("<table")) continue;
+      const withTables = listFiles(folder)
+        .filter((name) => name.endsWith(".html"))
+        .filter((name) => readFileSync(join(folder, name), "utf8").includes("<table"));
+      for (const name of sampleOf(withTables, 4)) {
         await page.goto(address + name);
         const excess = await page.evaluate(`Math.max(...[...document.querySelectorAll("table")]
           .map((table) => table.scrollWidth - table.parentElement.clientWidth))`);

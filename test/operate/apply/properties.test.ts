@@ -1,10 +1,12 @@
 /** Whatever fails, `apply` claims no success that it does not have, finishes next time, and spares the neighbours. */
 import { describe, expect, test } from "vitest";
+import { isSample, sampleOf } from "../../generator/runs.ts";
 import { program, targets, World } from "./world.ts";
 
 const words = ["--yes", "--timeout=30s"];
 /** `FAULTS=all` tries each fault at each call, which takes minutes. The step has no factor in common with 4 kinds. */
-const isSampled = (_, index) => process.env.FAULTS === "all" || index % 7 === 4;
+const step = isSample ? 17 : 7;
+const isSampled = (_, index) => process.env.FAULTS === "all" || index % step === 4;
 
 const stores = "querynode x2; storage pulsar, minio, etcd(3)";
 const distributed = (block) => program("helm", stores, { mode: "distributed", block });
@@ -124,7 +126,7 @@ test.each(targets)("%s: no failed read lets a changed bucket through", async (ta
   world.clone(program(target, "config { minio.bucketName other }"));
   await world.apply(words);
 
-  for (const index of world.calls.map((_, at) => at)) {
+  for (const index of sampleOf([...world.calls.keys()], 2)) {
     world.fault = (_, at) => (at === index ? "refused" : undefined);
     const { exit, changed, output } = await world.apply(words);
     expect([exit, changed, output.includes(`${target}: new\n`)]).toEqual([1, [], false]);

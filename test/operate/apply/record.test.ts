@@ -7,6 +7,7 @@ import { run } from "../../../src/cli/run.ts";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
 
 const recordTitle = "ConfigMap milvusc-record-shop";
@@ -91,14 +92,16 @@ describe.each(targets)("%s", (target) => {
   const base = program(target);
   const withVersion = (version) => program(target, "", { version });
 
-  test.each([
+  const edits = [
     ["", "standalone { memory 6Gi }"],
     ["data-left-behind", "storage minio(4)"],
     ["data-left-behind", "config { etcd.rootPath other }"],
     ["first-start-setting", password("a-long-k3y")],
     ["older-milvus", "", "2.6.26"],
     ["other-milvus-line", "", "3.0.6"],
-  ])(
+  ];
+
+  test.each(sampleOf(edits, 2, targets.indexOf(target)))(
     "running or stopped, the verdict is %j for %j",
     async (code, statements, version = undefined) => {
       const world = await installed(base);

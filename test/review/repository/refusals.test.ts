@@ -1,6 +1,7 @@
 /** The manual's commands for CI stop what `apply` would refuse, and no harmless edit. */
 import { readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { sampleOf } from "../../generator/runs.ts";
 import { createRepository } from "../../support/repository.ts";
 import { release } from "./support.ts";
 
@@ -49,7 +50,7 @@ async function edit(target, before, ...after) {
 const password = (name) => `authorization on { root secret "${name}" }`;
 
 describe.each(["k8s", "helm"])("for %s", (target) => {
-  test.each([
+  const harmless = [
     ["", "milvus 2.6.27"],
     ["", "// a comment"],
     ["", "proxy x2"],
@@ -72,7 +73,10 @@ describe.each(["k8s", "helm"])("for %s", (target) => {
     ["^network-policies off", ""],
     ["", '^place all { tolerate "dedicated" }'],
     ["", 'registry "registry.example.com"'],
-  ])("from `%s` to `%s` passes", async (before, after) => {
+  ];
+  const own = sampleOf(harmless, 2, target === "helm" ? 1 : 0);
+
+  test.each(own)("from `%s` to `%s` passes", async (before, after) => {
     await edit(target, before, after);
     expect(await failuresOfCi()).toBe("");
   });

@@ -11,6 +11,7 @@ import type { Target } from "../../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
+import { sampleOf } from "../../generator/runs.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";
 import { partOf } from "./parts.ts";
 import { files, forAllForms, forChecksOnly, type Sample, sameOutput } from "./samples.ts";
@@ -112,7 +113,9 @@ test.each([...groupBy(samples, ({ path }) => path)])("%s", (_, own) => {
   expect(all.join("\n")).toContain("changed");
 });
 
-test.each([...groupBy(derived, ({ path, form }) => `${path}: ${form}`)])("%s", (_, own) => {
+const forms = [...groupBy(derived, ({ path, form }) => `${path}: ${form}`)];
+
+test.each(sampleOf(forms, 5))("%s", (_, own) => {
   const all = own.flatMap(outcomes);
   expect(all.filter((one) => one.startsWith("dropped"))).toEqual([]);
   // Settings may exclude each other, but each form must be valid somewhere.

@@ -5,6 +5,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { isSample } from "../../../generator/runs.ts";
 import { fastEtcd, long, program, Team } from "./team.ts";
 
 const largeMinio = program("", "etcd, minio { disk 200Gi }");
@@ -90,10 +91,8 @@ async function followAdvice(team, names) {
     await team.succeed(folder, "sh next.sh");
 }
 
-const seeds = Array.from({ length: Number(process.env.INTERLEAVINGS ?? 6) }, (_, seed) => [
-  seed,
-  ...pairs[seed % pairs.length],
-]);
+const count = Number(process.env.INTERLEAVINGS ?? (isSample ? 3 : 6));
+const seeds = Array.from({ length: count }, (_, seed) => [seed, ...pairs[seed % pairs.length]]);
 
 test.each(seeds)("seed %i: %s beside %s", long, async (seed, ...names) => {
   const [schedule] = fc.sample(schedules, { seed, numRuns: 3, unbiased: true }).slice(-1);
