@@ -19,7 +19,7 @@ NODE_PORT = 30864
 EDITS = {r"^    namespace \S+": f"    namespace {NAMESPACE}"}
 CHART_VALUES = """
     etcd.enabled=false externalEtcd.enabled=true externalEtcd.endpoints={etcd:2379}
-    minio.enabled=false externalS3.enabled=true externalS3.host=minio externalS3.port=9000
+    minio.enabled=false externalS3.enabled=true externalS3.host=objects externalS3.port=9000
     externalS3.accessKey=minioadmin externalS3.secretKey=minioadmin externalS3.bucketName=a-bucket
     externalS3.rootPath=files pulsarv3.enabled=false woodpecker.enabled=true standalone.messageQueue=woodpecker
 """.split()
@@ -39,6 +39,8 @@ def render_subjects(folder: Path, mode: str, chart: Path) -> dict[str, str]:
     build_starter(folder / "helm", [mode, "--target", "helm"], EDITS)
 
     stores = [file.read_text() for name in ("etcd", "minio") for file in folder.glob(f"k8s/deploy/s*-{name}*.yaml")]
+    # A Service named minio would set MINIO_PORT to a URL in the chart's pods.
+    stores = [re.sub(r"(kind: Service\nmetadata:\n  name:) minio\n", r"\1 objects\n", text) for text in stores]
     tag = re.findall(r"milvusdb/milvus:(\S+)", manifests)[0]
     values = ",".join([*CHART_VALUES, f"image.all.tag={tag}", f"cluster.enabled={json.dumps(mode == 'distributed')}"])
 
