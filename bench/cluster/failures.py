@@ -4,6 +4,7 @@ events:
   evict:KIND    evicts the busiest proxy, mixcoord, streamingnode, querynode, datanode, etcd or minio
   freeze:KIND   stops its processes until service is back
   host          freezes what one of three hosts would hold at worst: the busiest third of each kind, rounded up
+  cut           also drops their packets, as a dead host does. The kernel of a frozen process still accepts connections
   load          overloads the machine, and looks for failovers although no pod has failed
   restart:KIND  a rolling restart of etcd or minio
 
@@ -24,10 +25,10 @@ from dataclasses import dataclass
 from typing import Callable
 
 from client import Client, Failure, retry
-from pods import ACTIVITY, KINDS, ROLES, Namespace, Pod, frozen
+from pods import ACTIVITY, KINDS, ROLES, Namespace, Pod, disconnected, frozen
 from traffic import TIMEOUT_SECONDS, Data, Traffic
 
-USUAL_EVENTS = [*(f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS), "host", "load"]
+USUAL_EVENTS = [*(f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS), "host", "cut", "load"]
 EVENTS = [*USUAL_EVENTS, "restart:etcd", "restart:minio"]
 RECOVERY_SECONDS = 400
 
@@ -97,8 +98,19 @@ class Trial:
         return self.freeze_pods(self.namespace.busiest_first(kind)[:1])
 
     def host(self) -> dict:
+        return self.freeze_pods(self.pods_of_host())
+
+    def cut(self) -> dict:
+        pods = self.pods_of_host()
+        with frozen(pods), ExitStack() as rules:
+            start = time.monotonic()
+            for pod in pods:
+                rules.enter_context(disconnected(pod))
+            return {"pods": [pod.name for pod in pods], **self.await_service(start)}
+
+    def pods_of_host(self) -> list[Pod]:
         kinds = map(self.namespace.busiest_first, KINDS)
-        return self.freeze_pods([pod for pods in kinds for pod in pods[: math.ceil(len(pods) / 3)]])
+        return [pod for pods in kinds for pod in pods[: math.ceil(len(pods) / 3)]]
 
     def freeze_pods(self, pods: list[Pod]) -> dict:
         with frozen(pods) as list_ended:
@@ -121,7 +133,7 @@ class Trial:
         rows = overload(self.options)
         result = {"bulk rows": rows, "peak load": round(os.getloadavg()[0], 1), **self.await_service(start)}
 
-        logs = [self.namespace.kubectl("logs", pod.name, f"--since-time={since}") for pod in self.namespace.pods(*ROLES)]
+        logs = [self.namespace.read_log(pod, since) for pod in self.namespace.pods(*ROLES)]
         timeouts = sum(log.count(b"keepalive ping failed") for log in logs)
         changed = [name for name, duty in self.read_duties().items() if duty != duties.get(name)]
         passed = result["passed"] and not timeouts and not changed

@@ -59,6 +59,9 @@ class Namespace:
     def run_in(self, pod: Pod, *command: str) -> bytes:
         return self.kubectl("exec", "--quiet", pod.name, "--", *command)
 
+    def read_log(self, pod: Pod, since: str) -> bytes:
+        return self.kubectl("logs", pod.name, "--all-containers", f"--since-time={since}")
+
     def pods(self, *kinds: str) -> list[Pod]:
         items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
         return [pod for pod in map(parse_pod, items) if pod.kind in (kinds or KINDS)]
@@ -134,3 +137,18 @@ def frozen(pods: list[Pod]) -> Iterator[Callable[[], list[str]]]:
         yield lambda: [pod.name for pod in pods if not any(map(is_stopped, processes[pod]))]
     finally:
         send(signal.SIGCONT)
+
+
+@contextmanager
+def disconnected(pod: Pod) -> Iterator[None]:
+    """Drops all packets to the pod, also after a restart of its container."""
+    with open(f"/proc/{find_processes(pod)[0]}/ns/net") as network:
+        if os.path.samestat(os.fstat(network.fileno()), os.stat("/proc/self/ns/net")):
+            raise SystemExit(f"{pod.name} uses the network of this machine.")
+
+        iptables = ["nsenter", f"--net=/proc/{os.getpid()}/fd/{network.fileno()}", "iptables"]
+        subprocess.run([*iptables, "--insert", "INPUT", "--jump", "DROP"], check=True)
+        try:
+            yield
+        finally:
+            subprocess.run([*iptables, "--delete", "INPUT", "--jump", "DROP"], check=True)
