@@ -15,7 +15,7 @@ export const unreadyMember = defineSystemRule({
   summary: "a member of a store is missing or not ready",
   symptoms: ["writes hang after a node was lost or drained"],
   why: "Requests that have reached this member hang until they time out. With too few members, all writes stop.",
-  help: "Bring that member back first. Until then, restart no other member, and drain no node.",
+  help: "Bring that member back first: restart it if it hangs. Until then, restart no other, and drain no node.",
   source: "measured: milvusc explain verification",
   messages: { unready: message`${"who"} not ready, and the store ${"state"}` },
   check(system, report) {
