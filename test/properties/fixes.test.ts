@@ -15,7 +15,7 @@ import { subjectsOf } from "../compiler/faults/inject.ts";
 import { compileProgram } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
 import { oneCluster } from "../generator/program.ts";
-import { isSample, patience, runs, sampleOf } from "../generator/runs.ts";
+import { patience, runs } from "../generator/runs.ts";
 import { compileSources } from "../support/compile.ts";
 
 /**
@@ -122,9 +122,8 @@ const examples = [
 
 test("fixes of all examples converge, and each solves its diagnostic", patience, () => {
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
-  const own = sampleOf(examples, 3);
-  expect(sum(own.map(expectConvergence))).toBeGreaterThan(isSample ? 15 : 70);
-  expect(sum(own.map(expectAnswers))).toBeGreaterThan(isSample ? 30 : 150);
+  expect(sum(examples.map(expectConvergence))).toBeGreaterThan(70);
+  expect(sum(examples.map(expectAnswers))).toBeGreaterThan(150);
 });
 
 /** Only faults that rules report. Fixes of misspelt names can create duplicate names, which other tests cover. */
