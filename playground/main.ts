@@ -4,7 +4,7 @@ import { applyFix, createEditor, replaceText, select, showChecked } from "./edit
 import { afterPause, element, find, latest } from "./elements.ts";
 import { examples } from "./examples.ts";
 import { decodeLink, encodeLink, type Shared } from "./link.ts";
-import { copy, copyFile, showFiles } from "./output.ts";
+import { copy, copyFile, offerFiles, showFiles } from "./output.ts";
 import { showPicture } from "./picture.ts";
 import { countsOf, problemItems } from "./problems.ts";
 import { isLinkable, isPastedYaml } from "./text-kind.ts";
@@ -40,6 +40,7 @@ const targetsShown = ask("targets").then(showTargets);
 /** Marks the old output as busy meanwhile: the first use of a target or a reader loads its code. */
 const update = latest(async () => {
   output.ariaBusy = "true";
+  offerFiles(false);
   try {
     await showResults();
   } finally {

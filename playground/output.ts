@@ -12,8 +12,7 @@ let folder = "";
 export function showFiles(files: readonly TextFile[], name: string): void {
   const isOutdated = files.length === 0;
   find("#output").classList.toggle("outdated", isOutdated);
-  find<HTMLButtonElement>("#copy").disabled = isOutdated;
-  find<HTMLButtonElement>("#download").disabled = isOutdated;
+  offerFiles(!isOutdated);
   if (isOutdated) return;
   const value = choice.selectedIndex > 0 ? choice.value : undefined;
   [shown, folder] = [files, name];
@@ -21,6 +20,12 @@ export function showFiles(files: readonly TextFile[], name: string): void {
   // Keep the selected file if it still exists. Otherwise, the first file is selected.
   if (value && files.some(({ path }) => path === value)) choice.value = value;
   showChosen();
+}
+
+/** Files that do not belong to the current text must not be copied or downloaded. */
+export function offerFiles(areCurrent: boolean): void {
+  find<HTMLButtonElement>("#copy").disabled = !areCurrent;
+  find<HTMLButtonElement>("#download").disabled = !areCurrent;
 }
 
 function chosenText(): string {

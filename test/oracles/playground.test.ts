@@ -203,7 +203,10 @@ volumes:
       resume = resolve;
     });
     await page.getByLabel("Example").selectOption("Import Helm values");
-    await page.getByText("Loading…").waitFor().finally(resume);
+    await Promise.all([
+      page.getByText("Loading…").waitFor(),
+      page.locator("#copy:disabled").waitFor(),
+    ]).finally(resume);
     await page.getByText("Loading…").waitFor({ state: "hidden" });
     expect(await page.locator("#text").textContent()).toContain("querynode x3");
   }, 120_000);
