@@ -47,6 +47,16 @@ test.each([
   );
 });
 
+test.each([
+  ["host", "2.5.27", true],
+  ["zone", "2.6.6", true],
+  ["zone", "2.6.7", false],
+  ["process", "2.5.27", false],
+])("`survive %s` on %s names etcd's missing keepalive: %s", (unit, version, isNamed) => {
+  const text = followHelps(cluster(`survive ${unit}`, version));
+  expect(described(compileText(text)).includes("lost silently")).toBe(isNamed);
+});
+
 test("`survive node` is not corrected to `zone`", () => {
   const { diagnostics } = compileText(cluster("survive node of 5"));
   expect(diagnostics).toMatchObject([{ help: "Write `survive host of 5`.", fixes: [] }]);

@@ -2,6 +2,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
 import { productOf } from "../../catalog/products.ts";
 import { searchersOf } from "../../catalog/sizing/copies.ts";
+import { isAtLeast } from "../../catalog/version.ts";
 import { hasOwnSettings } from "../../model/own-values.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { kubernetesSettingsOf, writtenChartOf } from "../../model/target-settings.ts";
@@ -19,8 +20,12 @@ const messages = {
   group: message`the goal is not judged for the size of the collections in ${"names"}`,
   range: message`without a "workload", the goal is judged only for the smallest number of ${"names"}`,
   variables: message`the goal assumes the usual redundancy, which ${"names"} may lower`,
+  keepalive: message`Milvus ${"names"} can stop for minutes if a member of etcd is lost silently`,
   overrides: message`the goal is not judged for the overrides of target ${"names"}`,
 };
+
+/** The first release with a keepalive for etcd (milvus-io/milvus pkg/util/etcd/etcd_util.go). */
+const firstWithKeepalive = "2.6.7";
 
 const example = (allowance: string): string =>
   "distributed < survive process; workload { vectors 1M; dim 768 }; mixcoord x2; proxy x2; streamingnode x2; " +
@@ -58,6 +63,10 @@ export const assumedSurvival = defineRule({
         ...(kind === "taints" && {
           why: "`spread` counts that node as an empty one, so each other node takes only one member.",
           help: "Write `tainted-nodes skip` in the `target` block.",
+        }),
+        ...(kind === "keepalive" && {
+          why: "A lost host does not close its connections, and this release has no keepalive for those to etcd.",
+          help: `Upgrade to Milvus ${firstWithKeepalive} or later, or \`allow\` this note.`,
         }),
         ...(kind === "preference" && {
           why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
@@ -112,6 +121,10 @@ function assumptionsOf(
         (variable) => written(["components", name, "variables", variable]),
       ),
     ),
+    keepalive:
+      unit === "process" || isAtLeast(deployment.milvusVersion, firstWithKeepalive)
+        ? []
+        : [deployment.milvusVersion],
     overrides: hasOwnSettings(deployment, target) ? [target] : [],
   };
 }
