@@ -22,7 +22,8 @@ const slow = [
   "compiler/survival/goal",
   "compiler/syntax/limits",
   "docs/recipe*",
-  "operate/apply/{apply,destroy,properties,record,summary}",
+  "operate/apply/{apply,destroy,procedures,properties,record,summary}",
+  "operate/apply/lifetime/on-{compose,helm}",
   "operate/apply/refusals/refusals",
   "operate/apply/{decisions/store-restarts,lifetime/passwords,secrets/secrets,secrets/upkeep}",
   "operate/doctor/{collect,remedies}",
@@ -51,7 +52,7 @@ const needOtherPrograms = ["oracles/**", "live/**"];
 // With UPDATE=1, some tests only write their golden.
 const expect = { requireAssertions: process.env.UPDATE !== "1" };
 
-const longest = /\/lifetime\/on-|\/oracles\/(?:installed|action|site|apply\/kubernetes)\./;
+const longest = /\/lifetime\/on-|\/oracles\/(?:pre-commit|action|site|apply\/kubernetes)\./;
 
 /** Without a cache, Vitest starts small files last. The longest tests are in such files, and would leave a worker idle. */
 class LongestFirst extends BaseSequencer {

@@ -8,8 +8,11 @@ import { rules } from "../../../src/compiler/rules/index.ts";
 import { check, compile, loadTargets } from "../../../src/index.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
 import { isSample, sampleOf } from "../../generator/runs.ts";
+import { sampleTables } from "../../support/sample-tables.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";
+
+sampleTables(4);
 
 const allTargets = await loadTargets(targetEntries);
 

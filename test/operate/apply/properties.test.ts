@@ -1,7 +1,10 @@
 /** Whatever fails, `apply` claims no success that it does not have, finishes next time, and spares the neighbours. */
 import { describe, expect, test } from "vitest";
 import { isSample, sampleOf } from "../../generator/runs.ts";
+import { sampleTables } from "../../support/sample-tables.ts";
 import { program, targets, World } from "./world.ts";
+
+sampleTables();
 
 const words = ["--yes", "--timeout=30s"];
 /** `FAULTS=all` tries each fault at each call, which takes minutes. The step has no factor in common with 4 kinds. */

@@ -8,7 +8,10 @@ import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
 import { sampleOf } from "../../generator/runs.ts";
+import { sampleTables } from "../../support/sample-tables.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
+
+sampleTables();
 
 const recordTitle = "ConfigMap milvusc-record-shop";
 const findVolume = ({ docker }) => [...docker.volumes.keys()].find((name) => /-record-/.test(name));

@@ -3,6 +3,7 @@ import "./no-doctor.ts";
 import { readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { afterAll, beforeAll, describe } from "vitest";
+import { isSample } from "../../generator/runs.ts";
 import { findApiServer, newest } from "../api-server.ts";
 import { oracleFolder, run, withOracle } from "../support.ts";
 import { testRelease } from "./helm-releases.ts";
@@ -23,7 +24,7 @@ withOracle("apply", findServer, (apiServer) => {
       return new UnfriendlyNamespace(server, target, name);
     };
     testOwnership({ target, open });
-    testPairs({ target, open, required: [labelSetting] });
+    if (target === "k8s" || !isSample) testPairs({ target, open, required: [labelSetting] });
   }
 });
 

@@ -11,7 +11,10 @@ import { sampleOf } from "../../generator/runs.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
+import { sampleTables } from "../../support/sample-tables.ts";
 import { rankedEdits } from "../changes/ranked-edits.ts";
+
+sampleTables();
 
 const folders = [];
 afterEach(() => {

@@ -12,10 +12,13 @@ import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
 import { sampleOf } from "../../generator/runs.ts";
+import { sampleTables } from "../../support/sample-tables.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";
 import { partOf } from "./parts.ts";
 import { files, forAllForms, forChecksOnly, type Sample, sameOutput } from "./samples.ts";
 import { blocks, inEachBlock, samples, vocabulary } from "./words.ts";
+
+sampleTables();
 
 const compiled = new Map<string, Checked>();
 function compile(text: string): Checked {

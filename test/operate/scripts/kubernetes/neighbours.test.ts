@@ -2,9 +2,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleOf } from "../../../generator/runs.ts";
+import { sampleTables } from "../../../support/sample-tables.ts";
 import { patience, runsOf } from "../neighbours.ts";
 import { foreignObjects } from "./neighbours.ts";
 import { Team } from "./team.ts";
+
+sampleTables();
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
 
