@@ -109,7 +109,7 @@ class Trial:
             return {"pods": [pod.name for pod in pods], **self.await_service(start)}
 
     def pods_of_host(self) -> list[Pod]:
-        kinds = map(self.namespace.busiest_first, KINDS)
+        kinds = [self.namespace.busiest_first(kind) for kind in KINDS if kind not in self.options.spare]
         return [pod for pods in kinds for pod in pods[: math.ceil(len(pods) / 3)]]
 
     def freeze_pods(self, pods: list[Pod]) -> dict:
@@ -175,6 +175,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("address", help="HOST:PORT of a Service for the proxies")
     parser.add_argument("events", nargs="*", default=USUAL_EVENTS, help="default: all but the restarts")
     parser.add_argument("--copies", type=int, default=0, help="also search a collection with so many loaded copies")
+    parser.add_argument("--rows", type=int, default=16, help="rows in each insert. 16 usually need both shards")
+    parser.add_argument("--spare", action="append", default=[], choices=KINDS, help="leave a kind out of host and cut")
     parser.add_argument("--keepalive", type=int, default=10, help="seconds between the client's pings; 0: as pymilvus")
     parser.add_argument("--steady", type=int, default=15, help="service is back after so many seconds without an error")
     parser.add_argument("--limit", type=int, default=180, help="seconds to wait for that")
@@ -217,7 +219,7 @@ def main() -> int:
     # By default, this signal would leave the pods frozen.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     with connect(options, 120) as client:
-        data = retry(lambda: Data(client, options.copies), pause=5)
+        data = retry(lambda: Data(client, options.copies, options.rows), pause=5)
 
     results = []
 

@@ -10,6 +10,8 @@ from rounds import Figures
 
 COLLECTION = "bench"
 SECONDS = 4
+# Searches use all cores, so a shorter time would depend on whether a health check or the data check falls into it.
+SEARCH_SECONDS = 20
 SEARCHED_ROWS = 10_000
 keys = itertools.count()
 
@@ -29,20 +31,22 @@ def wait_for_insert(address: str, is_new: bool = False) -> None:
     retry(attempt)
 
 
-def measure_requests(address: str, name: str, request: Callable[[Client], None]) -> Figures:
-    def time_requests(_: int) -> list[float]:
+def measure_requests(address: str, name: str, request: Callable[[Client], None], crowded: int = SECONDS) -> Figures:
+    """`crowded` is the number of seconds with 16 clients."""
+
+    def time_requests(seconds: int) -> list[float]:
         with Client(address) as client:
             request(client)
             times = [time.monotonic()]
-            while times[-1] < times[0] + SECONDS:
+            while times[-1] < times[0] + seconds:
                 request(client)
                 times.append(time.monotonic())
         return [end - start for start, end in itertools.pairwise(times)]
 
     figures = {}
-    for count, clients in (1, "1 client"), (16, "16 clients"):
+    for count, clients, seconds in (1, "1 client", SECONDS), (16, "16 clients", crowded):
         with ThreadPoolExecutor(count) as pool:
-            latencies = list(pool.map(time_requests, range(count)))
+            latencies = list(pool.map(time_requests, [seconds] * count))
         figures[f"{name}, {clients}, ms"] = 1000 * median(itertools.chain(*latencies))
         figures[f"{name}, {clients}, per second"] = sum(len(series) / sum(series) for series in latencies)
     return figures
@@ -66,4 +70,4 @@ def measure_searches(address: str) -> Figures:
         nearest = client.search("searched", near=key)
         assert nearest[:1] == [key], f"the nearest rows to {key} are {nearest}"
 
-    return measure_requests(address, "search", search)
+    return measure_requests(address, "search", search, SEARCH_SECONDS)

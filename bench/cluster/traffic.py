@@ -14,18 +14,17 @@ from pods import Namespace
 
 TIMEOUT_SECONDS = 5
 SEARCHED_ROWS = 200
-# Nearly each insert then needs both shards.
-ROWS_PER_INSERT = 16
 
 
 class Data:
     """The collections of one run. Without `copies`, nothing is loaded or searched."""
 
-    def __init__(self, client: Client, copies: int):
+    def __init__(self, client: Client, copies: int, rows_per_insert: int):
         self.written = f"written_{int(time.time())}"
         self.searched = f"searched_{int(time.time())}" if copies else None
         self.acknowledged: set[int] = set()
-        self.first_keys = itertools.count(step=ROWS_PER_INSERT)
+        self.rows_per_insert = rows_per_insert
+        self.first_keys = itertools.count(step=rows_per_insert)
 
         client.create(self.written, shards=2)
         if self.searched:
@@ -35,7 +34,7 @@ class Data:
 
     def write(self, client: Client) -> None:
         first = next(self.first_keys)
-        keys = range(first, first + ROWS_PER_INSERT)
+        keys = range(first, first + self.rows_per_insert)
         client.insert(self.written, keys)
         self.acknowledged.update(keys)
 
