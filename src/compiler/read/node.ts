@@ -55,7 +55,9 @@ export function fileOf(source: SourceFile, documents: readonly unknown[]): YamlF
 /** The node at a path. A `null` counts as not written. */
 export function get(node: YamlNode | undefined, ...path: readonly string[]): YamlNode | undefined {
   let found = node;
-  for (const key of path) found = found?.fields?.get(key);
+  // A check calls this thousands of times, and `for … of` would create an iterator each time.
+  for (let depth = 0; found && depth < path.length; depth += 1)
+    found = found.fields?.get(path[depth] as string);
   return found?.value === null ? undefined : found;
 }
 

@@ -83,21 +83,29 @@ function pathsTo(
   return children.flatMap(([key, child]) => pathsTo(span, child, [...path, String(key)]));
 }
 
+/** Returns for each name the running services that depend on it directly. */
+const dependentsOf = once(
+  ({ workloads, neighbours }: View): ReadonlyMap<string, readonly string[]> => {
+    const dependents = new Map<string, string[]>();
+    for (const { name, count, node, waitsFor = [] } of [...workloads, ...neighbours]) {
+      if (count === 0) continue;
+
+      const linked = ["links", "volumes_from", "network_mode", "ipc", "pid"].flatMap(
+        (key) => String(get(node, key)?.value ?? "").match(/[^:,]+/g) ?? [],
+      );
+      for (const needed of [...waitsFor.map(({ workload }) => workload), ...linked])
+        dependents.set(needed, [...(dependents.get(needed) ?? []), name]);
+    }
+    return dependents;
+  },
+);
+
 /** Returns these workloads and all that depend on them. Older releases of Compose, such as 2.26, replace those too. */
-export function withDependents(
-  { workloads, neighbours }: View,
-  names: readonly string[],
-): ReadonlySet<string> {
-  const dependsOn = ({ waitsFor = [], node }: Workload, name: string): boolean =>
-    waitsFor.some(({ workload }) => workload === name) ||
-    ["links", "volumes_from", "network_mode", "ipc", "pid"].some((key) =>
-      String(get(node, key)?.value).split(/[:,]/).includes(name),
-    );
+export function withDependents(view: View, names: readonly string[]): ReadonlySet<string> {
+  const dependents = dependentsOf(view);
 
   const all = new Set(names);
-  for (const name of all)
-    for (const service of [...workloads, ...neighbours])
-      if (service.count > 0 && dependsOn(service, name)) all.add(service.name);
+  for (const name of all) for (const dependent of dependents.get(name) ?? []) all.add(dependent);
   return all;
 }
 
