@@ -169,6 +169,7 @@ choice.selectedIndex = shared === undefined ? 0 : -1;
 choice.onchange = () => {
   clusters.selectedIndex = 0;
   output.ariaBusy = "true";
+  offerFiles(false);
   const { text = "", target } = examples[choice.selectedIndex] ?? {};
   if (target !== undefined) (targets.elements.namedItem("target") as RadioNodeList).value = target;
   void replaceText(view, text);
