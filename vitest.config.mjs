@@ -29,7 +29,7 @@ const slow = [
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",
-  "properties/{changes,fixes,own-values,upgrades}",
+  "properties/{changes,fixes,names-and-order,own-values,upgrades}",
   "review/changes/{agreement,alarms,edits,files,hand-written,manual-steps,migration,one-way-in,ranks,sharing}",
   "review/fix/command",
   "review/guard/{application,lost-output,merged-project,plain-diff}",

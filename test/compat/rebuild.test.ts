@@ -6,11 +6,8 @@ import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { firstRelease, programs } from "./releases.ts";
 import { storesIn } from "./stores.ts";
-
-sampleTables(3);
 
 /** 0.1 to 0.3. */
 const releasesThatRestartStores = [firstRelease, "6148f940", "da18459a"];

@@ -1,5 +1,8 @@
 /** Number of runs and seed of property tests. By default, the tests always use the same programs. */
+import fc from "fast-check";
 import { startSample, turnCount } from "./turns.ts";
+
+const seed = Number(process.env.SEED ?? 20240601);
 
 /** Property tests take long, and the machine may be busy. */
 export const patience = { timeout: 120_000 * Math.max(1, Number(process.env.RUNS ?? 1)) };
@@ -13,17 +16,23 @@ export const isSample = process.env.SAMPLE !== undefined && process.env.RUNS ===
  * `RUNS=20 SEED=7 npx vitest run test/properties` runs twenty times as many, with other programs.
  */
 export function runs(count: number, ...fixed: unknown[]) {
-  const { SEED, RUNS } = process.env;
   startSample();
-  const share = Number(RUNS ?? (isSample ? 0.1 : 1));
+  const share = Number(process.env.RUNS ?? (isSample ? 0.1 : 1));
   return {
-    seed: Number(SEED ?? 20240601),
+    seed,
     numRuns: fixed.length + Math.max(turnCount, Math.ceil(count * share)),
     examples: fixed.map((value) => [value]),
   };
 }
 
-/** All cases of a sweep, or in a sample one of each `step`. Sweeps that differ in `turn` get other cases. */
-export function sampleOf<Case>(cases: readonly Case[], step: number, turn = 0): Case[] {
-  return cases.filter((_, index) => !isSample || index % step === turn % step);
+/** A share of the cases, drawn by the seed, in their order. */
+export function drawFrom<Case>(cases: readonly Case[], share: number): Case[] {
+  const length = Math.ceil(cases.length * share);
+  const subsets = fc.subarray([...cases], { minLength: length, maxLength: length });
+  return fc.sample(subsets, { seed, numRuns: 1, unbiased: true })[0];
+}
+
+/** For oracles, which start a program for each case: CI draws one case in `count`, and `.ci/oracles` runs all. */
+export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
+  return drawFrom(cases, isSample ? 1 / count : 1);
 }

@@ -177,11 +177,8 @@ withStores(() => {
     expect(rows.filter((row) => !combinations.some((one) => rowOf(one) === row))).toEqual([]);
   });
 
-  // In a sample, each store gets the cases that the other leaves out.
-  const turn = product === "seaweedfs" ? 1 : 0;
-
   describe("at a start", options, () => {
-    test.for(isSample ? sampleOf(ends, 2, turn) : combinations)(
+    test.for(isSample ? ends : combinations)(
       "%s, %s, %s, %s",
       async (combination, { cluster, expect }) => {
         expect(await verdictAtStart(cluster, combination)).toBe(rowOf(combination)?.start);
@@ -191,8 +188,7 @@ withStores(() => {
 
   describe("while Milvus runs", options, () => {
     // The loop finds the states as a start does, so the two ends of each row are enough.
-    const own = sampleOf(ends, 2, turn + 1);
-    test.for(own)("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
+    test.for(sampleOf(ends, 2))("%s, %s, %s, %s", async (combination, { cluster, expect }) => {
       expect(await verdictWhileRunning(cluster, combination)).toBe(rowOf(combination)?.running);
     });
   });

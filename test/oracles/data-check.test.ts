@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { describe, expect } from "vitest";
-import { isSample, sampleOf } from "../generator/runs.ts";
+import { isSample } from "../generator/runs.ts";
 import { etcd, minio, options, test, until, withStores, wrapped } from "./data-check/cluster.ts";
 import { block, keysOfChannel, logKeys, logObjects } from "./data-check/woodpecker.ts";
 import {
@@ -90,8 +90,7 @@ function storeStates() {
     ["compose", "2.6.27"],
     ["k8s", "2.4.24"],
   ])("%s, Milvus %s", ([target, version]) => {
-    const own = sampleOf(states, 2, target === "k8s" ? 1 : 0);
-    test.for(own)("%s", async ([, restored, expected], { cluster, other, expect }) => {
+    test.for(states)("%s", async ([, restored, expected], { cluster, other, expect }) => {
       Object.assign(cluster, { target, program: `standalone < milvus ${version} >` });
       cluster.write("var/lib/milvus/rdb_data/CURRENT", "");
       const old = await cluster.used(41);

@@ -7,11 +7,8 @@ import { runs } from "../generator/runs.ts";
 import { drawnProjects } from "../review/fix/drawn.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { milvusc } from "../support/command-line.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
-
-sampleTables();
 
 const { numRuns, seed } = runs(60);
 

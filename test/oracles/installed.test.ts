@@ -4,11 +4,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { commandOrThrow } from "../support/command.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { findCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
-
-sampleTables();
 
 const found = await findCompose();
 

@@ -3,11 +3,8 @@ import { afterEach, expect, test, vi } from "vitest";
 import { argo, chart, flux } from "../review/repository/own-chart.ts";
 import { applied, release, resource, values } from "../review/repository/support.ts";
 import { createRepository } from "../support/repository.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { findRenderers } from "./renderers.ts";
 import { withOracle } from "./support.ts";
-
-sampleTables();
 
 const on = "{disk: {enabled: true}}";
 const application = (helm) => ({ "app.yaml": argo("chart", `helm: {${helm}}`) });

@@ -3,10 +3,7 @@ import { expect, test } from "vitest";
 import { jobOf } from "../operate/scripts/shell-text.ts";
 import { upgradeScript } from "../operate/scripts/upgrade-scripts.ts";
 import { milvusc } from "../support/command-line.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { isThere, run, withOracle } from "./support.ts";
-
-sampleTables();
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
 const external =

@@ -7,10 +7,7 @@ import { kubernetesMoves, scriptedPlainly } from "../operate/scripts/kubernetes-
 import { importWith, moves, scripted, switches } from "../operate/scripts/scripts.ts";
 import { jobOf } from "../operate/scripts/shell-text.ts";
 import { containerOf } from "../support/data-check.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { isThere, run, withOracle } from "./support.ts";
-
-sampleTables();
 
 const bucket = 'external s3 "s3.example.com:443" { bucket abc';
 const programs = [

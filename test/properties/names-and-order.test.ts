@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { check, diff, importDeployment } from "../../src/index.ts";
-import { sampleOf } from "../generator/runs.ts";
 
 const root = join(import.meta.dirname, "../../fixtures/hand-written");
 const mainFiles = ["compose.yaml", "manifests.yaml", "values.yaml", "milvus.yaml"];
@@ -93,10 +92,8 @@ const uneven = {
 };
 
 const cases = Object.entries({ ...fixtures, ...uneven });
-// `npm test` takes every fifth.
-const sample = sampleOf(cases, 5);
 
-describe.each(sample)("%s", (fixture, texts) => {
+describe.each(cases)("%s", (fixture, texts) => {
   const name = mainFiles.find((one) => one in texts);
   const parsed = (file) => parseAllDocuments(texts[file], { merge: true }).map((one) => one.toJS());
   const documents = parsed(name);

@@ -3,10 +3,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { machine, write } from "../operate/scripts/backup/backup-machine.ts";
-import { sampleTables } from "../support/sample-tables.ts";
 import { info, printed, runJob } from "./backup-job.ts";
-
-sampleTables();
 
 /**
  * The backups, oldest first, with the new one last. Digits are the IDs of collections, `-` is a backup without any,

@@ -3,9 +3,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
-
-sampleTables(3);
 
 const marker = "Canary7Q";
 const fixtures = join(import.meta.dirname, "../../../fixtures");

@@ -9,11 +9,8 @@ import { rules } from "../../../src/compiler/rules/index.ts";
 import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check, diff } from "../../../src/index.ts";
 import { applyFix } from "../../support/fixes.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { furtherEdits, imagesToReplace } from "./advice-cases.ts";
 import { casesOf } from "./cases.ts";
-
-sampleTables(3);
 
 /** `diff` ranks these edits as data at risk, but no cluster has stored anything with the wrong file. */
 const withoutData = {

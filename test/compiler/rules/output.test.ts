@@ -7,12 +7,8 @@ import { produceAll } from "../../../src/compiler/emit/produce.ts";
 import { rules } from "../../../src/compiler/rules/index.ts";
 import { check, compile, loadTargets } from "../../../src/index.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
-import { isSample, sampleOf } from "../../generator/runs.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";
-
-sampleTables(4);
 
 const allTargets = await loadTargets(targetEntries);
 
@@ -59,7 +55,7 @@ test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => 
   const own = exceptions.filter((exception) => exception.codes.includes(code));
   const [used, differences] = [new Set(), []];
   let compared = 0;
-  for (const text of [...sampleOf(wrong, 4), ...sampleOf(right, 4)]) {
+  for (const text of [...wrong, ...right]) {
     // The further right cases matter where a second check could differ from the first. One target shows that.
     const isFurtherRight = right.indexOf(text) > 0;
     if (isFurtherRight && !rule.yaml.check) continue;
@@ -81,9 +77,6 @@ test.each(applied.map((rule) => [rule.code, rule]))("%s", async (code, rule) => 
   }
   expect(compared).toBeGreaterThan(0);
   expect.soft(differences).toEqual([]);
-
-  // The case that needs an exception may be outside the sample.
-  if (isSample) return;
   expect(
     own.filter((exception) => !used.has(exception)),
     "exceptions that are not needed",

@@ -1,10 +1,7 @@
 /** What `apply` shows, runs and refuses. test/live/apply.test.ts does the same with real tools. */
 import { describe, expect, test } from "vitest";
 import { milvuscOn } from "../../support/command-line.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
-
-sampleTables();
 
 async function installed(text, files = {}) {
   const world = new World(text, files);

@@ -1,10 +1,7 @@
 /** What `apply` plans and refuses for an upgrade or a move. test/live/apply-procedures.test.ts runs their scripts. */
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { program, targets, World } from "./world.ts";
-
-sampleTables();
 
 const installed = new Map();
 

@@ -1,15 +1,12 @@
 /** Whatever fails, `apply` claims no success that it does not have, finishes next time, and spares the neighbours. */
 import { describe, expect, test } from "vitest";
-import { isSample, sampleOf } from "../../generator/runs.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
+import { drawFrom, isSample } from "../../generator/runs.ts";
 import { program, targets, World } from "./world.ts";
 
-sampleTables();
-
 const words = ["--yes", "--timeout=30s"];
-/** `FAULTS=all` tries each fault at each call, which takes minutes. The step has no factor in common with 4 kinds. */
-const step = isSample ? 17 : 7;
-const isSampled = (_, index) => process.env.FAULTS === "all" || index % step === 4;
+/** `FAULTS=all` tries each fault at each call, which takes minutes. */
+const usualShare = isSample ? 1 / 17 : 1 / 7;
+const share = process.env.FAULTS === "all" ? 1 : usualShare;
 
 const stores = "querynode x2; storage pulsar, minio, etcd(3)";
 const distributed = (block) => program("helm", stores, { mode: "distributed", block });
@@ -108,7 +105,7 @@ describe.each(histories)("%s", (_, texts) => {
       })),
     );
 
-    for (const { call, index, fault } of faults.filter(isSampled)) {
+    for (const { call, index, fault } of drawFrom(faults, share)) {
       const world = start.copy();
       world.fault = (__, at) => (at === index ? fault : undefined);
       const first = await world.apply(words);
@@ -129,7 +126,7 @@ test.each(targets)("%s: no failed read lets a changed bucket through", async (ta
   world.clone(program(target, "config { minio.bucketName other }"));
   await world.apply(words);
 
-  for (const index of sampleOf([...world.calls.keys()], 2)) {
+  for (const index of [...world.calls.keys()]) {
     world.fault = (_, at) => (at === index ? "refused" : undefined);
     const { exit, changed, output } = await world.apply(words);
     expect([exit, changed, output.includes(`${target}: new\n`)]).toEqual([1, [], false]);

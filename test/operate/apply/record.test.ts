@@ -7,11 +7,7 @@ import { run } from "../../../src/cli/run.ts";
 import { parseRecord } from "../../../src/operate/apply/record/format.ts";
 import { listDisks } from "../../../src/operate/apply/record/records.ts";
 import { lastAppliedOf } from "../../../src/operate/running/kubernetes/objects.ts";
-import { sampleOf } from "../../generator/runs.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { onKubernetes, program, targets, World } from "./world.ts";
-
-sampleTables();
 
 const recordTitle = "ConfigMap milvusc-record-shop";
 const findVolume = ({ docker }) => [...docker.volumes.keys()].find((name) => /-record-/.test(name));
@@ -104,7 +100,7 @@ describe.each(targets)("%s", (target) => {
     ["other-milvus-line", "", "3.0.6"],
   ];
 
-  test.each(sampleOf(edits, 2, targets.indexOf(target)))(
+  test.each(edits)(
     "running or stopped, the verdict is %j for %j",
     async (code, statements, version = undefined) => {
       const world = await installed(base);

@@ -2,11 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { shellWord } from "../../../src/base/text/shell.ts";
 import { patience } from "../../generator/runs.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { build, program, run } from "./machine.ts";
 import { upgradeScript, withoutCluster } from "./upgrade-scripts.ts";
-
-sampleTables();
 
 const requests = [
   ...["kubectl", "helm", "try_objects", "stop_milvus", "await_operator"],

@@ -2,7 +2,6 @@
 import "./no-doctor.ts";
 import { randomBytes } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { sampleOf } from "../../generator/runs.ts";
 import { findApiServer, newest } from "../api-server.ts";
 import { run, withOracle } from "../support.ts";
 import { Checkout } from "./checkout.ts";
@@ -28,7 +27,7 @@ withOracle(
       server.close();
       apiServer.stop();
     });
-    describe.each(sampleOf(targets, 2))("%s", (target) => testTarget(server, target));
+    describe.each(targets)("%s", (target) => testTarget(server, target));
   },
 );
 

@@ -20,11 +20,8 @@ import { sampleOf } from "../../generator/runs.ts";
 import { commandsIn } from "../../live/cluster.ts";
 import { standalone, variable } from "../../review/import/files.ts";
 import { program as milvusc } from "../../support/built.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { findCompose } from "../compose-tool.ts";
 import { oracleFolder, run, withOracle } from "../support.ts";
-
-sampleTables();
 
 const mount = (name, path) =>
   fc

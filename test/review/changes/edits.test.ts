@@ -1,10 +1,7 @@
 /** How edits of a program are ranked, and what `allow` accepts. */
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { built, distributed as D, diffOn, edited, standalone as S } from "./support.ts";
-
-sampleTables();
 
 const targets = ["compose", "k8s", "helm", "operator"];
 const s3 = (address: string) => `external s3 "${address}" { bucket one; credentials secret "s" }`;

@@ -5,10 +5,7 @@ import { expect, test } from "vitest";
 import { milvuscOn } from "../../support/command-line.ts";
 import { listFiles } from "../../support/fixture.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { diffOn, handWritten } from "./support.ts";
-
-sampleTables(3);
 
 const fixtures = join(import.meta.dirname, "../../../fixtures");
 

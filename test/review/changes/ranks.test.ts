@@ -1,10 +1,7 @@
 /** The same edit has the same rank on each target, unless ranked-edits.ts says why not. */
 import { expect, test } from "vitest";
 import { diff } from "../../../src/index.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { rankedEdits, rankOn } from "./ranked-edits.ts";
-
-sampleTables();
 
 const targets = ["compose", "k8s", "helm", "operator"];
 

@@ -7,14 +7,10 @@ import { afterEach, describe, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
 import { build, diff } from "../../../src/index.ts";
-import { sampleOf } from "../../generator/runs.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { rankedEdits } from "../changes/ranked-edits.ts";
-
-sampleTables();
 
 const folders = [];
 afterEach(() => {
@@ -103,7 +99,7 @@ describe("an edit that puts data at risk is refused, or the build says that it t
     );
   };
   // The ways take turns at the edits. With EVERY=1, each way gets all of them.
-  const step = process.env.EVERY ? 1 : ways.length * (process.env.SAMPLE ? 3 : 1);
+  const step = process.env.EVERY ? 1 : ways.length;
 
   test.each(ways.map((way, index) => ({ ...way, index })))(
     "$name",
@@ -194,7 +190,7 @@ describe.each(["compose", "k8s", "helm", "operator"])(
       const { shell, write, milvusc, top } = await built(shop("", { target }));
       shell("commit");
       const names = readdirSync(join(top, "deploy"));
-      for (const [at, name] of sampleOf(names, target === "k8s" ? 3 : 1).entries())
+      for (const [at, name] of names.entries())
         for (const loss of process.env.EVERY ? losses : [losses[at % losses.length]]) {
           shell(`git reset -q --hard; ${loss} deploy/${name}`);
           for (const [body, exit] of [

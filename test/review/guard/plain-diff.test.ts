@@ -4,9 +4,6 @@ import { findDeployments } from "../../../src/cli/doctor/deployment.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
-
-sampleTables();
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 

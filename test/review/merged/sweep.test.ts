@@ -2,11 +2,8 @@
 import { expect, test } from "vitest";
 import { uniqueBy } from "../../../src/base/text/lists.ts";
 import { createCompiler } from "../../../src/index.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { editsFor, withChartDefaults } from "../../targets/own-values/edits.ts";
 import { files } from "../../targets/vocabulary/samples.ts";
-
-sampleTables();
 
 test.each(["helm", "operator"])(
   "%s",

@@ -1,12 +1,9 @@
 /** The property of `diff`: each edit of one leaf or one file is reported, or is listed as harmless with its reason. */
 import { describe, expect, test } from "vitest";
 import { createMemoryHost } from "../../support/memory-host.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { diffOn } from "../changes/support.ts";
 import { editsOf, filesOf, repositories, type Texts } from "./every-edit/edits.ts";
 import { harmless } from "./every-edit/harmless.ts";
-
-sampleTables(3);
 
 /** With no deployment left, `diff` would refuse the folder, and so never show whether it misses the deleted one. */
 const bystander = {

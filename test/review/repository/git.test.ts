@@ -6,12 +6,9 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { handWritten, standalone as S } from "../changes/support.ts";
 import { inVolumes } from "../import/files.ts";
 import { resource } from "./support.ts";
-
-sampleTables();
 
 const top = mkdtempSync(join(tmpdir(), "milvusc-git-"));
 const cwd = join(top, "deploy");

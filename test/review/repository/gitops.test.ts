@@ -10,10 +10,7 @@ import {
   programWith,
 } from "../../support/gitops.ts";
 import { createRepository } from "../../support/repository.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { expectCases, release, values } from "./support.ts";
-
-sampleTables();
 
 // Each test runs several commands, with Git.
 vi.setConfig({ testTimeout: 300_000 });

@@ -5,7 +5,6 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { parse } from "yaml";
 import { compose } from "../../compiler/read/support.ts";
 import { createRepository } from "../../support/repository.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const hooks = parse(readFileSync(join(root, ".pre-commit-hooks.yaml"), "utf8"));
@@ -22,8 +21,6 @@ afterEach(() => {
   vi.unstubAllEnvs();
   rmSync(repository.top, { recursive: true });
 });
-
-sampleTables();
 
 function commit(files: Record<string, string>): void {
   stage(files);

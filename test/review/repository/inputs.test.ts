@@ -1,9 +1,6 @@
 /** Files that a deployment refers to, templates, and files that only mention one. */
 import { describe, expect, test } from "vitest";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { compose, diffOf, expectCases, release, values } from "./support.ts";
-
-sampleTables();
 
 const nested = (key: string, text: string) => `${key}:\n${text.replace(/^(?=.)/gm, "  ")}`;
 

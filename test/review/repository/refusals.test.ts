@@ -1,7 +1,6 @@
 /** The manual's commands for CI stop what `apply` would refuse, and no harmless edit. */
 import { readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { sampleOf } from "../../generator/runs.ts";
 import { createRepository } from "../../support/repository.ts";
 import { release } from "./support.ts";
 
@@ -74,9 +73,8 @@ describe.each(["k8s", "helm"])("for %s", (target) => {
     ["", '^place all { tolerate "dedicated" }'],
     ["", 'registry "registry.example.com"'],
   ];
-  const own = sampleOf(harmless, 2, target === "helm" ? 1 : 0);
 
-  test.each(own)("from `%s` to `%s` passes", async (before, after) => {
+  test.each(harmless)("from `%s` to `%s` passes", async (before, after) => {
     await edit(target, before, after);
     expect(await failuresOfCi()).toBe("");
   });

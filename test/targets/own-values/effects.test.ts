@@ -2,10 +2,7 @@
 import { expect, test } from "vitest";
 import { helm } from "../../../targets/helm/target.ts";
 import { operator } from "../../../targets/operator/target.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { changedKeys, editsFor, withChartDefaults } from "./edits.ts";
-
-sampleTables();
 
 const any = /./;
 const otherStore = /«attu»|storage «|storage \w+«\(/;

@@ -11,14 +11,10 @@ import type { Target } from "../../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileWith, errorsOf } from "../../generator/compiled.ts";
-import { sampleOf } from "../../generator/runs.ts";
-import { sampleTables } from "../../support/sample-tables.ts";
 import { derivedFrom, after as textAfter, before as textBefore } from "./forms.ts";
 import { partOf } from "./parts.ts";
 import { files, forAllForms, forChecksOnly, type Sample, sameOutput } from "./samples.ts";
 import { blocks, inEachBlock, samples, vocabulary } from "./words.ts";
-
-sampleTables();
 
 const compiled = new Map<string, Checked>();
 function compile(text: string): Checked {
@@ -118,7 +114,7 @@ test.each([...groupBy(samples, ({ path }) => path)])("%s", (_, own) => {
 
 const forms = [...groupBy(derived, ({ path, form }) => `${path}: ${form}`)];
 
-test.each(sampleOf(forms, 5))("%s", (_, own) => {
+test.each(forms)("%s", (_, own) => {
   const all = own.flatMap(outcomes);
   expect(all.filter((one) => one.startsWith("dropped"))).toEqual([]);
   // Settings may exclude each other, but each form must be valid somewhere.

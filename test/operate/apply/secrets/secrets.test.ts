@@ -2,11 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../src/cli/run.ts";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { program, targets, World } from "../world.ts";
 import { Milvus } from "./milvus.ts";
-
-sampleTables();
 
 const ownRoot = "authorization on { root secret root }";
 const generatedRoot = "authorization on { root generated secret root }";

@@ -10,10 +10,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { machine, write } from "./backup-machine.ts";
-
-sampleTables();
 
 const [first, second] = ["shop_20200101_020000", "shop_20200102_020000"];
 

@@ -5,12 +5,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isSample } from "../../../generator/runs.ts";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { program, up } from "../machine.ts";
 import { moveOf, plain, upgradeOf, whileCopying } from "./jobs.ts";
 import { faults, machine, withFault } from "./machine.ts";
-
-sampleTables();
 
 const move = await moveOf(plain, program('storage etcd(3); target compose { data minio "./new" }'));
 const plan = await upgradeOf();

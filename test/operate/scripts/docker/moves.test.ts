@@ -3,13 +3,10 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { patience } from "../../../generator/runs.ts";
 import { milvusc } from "../../../support/command-line.ts";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { build, program, up } from "../machine.ts";
 import { buildWords, moves } from "../scripts.ts";
 import { atStart, inFolder, moveOf, plain, whileCopying } from "./jobs.ts";
 import { damagingCopy, faults, machine } from "./machine.ts";
-
-sampleTables();
 
 const move = "sh move.sh";
 const elsewhere = `cd "$OTHER"; ${move}`;

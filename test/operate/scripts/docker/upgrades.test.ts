@@ -1,12 +1,9 @@
 /** The plan of an upgrade on Compose, pasted into a shell. */
 import { expect, test } from "vitest";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { program, up } from "../machine.ts";
 import { savedPlan } from "../upgrade-scripts.ts";
 import { inFolder, moveOf, plain, upgradeOf, whileCopying } from "./jobs.ts";
 import { damagingCopy, faults, machine } from "./machine.ts";
-
-sampleTables();
 
 const plan = await upgradeOf();
 const { copy, cancel, upgrade, back, clean } = plan;

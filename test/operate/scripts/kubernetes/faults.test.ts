@@ -1,9 +1,6 @@
 /** Moves that meet a fault after Milvus has stopped. After each request, `Team` checks that a complete copy exists. */
 import { expect, test } from "vitest";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { at, creatingEtcd, deletingEtcd, long, program, Team } from "./team.ts";
-
-sampleTables();
 
 const move = "sh move.sh";
 const verified = /^get pvc\/data-etcd-0-spare .*milvusc\/metadata/;

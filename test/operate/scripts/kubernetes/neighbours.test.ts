@@ -1,13 +1,9 @@
 /** With foreign objects that share our labels, no request of a script changes one. `Team.run` checks that after each. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { sampleOf } from "../../../generator/runs.ts";
-import { sampleTables } from "../../../support/sample-tables.ts";
 import { patience, runsOf } from "../neighbours.ts";
 import { foreignObjects } from "./neighbours.ts";
 import { Team } from "./team.ts";
-
-sampleTables();
 
 const backup = 'backup { to s3 "s3.example.com:443" { bucket dumps; credentials secret d } }';
 
@@ -25,7 +21,7 @@ const imagesOf = ({ cluster }) =>
       .flatMap(({ spec }) => /milvus:v(.*)/.exec(spec.containers[0].image)?.[1] ?? []),
   );
 
-describe.each(sampleOf(Object.entries(installers), 2))("%s", (installer, { block, install }) => {
+describe.each(Object.entries(installers))("%s", (installer, { block, install }) => {
   const program = (statements, settings = "") =>
     `cluster a ${statements}; storage woodpecker, etcd, minio; ${backup}
        target ${block} out "deploy"; ${settings} } >\n`;
