@@ -1,9 +1,9 @@
 /** Settings that only Helm and the operator have. They describe an installation that exists already. */
-import { type Entries, entry } from "./entry.ts";
+import { entry } from "./entry.ts";
 
 const fromDisk = { default: "a share of `disk`" };
 
-const subcharts: Entries = {
+const subcharts = {
   claims: entry(
     "sizes and names of PersistentVolumeClaims, to match those of an existing installation",
     "| off",
@@ -28,7 +28,7 @@ const subcharts: Entries = {
   }),
 };
 
-const ownValues: Entries = {
+const ownValues = {
   values: entry("a YAML file with your own values, which are merged into the output", "FILE:path", {
     keyBy: ["file"],
   }),
@@ -53,7 +53,7 @@ const ownValues: Entries = {
   ),
 };
 
-export const helmWords: Entries = {
+export const helmWords = {
   "name-override": entry(
     "the chart's `nameOverride`, which is in its selectors",
     "NAME:label-name",
@@ -75,7 +75,7 @@ export const helmWords: Entries = {
   ...ownValues,
 };
 
-export const operatorWords: Entries = {
+export const operatorWords = {
   "etcd-chart": entry("version of the operator's chart for etcd", "v6 | v8", { default: "`v8`" }),
   "pulsar-chart": entry("version of the operator's chart for Pulsar", "v2 | v3", {
     default: "`v3`",

@@ -51,6 +51,22 @@ export interface Entry {
 
 export type Entries = Readonly<Record<string, Entry>>;
 
+/** An entry whose type knows the names of its settings. */
+export interface EntryWith<Settings extends Entries> extends Entry {
+  readonly settings?: Settings;
+}
+
+/** The names in a table of entries, with those of their settings at any depth. */
+export type NamesIn<Table> = {
+  [Name in keyof Table]:
+    | Name
+    | (Table[Name] extends EntryWith<infer Settings> ? NamesIn<Settings> : never);
+}[keyof Table];
+
+/** For the parameter of a look-up: a literal must be one of `Known`. A computed name may be any text. */
+export type Spelt<Name extends string, Known> =
+  Record<never, never> extends Record<Name, true> ? Name : Name extends Known ? Name : Known;
+
 /** Like `table[key]`, but ignores inherited properties such as `constructor`. */
 export function own<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(table, key) ? table[key] : undefined;
@@ -69,11 +85,11 @@ type Checked<T extends string> = T extends `${infer Word} ${infer Rest}`
  * Defines a statement or setting. Example of `forms`: `"off | devices IDS:text… | COUNT:positive"`.
  * `|` separates alternatives, `NAME:type` is an argument, and `…` means one or more values.
  */
-export function entry<const T extends string>(
+export function entry<const T extends string, Settings extends Entries = Record<never, Entry>>(
   summary: string,
   forms: T & Checked<T>,
-  more: Omit<Entry, "summary" | "forms"> = {},
-): Entry {
+  more: Omit<Entry, "summary" | "forms" | "settings"> & { readonly settings?: Settings } = {},
+): EntryWith<NoInfer<Settings>> {
   return { summary, forms: forms.split("|").map(readForm), ...more };
 }
 

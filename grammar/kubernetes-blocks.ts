@@ -41,7 +41,7 @@ const podEntries: Entries = Object.fromEntries(
 const gitOpsForms = "argo-cd | flux | off";
 
 /** Settings that all Kubernetes targets have in common. */
-const kubernetes: Entries = {
+const kubernetes = {
   out,
   context: entry(
     "context of kubectl that `apply`, `doctor` and the printed commands use. `--context` overrides it",
@@ -198,7 +198,7 @@ const kubernetes: Entries = {
 };
 
 /** The operator always starts the new pod first. */
-const spareGpu: Entries = {
+const spareGpu = {
   "spare-gpu": entry(
     "whether GPUs are free for one more pod. If not, an update stops a node with GPUs before it starts the new one",
     "on | off",

@@ -25,7 +25,14 @@ import {
   stopTimeout,
   variables,
 } from "./component-settings.ts";
-import { type Entries, entry, memberForms, orOptionalEnv } from "./entry.ts";
+import {
+  type Entries,
+  type Entry,
+  entry,
+  memberForms,
+  type NamesIn,
+  orOptionalEnv,
+} from "./entry.ts";
 import { backup, logFiles, monitor } from "./operations.ts";
 import { groupStatement, roleStatement } from "./role-statements.ts";
 import { standbyOf } from "./standby.ts";
@@ -309,6 +316,15 @@ export const statements = {
     settingsBy: targetBlocks,
   }),
 } satisfies Entries;
+
+/** The name of a setting in a `target` block. */
+export type TargetKeyword = NamesIn<typeof targetBlocks>;
+
+/** The name of any statement or setting. Look-ups take this type, so that `tsc` finds a misspelt name. */
+export type Keyword =
+  | NamesIn<typeof statements & { role: typeof roleStatement }>
+  | TargetKeyword
+  | NonNullable<Entry["keyword"]>;
 
 export const modes = ["standalone", "distributed"] as const;
 export const environments = ["development", "test", "production"] as const;

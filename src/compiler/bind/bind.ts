@@ -1,5 +1,7 @@
 /** Binds AST entries: looks up every name in the vocabulary and evaluates every value by its argument type. */
+
 import { type Entries, type Entry, type Form, own } from "../../../grammar/entry.ts";
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
 import { createReport } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Result } from "../../base/diagnostics/diagnostic.ts";
@@ -184,7 +186,7 @@ function bindGroup(
   }
   const start = entry.list === "items" && first ? first.span : nameSpan;
   const words = joinSpans(start, group.values.at(-1)?.span ?? nameSpan);
-  const keyword = entry.keyword ?? name;
+  const keyword = entry.keyword ?? (name as Keyword);
   const bound = { keyword, name, nameSpan, words, entry, form: match.form, args, settings };
   return { key: keyOf(bound), ...bound };
 }

@@ -1,5 +1,6 @@
 /** Types and accessors for bound statements, whose names have been looked up and whose values have been parsed. */
-import { type Entries, type Entry, type Form, own } from "../../../grammar/entry.ts";
+import { type Entries, type Entry, type Form, own, type Spelt } from "../../../grammar/entry.ts";
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import type { Span } from "../../base/text/source.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Surroundings } from "./dictionary/question.ts";
@@ -40,6 +41,9 @@ export interface BoundValue {
   readonly span: Span;
 }
 
+/** A keyword, and for a repeatable statement what tells it from the others: `milvus`, `target:helm`, `dependency:queue`. */
+type Key = Keyword | `${Keyword | "dependency"}:${string}`;
+
 export interface Bound extends Statement {
   /** Two entries with the same key in one body are duplicates. */
   readonly key: string;
@@ -48,7 +52,7 @@ export interface Bound extends Statement {
 /** A statement or setting with its evaluated values. */
 export interface Statement {
   /** The kind of statement, such as `storage`. All Milvus roles share the keyword `role`. */
-  readonly keyword: string;
+  readonly keyword: Keyword;
   /** The name as written, such as `querynode` or `proxy.maxNameLength`. */
   readonly name: string;
   readonly nameSpan: Span;
@@ -63,6 +67,8 @@ export interface Statement {
 
 /** Entries by key, in source order. */
 export interface Body extends ReadonlyMap<string, Bound> {
+  get<Name extends string>(key: Spelt<Name, Key>): Bound | undefined;
+  has<Name extends string>(key: Spelt<Name, Key>): boolean;
   /** Names and spans of invalid entries, which have been reported. */
   readonly invalid?: ReadonlyMap<string, Span>;
 }
@@ -72,7 +78,7 @@ export function bodyOf(entries: Map<string, Bound>, invalid: ReadonlyMap<string,
 }
 
 /** Whether an entry is missing. An invalid entry counts as present, so that it does not cause a second error. */
-export function lacks(body: Body, name: string): boolean {
+export function lacks(body: Body, name: Keyword): boolean {
   return !body.has(name) && body.invalid?.has(name) !== true;
 }
 
@@ -82,7 +88,7 @@ export function hasWord(bound: Statement | undefined, word: string): boolean {
 }
 
 /** A statement such as `attu`, unless it is missing or `attu off`. */
-export function enabled(body: Body, keyword: string): Bound | undefined {
+export function enabled(body: Body, keyword: Keyword): Bound | undefined {
   const bound = body.get(keyword);
   return hasWord(bound, "off") ? undefined : bound;
 }
@@ -128,6 +134,6 @@ export function productName(bound: Statement): string {
 }
 
 /** All entries with this keyword, in source order. */
-export function entriesOf(body: Body, keyword: string): Bound[] {
+export function entriesOf(body: Body, keyword: Keyword): Bound[] {
   return [...body.values()].filter((bound) => bound.keyword === keyword);
 }

@@ -1,4 +1,5 @@
 /** The settings `values`, `set`, `defaults`, `omit` and `passwords` of Helm and the operator. */
+import type { TargetKeyword } from "../../../grammar/vocabulary.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import type { Deployment, OwnValues } from "./schema.ts";
 import { isWithin, itemName, type KeyPath, keyPath, keyText, type ValueMap } from "./value-keys.ts";
@@ -47,7 +48,7 @@ export function placeOfKey({ root, config }: OwnPlaces, path: KeyPath): Span {
   return node.keyAt ?? node.fields?.get("name")?.at ?? node.at;
 }
 
-function argumentsOf({ targets }: Deployment, target: string, setting: string) {
+function argumentsOf({ targets }: Deployment, target: string, setting: TargetKeyword) {
   return (targets[target] ?? []).filter(({ name }) => name === setting).map((one) => one.arguments);
 }
 

@@ -1,5 +1,6 @@
 /** The settings of `target` blocks as typed values, with their defaults and precedence. */
 
+import type { TargetKeyword } from "../../../grammar/vocabulary.ts";
 import { once } from "../../base/text/once.ts";
 import type { IrPath } from "./origins.ts";
 import { hasChartDefaults } from "./own-values.ts";
@@ -13,7 +14,7 @@ export type Place =
 export function settingsNamed(
   { targets }: Deployment,
   target: string,
-  name: string,
+  name: TargetKeyword,
 ): TargetSetting[] {
   return (targets[target] ?? []).filter((setting) => setting.name === name);
 }
@@ -22,7 +23,7 @@ export function settingsNamed(
 export function writtenText(
   deployment: Deployment,
   target: string,
-  name: string,
+  name: TargetKeyword,
 ): string | undefined {
   return wordsOf(settingsNamed(deployment, target, name).at(-1), name)[0];
 }
@@ -78,7 +79,7 @@ export function kubernetesSettingsOf(
 }
 
 export function hasNetworkPolicies(deployment: Deployment, target: string): boolean {
-  const [setting, clients, egress] = ["network-policies", "clients", "egress"].map(
+  const [setting, clients, egress] = (["network-policies", "clients", "egress"] as const).map(
     (name) => [target, "k8s"].flatMap((block) => settingsNamed(deployment, block, name))[0],
   );
   if (setting || !hasChartDefaults(deployment, target)) return setting?.arguments.choice !== "off";

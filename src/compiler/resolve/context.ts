@@ -1,5 +1,7 @@
 /** Shared by all steps that turn one cluster into a deployment. */
+
 import { describeForm } from "../../../grammar/entry.ts";
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { createReport, type Report, writeFix } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
@@ -127,7 +129,7 @@ function registriesOf({ body }: BoundCluster, record: Origins): Deployment["regi
 export function requireSetting(
   { report }: DeployContext,
   { settings, entry, words, name: statement }: Bound,
-  setting: string,
+  setting: Keyword,
   name = statement,
 ): void {
   const known = entry.settings ?? {};

@@ -1,5 +1,6 @@
 /** Selects the metadata store, object store and message queue: as written, or the default of the Milvus version. */
 
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { nearestFix, safeFix, unsafeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
@@ -150,7 +151,7 @@ export function readExternal(
     context.record.written(["externals", name, key], words);
   const isHttps = product.kind === "objects" && first.port === 443;
   const impliesTls = isHttps || first.scheme?.endsWith("+ssl") === true;
-  const setting = (wanted: string) => bound.settings.get(wanted);
+  const setting = (wanted: Keyword) => bound.settings.get(wanted);
   const [tls, sasl] = [setting("tls"), setting("sasl")];
   if (sasl !== undefined) requireSetting(context, bound, "credentials", "sasl");
   // The files for etcd may also be mounted by the user, and named in `config`.

@@ -1,5 +1,6 @@
 /** Applies written settings to a planned component and records their origin. */
 
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { type Body, type Bound, numberOf, textArgument, wordOf } from "../bind/bound.ts";
 import type { PlannedComponent } from "../catalog/catalog.ts";
 import { withoutTunedFlags } from "../catalog/components/etcd.ts";
@@ -26,10 +27,10 @@ export function overlay(
     context.record.written(["components", name, value], written?.words);
     return written;
   };
-  const own = (setting: string) => settings?.get(setting);
+  const own = (setting: Keyword) => settings?.get(setting);
   const health = [own("healthcheck"), isMilvus(planned) ? body.get("healthcheck") : undefined];
   record("health", health[0] ?? health[1]);
-  const seconds = (setting: string) => numberIn(health, setting, "time");
+  const seconds = (setting: Keyword) => numberIn(health, setting, "time");
   const retries = numberIn(health, "retries", "count");
   const logging = [own("logging"), body.get("logging")];
   record("logging", logging[0] ?? logging[1]);
@@ -96,7 +97,7 @@ export function overlay(
 /** Reads a numeric setting from the first of `blocks` that has it. */
 function numberIn(
   blocks: readonly (Bound | undefined)[],
-  setting: string,
+  setting: Keyword,
   argument: string,
 ): number | undefined {
   const numbers = blocks.map((block) => numberOf(block?.settings.get(setting), argument));

@@ -73,7 +73,7 @@ export function credentialsIn(
   reportUnusedLogin(context, setting, product.name);
   const isGiven = hasWord(setting, "given");
   if (!hasWord(setting, "secret") && !isGiven) {
-    const [user, password] = ["access-key", "secret-key"].map((name) => {
+    const [user, password] = (["access-key", "secret-key"] as const).map((name) => {
       requireSetting(context, setting, name);
       return settings.get(name);
     });
@@ -200,7 +200,7 @@ export function serverNameOf(context: DeployContext): string | undefined {
 
 /** Tools inside the cluster verify a name that a public certificate does not have. Headers print this reminder. */
 function requiredName(context: DeployContext): string {
-  const tools = ["backup", "attu"].filter((tool) => {
+  const tools = (["backup", "attu"] as const).filter((tool) => {
     const bound = enabled(context.cluster.body, tool);
     // A backup to a folder does not connect to Milvus.
     return bound !== undefined && !bound.settings.get("to")?.args.has("folder");

@@ -1,5 +1,6 @@
 /** Sizes of roles and dependencies: written, derived from `workload`, or defaults. */
 
+import type { Keyword } from "../../../grammar/vocabulary.ts";
 import { nearestFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import {
@@ -44,7 +45,7 @@ export function planWorkload(context: DeployContext, config: KeyValues): SizedWo
   const bound = context.cluster.body.get("workload");
   if (bound === undefined) return undefined;
   context.record.written(["workload"], bound.words);
-  const [vectors, dimensions] = ["vectors", "dim"].map((setting) => {
+  const [vectors, dimensions] = (["vectors", "dim"] as const).map((setting) => {
     requireSetting(context, bound, setting);
     return numberOf(bound.settings.get(setting), "count");
   });
@@ -152,9 +153,9 @@ export function mergeSizes(
   sized: Sized | undefined,
   defaults: DefaultSizes,
 ): Sizes {
-  const setting = (name: string) => settings?.get(name);
+  const setting = (name: Keyword) => settings?.get(name);
   const choose = <T>(
-    name: string,
+    name: Keyword,
     value: ComponentValue,
     written: T,
     derived: T | undefined,

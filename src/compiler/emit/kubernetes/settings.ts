@@ -1,5 +1,7 @@
 /** Reads the settings that all Kubernetes targets have in common from the IR. */
+import type { Spelt } from "../../../../grammar/entry.ts";
 import { podSettings } from "../../../../grammar/pod-fields.ts";
+import type { TargetKeyword } from "../../../../grammar/vocabulary.ts";
 import { once } from "../../../base/text/once.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
@@ -104,11 +106,13 @@ export interface KubernetesSettings {
   /** Names of the Secrets that hold registry credentials. */
   readonly pullSecrets: readonly string[];
   /** The value of a setting with one argument, such as `namespace` or `release`. */
-  readonly lastArgumentOf: (setting: string) => string | undefined;
+  readonly lastArgumentOf: (setting: TargetKeyword) => string | undefined;
   /** The fixed word of a setting, such as `off`. */
-  readonly choiceOf: (setting: string) => string | undefined;
+  readonly choiceOf: <Name extends string>(
+    setting: Spelt<Name, TargetKeyword>,
+  ) => string | undefined;
   /** Where a setting without a key is written: in the target's own block, or in `target k8s`. */
-  readonly pathOf: (setting: string) => IrPath;
+  readonly pathOf: (setting: TargetKeyword) => IrPath;
 }
 
 /**
@@ -118,11 +122,12 @@ export interface KubernetesSettings {
 export function readSettings(deployment: Deployment, target: string): KubernetesSettings {
   const names = [...new Set(["k8s", target])];
   const settings = names.flatMap((name) => deployment.targets[name] ?? []);
-  const last = (wanted: string) => settings.findLast(({ name }) => name === wanted);
+  const last = <Name extends string>(wanted: Spelt<Name, TargetKeyword>) =>
+    settings.findLast(({ name }) => name === wanted);
   const { choice, port } = last("service")?.arguments ?? {};
-  const all = (wanted: string) => settings.filter(({ name }) => name === wanted);
+  const all = (wanted: TargetKeyword) => settings.filter(({ name }) => name === wanted);
   const choiceOf = (setting: string) => last(setting)?.arguments.choice as string | undefined;
-  const pathOf = (setting: string): IrPath => {
+  const pathOf = (setting: TargetKeyword): IrPath => {
     const isOwn = deployment.targets[target]?.some(({ name }) => name === setting);
     return ["targets", isOwn ? target : "k8s", setting];
   };
@@ -187,7 +192,7 @@ export function storageClassOf(
 function readClients(setting: TargetSetting | undefined): Clients | undefined {
   if (setting === undefined || setting.arguments.choice === "all") return undefined;
 
-  const inner = (wanted: string) => setting.settings.filter(({ name }) => name === wanted);
+  const inner = (wanted: TargetKeyword) => setting.settings.filter(({ name }) => name === wanted);
   const labels = inner("pod-label").map(pairOf);
   return {
     namespaces: [...new Set([setting.arguments.namespaces ?? []].flat().map(String))],
@@ -247,14 +252,15 @@ function lastArgumentOf(setting: TargetSetting | undefined): string | undefined 
 function readIngress(setting: TargetSetting | undefined): IngressSettings | undefined {
   const host = lastArgumentOf(setting);
   if (setting === undefined || host === undefined) return undefined;
-  const inner = (wanted: string) =>
+  const inner = (wanted: TargetKeyword) =>
     lastArgumentOf(setting.settings.findLast(({ name }) => name === wanted));
   return { host, class: inner("class"), tls: inner("tls"), rest: inner("rest") };
 }
 
 function readGateway(setting: TargetSetting | undefined): GatewaySettings | undefined {
   const host = lastArgumentOf(setting);
-  const inner = (wanted: string) => setting?.settings.findLast(({ name }) => name === wanted);
+  const inner = (wanted: TargetKeyword) =>
+    setting?.settings.findLast(({ name }) => name === wanted);
   const { gateway, namespace } = inner("parent")?.arguments ?? {};
   if (host === undefined || gateway === undefined) return undefined;
   const parent = {
@@ -272,7 +278,8 @@ function readPlacement(
 ): readonly Placement[] {
   const { name, settings } = setting;
   if (name !== "place") return [];
-  const inner = (wanted: string) => settings.filter((one) => one.name === wanted);
+  const inner = <Name extends string>(wanted: Spelt<Name, TargetKeyword>) =>
+    settings.filter((one) => one.name === wanted);
   const components = componentsOf(setting) ?? [];
   return [
     {
