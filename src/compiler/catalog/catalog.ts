@@ -274,6 +274,8 @@ export interface Product {
   readonly passwordLimit?: string;
   /** Only for object stores that milvusc can deploy. */
   readonly server?: ServerFacts;
+  /** The product whose disk format, commands, variables and tools this one has. Ask `familyOf`. */
+  readonly forkOf?: string;
   /** Undefined if `external` does not accept the product. */
   readonly external?: ExternalUse;
   /** True for cloud services, which milvusc cannot deploy. */

@@ -10,7 +10,8 @@ export function originOf(image: string): Origin | undefined {
     // Milvus 0.x and 1.x are another program, which starts by itself.
     return /^(?:[01]\.|[cg]pu-)/.test(releaseOf(image)) ? undefined : "milvus";
   if (/(?:^|\/)(?:coreos|etcd-development)\/etcd$/.test(name)) return "etcd";
-  if (/(?:^|\/)(?:minio|milvusdb)\/minio$/.test(name)) return "minio";
+  // Silo's image has the same base, entry point and tools (pgsty/silo Dockerfile.goreleaser).
+  if (/(?:^|\/)(?:(?:minio|milvusdb)\/minio|pgsty\/silo)$/.test(name)) return "minio";
   return /(?:^|\/)(?:bitnami(?:legacy)?\/[\w-]+|milvusdb\/etcd)$/.test(name)
     ? "bitnami"
     : undefined;
@@ -46,7 +47,7 @@ export function hasCurlEverywhere(release: string): boolean {
 /** Whether an image certainly has MinIO's client `mc`. The releases without curl use it for their health check. */
 export function hasMinioClient(image: string): boolean {
   return (
-    /(?:^|\/)minio(?:[:@]|$)/.test(image) &&
+    /(?:^|\/)(?:minio|silo)(?:[:@]|$)/.test(image) &&
     isReleaseAtLeast(releaseOf(image), minioWithoutCurl.from)
   );
 }

@@ -71,6 +71,20 @@ export function productOf(name: string): Product | undefined {
   return productByName.get(name);
 }
 
+/** Returns the product that this one is a fork of, or else its own name. One family has the same disks and tools. */
+export function familyOf<Name extends string | undefined>(product: Name): Name | string {
+  return (product && productOf(product)?.forkOf) ?? product;
+}
+
+export function isSameFamily(one: string | undefined, other: string | undefined): boolean {
+  return familyOf(one) === familyOf(other);
+}
+
+/** Whether a store has MinIO's disks, commands, variables and client. Ask this, and do not compare its name. */
+export function isLikeMinio(product: string | undefined): boolean {
+  return familyOf(product) === minio.name;
+}
+
 /** The environment variables with the user or the password of an object store's server, the newer names first. */
 export function credentialVariables(product: string | undefined): readonly (readonly string[])[] {
   return Object.values(productOf(product ?? "")?.server?.login ?? {});

@@ -1,6 +1,7 @@
 /** The ports on which the processes of a view listen, and the ports under which others reach them. */
 import { normalizeKey } from "../catalog/configuration.ts";
 import { clientPort, metricsPort } from "../catalog/milvus/roles.ts";
+import { familyOf } from "../catalog/products.ts";
 import { objectPort } from "../catalog/stores/object-stores.ts";
 import { etcdOption, flagOf } from "../read/cluster/commands.ts";
 import { variable } from "../read/cluster/disks.ts";
@@ -38,7 +39,7 @@ export function listeningOf(
 }
 
 function portsOf(view: View, workload: Workload): Listening | undefined {
-  switch (workload.product) {
+  switch (familyOf(workload.product)) {
     case "milvus":
       return milvusPorts(view, workload);
     case "etcd":
@@ -50,8 +51,7 @@ function portsOf(view: View, workload: Workload): Listening | undefined {
           ...portsIn(etcdOption(workload, "listen-metrics-urls")),
         ],
       };
-    case "minio":
-    case "silo": {
+    case "minio": {
       const web =
         flagOf(workload, "console-address") ?? variable(workload, "MINIO_CONSOLE_ADDRESS");
       return { client: [s3PortOf(workload) ?? objectPort], other: portsIn(web, objectPort + 1) };

@@ -2,7 +2,7 @@
  * Chooses how to move a store's data if its files cannot be copied as they are. That is the case if the store gets
  * another number of replicas, or is replaced by another product, such as MinIO by SeaweedFS.
  */
-import { productOf } from "../../compiler/catalog/products.ts";
+import { isLikeMinio, productOf } from "../../compiler/catalog/products.ts";
 import type { StoreChange } from "../../review/changes/pair.ts";
 import { changedNames } from "../../review/changes/stores.ts";
 
@@ -14,7 +14,7 @@ export function contentCopyFor({ before, after }: StoreChange): ContentCopy | un
   const [from, to] = [before.product, after.product];
   if (changedNames(before, after).length > 0) return undefined;
   if (from === "etcd" && to === "etcd") return "snapshot";
-  if (from === "minio" && to === "minio") return "mirror";
+  if (isLikeMinio(from) && isLikeMinio(to)) return "mirror";
   const products = [from, to];
   const areServers = products.every((name) => productOf(name)?.server !== undefined);
   return areServers && from !== to && products.includes("seaweedfs") ? "mirror" : undefined;

@@ -5,6 +5,7 @@
  * cannot hide a later loss.
  */
 
+import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { commentLine } from "../../compiler/emit/yaml.ts";
 import type { Allowance, Deployment } from "../../compiler/model/schema.ts";
 import { allowsOf, isFor } from "../../compiler/read/allow.ts";
@@ -104,7 +105,7 @@ export function componentsHoldingData(
 ): Deployment["components"] {
   const isInside = dependencies.some((one) => one.product === store && one.placement === "inside");
   return components.filter(
-    ({ group, role }) => group === store || (isInside && role === "standalone"),
+    ({ group, role }) => isSameFamily(group, store) || (isInside && role === "standalone"),
   );
 }
 

@@ -7,7 +7,7 @@
  */
 import { podSettings } from "../../../grammar/pod-fields.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
-import { productOf } from "../../compiler/catalog/products.ts";
+import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
 import { changedPaths, fieldsOf, isSame } from "../../compiler/read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
@@ -45,7 +45,7 @@ function withGroupsAsComponents(view: View, later?: View): View {
     byResourceGroup(whole).map((one) => {
       const name = one === whole ? one.name : `${one.name} ${one.groups?.[0]?.name}`;
       const same = later?.workloads.find((other) => other.name === name)?.component;
-      const isSameRole = same !== undefined && withoutGroup(same) === one.component;
+      const isSameRole = same !== undefined && isSameFamily(withoutGroup(same), one.component);
       const component = isSameRole ? same : nameInProgram(one);
       return component === one.component && one === whole ? one : { ...one, name, component };
     }),

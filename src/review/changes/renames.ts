@@ -1,4 +1,6 @@
 /** Finds the Compose services that keep their component, and get another name. */
+
+import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 
@@ -19,6 +21,8 @@ export function findRenames(before: View, after: View): readonly Rename[] {
 
 /** Returns the service of a component, unless it has several. */
 function findOnly({ workloads }: View, component: string): Workload | undefined {
-  const [first, second] = workloads.filter((workload) => nameInProgram(workload) === component);
+  const [first, second] = workloads.filter((workload) =>
+    isSameFamily(nameInProgram(workload), component),
+  );
   return second === undefined ? first : undefined;
 }

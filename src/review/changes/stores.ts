@@ -3,6 +3,8 @@
  * holds Milvus' metadata, objects or message queue. Its "members" are its replicas, and its "names" say where the data
  * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
  */
+
+import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
 import { parseQuantity } from "../../compiler/model/quantity.ts";
 import { withRegistry } from "../../compiler/model/registry.ts";
@@ -41,10 +43,21 @@ export function isSameStore(before: Store, after: Store, old: View, now: View): 
   if (before.placement !== after.placement || changedNames(before, after).length > 0) return false;
   // The product of an external object store does not count, because one server can be addressed as `s3` or `gcs`.
   const ignoresProduct = before.placement === "external" && before.kind === "objects";
-  if (before.product !== after.product && !ignoresProduct) return false;
+  if (before.product !== after.product && !ignoresProduct && !isForkInPlace(before, after))
+    return false;
   if (before.placement === "external") return sharesAddress(before, after, old, now);
   // With another number of members, a store starts empty or refuses to start.
   return before.members === after.members && isDiskOff(before) === isDiskOff(after);
+}
+
+/** Whether a fork takes over the services or the disks of a store, as Silo can with those of MinIO. */
+function isForkInPlace(before: Store, after: Store): boolean {
+  const keepsDisk = (disk: Disk): boolean =>
+    disk.kind !== "none" && after.disks.some((other) => isSameDisk(disk, other));
+  return (
+    isSameFamily(before.product, after.product) &&
+    (before.workloads.join() === after.workloads.join() || before.disks.every(keepsDisk))
+  );
 }
 
 function isInstalled({ workloads }: View, store: Store): boolean {

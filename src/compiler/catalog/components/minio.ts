@@ -102,7 +102,6 @@ export const minio: Product = objectServer({
   members: { least: 1, most: 32 },
   ...likeMinio,
   server: minioServer,
-  otherImages: ["silo"],
   sizeFor: (footprint, mode) => {
     const { rawBytes, loadingBytes } = footprint;
     const memory = mode === "standalone" && !isAtLeastMillions(footprint, 1) ? 4 : 8;

@@ -12,5 +12,5 @@ export const silo: Product = objectServer({
   ...likeMinio,
   server: minioServer,
   process: (context, count) => minioProcess("silo", context, count, checkWithCurl),
-  otherImages: ["minio"],
+  forkOf: "minio",
 });

@@ -2,7 +2,7 @@
 
 import { once } from "../../../base/text/once.ts";
 import { variableOfFlag } from "../../catalog/options.ts";
-import { productNames, roleNames } from "../../catalog/products.ts";
+import { isSameFamily, productNames, roleNames } from "../../catalog/products.ts";
 import { currentText, known, type Value } from "../value.ts";
 import type { Workload } from "../view.ts";
 
@@ -115,10 +115,11 @@ export function weedCommandOf(command: readonly Value[]): string | undefined {
   return weedCommand.exec(command.map(currentText).join(" ").replaceAll("\\\n", " "))?.[1];
 }
 
-/** `name` is the service or object. It decides only if image and command do not. */
+/** `name` is the service or object. It decides what image and command leave open, unless `service-name` gave it. */
 export function identify(
   name: string,
   { image, command, isTask }: Pick<Workload, "image" | "command" | "isTask">,
+  isRenamed = false,
 ): Pick<Workload, "product" | "component"> {
   const own = name.replace(/-\d+$/, "");
   const role = roleOf(command);
@@ -127,8 +128,9 @@ export function identify(
   const byProgram = productNamed(program);
   const byImage = productNamed(currentText(image));
   const byName = productNames.includes(own) ? own : undefined;
-  // Silo has the commands of MinIO.
-  const product = byImage ?? (byName === "silo" ? byName : (byProgram ?? byName));
+  const running = byImage ?? byProgram ?? byName;
+  // `storage minio` may have Silo's image, and `storage silo` has MinIO's command.
+  const product = isSameFamily(byName, running) && !isRenamed ? byName : running;
   const isServer = byProgram !== undefined && /^(?:-|server$|standalone$)/.test(process);
   if (product === undefined || (isTask && !isServer)) return { component: own };
   if (product === "seaweedfs" && weedCommandOf(command) === undefined && !isScriptFile(command))

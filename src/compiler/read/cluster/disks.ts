@@ -1,5 +1,6 @@
 /** Where the server of a store keeps its data: the folders that it is told to use, and what is mounted there. */
 import { bitnamiMinioFolder } from "../../catalog/image-traits.ts";
+import { familyOf } from "../../catalog/products.ts";
 import { isWithin, mountOf, normalPath } from "../paths.ts";
 import { currentText, known, resolvedOf, unknown, type Value } from "../value.ts";
 import type { Disk, Mount, Workload } from "../view.ts";
@@ -52,11 +53,10 @@ export function mountedFolders({ mounts }: Workload): readonly Value[] {
 }
 
 export function dataFolders(workload: Workload): readonly Value[] {
-  switch (workload.component) {
+  switch (familyOf(workload.component)) {
     case "etcd":
       return etcdFolders(workload);
     case "minio":
-    case "silo":
     case "rustfs":
       return drives(workload);
     case "seaweedfs":

@@ -36,7 +36,7 @@ export function lackKustomize(files: readonly YamlFile[], load: Load | undefined
 /** The entries of `images` that may be meant for Milvus or a store. A new tag of an application changes neither. */
 function withoutApplications(images: YamlNode): YamlNode {
   const isServer = (item: YamlNode) =>
-    /milvus|etcd|minio|pulsar|kafka/i.test(JSON.stringify(item.value));
+    /milvus|etcd|minio|silo|pulsar|kafka/i.test(JSON.stringify(item.value));
   return images.items ? listNode(images.items.filter(isServer), images.at, images.keyAt) : images;
 }
 

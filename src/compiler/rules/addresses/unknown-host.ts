@@ -1,4 +1,4 @@
-import { productOf } from "../../catalog/products.ts";
+import { familyOf, isSameFamily, productOf } from "../../catalog/products.ts";
 import { isOwnHost } from "../../model/hosts.ts";
 import { splitAddresses } from "../../read/cluster/dialled.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
@@ -47,7 +47,7 @@ export const unknownHost = defineFileRule({
         /^[\w-]+$/.test(host) || (host !== "" && /\.svc\b/.test(currentText(address)));
       const near = view.neighbours.find(
         ({ product = "" }) =>
-          product === store.product ||
+          isSameFamily(product, store.product) ||
           (store.kind === "objects" && productOf(product)?.kind === "objects"),
       );
       const help = near && `Did you mean \`${near.hosts[0]}\`?`;
@@ -154,7 +154,7 @@ function checkMembers(
   const members = view.workloads.filter(({ name }) => store.workloads.includes(name));
   const [address, [first]] = [writtenAddress(view, store), members];
   const idle = view.neighbours.find(
-    ({ product }) => product === (store.kind === "objects" ? "minio" : store.product),
+    ({ product }) => familyOf(product) === (store.kind === "objects" ? "minio" : store.product),
   );
   const isOnHost = role?.networks[0]?.key === "host" && view.target === "compose";
   if (

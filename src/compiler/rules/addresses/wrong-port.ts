@@ -1,6 +1,7 @@
 import { textOfSpan } from "../../../base/text/source.ts";
 import { originOf } from "../../catalog/image-traits.ts";
 import { roles } from "../../catalog/milvus/roles.ts";
+import { isLikeMinio } from "../../catalog/products.ts";
 import { flagOf } from "../../read/cluster/commands.ts";
 import { lacksS3 } from "../../read/cluster/seaweedfs.ts";
 import { hostOf } from "../../read/cluster/stores.ts";
@@ -111,7 +112,7 @@ export const wrongPort = defineFileRule({
       const dead = entries.filter(({ target }) => isDead(context, server, target));
       if (
         entries.some(({ target }) => client.includes(target)) ||
-        (!podOf(server) && server.product === "minio" && dead.length > 0)
+        (!podOf(server) && isLikeMinio(server.product) && dead.length > 0)
       ) {
         for (const { target: port, at } of dead)
           report("dead", {
@@ -192,7 +193,7 @@ function helpForEntry({ ports }: Workload, target: number, right: number): strin
 }
 
 function helpForDead({ product }: Workload, port: number): string {
-  if (product === "minio")
+  if (isLikeMinio(product))
     return `For the web UI, start MinIO with \`--console-address :${port}\`.`;
   return port === 19121
     ? "Remove it: that was a port of Milvus 1."

@@ -6,6 +6,7 @@ import {
   originOf,
 } from "../../catalog/image-traits.ts";
 import { releaseOf } from "../../catalog/images.ts";
+import { familyOf, isLikeMinio } from "../../catalog/products.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { variable } from "../../read/cluster/disks.ts";
 import { get, textAt } from "../../read/node.ts";
@@ -124,13 +125,13 @@ function isCheckDisabled({ hasHealthCheck, node }: Workload): boolean {
 /** A health check or probe that the server's image can run, as YAML in backticks. */
 function workingCheckFor(server: Workload): string | undefined {
   const { product = "", image } = server;
-  if (podOf(server)) return probes[product];
+  if (podOf(server)) return probes[familyOf(product)];
 
   const lacksClient =
     originOf(currentText(image)) === "minio" && !hasMinioClient(currentText(image));
   return lacksClient
     ? "`test: [CMD, curl, -f, http://localhost:9000/minio/health/live]`"
-    : checks[product];
+    : checks[familyOf(product)];
 }
 
 function mayLackCurl({ image, node }: Workload): boolean {
@@ -160,7 +161,7 @@ function serves(
   path: string,
   isClientPort: boolean,
 ): boolean {
-  if (product === "minio")
+  if (isLikeMinio(product))
     return !isClientPort || /^\/minio\/(?:health\/(?:live|ready|cluster)|\w+\/metrics)/.test(path);
   if (product === "etcd")
     return /^\/(?:livez|readyz)/.test(path)

@@ -226,7 +226,7 @@ export function minioFault({ unread }: LintContext, server: Workload): Fault | u
     !unread.some(({ workload }) => workload === server.name) &&
     ![...variables.keys()].some((name) => /^MINIO_(?:CONFIG|\w+_FILE$)/.test(name));
   const hasFolder = words.some(
-    (word) => /^[/.$]|^https?:|^\w+$/.test(word) && !/^(?:minio|server)$/.test(word),
+    (word) => /^[/.$]|^https?:|^\w+$/.test(word) && !/^(?:minio|silo|server)$/.test(word),
   );
   if (hasAll && !hasFolder && !variables.has("MINIO_VOLUMES"))
     return { because: "it names no folder for the data", help: "Write `minio server /data`." };

@@ -32,7 +32,7 @@ export const invalidCommand = defineFileRule({
       const words = programOf(command).words === command ? command.map(currentText) : [];
       const index = words.findIndex((word) => /^(?:&&?|\|\|?|[12&]?>.*|\S*;)$/.test(word));
       if (index > 0 && originOf(currentText(server.image))) {
-        const starts = /(?:^|\/)(?:milvus|etcd|minio|server)$/.test(words[0] ?? "");
+        const starts = /(?:^|\/)(?:milvus|etcd|minio|silo|server)$/.test(words[0] ?? "");
         context.report("cut", {
           at: command[index]?.at ?? server.at,
           component,
@@ -71,7 +71,7 @@ function faultOf(context: LintContext, server: Workload): Fault | undefined {
     const fault = program === "etcd" ? etcdFault(context, server) : undefined;
     return fault && { ...fault, isLikely: true };
   }
-  if (/^(?:milvus|etcd|minio|server) /.test(first))
+  if (/^(?:milvus|etcd|minio|silo|server) /.test(first))
     return {
       because: "it is one word with spaces",
       help: "Write each word as an item of the list.",

@@ -1,6 +1,7 @@
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
+import { isLikeMinio } from "../../catalog/products.ts";
 import type { IrPath } from "../../model/origins.ts";
 import { isLoopback } from "../../model/queries.ts";
 import type { Connection, Deployment } from "../../model/schema.ts";
@@ -97,7 +98,7 @@ export const blockedConnection = defineRule({
             help: "Remove `network_mode`, or connect to a port of the host.",
           });
         if (sharesLoopback(role)) continue;
-        const bound = server.product === "minio" ? flagOf(server, "address") : undefined;
+        const bound = isLikeMinio(server.product) ? flagOf(server, "address") : undefined;
         if (bound?.at && /^(?:localhost|127\.0\.0\.1):/.test(bound.text))
           report("deaf", {
             at: bound.at,

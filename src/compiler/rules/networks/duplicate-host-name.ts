@@ -1,3 +1,4 @@
+import { isLikeMinio } from "../../catalog/products.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import {
   compareDockerHosts,
@@ -114,7 +115,7 @@ function isSingleStore(server: Workload): boolean {
     hasPlainCommand &&
     !get(node, "env_file") &&
     command.every((word) => resolvedOf(word) !== undefined);
-  return (product === "minio" || product === "etcd") && isKnown && !namesPeers(server);
+  return (isLikeMinio(product) || product === "etcd") && isKnown && !namesPeers(server);
 }
 
 /** The emitted balancer has the names of a component on purpose, on networks that the component cannot join. */

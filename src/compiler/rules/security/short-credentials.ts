@@ -1,4 +1,5 @@
 import { minioLogins } from "../../catalog/options.ts";
+import { isLikeMinio } from "../../catalog/products.ts";
 import { variable } from "../../read/cluster/disks.ts";
 import { literalOf, loginIn } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -58,7 +59,7 @@ export const shortCredentials = defineRule({
     },
     // The program has only a reference to a Secret or to a variable of .env.
     check({ servers, report }) {
-      for (const server of servers.filter(({ product }) => product === "minio"))
+      for (const server of servers.filter(({ product }) => isLikeMinio(product)))
         for (const [index, what] of (["user", "password"] as const).entries()) {
           const value = variable(server, ...minioLogins.map((pair) => pair[index] ?? ""));
           const length = value?.kind === "symbolic" ? value.resolved?.length : undefined;

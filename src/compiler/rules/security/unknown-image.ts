@@ -1,5 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { productOf } from "../../catalog/products.ts";
+import { isSameFamily, productOf } from "../../catalog/products.ts";
 import { isTooOldSeaweed } from "../../catalog/stores/store-releases.ts";
 import { remove } from "../fixes.ts";
 import { imageName } from "../queries.ts";
@@ -23,7 +23,8 @@ export const unknownImage = defineRule({
   check({ deployment, report }) {
     for (const { name, product, image } of deployment.components) {
       const { otherImages = [] } = productOf(product) ?? {};
-      const isKnown = [product, ...otherImages].includes(imageName(image));
+      const isKnown =
+        isSameFamily(product, imageName(image)) || otherImages.includes(imageName(image));
       if (product === "milvus" || (isKnown && !isTooOldSeaweed(product, image))) continue;
       report("other", {
         at: ["components", name, "image"],

@@ -3,6 +3,7 @@
  * files, it gets their spelling, so that only real differences remain.
  */
 import { checksumLabel, configName, variableName } from "../../../../targets/compose/names.ts";
+import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { expandRanges } from "../../../compiler/read/cluster/commands.ts";
 import { type Fields, fieldsOf, isSame, listOf, without } from "../../../compiler/read/fields.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
@@ -65,15 +66,15 @@ function hasLostContainer(
   view: View,
   containers: readonly EngineContainer[],
 ): boolean {
-  const siblings = containers.filter(
-    (container) => identityOf(container).product === service.product,
+  const siblings = containers.filter((container) =>
+    isSameFamily(identityOf(container).product, service.product),
   );
   const hasMilvus = containers.some((container) => identityOf(container).role === "milvus");
   if (service.product === "milvus") return !hasMilvus;
   if (!view.stores.some(({ workloads }) => workloads.includes(service.name))) return false;
   const isRenamed = siblings.some(
     (container) =>
-      identityOf(container).component === service.component &&
+      isSameFamily(identityOf(container).component, service.component) &&
       !view.workloads.some(({ name }) => name === container.service),
   );
   if (isRenamed) return false;

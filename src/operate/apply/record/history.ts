@@ -1,6 +1,7 @@
 /** Answers "what has run on this data?" from the workloads, the real disks, the record and earlier output. */
 
 import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
@@ -169,7 +170,7 @@ function withWorkloads(
     const now = findStore(installed, old) ?? old;
     const isScaledDown = now.placement === "deployed" && now.members === 0;
     const isWhole = !isScaledDown && now.workloads.every((name) => present.includes(name));
-    if (now.product !== old.product) return hasMilvus && isWhole ? now : old;
+    if (!isSameFamily(now.product, old.product)) return hasMilvus && isWhole ? now : old;
 
     const { members, workloads, identity, disks } =
       isWhole && (hasMilvus || now.placement === "deployed") ? now : old;

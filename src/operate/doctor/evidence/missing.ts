@@ -1,6 +1,7 @@
 /** Finds data that a store should have, and has not. Milvus deletes the objects that its metadata does not name. */
 
 import { once } from "../../../base/text/once.ts";
+import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { checksData } from "../../../review/changes/pair.ts";
@@ -141,7 +142,7 @@ export function comparisonGaps(system: System): readonly Gap[] {
   if (etcd.length === 0 || !isRunning || isExplained || contentsOf(system) !== undefined) return [];
 
   const objects = storeOf(system.running ?? system.file, "objects");
-  const isMinio = objects?.product === "minio" && objects.placement === "deployed";
+  const isMinio = isLikeMinio(objects?.product) && objects?.placement === "deployed";
   const obstacle = isMinio
     ? "it could not read both"
     : "it can compare etcd only with a MinIO of the cluster";

@@ -1,6 +1,7 @@
 /** Finds new settings and images with which a store, such as etcd or MinIO, cannot use the data on its own disks. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
 import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
@@ -82,7 +83,7 @@ function findHarmfulSettings(
     return old && workloads.includes(now.name) ? [[old, now] as const] : [];
   });
   return storeSettings
-    .filter((setting) => setting.product === product)
+    .filter((setting) => isSameFamily(setting.product, product))
     .flatMap(({ names, harms, why }) =>
       names.flatMap((name) =>
         pairs.flatMap(([oldWorkload, workload]): readonly FoundChange[] => {
@@ -134,10 +135,10 @@ function imageNameOf({ image }: Workload): string {
   return (currentText(image).split("@")[0] ?? "").replace(/^.*\/|:.*$/g, "");
 }
 
-/** Whether the image's name contains the product's, as a mirror's does. Silo is a fork that reads MinIO's disks. */
+/** Whether the image's name contains the product's, as a mirror's does, or is that of a fork. */
 function runsProduct(workload: Workload, product: string): boolean {
   const name = imageNameOf(workload);
-  return name.includes(product) || (product === "minio" && name === "silo");
+  return name.includes(product) || isSameFamily(name, product);
 }
 
 /** This kind compares images, because a chart keeps calling its store MinIO or etcd whatever image it runs. */

@@ -5,6 +5,7 @@
  */
 
 import { groupBy } from "../../../base/text/lists.ts";
+import { isSameFamily } from "../../../compiler/catalog/products.ts";
 import type { IrPath, Resolved } from "../../../compiler/model/origins.ts";
 import { formatBytes, formatCpu } from "../../../compiler/model/quantity.ts";
 import { totalBytes } from "../../../compiler/model/queries.ts";
@@ -62,7 +63,7 @@ function versionPins(subject: MigratedCluster): readonly Pin[] {
 /** The stores that the old files and the program both deploy. */
 function deployedStores({ old, deployment }: MigratedCluster) {
   return deployment.dependencies.flatMap((dependency) => {
-    const store = old.stores.find(({ product }) => product === dependency.product);
+    const store = old.stores.find(({ product }) => isSameFamily(product, dependency.product));
     const isDeployed = store?.placement === "deployed" && dependency.placement === "deployed";
     return isDeployed ? { store, dependency } : [];
   });

@@ -1,5 +1,6 @@
 /** Compose deployments that would keep their data under a program, but would not run with it. */
 
+import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import { defaultNames } from "../../../compiler/model/service-names.ts";
@@ -53,7 +54,7 @@ function hiddenServers(view: View, store: Store, { scripts }: Given): Obstacle[]
   return serversOf(view, store)
     .filter(
       ({ name, product, command }) =>
-        (scripts?.has(name) || product === "minio") && command.length === 0,
+        (scripts?.has(name) || isLikeMinio(product)) && command.length === 0,
     )
     .filter(
       ({ variables }) =>

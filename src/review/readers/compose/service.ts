@@ -1,6 +1,7 @@
 /** Reads one Compose service. */
 
 import { parseDuration } from "../../../compiler/model/quantity.ts";
+import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { readVariables, splitAtColons } from "../../../compiler/project/variables.ts";
 import { identify, splitWords, withoutScript } from "../../../compiler/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../compiler/read/cluster/data-check.ts";
@@ -50,9 +51,14 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const mayEnd =
     name.startsWith("data-check") ||
     (textAt(node, "restart") === "no" && !get(node, "healthcheck"));
+  const isRenamed = textAt(node, "labels", serviceLabel) === name;
   const identity = project.given.external?.includes(name)
     ? { component: name }
-    : identify(name, { image: image ?? builtImage(name, node), command, isTask: mayEnd });
+    : identify(
+        name,
+        { image: image ?? builtImage(name, node), command, isTask: mayEnd },
+        isRenamed,
+      );
   const replicas = value("scale") ?? value("deploy", "replicas");
   const networks = networksOf(node, project);
   const mounts = mountsOf(node, project);

@@ -1,6 +1,7 @@
 /** Reads just enough of etcd and of the object store to tell whether one has lost its data, or is an older copy. */
 
 import { compareText, groupBy, uniqueBy } from "../../../../base/text/lists.ts";
+import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import {
   type Store,
@@ -198,13 +199,13 @@ async function listCollections(
   view: View | undefined,
 ): Promise<Objects | undefined> {
   const store = storeOf(view, "objects");
-  if (store?.product !== "minio" || !isCertain(store)) return undefined;
+  if (!store || !isLikeMinio(store.product) || !isCertain(store)) return undefined;
   const [bucket = "", prefix = ""] = [store.names.bucket, store.names.prefix].map(currentText);
 
   const places = store.disks.flatMap((disk) =>
     inside.running
       .filter((one) =>
-        one.pod ? identityOf(one).product === "minio" : one.service === disk.workload,
+        one.pod ? isLikeMinio(identityOf(one).product) : one.service === disk.workload,
       )
       .map((server) => ({ server, path: disk.path })),
   );

@@ -1,5 +1,6 @@
 import { counted } from "../../../../base/text/lists.ts";
 import type { Span } from "../../../../base/text/source.ts";
+import { familyOf, isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence/evidence.ts";
@@ -40,11 +41,11 @@ function disksOf({ members, machine, file, files }: System): readonly Disk[] {
 function isFull(disk: Disk): boolean {
   const { free, size } = disk.space;
   if (free < 16 * mebibyte || lacksInodes(disk)) return true;
-  return ["minio", "seaweedfs"].includes(disk.member?.product ?? "") && free < size / 100;
+  return ["minio", "seaweedfs"].includes(familyOf(disk.member?.product ?? "")) && free < size / 100;
 }
 
 function lacksInodes({ space: { freeInodes = Infinity }, member }: Disk): boolean {
-  return freeInodes < (member?.product === "minio" ? 1000 : 10);
+  return freeInodes < (isLikeMinio(member?.product) ? 1000 : 10);
 }
 
 function spaceText(disk: Disk): string {

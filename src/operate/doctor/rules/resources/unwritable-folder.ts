@@ -1,6 +1,7 @@
 import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
+import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { lineName, lineNamed } from "../../../../compiler/catalog/version.ts";
 import { textAt } from "../../../../compiler/read/node.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
@@ -107,7 +108,7 @@ export const unwritableFolder = defineSystemRule({
     }
     const denials = denialsOfDisk(system);
     const own = denialByDisk(system);
-    const minio = own?.member ?? system.members.find(({ product }) => product === "minio");
+    const minio = own?.member ?? system.members.find(({ product }) => isLikeMinio(product));
     if (minio !== undefined && denials.length > 0) {
       report("denied", {
         at: serviceSpanOf(minio, "volumes"),

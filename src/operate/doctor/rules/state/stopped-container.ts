@@ -44,7 +44,7 @@ function withoutPodsOf(system: System): Objects["workloads"] {
     if (at - createdAt <= 60) return false;
     if (wanted > 0) return true;
     if (milvusRole !== undefined) return isNeeded(milvusRole, milvusOf(system));
-    return /(?:standalone|etcd|minio|kafka|(?<!pulsar\w*-)proxy)$/.test(name);
+    return /(?:standalone|etcd|minio|silo|kafka|(?<!pulsar\w*-)proxy)$/.test(name);
   });
 }
 

@@ -1,5 +1,5 @@
 /** What several rules ask about the login at the object store. */
-import { productOf } from "../../../../compiler/catalog/products.ts";
+import { isLikeMinio, isSameFamily, productOf } from "../../../../compiler/catalog/products.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import { logged, type Sighting } from "../../evidence/evidence.ts";
 import { hiddenDefault } from "../../redact.ts";
@@ -12,7 +12,8 @@ export function loginDifference({
 }: System): { server: Member; variable: string; isProof: boolean } | "same" | undefined {
   const store = storeOf(running, "objects");
   const server = members.find(
-    ({ service, product }) => product === store?.product && store?.workloads.includes(service),
+    ({ service, product }) =>
+      isSameFamily(product, store?.product) && store?.workloads.includes(service),
   );
   const login = productOf(server?.product ?? "")?.server?.login;
   if (server === undefined || login === undefined || store?.unread.length !== 0) return undefined;
@@ -27,7 +28,7 @@ export function loginDifference({
     (name, at) => variables[name] && variables[login.password[at] ?? ""],
   );
   // Only MinIO falls back to the credentials that Milvus has by default.
-  if (index === -1 && server.product !== "minio") return undefined;
+  if (index === -1 && !isLikeMinio(server.product)) return undefined;
   const [user, password] = [
     login.user[index] ?? login.user[0],
     login.password[index] ?? login.password[0],

@@ -4,7 +4,7 @@
  */
 
 import { shellWord } from "../../../../base/text/shell.ts";
-import { productOf } from "../../../../compiler/catalog/products.ts";
+import { isLikeMinio, productOf } from "../../../../compiler/catalog/products.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import { get, itemsAt } from "../../../../compiler/read/node.ts";
 import type { Mount, Store, View, Workload } from "../../../../compiler/read/view.ts";
@@ -62,7 +62,7 @@ export function memberMove(
       move: withEtcdRestoreFlags(shellCall("move_etcd", to.name, now.members, from.mount.path), to),
     };
   const [source, target] = [serverOf(old, from), serverOf(now, to)];
-  if (!["minio", "silo"].includes(old.product) || !source || !target)
+  if (!isLikeMinio(old.product) || !source || !target)
     return { reason: `the image of ${old.product} lacks MinIO's client` };
   return mirrorMove(change, {
     workloads: [`statefulset/${from.name}`, `statefulset/${to.name}`],

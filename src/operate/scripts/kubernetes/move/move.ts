@@ -6,6 +6,7 @@
 
 import { wrap } from "../../../../base/diagnostics/render/style.ts";
 import { listed } from "../../../../base/text/lists.ts";
+import { familyOf } from "../../../../compiler/catalog/products.ts";
 import type { Mount } from "../../../../compiler/read/view.ts";
 import { unusedDisks } from "../../../../review/changes/kinds/data.ts";
 import type { Comparison, StoreChange } from "../../../../review/changes/pair.ts";
@@ -194,7 +195,7 @@ function expectedStateChecks(
   const replicas = [...comparison.changedStores, ...comparison.kept].flatMap(
     ({ before, after }) => {
       const pvc = before.disks[0]?.source.text;
-      if (pvc === undefined || !["etcd", "minio"].includes(before.product)) return [];
+      if (pvc === undefined || !["etcd", "minio"].includes(familyOf(before.product))) return [];
       return shellCall("expect_replicas", pvc, ...new Set([before.members, after.members]));
     },
   );

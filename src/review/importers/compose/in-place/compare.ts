@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../../../base/text/lists.ts";
 import { normalizeKey } from "../../../../compiler/catalog/configuration.ts";
+import { familyOf } from "../../../../compiler/catalog/products.ts";
 import { withRegistry } from "../../../../compiler/model/registry.ts";
 import { mayStartWithout } from "../../../../compiler/model/service-profiles.ts";
 import { serverCredential } from "../../../../compiler/read/cluster/object-servers.ts";
@@ -58,7 +59,13 @@ export function changedStores({ old, now }: Comparison): Obstacle[] {
     const hosts = placement === "external" ? addresses.map(currentText) : [];
     const prefixes = Object.values(names).map(currentText);
     const devices = [...new Set(disks.map(({ backing }) => backing))];
-    return JSON.stringify([product, hosts, devices, prefixes.sort(), [...new Set(paths)].sort()]);
+    return JSON.stringify([
+      familyOf(product),
+      hosts,
+      devices,
+      prefixes.sort(),
+      [...new Set(paths)].sort(),
+    ]);
   };
 
   return old.stores.flatMap((store, index) => {
