@@ -1,10 +1,12 @@
-"""Measures what a client sees while pods fail, and prints a line of JSON for each event. Use a cluster for tests.
+"""Measures what a client sees while nodes and pods fail, and prints a line of JSON for each event. Use a cluster for tests.
 
 events:
+  drains        drains each node in turn. Like a cloud's upgrade, it waits only for the budgets and for ready pods
+  losses        switches each node off until service is back, and on again. Needs --off and --on
+  blackout      switches all nodes off at once, and on again
+  run:COMMAND   runs your command, such as an edit with `milvusc apply`, or the replacement of a node
   evict:KIND    evicts the busiest proxy, mixcoord, streamingnode, querynode, datanode, etcd or minio
   freeze:KIND   stops its processes until service is back
-  host          freezes what one of three hosts would hold at worst: the busiest third of each kind, rounded up
-  cut           also drops their packets, as a dead host does. The kernel of a frozen process still accepts connections
   load          overloads the machine, and looks for failovers although no pod has failed
   restart:KIND  a rolling restart of etcd or minio
 
@@ -13,7 +15,6 @@ cause, or an acknowledged row is lost.
 """
 import argparse
 import json
-import math
 import os
 import signal
 import subprocess
@@ -25,12 +26,14 @@ from dataclasses import dataclass
 from typing import Callable
 
 from client import Client, Failure, retry
-from pods import ACTIVITY, KINDS, ROLES, Namespace, Pod, disconnected, frozen
+from nodes import Nodes, run_command
+from pods import ACTIVITY, KINDS, ROLES, Namespace, frozen
 from traffic import TIMEOUT_SECONDS, Data, Traffic
 
-USUAL_EVENTS = [*(f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS), "host", "cut", "load"]
-EVENTS = [*USUAL_EVENTS, "restart:etcd", "restart:minio"]
-RECOVERY_SECONDS = 400
+NODE_EVENTS = ["drains", "losses", "blackout"]
+POD_EVENTS = [f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS]
+EVENTS = [*NODE_EVENTS, *POD_EVENTS, "load", "restart:etcd", "restart:minio"]
+RECOVERY_SECONDS = 600
 
 
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
@@ -58,14 +61,15 @@ class Trial:
 
     options: argparse.Namespace
     namespace: Namespace
+    nodes: Nodes
     traffic: Traffic
 
-    def run(self, event: str) -> dict:
+    def measure(self, event: str) -> dict:
         if not self.await_recovery():
             return {"passed": False, "error": "the cluster did not serve before the event"}
 
         before = {pod.uid: pod.restarts for pod in self.namespace.pods()}
-        verb, *kind = event.split(":")
+        verb, *kind = event.split(":", 1)
         result = getattr(self, verb)(*kind)
 
         end, load = time.monotonic(), round(os.getloadavg()[0], 1)
@@ -94,32 +98,61 @@ class Trial:
         wait_until(lambda: all(other.uid != pod.uid for other in self.namespace.pods(kind)), RECOVERY_SECONDS)
         return {"pods": [pod.name], **self.await_service(start)}
 
-    def freeze(self, kind: str) -> dict:
-        return self.freeze_pods(self.namespace.busiest_first(kind)[:1])
+    def drains(self) -> dict:
+        return self.each_node(self.drain_node)
 
-    def host(self) -> dict:
-        return self.freeze_pods(self.pods_of_host())
+    def losses(self) -> dict:
+        return self.each_node(self.lose_node)
 
-    def cut(self) -> dict:
-        pods = self.pods_of_host()
-        with frozen(pods), ExitStack() as rules:
+    def each_node(self, take_away: Callable[[str], bool]) -> dict:
+        results = {}
+        for node in self.nodes.names():
             start = time.monotonic()
-            for pod in pods:
-                rules.enter_context(disconnected(pod))
-            return {"pods": [pod.name for pod in pods], **self.await_service(start)}
+            has_served = take_away(node)
+            is_whole = wait_until(self.namespace.is_ready, RECOVERY_SECONDS)
+            if self.options.after_node:
+                run_command(self.options.after_node)
 
-    def pods_of_host(self) -> list[Pod]:
-        kinds = [self.namespace.busiest_first(kind) for kind in KINDS if kind not in self.options.spare]
-        return [pod for pods in kinds for pod in pods[: math.ceil(len(pods) / 3)]]
+            results[node] = {"passed": has_served and is_whole, **self.traffic.summarize(start)}
+            if not is_whole:
+                break
+        return {"passed": all(result["passed"] for result in results.values()), "nodes": results}
 
-    def freeze_pods(self, pods: list[Pod]) -> dict:
+    def drain_node(self, node: str) -> bool:
+        with self.nodes.drained(node):
+            time.sleep(self.options.away)
+        return True
+
+    def lose_node(self, node: str) -> bool:
+        with self.nodes.switched_off(node):
+            self.await_loss(node)
+            return wait_until(lambda: self.traffic.is_steady(self.options.steady), self.options.limit)
+
+    def await_loss(self, *nodes: str) -> None:
+        """Until Kubernetes has noticed the loss, the pods of these nodes count as ready."""
+        if not wait_until(lambda: not any(map(self.nodes.is_ready, nodes)), RECOVERY_SECONDS):
+            raise Failure("a node is still ready after --off")
+
+    def blackout(self) -> dict:
+        nodes = self.nodes.names()
+        with self.nodes.switched_off(*nodes):
+            self.await_loss(*nodes)
+            start = time.monotonic()
+        wait_until(self.namespace.is_ready, RECOVERY_SECONDS)
+        return self.await_service(start)
+
+    def run(self, command: str) -> dict:
+        start = time.monotonic()
+        run_command(command)
+        return self.await_service(start)
+
+    def freeze(self, kind: str) -> dict:
+        pods = self.namespace.busiest_first(kind)[:1]
         with frozen(pods) as list_ended:
             result = self.await_service(time.monotonic())
             ended = list_ended()
 
-        # A lost host restarts nothing, so service that returns with the kubelet's help does not count.
-        passed = result["passed"] and not ended
-        return {"pods": [pod.name for pod in pods], **result, "passed": passed, "no longer frozen": ended}
+        return {"pods": [pod.name for pod in pods], **result, "no longer frozen": ended}
 
     def restart(self, kind: str) -> dict:
         start = time.monotonic()
@@ -173,10 +206,14 @@ def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("namespace")
     parser.add_argument("address", help="HOST:PORT of a Service for the proxies")
-    parser.add_argument("events", nargs="*", default=USUAL_EVENTS, help="default: all but the restarts")
+    parser.add_argument("events", nargs="*", default=NODE_EVENTS, help="default: the first three")
+    parser.add_argument("--off", metavar="COMMAND", help="cuts the power of the nodes whose names are appended")
+    parser.add_argument("--on", metavar="COMMAND", help="boots them")
+    parser.add_argument("--away", type=int, default=20, help="seconds for which a drained node stays away")
+    parser.add_argument("--after-node", metavar="COMMAND", help="runs after each node has returned")
+    parser.add_argument("--flush", type=int, default=0, help="seconds between flushes; 0: only after each event")
     parser.add_argument("--copies", type=int, default=0, help="also search a collection with so many loaded copies")
     parser.add_argument("--rows", type=int, default=16, help="rows in each insert. 16 usually need both shards")
-    parser.add_argument("--spare", action="append", default=[], choices=KINDS, help="leave a kind out of host and cut")
     parser.add_argument("--keepalive", type=int, default=10, help="seconds between the client's pings; 0: as pymilvus")
     parser.add_argument("--steady", type=int, default=15, help="service is back after so many seconds without an error")
     parser.add_argument("--limit", type=int, default=180, help="seconds to wait for that")
@@ -185,19 +222,22 @@ def parse_options() -> argparse.Namespace:
 
     if "KUBECONFIG" not in os.environ:
         parser.error("set KUBECONFIG")
-    if unknown := set(options.events) - set(EVENTS):
+    if unknown := {event for event in options.events if event not in EVENTS and not event.startswith("run:")}:
         parser.error(f"unknown events: {', '.join(unknown)}")
+    if {"losses", "blackout"} & set(options.events) and not (options.off and options.on):
+        parser.error("losses and blackout need --off and --on")
     return options
 
 
 def measure(event: str, options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
     kind = event.partition(":")[2]
-    if kind and not namespace.pods(kind):
+    if kind in KINDS and not namespace.pods(kind):
         return {"skipped": f"the cluster has no {kind}"}
 
-    with connect(options, TIMEOUT_SECONDS) as client, Traffic(client, data) as traffic:
+    nodes = Nodes(namespace, options.off, options.on)
+    with connect(options, TIMEOUT_SECONDS) as client, Traffic(client, data, options.flush) as traffic:
         try:
-            return Trial(options, namespace, traffic).run(event)
+            return Trial(options, namespace, nodes, traffic).measure(event)
         except (Failure, subprocess.SubprocessError) as error:
             return {"passed": False, "error": str(error)}
 
@@ -205,6 +245,8 @@ def measure(event: str, options: argparse.Namespace, namespace: Namespace, data:
 def compare_rows(options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
     with connect(options, 120) as client:
         stored = retry(lambda: data.read_stored_keys(client, namespace), pause=5)
+        if data.searched:
+            stored &= retry(lambda: client.keys(data.written), pause=5)
     return {
         "passed": data.acknowledged <= stored,
         "acknowledged": len(data.acknowledged),
@@ -229,7 +271,7 @@ def main() -> int:
 
     for event in options.events:
         report(event, measure(event, options, namespace, data))
-    report("rows", compare_rows(options, namespace, data))
+        report("rows", compare_rows(options, namespace, data))
     return int(any(result.get("passed") is False for result in results))
 
 

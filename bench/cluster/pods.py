@@ -1,4 +1,4 @@
-"""The pods of a cluster from the target k8s. Freezing needs root on the cluster's only node."""
+"""The pods of a cluster from the targets k8s or helm. Freezing needs root on the machine that runs them."""
 import json
 import os
 import re
@@ -21,12 +21,14 @@ ACTIVITY = {
 }
 ROLES = list(ACTIVITY)
 KINDS = [*ROLES, "etcd", "minio"]
+QUEUES = ["kafka", "pulsar", "pulsarv3"]
 
 
 @dataclass(frozen=True)
 class Pod:
     name: str
-    kind: str
+    kind: str | None
+    node: str | None
     uid: str
     address: str | None
     container: str | None
@@ -34,17 +36,24 @@ class Pod:
     is_ready: bool
 
 
+def has_condition(item: dict, name: str) -> bool:
+    conditions = item["status"].get("conditions", [])
+    return any(condition["type"] == name and condition["status"] == "True" for condition in conditions)
+
+
 def parse_pod(item: dict) -> Pod:
     metadata, status = item["metadata"], item["status"]
     container = status.get("containerStatuses", [{}])[0]
     return Pod(
         name=metadata["name"],
-        kind=metadata["name"].split("-")[0],
+        kind=next((word for word in metadata["name"].split("-") if word in KINDS + QUEUES), None),
+        node=item["spec"].get("nodeName"),
         uid=metadata["uid"],
         address=status.get("podIP"),
         container=container.get("containerID", "").partition("://")[2] or None,
         restarts=container.get("restartCount", 0),
-        is_ready=container.get("ready", False) and "deletionTimestamp" not in metadata,
+        # The containers of a dead node stay ready.
+        is_ready=has_condition(item, "Ready") and "deletionTimestamp" not in metadata,
     )
 
 
@@ -63,12 +72,13 @@ class Namespace:
         return self.kubectl("logs", pod.name, "--all-containers", f"--since-time={since}")
 
     def pods(self, *kinds: str) -> list[Pod]:
-        items = json.loads(self.kubectl("get", "pods", "--output=json"))["items"]
-        return [pod for pod in map(parse_pod, items) if pod.kind in (kinds or KINDS)]
+        unfinished = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
+        items = json.loads(self.kubectl("get", "pods", unfinished, "--output=json"))["items"]
+        return [pod for pod in map(parse_pod, items) if pod.kind in (kinds or KINDS + QUEUES)]
 
     def is_ready(self) -> bool:
         workloads = json.loads(self.kubectl("get", "deployments,statefulsets", "--output=json"))["items"]
-        is_complete = all(item["status"].get("readyReplicas") == item["spec"]["replicas"] for item in workloads)
+        is_complete = all(item["status"].get("readyReplicas", 0) == item["spec"]["replicas"] for item in workloads)
         return is_complete and all(pod.is_ready for pod in self.pods())
 
     def evict(self, pod: Pod) -> None:
@@ -137,18 +147,3 @@ def frozen(pods: list[Pod]) -> Iterator[Callable[[], list[str]]]:
         yield lambda: [pod.name for pod in pods if not any(map(is_stopped, processes[pod]))]
     finally:
         send(signal.SIGCONT)
-
-
-@contextmanager
-def disconnected(pod: Pod) -> Iterator[None]:
-    """Drops all packets to the pod, also after a restart of its container."""
-    with open(f"/proc/{find_processes(pod)[0]}/ns/net") as network:
-        if os.path.samestat(os.fstat(network.fileno()), os.stat("/proc/self/ns/net")):
-            raise SystemExit(f"{pod.name} uses the network of this machine.")
-
-        iptables = ["nsenter", f"--net=/proc/{os.getpid()}/fd/{network.fileno()}", "iptables"]
-        subprocess.run([*iptables, "--insert", "INPUT", "--jump", "DROP"], check=True)
-        try:
-            yield
-        finally:
-            subprocess.run([*iptables, "--delete", "INPUT", "--jump", "DROP"], check=True)

@@ -1,10 +1,12 @@
 """An application that writes and searches twice a second on one connection, with a timeout and no retries."""
+import base64
 import io
 import itertools
 import threading
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass
 
 import pyarrow.parquet
@@ -14,6 +16,16 @@ from pods import Namespace
 
 TIMEOUT_SECONDS = 5
 SEARCHED_ROWS = 200
+
+# Prints each object that matches a pattern as a line: its path, and its bytes in base64. The chart has the older names.
+PRINT_OBJECTS = """
+export MC_CONFIG_DIR=/tmp/mc
+export MC_HOST_own="http://${MINIO_ROOT_USER:-$MINIO_ACCESS_KEY}:${MINIO_ROOT_PASSWORD:-$MINIO_SECRET_KEY}@localhost:9000"
+paths=$(mc -q find own --path "$1")
+for path in $paths; do
+  echo "$path $(mc -q cat "$path" | base64 -w0)"
+done
+"""
 
 
 class Data:
@@ -31,6 +43,8 @@ class Data:
             client.create(self.searched, shards=2)
             client.insert(self.searched, range(SEARCHED_ROWS))
             client.load(self.searched, copies)
+            # The query nodes then load each segment that is flushed or compacted.
+            client.load(self.written, copies)
 
     def write(self, client: Client) -> None:
         first = next(self.first_keys)
@@ -45,18 +59,20 @@ class Data:
     def read_stored_keys(self, client: Client, namespace: Namespace) -> set[int]:
         """Returns the keys in the segments' files. A count would not do: stored rows of failed inserts hide a loss."""
         client.flush(self.written)
-        minio = namespace.pods("minio")[0]
+        segments = client.call("GetPersistentSegmentInfo", collectionName=self.written).infos
+        if not segments:
+            return set()
 
-        def mc(*words: str) -> bytes:
-            script = 'MC_HOST_own="http://$MINIO_ROOT_USER:$MINIO_ROOT_PASSWORD@localhost:9000" mc -q -C /tmp/mc "$@"'
-            return namespace.run_in(minio, "sh", "-c", script, "mc", *words)
+        # 100 is the ID of the first field.
+        pattern = f"*/insert_log/{segments[0].collectionID}/*/100/*"
+        objects = namespace.run_in(namespace.pods("minio")[0], "sh", "-ec", PRINT_OBJECTS, "sh", pattern)
 
         keys = set()
-        for segment in client.call("GetPersistentSegmentInfo", collectionName=self.written).infos:
-            folder = f"own/a-bucket/files/insert_log/{segment.collectionID}/{segment.partitionID}/{segment.segmentID}"
-            # 100 is the ID of the first field. A binlog is a header, followed by Parquet.
-            for path in mc("find", f"{folder}/100/").decode().split():
-                binlog = mc("cat", path)
+        for line in objects.decode().splitlines():
+            path, _, content = line.partition(" ")
+            if content and any(f"/{segment.segmentID}/100/" in path for segment in segments):
+                # A binlog is a header, followed by Parquet.
+                binlog = base64.b64decode(content)
                 table = pyarrow.parquet.read_table(io.BytesIO(binlog[binlog.index(b"PAR1") :]))
                 keys.update(table.column(0).to_pylist())
         return keys
@@ -70,8 +86,10 @@ class Answer:
 
 
 class Traffic:
-    def __init__(self, client: Client, data: Data):
+    def __init__(self, client: Client, data: Data, flush_seconds: int):
         self.client = client
+        self.data = data
+        self.flush_seconds = flush_seconds
         self.streams = {"writes": data.write} | ({"searches": data.search} if data.searched else {})
         self.answers: list[Answer] = []
         self.stopping = threading.Event()
@@ -88,9 +106,16 @@ class Traffic:
     def send_all(self) -> None:
         # A request that hangs must not delay the next one.
         with ThreadPoolExecutor(max_workers=32) as pool:
+            if self.flush_seconds:
+                pool.submit(self.flush_regularly)
             while not self.stopping.wait(0.5):
                 for stream in self.streams:
                     pool.submit(self.send, stream)
+
+    def flush_regularly(self) -> None:
+        while not self.stopping.wait(self.flush_seconds):
+            with suppress(Failure):
+                self.client.call("Flush", collection_names=[self.data.written])
 
     def send(self, stream: str) -> None:
         error = None
