@@ -45,6 +45,8 @@ export const Health = z.strictObject({
   inside: Check,
   /** The liveness check. If it fails, the process is restarted. */
   alive: Check,
+  /** The readiness check for targets that need another one than `alive`, if an open port is no sign of life. */
+  otherReady: z.optional(Check),
   intervalSeconds: Seconds,
   timeoutSeconds: Seconds,
   retries: Count,

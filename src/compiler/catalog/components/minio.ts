@@ -56,6 +56,16 @@ export function minioHealth(inside: Check): Health {
 }
 
 /**
+ * A member that hangs keeps its port open, and its peers wait 15 minutes for it. With a readiness check of its own,
+ * Kubernetes probes liveness by HTTP. A store with Woodpecker's log is left as it is, because a restart can lose rows.
+ */
+function memberHealth({ queue }: ClusterContext, count: number, inside: Check): Health {
+  const usual = minioHealth(inside);
+  if (count === 1 || queue.product.name === "woodpecker") return usual;
+  return { ...usual, otherReady: { kind: "http", path: "/minio/health/ready", port: objectPort } };
+}
+
+/**
  * MinIO accepts one drive, or a number that can be divided into equal sets of 2 to 16 drives (minio/minio
  * cmd/endpoint-ellipses.go).
  */
@@ -89,7 +99,7 @@ export function minioProcess(
       ...(context.monitor === undefined ? [] : [variable("MINIO_PROMETHEUS_AUTH_TYPE", "public")]),
     ],
     login,
-    health: minioHealth(inside),
+    health: memberHealth(context, count, inside),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Parts of pods: probes, resources, placement, and the settings for the Pod Security level "restricted". */
 
-import { omissionsOf } from "../../model/own-values.ts";
+import { hasChartDefaults, omissionsOf } from "../../model/own-values.ts";
 import { formatBytes, formatCpu } from "../../model/quantity.ts";
 import type { Check, Component, Health } from "../../model/schema.ts";
 import { topologyKeys } from "../../model/target-settings.ts";
@@ -58,7 +58,11 @@ export function progressDeadline({
 }
 
 /** Separate checks for liveness and readiness, even if the component defines only one. */
-function differentChecks({ alive, ready, inside }: Health): { alive: Check; ready: Check } {
+function differentChecks({ alive, ready, otherReady, inside }: Health): {
+  alive: Check;
+  ready: Check;
+} {
+  if (otherReady) return { alive, ready: otherReady };
   if (JSON.stringify(probeHandler(alive)) !== JSON.stringify(probeHandler(ready)))
     return { alive, ready };
   if (ready.kind === "http") return { alive: { kind: "tcp", port: ready.port }, ready };
@@ -131,8 +135,24 @@ export function spread(component: Component, matchLabels: Labels, layout: Layout
       whenUnsatisfiable: "DoNotSchedule",
       nodeTaintsPolicy: skipsTaintedNodes(component, layout) ? "Honor" : undefined,
       labelSelector: { matchLabels },
+      matchLabelKeys: spreadsEachRevision(component, layout) ? ["pod-template-hash"] : undefined,
     },
   ];
+}
+
+/**
+ * If the old pods of a rolling update count too, the new ones end up uneven. Only Deployments have both at once.
+ * Imported values must render as they did.
+ */
+function spreadsEachRevision(
+  { product, volumes }: Component,
+  { deployment, target }: Layout,
+): boolean {
+  const isDeployment = product === "milvus" && !volumes.some(({ persistent }) => persistent);
+  const isOmittedWithout = omissionsOf(deployment, target).some(
+    ({ value }) => value.includes("DoNotSchedule") && !value.includes("matchLabelKeys"),
+  );
+  return isDeployment && !isOmittedWithout && !hasChartDefaults(deployment, target);
 }
 
 /**
