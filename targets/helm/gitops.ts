@@ -25,7 +25,9 @@ import {
   passwordsSecretOf,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
+import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
 import { splitRegistry } from "../../src/compiler/model/registry.ts";
+import { restartPause } from "../../src/compiler/survival/members.ts";
 import { patchesOf, valuesFile } from "./header.ts";
 import { streamingSection } from "./names.ts";
 import { withRepeatedLogin } from "./stores.ts";
@@ -86,6 +88,7 @@ function argoFiles(
     patches: nonEmpty([
       ...rolePatches(layout),
       ...jobPatches(layout, "argo-cd"),
+      ...pausePatches(layout),
       ...namespacePatches(layout),
     ]),
   };
@@ -161,7 +164,11 @@ function helmRelease(layout: Installation, configMap: string): Yaml {
   const neverUninstalled = noted("disabled", { after: "Pruning it would uninstall Milvus." });
   const sourceRef = { kind: "HelmRepository", name: fullName };
   const secret = passwordsSecretOf(layout);
-  const patches = nonEmpty([...rolePatches(layout), ...jobPatches(layout, "flux")]);
+  const patches = nonEmpty([
+    ...rolePatches(layout),
+    ...jobPatches(layout, "flux"),
+    ...pausePatches(layout),
+  ]);
 
   return {
     apiVersion: "helm.toolkit.fluxcd.io/v2",
@@ -224,6 +231,21 @@ function jobPatches(layout: Installation, tool: GitOpsTool): readonly Yaml[] {
   return additions.length === 0
     ? []
     : [{ target: { kind: "Job", name }, patch: additions.join("") }];
+}
+
+/** The stores' charts have no value for the pause after each member of a rolling restart. Adding it replaces no pod. */
+function pausePatches(layout: Installation): readonly Yaml[] {
+  // Imported values must render as they did.
+  if (hasChartDefaults(layout.deployment, layout.target)) return [];
+
+  return slotsOf(layout, "objects", "brokers").flatMap(({ component, slot }) => {
+    const seconds = restartPause(component.product, component.count);
+    if (seconds === undefined) return [];
+    return {
+      target: { kind: "StatefulSet", name: subchartName(slot.section, layout) },
+      patch: printAddition("/spec/minReadySeconds", String(seconds)),
+    };
+  });
 }
 
 /** MinIO's chart names no namespace, and since Kustomize 5.8, a kustomization's `namespace` leaves charts out. */

@@ -84,7 +84,7 @@ async function changeLines(
       lines.push(procedure.title, "", ...procedure.commands, "");
     if (!isUnsafe) {
       const restarts = changes.filter(
-        ({ rank, needsManualStep }) => rank === "restart" && !needsManualStep,
+        ({ rank, needsManualStep, caveat }) => rank === "restart" && !needsManualStep && !caveat,
       );
       if (restarts.length > 0)
         lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);

@@ -33,6 +33,7 @@ import { movedNeighbour } from "./kinds/neighbours.ts";
 import { unexplainedChange } from "./kinds/unexplained.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
+import { withMissingPause } from "./pauses.ts";
 import type { LoadPlatform } from "./platform.ts";
 import { consentsFor, procedureFor } from "./procedures/procedure.ts";
 import { pvcProcedure } from "./procedures/pvcs.ts";
@@ -199,7 +200,9 @@ async function compareCluster(
   const unexplained = applied.unexplained.map(unexplainedChange);
   const ofChart = unseenChartChange([before, old.value], [after, now.value]);
   const offersApply = isBuiltOnBothSides && canApply(now.value);
-  const ranked = offersApply ? applied.changes.map(withHintAtApply) : applied.changes;
+  const ranked = applied.changes
+    .map((change) => (offersApply ? withHintAtApply(change) : change))
+    .map((change) => withMissingPause(change, after, comparison.after));
   const changes = [...risks, ...unexplained, ...ranked, ...ofChart].toSorted(
     (first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank),
   );
@@ -216,6 +219,7 @@ async function compareCluster(
     warnings: [
       ...warnings,
       ...applied.warnings,
+      ...changes.flatMap(({ caveat }) => caveat ?? []),
       ...passwordWarnings(old.value, now.value),
       ...chartWarnings([before, old.value], [after, now.value]),
       ...unread,

@@ -69,6 +69,8 @@ export interface FoundChange {
 export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">, FoundChange {
   readonly rank: Rank;
   readonly why: string;
+  /** Why a rolling restart may interrupt Milvus all the same. It is printed as a warning. */
+  readonly caveat?: string;
   /** The reason in the `allow` that accepts the change. */
   readonly allowed?: string | undefined;
 }

@@ -57,7 +57,8 @@ function isAboutStopping(operation: YamlNode): boolean {
     textAt(operation, "path")?.split("/").at(-1),
     get(operation, "value")?.value,
   ];
-  if (field === "terminationGracePeriodSeconds") return typeof value === "number";
+  if (field === "terminationGracePeriodSeconds" || field === "minReadySeconds")
+    return typeof value === "number";
   return field === "lifecycle" && delay.test(JSON.stringify(value));
 }
 

@@ -1,0 +1,29 @@
+/** Says which stores restart without a pause between their members, unless `apply` installs the files. */
+
+import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
+import { hasChartDefaults } from "../../compiler/model/own-values.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { restartPause } from "../../compiler/survival/members.ts";
+import type { Snapshot } from "./files/snapshot.ts";
+import type { Change } from "./kind.ts";
+
+/** Returns the change with a caveat, if it restarts a store whose chart has no value for the pause. */
+export function withMissingPause(
+  change: Change,
+  { resolved, target }: Snapshot,
+  view: View,
+): Change {
+  if (change.code !== "rolling-restart") return change;
+
+  const isImported = resolved !== undefined && hasChartDefaults(resolved.deployment, target);
+  const hasPatch = target === "helm" && gitOpsToolIn(view.files) !== undefined && !isImported;
+  const needsPause = view.workloads.some(
+    ({ name, product = "", count, isInstalled }) =>
+      isInstalled && change.objects?.includes(name) && restartPause(product, count),
+  );
+  if (hasPatch || !needsPause) return change;
+
+  const remedy = resolved ? "`milvusc apply` adds one" : "`minReadySeconds` adds one";
+  const caveat = `${change.object} restarts without a pause between its members, so writes may stop briefly: ${remedy}`;
+  return { ...change, caveat };
+}
