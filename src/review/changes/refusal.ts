@@ -19,6 +19,7 @@ export const confirmableCodes = [
   "ambiguous-store",
   "added-members",
   "pinned-version",
+  "unsafe-store-restart",
 ];
 
 /** `apply` takes the step of these changes itself. */

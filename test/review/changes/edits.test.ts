@@ -129,7 +129,7 @@ describe("no data is at risk", () => {
   });
 
   test("with another Secret of the object store, but both sides must change together", async () => {
-    const secret = (name: string) => D(`storage minio(4) { credentials secret "${name}" }`);
+    const secret = (name: string) => D(`storage pulsar, minio(4) { credentials secret "${name}" }`);
     expect((await edited(secret("a"), secret("b"), "helm")).codes).toContain(
       "outage changed-store-login",
     );

@@ -1,6 +1,8 @@
 /** Changes for which applying the files is not enough, or does harm without another command. */
+import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
+import { describeReplacement, isInterrupted } from "./outage.ts";
 
 const droppedReplicas = defineChange({
   code: "dropped-replicas",
@@ -62,4 +64,33 @@ const changedPatch = defineChange({
   },
 });
 
-export const manualSteps = [droppedReplicas, changedPatch];
+const unsafeStoreRestart = defineChange({
+  code: "unsafe-store-restart",
+  rank: "outage",
+  needsManualStep: true,
+  summary: "the members of the object store with Woodpecker's log restart in turn",
+  why: "Meanwhile the store can deny objects that it has, and Woodpecker then drops acknowledged rows.",
+  help: "Stop the clients' writes, and flush each collection first: see `milvusc explain drain`.",
+  source: "milvusc explain unsafe-woodpecker-store",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.6.27; storage woodpecker, minio(4) >",
+    after: "distributed < milvus 2.6.27; storage woodpecker, minio(4) { memory 8Gi } >",
+  },
+  find(comparison) {
+    const store = findUnsafeLogStore(comparison.before.stores);
+    // Another number of members is a move, which stops Milvus.
+    const keepsMembers = store?.members === findUnsafeLogStore(comparison.after.stores)?.members;
+    if (store === undefined || !keepsMembers) return [];
+
+    return comparison.components
+      .filter(({ replaced }) => replaced.some(({ name }) => store.workloads.includes(name)))
+      .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
+      .map((change) => ({
+        ...describeReplacement(change),
+        message: "its members restart in turn under Woodpecker's log",
+      }));
+  },
+});
+
+export const manualSteps = [droppedReplicas, changedPatch, unsafeStoreRestart];
