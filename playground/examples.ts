@@ -28,7 +28,7 @@ cluster demo standalone <
 cluster prod distributed <
   milvus 2.6.27
   querynode x2 { memory 8Gi }
-  storage woodpecker, minio(4), etcd(3)
+  storage kafka(3), minio(4), etcd(3)
 >
 `,
   },
@@ -39,7 +39,7 @@ cluster prod distributed <
 cluster search distributed <
   milvus 2.6.27
   querynode x3 { memory 16Gi }
-  storage woodpecker, minio(4), etcd(3)
+  storage pulsar(3), minio(4), etcd(3)
   target helm {
     namespace search
     storage-class fast
@@ -70,7 +70,7 @@ minio:
 cluster search distributed <
   milvus 2.6.27
   workload { vectors 50M; dim 768; index hnsw }
-  storage woodpecker, minio(4), etcd(3)
+  storage kafka(3), minio(4), etcd(3)
 >
 `,
   },
@@ -90,7 +90,7 @@ cluster dev standalone extends base <
 cluster prod distributed extends base <
   environment production
   workload { vectors 10M; dim 768 }
-  storage woodpecker,
+  storage kafka(3),
           etcd(3),
           minio(4) { credentials secret "milvus-minio" }
   mixcoord x2
@@ -120,7 +120,7 @@ cluster shared distributed <
 cluster demo distributed <
   milvus v2.6.27
   querynodes x2
-  storage woodpecker, minio(3), etcd(2)
+  storage kafka(3), minio(3), etcd(2)
   attu
   expose attu 3000
   expose minio.console 3000

@@ -2,8 +2,9 @@
 
 import { imageOf } from "../compiler/catalog/images.ts";
 import type { Mode } from "../compiler/catalog/lines.ts";
-import { groupKeys } from "../compiler/catalog/milvus/groups.ts";
+import { groupKeys, milvusDefaultGroup } from "../compiler/catalog/milvus/groups.ts";
 import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
+import { replicatedQueueFor } from "../compiler/catalog/stores/woodpecker-log.ts";
 import { managementSwitchOf, stableVersion } from "../compiler/catalog/version.ts";
 import { quickInserts } from "./starter-tuning.ts";
 
@@ -19,7 +20,12 @@ const roleLines = {
   // A copy needs a node of both kinds, and the third ones are spares.
   streamingnode x3 { cpu 2; memory 8Gi }
   querynode x3 { cpu 2; memory 8Gi }
-  config { ${groupKeys.replicas} 2 }
+  config {
+    ${groupKeys.replicas} 2
+    // Without these two keys, a client that asks for one copy wins, as LangChain does.
+    ${groupKeys.override} true
+    ${groupKeys.load} "${milvusDefaultGroup}"
+  }
   // A role gives up on a silent peer after 15 seconds, and not after 30.
   config { grpc.client.keepAliveTimeout 5000 }`,
 } as const;
@@ -39,7 +45,7 @@ function goalLines(mode: Mode, target: string): string {
 
 const taintLines = `
 
-    // Spread etcd and MinIO only over the nodes that accept their pods.
+    // Spread the stores only over the nodes that accept their pods.
     tainted-nodes skip
   }`;
 
@@ -65,9 +71,7 @@ ${goalLines(mode, target)}
 ${roleLines[mode]}
 
 ${storeLines(mode, target)}
-
-${quickInserts}
-
+${mode === "standalone" ? `\n${quickInserts}\n` : ""}
   // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
   authorization on { root generated secret milvus-root }
   // Without this key, port 9091 accepts management requests without a password.
@@ -82,7 +86,7 @@ ${mode === "distributed" && !isCompose ? targetBlock.replace(/\n {2}\}$/, taintL
   // tls server { certificate secret milvus-tls }
   // A backup each night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
-  // Your own object store, in place of \`storage minio\` and the line with \`maxInterval\`:
+  // Your own object store, in place of \`storage minio\`${mode === "standalone" ? " and the line with `maxInterval`" : ""}:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >
 `;
@@ -108,19 +112,37 @@ function storeLines(mode: Mode, target: string): string {
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
   const objects = ["cpu 1", "memory 4Gi", ...spread, `credentials generated secret ${secret}`];
 
-  return `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
-  // Choose the stores and their replicas before the first start: a later change must move the data.
-  storage woodpecker
+  return `  // Choose the stores and their replicas before the first start: a later change must move the data.
+${queueLines(mode, target, spread)}
+  // etcd stores metadata, and MinIO stores data.
   storage ${etcd} { ${metadata.join("; ")} }
   storage ${minio} ${target === "operator" ? siloBlock(objects) : `{ ${objects.join("; ")} }`}`;
 }
 
+function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
+  if (mode === "standalone")
+    return "  // Woodpecker is the message queue inside Milvus.\n  storage woodpecker";
+
+  const queue = replicatedQueueFor([target]);
+  const settings = ["cpu 1", "memory 4Gi", ...spread];
+  const synced = [
+    ...settings,
+    "// Kafka otherwise answers before it syncs, and a power cut loses the last rows.",
+    'variables { KAFKA_LOG_FLUSH_INTERVAL_MESSAGES "1" }',
+  ];
+  return `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
+  storage ${queue} ${queue === "kafka(3)" ? printBlock(synced) : `{ ${settings.join("; ")} }`}`;
+}
+
 /** Returns the block of `storage minio` for the operator. Silo's image runs under its old and new releases. */
 export function siloBlock(settings: readonly string[]): string {
-  const lines = [
+  return printBlock([
     ...settings,
     "// Current operators can start only Silo, a fork of MinIO.",
     `image "${imageOf("silo", "all")}"`,
-  ];
+  ]);
+}
+
+function printBlock(lines: readonly string[]): string {
   return `{\n${lines.map((line) => `    ${line}\n`).join("")}  }`;
 }
