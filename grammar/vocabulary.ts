@@ -75,7 +75,7 @@ export const statements = {
     "PRODUCT:product",
     {
       default: "etcd, MinIO and the queue that the Milvus version recommends, one replica each",
-      example: "storage minio(4) { disk 500Gi }, etcd(3)",
+      example: "storage minio(4) { disk 500Gi }, etcd(3), kafka(3)",
       list: "items",
       twice: "adds",
       child: "merges",

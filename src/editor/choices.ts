@@ -10,6 +10,7 @@ import {
   products,
 } from "../compiler/catalog/products.ts";
 import { indexKinds } from "../compiler/catalog/sizing/indexes.ts";
+import { hasLogInObjects } from "../compiler/catalog/stores/woodpecker-log.ts";
 import { lines, stableVersion } from "../compiler/catalog/version.ts";
 import type { Deployment } from "../compiler/model/schema.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
@@ -96,7 +97,9 @@ function productsFor({ siblings }: Place, deployment: Deployment | undefined): C
     const { name, kind, summary: detail, inside, supports } = product;
     const several = kind === "console" ? 1 : safeMembers[kind];
     const single = supports({ version, mode, count: inside ? 0 : 1 }) ? [name] : [];
-    const isSafe = mode === "distributed" && supports({ version, mode, count: several });
+    const holdsLog = kind === "objects" && deployment && hasLogInObjects(deployment.dependencies);
+    const isSafe =
+      mode === "distributed" && !holdsLog && supports({ version, mode, count: several });
     const labels = isSafe ? [`${name}(${several})`, ...single] : single;
     return labels.map((label) => ({ label, detail }));
   });

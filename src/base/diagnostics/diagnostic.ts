@@ -57,7 +57,7 @@ export interface Diagnostic {
   readonly fixes: readonly Fix[];
   /** The affected component, for `allow … for COMPONENT`. */
   readonly component?: string | undefined;
-  /** Set in YAML files, where a warning can be as bad as an error. Such findings come first. */
+  /** Set where a warning can be as bad as an error, mostly in YAML files. Such findings come first. */
   readonly harm?: Harm | undefined;
   /** The finding is about a missing user or group of a pod, which OpenShift would assign. */
   readonly isSolvedByOpenShift?: boolean | undefined;

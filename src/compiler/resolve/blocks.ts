@@ -12,6 +12,7 @@ import {
   textArgument,
   valuesOf,
 } from "../bind/bound.ts";
+import { assumptions } from "../model/assumptions.ts";
 import { allowancePath, allowedCodePath } from "../model/origins.ts";
 import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
@@ -103,7 +104,11 @@ export function allowances(
         return [];
       }
       const named = valuesOf(bound, "component");
-      const members = memberNames(context, components, named);
+      const isAssumption = ({ text }: BoundValue): boolean =>
+        code.text === "assumed-survival" && assumptions.some((name) => name === text);
+      const members = named.every(isAssumption)
+        ? named.map(({ text }) => text)
+        : memberNames(context, components, named);
       const reason = textArgument(bound, "reason") ?? "";
       // An `allow` without components applies to the whole cluster. So does an `allow` with only unknown components, so
       // that the warning it was meant to silence does not distract from the `unknown-component` error.

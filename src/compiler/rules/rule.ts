@@ -56,6 +56,8 @@ export interface RulePlace extends Omit<Place, "at" | "see" | "fixes"> {
   readonly in?: Resolved;
   /** The component that the diagnostic is about, if the path does not contain it. */
   readonly component?: string;
+  /** Marks a warning that would be an error, if earlier releases had not accepted the program. */
+  readonly harm?: Harm;
   readonly see?: readonly { at: IrPath | Span; in?: Resolved; message: string }[];
   /** A `FixMaker` is called with the span of `at`. It is skipped if the value is a default or derived. */
   readonly fixes?: readonly (Fix | FixMaker)[];
@@ -234,7 +236,8 @@ function createRuleReport<M extends Messages>(
       diagnostic.severity === severity &&
       diagnostic.component !== component;
     if (isOfRole && findings.some(repeats)) return;
-    findings.push({ diagnostic: { ...found, component }, about: owner });
+    const { harm } = place;
+    findings.push({ diagnostic: { ...found, component, ...(harm && { harm }) }, about: owner });
   };
 }
 

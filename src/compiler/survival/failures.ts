@@ -69,6 +69,13 @@ export function counterexamples(topology: Topology, loss: Loss): readonly Failur
   return failuresOf(topology, loss).filter(({ cause }) => cause !== "fits");
 }
 
+/** Returns whether the goal fails for a collection that its client loads only once. */
+export function restsOnCopies(topology: Topology, loss: Loss): boolean {
+  return topology.pools.some(
+    (pool) => counterexamples({ ...topology, pools: [{ ...pool, copies: 1 }] }, loss).length > 0,
+  );
+}
+
 export function verdictOf(failures: readonly Failure[], service: Service): Verdict {
   const effects = failures.filter(({ services }) => services.includes(service));
   if (effects.length === 0) return "pause";

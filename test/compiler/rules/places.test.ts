@@ -21,7 +21,7 @@ test.each([
   'cluster a standalone < milvus 2.6.27; target compose { join "web" { «members all» } } >',
   'cluster a standalone < milvus 2.6.27; external s3 "m:443" { bucket "data"; «tls off» } >',
   'cluster a standalone < milvus 2.6.27; external etcd "e:2379", "«e:2379»" >',
-  "cluster a distributed < milvus 2.6.27; storage minio(4), «etcd(4)» >",
+  "cluster a distributed < milvus 2.6.27; storage kafka, minio(4), «etcd(4)» >",
   "cluster a distributed < milvus 2.5.27; mixcoord x2; «indexcoord» >",
   "cluster a distributed < milvus 2.6.27; «mixcoord x3» >",
   "cluster a standalone < milvus 2.6.27; network one { «members standalone, etcd» } >",

@@ -16,12 +16,12 @@ const production = 'environment production; authorization on { root secret "r" }
 const offers: readonly (readonly [code: string, program: string, titles: readonly string[]])[] = [
   [
     "single-member",
-    `cluster a distributed < milvus 2.6.27; ${production}; storage woodpecker, minio(4), etcd(1) >`,
+    `cluster a distributed < milvus 2.6.27; ${production}; storage kafka(3), minio(4), etcd(1) >`,
     ["write `etcd(3)`"],
   ],
   [
     "single-member",
-    `cluster a distributed < milvus 2.6.27; ${production}; storage woodpecker, minio(4), etcd(1);
+    `cluster a distributed < milvus 2.6.27; ${production}; storage kafka(3), minio(4), etcd(1);
      expose etcd 127.0.0.1:2379 >`,
     [],
   ],

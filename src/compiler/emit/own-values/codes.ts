@@ -78,9 +78,9 @@ export const ownValueCodes = defineCodes({
     help: 'Name the file and its keys: `passwords "passwords.yaml" KEY…`.',
     messages: { missing: message`neither \`passwords\` nor the own values give the ${"purpose"}` },
     examples: {
-      wrong: example("storage minio(4) { credentials given }", "defaults chart"),
+      wrong: example("storage pulsar, minio(4) { credentials given }", "defaults chart"),
       right: example(
-        "storage minio(4) { credentials given }",
+        "storage pulsar, minio(4) { credentials given }",
         'defaults chart; passwords "passwords.yaml" minio.accessKey minio.secretKey',
       ),
     },
@@ -101,7 +101,10 @@ export const ownValueCodes = defineCodes({
 });
 
 const withPasswords = (keys: string): string =>
-  example("storage minio(4) { credentials given }", `defaults chart; out "."; passwords ${keys}`);
+  example(
+    "storage pulsar, minio(4) { credentials given }",
+    `defaults chart; out "."; passwords ${keys}`,
+  );
 
 const bothKeys = "minio.accessKey minio.secretKey";
 

@@ -16,8 +16,10 @@ export const workloadExceedsDisk = defineRule({
     small: message`${"store"} has ${"total"} of usable disk in total, but data and index need ${"needed"}`,
   },
   examples: {
-    wrong: "distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 20Gi } >",
-    right: "distributed < workload { vectors 10M; dim 768 }; storage minio(4) { disk 100Gi } >",
+    wrong:
+      "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 20Gi } >",
+    right:
+      "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 100Gi } >",
   },
   check({ deployment, report }) {
     const sizing = sizingOf(deployment);

@@ -3,21 +3,29 @@ import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
 import { productOf } from "../../catalog/products.ts";
 import { searchersOf } from "../../catalog/sizing/copies.ts";
 import { isAtLeast } from "../../catalog/version.ts";
+import { type Assumption, assumptions } from "../../model/assumptions.ts";
 import { hasOwnSettings } from "../../model/own-values.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { kubernetesSettingsOf, writtenChartOf } from "../../model/target-settings.ts";
-import { counterexamples, type Loss, usualDomains } from "../../survival/failures.ts";
+import {
+  counterexamples,
+  type Loss,
+  restsOnCopies,
+  usualDomains,
+} from "../../survival/failures.ts";
 import { nodeLabelsOf, type Part, topologyOf } from "../../survival/topology.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
-import { isTied } from "./remedies.ts";
+import { canForceCopies, isTied } from "./remedies.ts";
 import { judgedTargets } from "./wording.ts";
 
 const messages = {
   external: message`the goal is not judged for external ${"names"}`,
-  preference: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
-  nodes: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
+  spread: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
+  place: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
   taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
-  group: message`the goal is not judged for the size of the collections in ${"names"}`,
+  zones: message`the goal assumes that the hosts span ${"zones"} zones, because only "spread zone" separates the pods of ${"names"}`,
+  copies: message`the goal assumes that no client asks for one loaded copy, which Milvus ${"names"} would obey`,
+  groups: message`the goal is not judged for the size of the collections in ${"names"}`,
   range: message`without a "workload", the goal is judged only for the smallest number of ${"names"}`,
   variables: message`the goal assumes the usual redundancy, which ${"names"} may lower`,
   keepalive: message`Milvus ${"names"} can stop for minutes if a member of etcd is lost silently`,
@@ -26,6 +34,29 @@ const messages = {
 
 /** The first release with a keepalive for etcd (milvus-io/milvus pkg/util/etcd/etcd_util.go). */
 const firstWithKeepalive = "2.6.7";
+
+const advice: Partial<Record<Assumption, { readonly why: string; readonly step: string }>> = {
+  spread: {
+    why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
+    step: "Check the placement with `milvusc doctor`.",
+  },
+  taints: {
+    why: "`spread` counts that node as an empty one, so each other node takes only one member.",
+    step: "Write `tainted-nodes skip` in the `target` block.",
+  },
+  zones: {
+    why: "All pods of a zone may share one host. With fewer zones, that host can hold a majority.",
+    step: "With fewer zones, replace it with `spread host`.",
+  },
+  copies: {
+    why: "LangChain, Haystack and Attu ask for one copy by default.",
+    step: "Pass `replica_number` in each client, or upgrade to Milvus 2.6.22 or later.",
+  },
+  keepalive: {
+    why: "A lost host does not close its connections, and this release has no keepalive for those to etcd.",
+    step: `Upgrade to Milvus ${firstWithKeepalive} or later.`,
+  },
+};
 
 const example = (allowance: string): string =>
   "distributed < survive process; workload { vectors 1M; dim 768 }; mixcoord x2; proxy x2; streamingnode x2; " +
@@ -37,12 +68,12 @@ export const assumedSurvival = defineRule({
   severity: "note",
   summary: "`survive` is met only if something holds that the program does not show",
   why: "milvusc judges only what the statements deploy.",
-  help: "Check it yourself, and then `allow` this note.",
+  help: "Check it yourself, and then `allow` that one assumption. Without `for`, an `allow` accepts all.",
   source: "zilliztech/milvus-helm charts/milvus 5.0.19, the StatefulSets of its subcharts",
   messages,
   examples: {
     wrong: example(""),
-    right: example('; allow assumed-survival "this S3 spans three zones"'),
+    right: example('; allow assumed-survival for external "this S3 spans three zones"'),
   },
   check(context) {
     const { deployment, targets } = context;
@@ -53,39 +84,36 @@ export const assumedSurvival = defineRule({
     const met = judgedTargets(targets).filter(
       (target) => counterexamples(topologyOf(deployment, target), loss).length === 0,
     );
-    const assumptions = met.map((target) => assumptionsOf(context, target, loss));
-    for (const kind of Object.keys(messages) as Kind[]) {
-      const names = [...new Set(assumptions.flatMap((ofTarget) => ofTarget[kind]))];
+    const ofTargets = met.map((target) => assumptionsOf(context, target, loss));
+    const { unit, domains = usualDomains } = loss;
+    for (const assumption of assumptions) {
+      const names = [...new Set(ofTargets.flatMap((ofTarget) => ofTarget[assumption]))];
       if (names.length === 0) continue;
-      context.report(kind, {
+
+      const { why, step = "Check it yourself." } = advice[assumption] ?? {};
+      context.report(assumption, {
         at: ["survival"],
-        params: { names: listed(names), domains: `${loss.domains ?? usualDomains} ${loss.unit}s` },
-        ...(kind === "taints" && {
-          why: "`spread` counts that node as an empty one, so each other node takes only one member.",
-          help: "Write `tainted-nodes skip` in the `target` block.",
-        }),
-        ...(kind === "keepalive" && {
-          why: "A lost host does not close its connections, and this release has no keepalive for those to etcd.",
-          help: `Upgrade to Milvus ${firstWithKeepalive} or later, or \`allow\` this note.`,
-        }),
-        ...(kind === "preference" && {
-          why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
-          help: "Check the nodes with `kubectl get pods -o wide`, and then `allow` this note.",
-        }),
+        component: assumption,
+        params: {
+          names: listed(names),
+          domains: `${domains} ${unit}s`,
+          zones: Math.min(domains, usualDomains),
+        },
+        ...(why && { why }),
+        help: `${step} To accept it, write \`allow assumed-survival for ${assumption} "REASON"\`.`,
       });
     }
   },
   yaml: { via: "never", reason: "It is about the statement `survive`." },
 });
 
-type Kind = keyof typeof messages;
-
 function assumptionsOf(
   { deployment, written }: DeploymentContext<typeof messages>,
   target: string,
   loss: Loss,
-): Readonly<Record<Kind, readonly string[]>> {
-  const spread = topologyOf(deployment, target).parts.filter(
+): Readonly<Record<Assumption, readonly string[]>> {
+  const topology = topologyOf(deployment, target);
+  const spread = topology.parts.filter(
     (part) =>
       loss.unit !== "process" && part.spread !== undefined && part.count > 1 && !isTied(part, loss),
   );
@@ -100,17 +128,24 @@ function assumptionsOf(
     external: deployment.dependencies
       .filter(({ placement }) => placement === "external")
       .map(({ product }) => product),
-    preference: spread
+    spread: spread
       .filter((part) => isOnlyPreferred(part, deployment, target))
       .map(({ group }) => group),
-    nodes: spread
+    place: spread
       .filter((part) => nodeLabelsOf(deployment, target, part).size > 0)
       .map(({ group }) => group),
     taints: spread
       .filter((part) => countsTaintedNodes && part.product !== "milvus" && part.spread === "host")
       .filter((part) => part.count > domains && !isOnlyPreferred(part, deployment, target))
       .map(({ group }) => group),
-    group: searchersOf(deployment).flatMap(({ component, copies }) =>
+    zones: spread
+      .filter((part) => unit === "host" && part.spread === "zone")
+      .map(({ group }) => group),
+    copies:
+      !canForceCopies(deployment) && restsOnCopies(topology, loss)
+        ? [deployment.milvusVersion]
+        : [],
+    groups: searchersOf(deployment).flatMap(({ component, copies }) =>
       copies === 0 ? component.name : [],
     ),
     range: searchersOf(deployment).flatMap(({ component }) =>

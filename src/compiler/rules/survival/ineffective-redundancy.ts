@@ -9,7 +9,7 @@ import { remedyFor } from "./remedies.ts";
 import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } from "./wording.ts";
 
 const example = (members: number): string =>
-  `${distributed}; storage woodpecker, etcd(3), minio(${members}) { spread zone; credentials secret "minio" }; ` +
+  `${distributed}; storage kafka(3), etcd(3), minio(${members}) { spread zone; credentials secret "minio" }; ` +
   "target k8s { } >";
 
 export const ineffectiveRedundancy = defineRule({

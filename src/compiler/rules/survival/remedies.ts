@@ -3,9 +3,11 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { counted } from "../../../base/text/lists.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
-import { groupKeys } from "../../catalog/milvus/groups.ts";
+import { isTrue } from "../../catalog/keys/values.ts";
+import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { productOf } from "../../catalog/products.ts";
-import { smallestShare } from "../../catalog/sizing/copies.ts";
+import { loadGroupsIn, smallestShare } from "../../catalog/sizing/copies.ts";
+import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Deployment } from "../../model/schema.ts";
 import {
   counterexamples,
@@ -145,6 +147,7 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
     ...resized(part, count, problem),
     ...leaders,
     ...(copies > pool.copies ? [key] : []),
+    ...forcingStatements(deployment),
   ]);
   const sizeHelp = deployment.workload ? "" : ` Or state ${dataSize}`;
   const share = counted(smallestShare(count, copies), "query node");
@@ -152,6 +155,22 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
     help: `${help} The data must then fit ${share}.${sizeHelp}`,
     covers: leaders.length > 0 ? pool.leaders[0] : undefined,
   };
+}
+
+/** Returns whether this release of Milvus can ignore the number of copies that a client asks for. */
+export function canForceCopies(deployment: Deployment): boolean {
+  return keyValuesOf(deployment).get(groupKeys.override) !== undefined;
+}
+
+/** Returns the missing keys with which the program's copies win over a client's. Milvus needs both. */
+export function forcingStatements(deployment: Deployment): readonly Statement[] {
+  if (!canForceCopies(deployment)) return [];
+
+  const values = keyValuesOf(deployment);
+  const keys: Level[] = [];
+  if (!isTrue(values.get(groupKeys.override))) keys.push([groupKeys.override, "true"]);
+  if (loadGroupsIn(values).length === 0) keys.push([groupKeys.load, `"${milvusDefaultGroup}"`]);
+  return keys.map((key) => [["config"], key]);
 }
 
 function groupsHelp({ unit }: Loss): string {
@@ -196,8 +215,11 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
     };
 
   const statement = `storage ${product}(${count})${isSpread ? "" : ` { spread ${spread} }`}`;
+  const queue = `${replicatedQueueFor([problem.target])}${spread ? ` { spread ${spread} }` : ""}`;
+  const holdsLog = kind === "objects" && hasLogInObjects(deployment.dependencies);
+  const otherQueue = holdsLog ? ` and replace Woodpecker with \`${queue}\`` : "";
   return {
-    help: `Before the first start, write \`${statement}\`, or use \`external ${external}\`.`,
+    help: `Before the first start, write \`${statement}\`${otherQueue}, or use \`external ${external}\`.`,
     dataWarning,
   };
 }

@@ -25,8 +25,8 @@ export const invalidErasureSet = defineRule({
     three: message`with 3 replicas, ${"product"} loses all data if 2 disks fail`,
   },
   examples: {
-    wrong: "distributed < storage minio(17) >",
-    right: "distributed < storage minio(4) >",
+    wrong: "distributed < storage pulsar, minio(17) >",
+    right: "distributed < storage pulsar, minio(4) >",
   },
   check({ deployment, report }) {
     const objects = dependencyOf(deployment, "objects");
@@ -40,7 +40,7 @@ export const invalidErasureSet = defineRule({
         component: name,
         params: { count, product: name },
         why: "Each server would have its own objects.",
-        help: "Use one server. To survive its loss, use `minio(4)`, `silo(4)` or `external s3`.",
+        help: "Use one server. To survive its loss, use `external s3`, or `minio(4)` beside Kafka or Pulsar.",
         fixes: [write(name)],
       });
       return;

@@ -2,6 +2,7 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
+import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Dependency } from "../../model/schema.ts";
 import { distributed } from "../examples.ts";
 import { addStatements, edit, replaced } from "../fixes.ts";
@@ -25,10 +26,10 @@ export const singleMember = defineRule({
     queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
   },
   examples: {
-    wrong: `${distributed}; storage woodpecker, etcd(1), minio(4) { credentials secret "minio" } >`,
-    right: `${distributed}; storage woodpecker, etcd(3), minio(4) { credentials secret "minio" } >`,
+    wrong: `${distributed}; storage kafka(3), etcd(1), minio(4) { credentials secret "minio" } >`,
+    right: `${distributed}; storage kafka(3), etcd(3), minio(4) { credentials secret "minio" } >`,
   },
-  check({ deployment, origins, report }) {
+  check({ deployment, origins, targets, report }) {
     // With a goal, `unmet-survival` decides.
     if (deployment.survival) return;
     const unwritten: Dependency[] = [];
@@ -39,6 +40,17 @@ export const singleMember = defineRule({
       // checked, because by default the queue runs inside Milvus.
       if (deployment.mode === "standalone" && kind !== "queue") continue;
       const at = ["dependencies", kind] as const;
+      // Several members would put Woodpecker's log at risk.
+      if (kind === "objects" && hasLogInObjects(deployment.dependencies)) {
+        const stores = `${replicatedQueueFor(targets)}, minio(${safeMembers.objects})`;
+        report(kind, {
+          at,
+          component: firstComponent(deployment, dependency),
+          params: { product },
+          help: `Use a cloud's object store, or replace Woodpecker and ${product} with \`${stores}\`.`,
+        });
+        continue;
+      }
       if (origins.get(at)?.kind === "default") {
         unwritten.push(dependency);
         continue;
@@ -80,7 +92,7 @@ export const singleMember = defineRule({
   yaml: {
     via: "program",
     needs: ["settings"],
-    help: "Use several replicas or a managed service.",
+    help: "Use a managed service, or several replicas. An object store with replicas needs Kafka or Pulsar as the queue.",
     examples: {
       wrong: values("etcd: { replicaCount: 1 }"),
       right: values("etcd: { replicaCount: 3 }"),

@@ -1,0 +1,73 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
+import { productOf } from "../../catalog/products.ts";
+import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { defineRule, message } from "../rule.ts";
+import { values } from "../yaml-examples.ts";
+
+const maintenance = "Stop Milvus before you drain nodes: see `milvusc explain drain`.";
+
+const woodpeckerValues = ["pulsarv3: { enabled: false }", "woodpecker: { enabled: true }"] as const;
+
+export const unsafeWoodpeckerStore = defineRule({
+  code: "unsafe-woodpecker-store",
+  severity: "warning",
+  summary: "Woodpecker keeps its log on an object store with several members",
+  why:
+    "While a member is away, the store can deny objects that it has. Woodpecker takes that for the end of its log, " +
+    "and drops acknowledged rows without an error. A routine node upgrade is enough.",
+  help: `${maintenance} To end the risk, replace Woodpecker with Kafka or Pulsar, or use a cloud's object store.`,
+  dataWarning: dataWarnings.otherStore,
+  source:
+    "zilliztech/woodpecker server/storage/objectstorage, recoverFromFullListing @0.1.35; measured with Milvus 2.6.11",
+  messages: {
+    members: message`if the ${"members"} members of ${"product"} go down in turn, Woodpecker loses rows`,
+  },
+  examples: {
+    wrong: "distributed < storage woodpecker, minio(4) >",
+    right: "distributed < storage kafka(3), minio(4) >",
+  },
+  check({ deployment, targets, written, report }) {
+    const store = findUnsafeLogStore(deployment.dependencies);
+    if (store === undefined) return;
+
+    // `invalid-erasure-set` reports a store that cannot start.
+    const { product, members } = store;
+    const { milvusVersion: version, mode } = deployment;
+    if (!productOf(product)?.supports({ version, mode, count: members })) return;
+
+    // If an `external` queue has an error, Woodpecker only stands in for it.
+    const queueWords = written(["dependencies", "queue"]);
+    if (queueWords && textOfSpan(queueWords).startsWith("external")) return;
+
+    const queue = replicatedQueueFor(targets);
+    const edit = queueWords ? `replace Woodpecker with \`${queue}\`` : `write \`storage ${queue}\``;
+    report("members", {
+      at: queueWords ?? ["dependencies", "objects"],
+      component: product,
+      harm: "data",
+      params: { product, members },
+      help: `${maintenance} To end the risk, ${edit}, or use a cloud's object store.`,
+    });
+  },
+  yaml: {
+    via: "view",
+    harm: "data",
+    examples: {
+      wrong: values(...woodpeckerValues, "minio: { mode: distributed, replicas: 4 }"),
+      right: values(...woodpeckerValues, "minio: { mode: standalone }"),
+    },
+    check({ view, stores, report }) {
+      const store = findUnsafeLogStore(stores);
+      if (store === undefined) return;
+
+      const { product, members } = store;
+      const queue = stores.find(({ kind }) => kind === "queue");
+      report("members", {
+        at: queue?.at ?? store.at ?? view.root.at,
+        component: product,
+        params: { product, members },
+      });
+    },
+  },
+});
