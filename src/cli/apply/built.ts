@@ -105,12 +105,14 @@ async function readOutput(
   output: NewFiles,
   mainFile: readonly SourceFile[],
   envFiles: readonly SourceFile[] = [],
+  includedBy?: string[],
 ): Promise<Pick<Built, "snapshot" | "view"> & { readonly compose: Deployment | undefined }> {
   const { host } = call;
-  const { dirname } = host.paths;
+  const { dirname, relative, resolve } = host.paths;
   const { resolved, target, main } = output;
 
-  const compose = target === "compose" ? await readDeployment(call, mainFile, envFiles) : undefined;
+  const compose =
+    target === "compose" ? await readDeployment(call, mainFile, envFiles, includedBy) : undefined;
   const folder = withEnvFile(readFolder(host, dirname(main), call.value("root")), compose?.files);
   const present = withComposeVariables(folder, host);
   const entry = targetEntries.find(({ name }) => name === target) as TargetEntry;
@@ -118,12 +120,11 @@ async function readOutput(
   const { value: view, diagnostics } = await sideOf(snapshot);
   if (view === undefined)
     throw new HostError(`${main} cannot be read: ${diagnostics[0]?.message ?? "no Milvus found"}`);
-  if (view.includer === undefined || envFiles.length > 0) return { snapshot, view, compose };
+  if (view.includer === undefined || includedBy) return { snapshot, view, compose };
 
   const both = readEnvFiles(main, view.includer, (path) => contentOf(host, path));
-  return both.length > 0
-    ? await readOutput(call, output, mainFile, both)
-    : { snapshot, view, compose };
+  const way = relative(resolve(host.cwd, dirname(main)), resolve(host.cwd, view.includer));
+  return await readOutput(call, output, mainFile, both, [way.replaceAll("\\", "/")]);
 }
 
 function withEnvFile(folder: YamlFolder, files: Files | undefined): YamlFolder {

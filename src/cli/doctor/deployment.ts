@@ -17,7 +17,7 @@ import { build } from "../../index.ts";
 import { givenOf, readFileView, referencesIn } from "../../operate/doctor/files.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
-import { sourcesOf, type YamlFolder } from "../../review/changes/files/snapshot.ts";
+import { sourcesOf, withFallback, type YamlFolder } from "../../review/changes/files/snapshot.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf, Sources } from "../../review/repository/files/sources.ts";
@@ -163,7 +163,7 @@ export function withComposeVariables(folder: YamlFolder, host: Host): YamlFolder
   return { ...folder, loadAbove: load };
 }
 
-/** Returns emitted files with the project and the `.env` of the file that includes them, if there is one. */
+/** Returns emitted files with the project, the `.env` and the changes of the application that includes them, if there is one. */
 export async function withOwner(call: Call, deployment: Deployment): Promise<Deployment> {
   const { host } = call;
   const { main, target, builtFrom } = deployment.files;
@@ -182,7 +182,8 @@ export async function withOwner(call: Call, deployment: Deployment): Promise<Dep
   if (!application?.includes) return deployment;
 
   const envFiles = readEnvFiles(main[0].name, application.name, (path) => contentOf(host, path));
-  const { files, view } = (await readDeployment(call, main, envFiles)) ?? deployment;
+  const { files, view } =
+    (await readDeployment(call, main, envFiles, [application.path])) ?? deployment;
   const ownerProject = resolvedOf(application.view.place.project);
   return { ...deployment, view, files: { ...files, ownerProject } };
 }
@@ -192,6 +193,7 @@ export async function readDeployment(
   call: Call,
   sources: readonly SourceFile[],
   envFiles: readonly SourceFile[] = [],
+  includedBy?: string[],
 ): Promise<Deployment | undefined> {
   const { host } = call;
   const main = sources.map(({ name, text }) => ({ name, text }));
@@ -221,6 +223,7 @@ export async function readDeployment(
     target,
     main,
     loaded: {},
+    includedBy,
     folder: (within.path ?? "").replaceAll("\\", "/"),
   };
   const envFile = joinEnvFiles(envFiles);
@@ -228,10 +231,11 @@ export async function readDeployment(
     files.envFiles = envFiles.map(({ name }) => name);
     files.loaded[".env"] = envFile;
   }
+  const loadFromDisk = withFallback(within.given.load, includedBy && within.loadAbove);
   const load: Load = (path, from) => {
     const own = files.loaded[path];
     if (own !== undefined) return own;
-    const found = within.given.load?.(path, from) ?? { problem: "missing", text: "" };
+    const found = loadFromDisk(path, from);
     if ("problem" in found) return found;
 
     files.loaded[path] = { name: found.name, text: found.text };

@@ -320,19 +320,25 @@ async function startedFrom(
   const values = pathsIn("environment_file");
   // Only its containers tell that a hand-written file is included. The including project's variables win.
   const inner = deployment?.files.folder ?? folder;
-  const isIncluded =
-    !isHere &&
-    deployment?.files.ownerProject === undefined &&
-    isWithin(inner, folder.replaceAll("\\", "/"));
+  const isAbove = !isHere && isWithin(inner, folder.replaceAll("\\", "/"));
+  const isIncluded = isAbove && deployment?.files.ownerProject === undefined;
   const outer = isIncluded ? sourcesAt([paths.join(folder, ".env")]) : [];
   const usual = outer.length > 0 ? [...sourcesAt([paths.join(inner, ".env")]), ...outer] : [];
   const envFiles = values.every((one) => one === paths.join(folder, ".env"))
     ? usual
     : sourcesAt(values);
   if (sources.length > 0) return await readDeployment(call, sources, envFiles);
-  if (envFiles.length === 0 || deployment === undefined || deployment.files.builtFrom)
-    return undefined;
-  return await readDeployment(call, deployment.files.main, envFiles);
+  if (deployment === undefined || deployment.files.builtFrom) return undefined;
+
+  const { files } = deployment;
+  const ways = used.map((path) => paths.relative(inner, path).replaceAll("\\", "/"));
+  const followsContainers = isIncluded || (isAbove && !isNamed);
+  const hasOtherFiles =
+    followsContainers && sourcesAt(used).length > 0 && ways.some((way) => !files.loaded[way]);
+  const includedBy = hasOtherFiles ? ways : files.includedBy;
+  if (envFiles.length > 0) return await readDeployment(call, files.main, envFiles, includedBy);
+  if (!hasOtherFiles) return undefined;
+  return await readDeployment(call, files.main, sourcesAt(files.envFiles ?? []), includedBy);
 }
 
 function nothingIn(call: Call, candidates: readonly Candidate[]): UsageError {

@@ -13,6 +13,8 @@ import { listMainFilesAbove } from "./candidates.ts";
 export interface OuterApplication {
   /** The path of the application's main Compose file, as the user would type it. */
   readonly name: string;
+  /** The same path from the emitted file. */
+  readonly path: string;
   /** The application's services, without the emitted ones. */
   readonly view: View;
   /** Whether the application includes the emitted main file. Milvus then runs in the application's project. */
@@ -71,7 +73,7 @@ export const applicationAbove = once(
 
       const view = readWith();
       const name = plain(baseFolder.prefix + folder + path).replace(/^\.\//, "");
-      return view && { name, view, includes, readWith };
+      return view && { name, path, view, includes, readWith };
     };
 
     let nearest: OuterApplication | undefined;

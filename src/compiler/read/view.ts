@@ -68,6 +68,8 @@ export interface Given {
   readonly isVariant?: boolean | undefined;
   /** The files are passed with `-f`, so Compose adds no override file. */
   readonly hasAllFiles?: boolean | undefined;
+  /** The paths from these files to those of the application that includes them, such as `../compose.yaml`. */
+  readonly includedBy?: readonly string[] | undefined;
   /** Which of `View.clusters` to read, from 0. */
   readonly cluster?: number | undefined;
   /** The name of the folder that holds the files, which is Compose's default project. */

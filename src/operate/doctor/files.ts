@@ -18,7 +18,9 @@ export function givenOf(files: Files | undefined, project: string | undefined): 
 
 export function readFileView(files: Files, given: Given): Promise<Result<View | undefined>> {
   const entries = targetEntries.filter(({ name }) => name === files.target);
-  return readView(files.main, entries, given);
+  const { main, includedBy } = files;
+  const hasAllFiles = includedBy !== undefined && includedBy.length > 1;
+  return readView(main, entries, { ...given, includedBy, hasAllFiles });
 }
 
 /** The variables that Compose fills in. The collector has added those of the shell to `.env`. */

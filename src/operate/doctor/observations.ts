@@ -329,7 +329,6 @@ const Observations = z.object({
     isRootless: flag,
     isSnap: flag,
   }),
-  hasUnreadOverride: flag,
   /** The Compose project or the namespace. */
   place: maybe(text),
   /** Whether the project has another name than its files give it. */

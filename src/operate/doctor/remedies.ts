@@ -1,13 +1,14 @@
 /** The commands and edits that findings suggest, for the platform that was looked at. The doctor never runs them. */
 
-import { composeCommand } from "../../base/text/compose.ts";
+import { type ComposeOptions, composeCommand } from "../../base/text/compose.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { fileOptions } from "../../compiler/project/names.ts";
 import { chooseProfiles } from "../../compiler/project/profiles.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
-import type { Container } from "./observations.ts";
+import type { Container, Files } from "./observations.ts";
 import type { System } from "./system.ts";
 
 /**
@@ -63,7 +64,7 @@ export function applyProgram(system: System): RemedyStep | undefined {
   const ownPlace = resolvedOf(isKubernetes(system) ? file?.place.namespace : file?.place.project);
   const isStartedOtherwise =
     files?.ownerProject === undefined
-      ? place !== ownPlace || files?.envFiles !== undefined
+      ? place !== ownPlace || (files?.envFiles ?? files?.includedBy) !== undefined
       : place !== files.ownerProject;
   // `apply` would take the mount of a rescued copy for a move of the data.
   if (files?.applyArguments === undefined || isStartedOtherwise || system.copied.length > 0)
@@ -93,8 +94,20 @@ export function apply(system: System, ...words: readonly string[]): readonly Rem
     files: isDefault ? [] : file.files.map(({ source }) => source.name),
     envFiles: files?.envFiles ?? [],
     profiles: chooseProfiles(file.workloads),
+    ...(files && locateApplication(files)),
   });
   return [{ command: [compose, "up -d", ...words.map(shellWord)].join(" "), effect: "replaces" }];
+}
+
+/** Without the application's files, an included one would start on other data than its override file names. */
+function locateApplication({ includedBy = [], loaded }: Files): ComposeOptions {
+  const names = includedBy.flatMap((path) => loaded[path]?.name ?? []);
+  const [main, second] = names;
+  if (main === undefined) return {};
+  if (second !== undefined || fileOptions(main).length > 0) return { files: names };
+
+  const folder = main.replace(/[\\/]?[^\\/]*$/, "");
+  return { files: [], ...(folder !== "" && { folder }) };
 }
 
 export function exec(system: System, { name, pod }: Container, words: string): RemedyStep {

@@ -20,4 +20,6 @@ export const SavedFiles = z.object({
   envFiles: z.optional(z.array(text)),
   /** The project of the Compose file that includes these. `envFiles` are then the ones that it reads by itself. */
   ownerProject: z.optional(text),
+  /** The path from `folder` to the file that includes these. Several paths were passed to Compose with `-f`. */
+  includedBy: z.optional(z.array(text)),
 });

@@ -187,6 +187,7 @@ export async function readBack(
     .map(({ path, text }) => ({ name: path, text }));
   const { value } = await readView(sources, [entry], {
     load,
+    hasAllFiles: true,
     milvus: resolvedOf(before.milvus),
     folder: folder === "." ? "" : `${folder}/`,
   });

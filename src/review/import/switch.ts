@@ -47,6 +47,7 @@ export async function planSwitch(
     const next = offerOf(attempt, "files" in edit ? [] : edit);
     return resultOf({ ...proven, tasks }, attempt, {
       next,
+      whole: before,
       changes: "files" in edit ? edit.changes : [],
     });
   }
@@ -60,7 +61,12 @@ export async function planSwitch(
   const tasks = tasksBeside(edit, proven);
   const { resolved } = proven.program;
   return {
-    ...resultOf({ ...proven, tasks }, attempt, { next, edit, changes: edit.changes }),
+    ...resultOf({ ...proven, tasks }, attempt, {
+      next,
+      edit,
+      whole: before,
+      changes: edit.changes,
+    }),
     files: edit.files,
     ...(resolved && { built: { resolved, folder } }),
   };
@@ -122,13 +128,17 @@ interface Ending {
   readonly next: readonly string[];
   readonly handover?: Step;
   readonly edit?: Edit;
+  /** The project with its override files, which go on deciding where the data is. */
+  readonly whole?: View;
   /** What an edit changes besides the services, also if it is only offered. */
   readonly changes?: readonly string[];
 }
 
 function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): ImportResult {
   const { before, after, program } = proven;
-  const { stays, changes, added, lost } = plan.isBrief ? briefLists(proven) : fullLists(proven);
+  const { changes, added, lost } = plan.isBrief ? briefLists(proven) : fullLists(proven);
+  const { stores, milvus } = ending.whole ?? before;
+  const stays = (plan.isBrief ? summarizeStays : whatStays)({ ...before, stores, milvus }, after);
   // After an edit, no second import can show the rest.
   const onOneScreen =
     plan.isBrief && !ending.edit ? shortened : (lines: readonly string[]) => lines;
@@ -158,12 +168,11 @@ function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): Imp
   };
 }
 
-type Lists = Pick<Report, "stays" | "changes" | "added" | "lost">;
+type Lists = Pick<Report, "changes" | "added" | "lost">;
 
 function fullLists({ before, after, differences, omitted }: Proven): Lists {
   const { changed, added, lost } = accountsOf(differences);
   return {
-    stays: whatStays(before, after),
     changes: [...whatChanges(before, after), ...changed],
     added,
     lost: linesOf([...omitted, ...lost]),
@@ -172,7 +181,6 @@ function fullLists({ before, after, differences, omitted }: Proven): Lists {
 
 function briefLists({ before, after, differences, omitted, passwords }: Proven): Lists {
   return {
-    stays: summarizeStays(before, after),
     changes: summarizeChanges([before, after], differences, passwords),
     added: [],
     lost: summarizeLosses(differences, omitted),

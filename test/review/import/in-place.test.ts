@@ -269,3 +269,25 @@ test("a distributed cluster with one service for each role keeps its names", asy
   expect(files["cluster.mvs"]).toMatch(/service-name pulsar queue/);
   expect(files["cluster.mvs"]).toMatch(/service-name proxy proxy3/);
 });
+
+test.each(
+  [
+    ["docker-compose.override.yml", ""],
+    ["prod.yml", `COMPOSE_FILE=${main}:prod.yml\n`],
+    ["compose.prod.yaml", "COMPOSE_FILE=compose.yaml:compose.prod.yaml\n", "compose.yaml"],
+  ].map(([later, env, first = main]) => [later, env, first]),
+)("the report names the folder that %s mounts", async (later, env, first) => {
+  const files = {
+    [first]: `services:
+  etcd: {image: "quay.io/coreos/etcd:v3.5.25", command: etcd --listen-client-urls=http://0.0.0.0:2379 --data-dir=/etcd, volumes: ["./unused:/etcd"]}
+  standalone:
+    image: milvusdb/milvus:v2.6.11
+    command: [milvus, run, standalone]
+    environment: {ETCD_ENDPOINTS: "etcd:2379", COMMON_STORAGETYPE: local}
+    volumes: ["./state:/var/lib/milvus"]
+`,
+    [later]: 'services: {etcd: {volumes: ["./ssd:/etcd"]}}',
+    ".env": env,
+  };
+  expect((await inPlace(files, first)).errors).toContain("data ./ssd, ./state\n");
+});

@@ -10,7 +10,6 @@ import {
   type Image,
   ImageList,
   type Inspected,
-  labelOf,
   listImageIds,
 } from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
@@ -115,17 +114,10 @@ export async function observeEngine(
   ]);
   if (localRoot !== undefined) await knockAtPorts(members, session);
   const others = (all ?? []).filter((one) => !own.includes(one)).map((one) => containerOf(one));
-  const hasUnreadOverride = own.some((raw) => hasOverrideAbove(raw, files)) || undefined;
-  if (hasUnreadOverride)
-    session.gaps.push({
-      what: "whether the containers are what the files say",
-      why: "the application has an override file, which `milvusc apply --dry-run` reads",
-    });
   const seen: Observations = {
     observationsVersion: 1,
     at,
     platform: { ...survey.platform, composeVersion },
-    hasUnreadOverride,
     place,
     files,
     containers: all && containers,
@@ -165,13 +157,6 @@ async function findRootPassword(
     .find(Boolean);
   if (value !== undefined) return { source: password.source, value };
   return isOwnProject ? password : undefined;
-}
-
-/** Whether a container was started from several Compose files in a folder above that of `files`. */
-function hasOverrideAbove(raw: Inspected, files: Files | undefined): boolean {
-  const { folder } = containerOf(raw);
-  const isAbove = folder !== undefined && files?.folder.startsWith(`${folder}/`) === true;
-  return isAbove && labelOf(raw, "project.config_files")?.includes(",") === true;
 }
 
 async function imagesOf(own: readonly Inspected[], session: Session): Promise<readonly Image[]> {

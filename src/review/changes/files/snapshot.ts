@@ -14,7 +14,7 @@ import type { Stamp } from "../../../compiler/emit/stamp.ts";
 import type { Target } from "../../../compiler/emit/target.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { settingsNamed } from "../../../compiler/model/target-settings.ts";
-import { applicationAbove } from "../../../compiler/project/search.ts";
+import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
 import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
 import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
 import { fileOf, readContext, type YamlFile } from "../../../compiler/read/node.ts";
@@ -178,8 +178,8 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
   const folderName = snapshot.folder.split("/").at(-2) ?? given.folderName;
   const above = await applicationAbove(snapshot);
   const includer = above?.includes ? above : undefined;
-  const place = includer && { place: { project: resolvedOf(includer.view.place.project) } };
-  const all = { ...facts, ...place, folder, folderName };
+  const ofIncluder = includer && givenByIncluder(snapshot, includer, given);
+  const all = { ...facts, ...ofIncluder, folder, folderName };
   // Only a hand-written file can be an unfilled template.
   const view = log.take(
     milvus === undefined
@@ -210,6 +210,28 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
         };
   return { value, view, diagnostics: log.diagnostics, whyUnreadable: view && hiddenIn(view) };
 });
+
+/** Running containers, and what Compose has merged, have the application's changes already. They have no header. */
+function givenByIncluder(
+  snapshot: Snapshot,
+  { view, path }: OuterApplication,
+  { load }: Given,
+): Given {
+  return {
+    place: { project: resolvedOf(view.place.project) },
+    includedBy: sourcesOf(snapshot)[0]?.text ? [path] : undefined,
+    load: withFallback(load, recordingLoader(snapshot, snapshot.baseFolder?.loadAbove)),
+  };
+}
+
+/** Returns a loader that also reaches the files of an application above the root folder. */
+export function withFallback(load: Load | undefined, loadAbove: Load | undefined): Load {
+  return (path, from) => {
+    const file = load?.(path, from) ?? { problem: "missing", text: "no such file" };
+    const isOutside = "problem" in file && file.problem === "outside";
+    return isOutside && loadAbove ? loadAbove(path, from) : file;
+  };
+}
 
 /** Returns a function that reads the Compose projects around a cluster. Few clusters need them. */
 async function projectsNear(

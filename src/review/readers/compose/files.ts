@@ -5,15 +5,16 @@
 
 import { once } from "../../../base/text/once.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
+import { mainNames, overrideNames } from "../../../compiler/project/names.ts";
 import { type Environment, readVariables } from "../../../compiler/project/variables.ts";
 import { get, spanOfNode, type YamlNode } from "../../../compiler/read/node.ts";
 import { normalPath } from "../../../compiler/read/paths.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
+import { currentText, known, resolvedOf } from "../../../compiler/read/value.ts";
 import type { Given, Unread } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { loadFile, type Scope, valueAt } from "./project.ts";
 
-const parse = once(loadYaml);
+export const parse = once(loadYaml);
 
 /** A URL, an OCI artifact or a Git repository. */
 const remote = /^(?:\w{2,}:\/\/|git@)/;
@@ -166,6 +167,20 @@ export class ProjectFiles {
 }
 
 /** With a final slash, or empty for the folder of the main file. */
-function folderOf(path: string): string {
+export function folderOf(path: string): string {
   return path.replace(/[^/]*$/, "").replace(/^\.\//, "");
+}
+
+export type Beside = (name: string, isRequired?: boolean) => readonly SourceFile[];
+
+/** The files that Compose lays over the main one if no `-f` names any. */
+export function laterFiles(
+  main: SourceFile,
+  environment: Environment,
+  beside: Beside,
+): readonly SourceFile[] {
+  const name = main.name.split(/[\\/:]/).at(-1) ?? "";
+  const [first = "", ...listed] = currentText(environment.get("COMPOSE_FILE")?.value).split(/[:;]/);
+  if (first.replace(/^\.\//, "") === name) return listed.flatMap((one) => beside(one, true));
+  return mainNames.includes(name) ? overrideNames.flatMap((one) => beside(one)).slice(0, 1) : [];
 }

@@ -44,12 +44,19 @@ export const composeShape = fields({
   configs: mapOf(fields()),
 });
 
-/** Merges the files of `-f`, after the files that each of them includes. */
-export function mergeFiles(documents: readonly YamlNode[], files: ProjectFiles): YamlNode {
+/** Returns the files of `-f` in their long form, each after the files that it includes. */
+export function expandFiles(
+  documents: readonly YamlNode[],
+  files: ProjectFiles,
+): readonly YamlNode[] {
   return documents
     .flatMap((document) => withIncluded(document, files))
-    .map((document) => withExtendedServices(document, files))
-    .reduce((base, over) => overridden(base, over, ""));
+    .map((document) => withExtendedServices(document, files));
+}
+
+/** Returns one tree, in which a later document wins. */
+export function mergeFiles(expanded: readonly YamlNode[]): YamlNode {
+  return expanded.reduce((base, over) => overridden(base, over, ""));
 }
 
 function withFields({ at, keyAt, tag }: YamlNode, all: Iterable<Entry>): YamlNode {

@@ -31,9 +31,10 @@ import type {
   Workload,
 } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
+import { readAmendments } from "./amendments.ts";
 import { othersOf } from "./definition.ts";
-import { ProjectFiles } from "./files.ts";
-import { composeShape, mergeFiles } from "./merge.ts";
+import { type Beside, laterFiles, ProjectFiles } from "./files.ts";
+import { composeShape, expandFiles, mergeFiles } from "./merge.ts";
 import { hostPath, readMounted } from "./mounts.ts";
 import { loadFile, type Project, projectOf } from "./project.ts";
 import { readService } from "./service.ts";
@@ -79,8 +80,6 @@ function isWithoutServices(document: YamlNode, { name }: SourceFile): boolean {
   );
 }
 
-type Beside = (name: string, isRequired?: boolean) => readonly SourceFile[];
-
 /** The emitted data-check.yaml is no override file. Among the passed files, it only serves `extends`. */
 function read(passed: readonly YamlFile[], given: Given): Result<View | undefined> {
   const base = passed.find(
@@ -112,8 +111,8 @@ function readProject(passed: readonly YamlFile[], given: Given): Result<View | u
     return [];
   };
   const environment: Environment = beside(".env").map((one) => readVariables(one))[0] ?? new Map();
-  const more =
-    passed.length === 1 && !given.hasAllFiles ? laterFiles(main, environment, beside) : [];
+  const isMainFile = passed.length === 1 && !given.hasAllFiles && !given.includedBy;
+  const more = isMainFile ? laterFiles(main, environment, beside) : [];
   const files = [...passed, ...more.flatMap((source) => log.take(loadYaml(source)) ?? [])];
   for (const at of files.flatMap(({ repeatedKeys }) => repeatedKeys))
     report("invalid-yaml", "syntax", {
@@ -123,25 +122,20 @@ function readProject(passed: readonly YamlFile[], given: Given): Result<View | u
   const documents = files.flatMap((file) => file.documents);
   const sources = files.map(({ source }) => source);
   const opened = new ProjectFiles(main, sources, environment, given);
-  const root = mergeFiles([mapNode([], spanOf(main, 0, 0)), ...documents], opened);
+  const own = mergeFiles(expandFiles([mapNode([], spanOf(main, 0, 0)), ...documents], opened));
+  const amendments = readAmendments(own, environment, given);
+  const root = mergeFiles([own, ...amendments.documents]);
   const diagnostics = [...log.diagnostics, ...checkShape(root, composeShape)];
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
 
-  const project = projectOf(root, environment, given, opened.scopes);
+  const project = projectOf(
+    root,
+    environment,
+    given,
+    new Map([...opened.scopes, ...amendments.scopes]),
+  );
   const view = viewOf({ ...project, unread: [...unread, ...opened.unread] }, files);
   return { value: { ...view, included: opened.included, isVariant: given.isVariant }, diagnostics };
-}
-
-/** The files that Compose lays over the main one if no `-f` names any. */
-function laterFiles(
-  main: SourceFile,
-  environment: Environment,
-  beside: Beside,
-): readonly SourceFile[] {
-  const name = main.name.split(/[\\/:]/).at(-1) ?? "";
-  const [first = "", ...listed] = currentText(environment.get("COMPOSE_FILE")?.value).split(/[:;]/);
-  if (first.replace(/^\.\//, "") === name) return listed.flatMap((one) => beside(one, true));
-  return mainNames.includes(name) ? overrideNames.flatMap((one) => beside(one)).slice(0, 1) : [];
 }
 
 function viewOf(project: Project, files: readonly YamlFile[]): View {

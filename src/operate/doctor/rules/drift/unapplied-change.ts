@@ -21,7 +21,6 @@ export const unappliedChange = defineSystemRule({
   source: "milvusc explain changes",
   messages: { differs: message`the containers differ from the files, and ${"effect"}` },
   check(system, report) {
-    if (system.hasUnreadOverride) return;
     const changes = changesOf(system);
     const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));
     const [first] = all;
