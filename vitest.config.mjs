@@ -13,7 +13,7 @@ const slow = [
   "checkout",
   "cli/{action,explain-examples,folder-backup*,interrupted,start}",
   "compat/rebuild",
-  "compiler/catalog/upstream",
+  "compiler/catalog/{corrections,upstream}",
   "compiler/emit/drill",
   "compiler/faults/faults",
   "compiler/networks/reach",
@@ -45,6 +45,7 @@ const slow = [
   "targets/passes/property",
   "targets/vocabulary/walk",
   "targets/{backup,charts,data-check,groups,retention,standby*}",
+  "workflows",
 ].map((name) => `${name}.test.ts`);
 
 const needOtherPrograms = ["oracles/**", "live/**"];

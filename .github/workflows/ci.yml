@@ -6,7 +6,7 @@ on:
 permissions:
   contents: read
 jobs:
-  offline:
+  quick:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
@@ -18,15 +18,34 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - run: .ci/run quick
+  slow:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      matrix:
+        node: ["20.19", "24"]
+        shard: [1/3, 2/3, 3/3]
+    env:
+      SHARD: ${{ matrix.shard }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
       # The tests of the scripts prefer the awk of macOS.
       - run: sudo apt-get update && sudo apt-get install original-awk
-      - run: .ci/run offline
+      - run: .ci/run slow --shard="$SHARD"
   oracles:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       matrix:
         node: ["20.19", "24"]
+        shard: [1/2, 2/2]
+    env:
+      SHARD: ${{ matrix.shard }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -40,7 +59,7 @@ jobs:
           key: tools-ubuntu-24.04-${{ hashFiles('.ci/install-tools') }}
           # install-tools replaces only the tools whose versions have changed.
           restore-keys: tools-ubuntu-24.04-
-      - run: .ci/run oracles
+      - run: .ci/run oracles --shard="$SHARD"
   # Colleagues build into one folder, so each system must emit the same bytes.
   examples:
     runs-on: ${{ matrix.system }}

@@ -1,4 +1,4 @@
-# Starts clusters from the official images, runs in full what CI samples, and reports the age of the catalog.
+# Starts clusters from the official images, runs all oracles and more cases of each property, and reports the age of the catalog.
 name: Live
 on:
   schedule:
@@ -84,14 +84,46 @@ jobs:
           path: /tmp/milvusc-oracles/lifetime/*.log
   oracles:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1/4, 2/4, 3/4, 4/4]
+    env:
+      SHARD: ${{ matrix.shard }}
+      MILVUSC_COUNT: 100
+      MILVUSC_GOALS: 20
+      MILVUSC_PAIRS: 8
+      MILVUSC_HELM_CHART: /tmp/upstream/milvus
+      MILVUSC_OPERATOR_CRD: /tmp/upstream/operator/config/crd/bases/milvus.io_milvuses.yaml
+      MILVUSC_SILO_CHART: /tmp/upstream/silo/helm/silo
+      MILVUSC_CRDS: /tmp/upstream/definitions
+      MILVUSC_SKIP: argo-cd,milvus-backup,operator-controller
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v2
-      - run: RUNS=1 MILVUSC_COUNT=100 MILVUSC_GOALS=20 MILVUSC_PAIRS=8 .ci/run oracles
+      - uses: fluxcd/flux2/action@v2.7.0
+      - name: Install the editors and Prometheus' tools
+        run: |
+          sudo apt-get update && sudo apt-get install --no-install-recommends prometheus prometheus-alertmanager
+          micromamba create --yes --channel conda-forge --prefix /tmp/editors code-server nvim
+          sudo ln -s /tmp/editors/bin/{code-server,nvim} /usr/local/bin/
+      - name: Get the charts and the definitions
+        run: |
+          mkdir -p "$MILVUSC_CRDS" && cd /tmp/upstream
+          helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar
+          git clone --depth 1 --branch v1.3.8 https://github.com/zilliztech/milvus-operator operator
+          git clone --depth 1 https://github.com/pgsty/silo
+          curl -fsSL --output-dir "$MILVUSC_CRDS" --remote-name-all \
+            https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.1/standard-install.yaml \
+            https://github.com/prometheus-operator/prometheus-operator/releases/download/v0.79.1/stripped-down-crds.yaml
+          flux install --export | yq 'select(.kind == "CustomResourceDefinition")' >"$MILVUSC_CRDS/flux.yaml"
+      - run: npm ci
+      # The sequences of commands have their own jobs.
+      - run: .ci/oracles --shard="$SHARD" --exclude '**/lifetime/**'
   seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

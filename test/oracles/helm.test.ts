@@ -1,4 +1,5 @@
 /** Helm, with the official chart: lints and renders the values, and compares the result with the IR. */
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -8,6 +9,7 @@ import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
 import { imagesOf } from "../../src/compiler/emit/emitted.ts";
 import { asDeployed } from "../../src/compiler/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
+import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
 import { helm } from "../../targets/helm/target.ts";
 import { compileProgram, emitted, isSupported } from "../generator/compiled.ts";
@@ -185,7 +187,10 @@ withOracle("helm", findHelms, (helms) => {
   );
 
   describe("the chart renders what the IR contains", () => {
-    const all = [...fromFixtures, ...fromPrograms].filter(([, one]) => isSupported(helm, one));
+    // With `defaults chart`, the chart chooses images and sizes. charts/own-values.test.ts judges those programs.
+    const all = [...fromFixtures, ...fromPrograms].filter(
+      ([, one]) => isSupported(helm, one) && !hasChartDefaults(one.deployment, helm.name),
+    );
     test.for(all)("%s", ([, one], { skip }) => {
       expect(compared(one, oracle) ?? skip(noChart)).toEqual(right);
     });

@@ -23,7 +23,6 @@ export function withOracle<T>(
   const required = !(process.env.MILVUSC_SKIP ?? "")
     .split(",")
     .some((one) => one === name || one === "all");
-  // The table at the end reads the oracle's name from this title.
   describe(name, () => {
     if (reason === undefined) tests(oracle);
     else if (required) test("is available", () => expect.unreachable(`${name}: ${reason}`));

@@ -1,7 +1,5 @@
-/**
- * The table at the end of `npm run test:oracles`: which oracles ran, how many cases they checked, and which were
- * missing.
- */
+/** The table at the end of a run of oracles: for each file, the cases that passed, failed and did not run. */
+import { appendFileSync, readFileSync } from "node:fs";
 import type { Reporter, TestCase, TestModule } from "vitest/node";
 
 declare module "vitest" {
@@ -11,40 +9,40 @@ declare module "vitest" {
   }
 }
 
-interface Row {
-  cases: number;
-  passed: number;
-  failed: number;
-  skipped: string;
+const head = "| file | passed | failed | not run | why not |\n|---|--:|--:|--:|---|\n";
+
+function countCases(tests: readonly TestCase[]): number {
+  return tests.reduce((sum, test) => sum + (test.meta().cases ?? 1), 0);
 }
 
-/** The top-level groups of a file are named after their oracle. */
-function oracleOf(test: TestCase): string {
-  const [name = test.name] = test.fullName.split(" > ");
-  return name;
+function whyNotRun(test: TestCase): string {
+  const missingTool = /skipped: (.*)\)$/.exec(test.name)?.[1];
+  return missingTool ?? test.result().note ?? "not selected, or its setup failed";
+}
+
+function rowOf(module: TestModule): string {
+  const testsThat = (state) => [...module.children.allTests(state)];
+  const notRun = [...testsThat("skipped"), ...testsThat("pending")];
+  const reasons = [...new Set(notRun.map(whyNotRun))].join("; ");
+
+  // A file that does not load, or a hook that throws, fails without any failed test.
+  const broken = [module, ...module.children.allSuites()].filter(
+    (suite) => suite.errors().length > 0,
+  );
+  const failed = testsThat("failed").length + broken.length;
+
+  const name = module.moduleId.replace(/.*\/oracles\/|\.test\.ts$/g, "");
+  const title = [name, process.env.MILVUSC_OBJECTS].filter(Boolean).join(" with ");
+  return `| ${title} | ${countCases(testsThat("passed"))} | ${failed} | ${notRun.length} | ${reasons} |\n`;
 }
 
 // biome-ignore lint/style/noDefaultExport: Vitest requires it
 export default class Table implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
-    const rows = new Map<string, Row>();
-    for (const test of modules.flatMap((module) => [...module.children.allTests()])) {
-      const name = oracleOf(test);
-      const row = rows.get(name) ?? { cases: 0, passed: 0, failed: 0, skipped: "" };
-      rows.set(name, row);
-      const { state } = test.result();
-      const cases = test.meta().cases ?? 1;
-      if (state === "skipped") row.skipped = /skipped: (.*)\)$/.exec(test.name)?.[1] ?? "yes";
-      else {
-        row.cases += cases;
-        row[state === "passed" ? "passed" : "failed"] += cases;
-      }
-    }
-    const lines = [...rows].map(
-      ([name, { cases, passed, failed, skipped }]) =>
-        `| ${name} | ${cases} | ${passed} | ${failed} | ${skipped} |`,
-    );
-    const head = ["| oracle | cases | passed | failed | skipped |", "|---|---|---|---|---|"];
-    process.stdout.write(`\n${[...head, ...lines.sort()].join("\n")}\n`);
+    const rows = modules.map(rowOf).sort().join("");
+
+    const { MILVUSC_TABLE: shared } = process.env;
+    if (shared) appendFileSync(shared, rows);
+    process.stdout.write(`\n${head}${shared ? readFileSync(shared, "utf8") : rows}`);
   }
 }

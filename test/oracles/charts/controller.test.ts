@@ -34,7 +34,7 @@ const program = (head: string, body = "", block = "") =>
 
 const textsOf = (one: ReturnType<typeof program>) => emitted(one, operator).map(({ text }) => text);
 
-withOracle("operator", find, ({ start, kubectl, stop }) => {
+withOracle("operator-controller", find, ({ start, kubectl, stop }) => {
   const work = mkdtempSync(join(oracleFolder("controller"), "run-"));
   const env = { ...process.env, KUBECONFIG: join(work, "kubeconfig") };
   const children: ChildProcess[] = [];

@@ -37,7 +37,10 @@ function render(one: Resolved, target: Target, tool: Helm) {
 }
 
 function judged(one: Resolved, target: Target, objects: readonly Tree[]) {
-  const warnings = target.supports(one).map(({ message }) => message);
+  // A long list of objects is in the help.
+  const warnings = target
+    .supports(one)
+    .map(({ message, help }) => message + (help?.match(/^Left out: [^.]*/) ?? ""));
   return violations({ objects, deployment: one.deployment, target: target.name, warnings });
 }
 

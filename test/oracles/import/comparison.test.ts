@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { stringify } from "yaml";
 import { needPasswords } from "../../../src/review/changes/procedures/passwords.ts";
 import { Cluster, commandsIn } from "../../live/cluster.ts";
 import { findApiServer, newest } from "../api-server.ts";
@@ -106,7 +107,7 @@ withOracle("helm", find, ({ helm, server }) => {
   const official = `milvus/milvus --version ${version}`;
   const withParent = `${write("Chart.yaml", parent("orchard"))}
     ${write("values.yaml", { milvus: standalone })}
-    ${write("templates/claim.yaml", claim)}
+    mkdir templates; echo '${stringify(claim)}' >templates/claim.yaml
     printf 'bin\\npear-helm\\n' >.helmignore
     mkdir charts; cp ${home}/*.tgz charts`;
   const slow = { timeout: 300_000 };

@@ -99,8 +99,10 @@ export const known: readonly Known[] = [
     reason: "Pulsar's processes find each other by ways of the chart's",
   },
   {
-    where: /^cdc\/settings\/(?:commonstoragetype|minio\w+)$/,
-    reason: "the chart gives cdc no variables, and cdc does not use the object store",
+    where:
+      /^cdc\/settings\/(?:commonstoragetype|minio\w+|aws\w+|woodpeckerlogstore\w+|streamingwalbalancer\w+)$/,
+    reason:
+      "the chart gives cdc no variables, and cdc does not use the object store or balance channels",
   },
   { where: toOwnClientPort, reason: "a policy matches the other site only by its port" },
   {

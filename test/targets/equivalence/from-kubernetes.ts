@@ -235,7 +235,7 @@ function keptFolders(object: Tree, container: Tree, objects: readonly Tree[]) {
     );
     if (claim !== undefined) claims.push({ name, spec: claim.spec });
     // The program may name an existing claim, whose size it does not know.
-    else if (name === "log-files")
+    else if (["log-files", "milvus-logs-disk"].includes(name))
       claims.push({ name, spec: { resources: { requests: { storage: "0" } } } });
   }
   return claims.flatMap(({ name, spec }: Tree) => {
