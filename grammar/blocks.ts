@@ -133,7 +133,8 @@ export const targetBlocks = {
         },
       ),
       egress: entry(
-        "lets Milvus, or another component, connect to any address: its internal network is then not internal",
+        "lets Milvus, or another component, connect to any address: its internal network is then not internal. " +
+          "Lindera, the Korean and Japanese tokenizer, needs that for its dictionaries",
         "anywhere | COMPONENT:member anywhere",
         { keyBy: ["component"] },
       ),

@@ -117,7 +117,8 @@ const kubernetes = {
     },
   ),
   egress: entry(
-    "further addresses, or pods, that Milvus or another component may connect to. Without a port, all TCP ports",
+    "further addresses, or pods, that Milvus or another component may connect to. Without a port, all TCP ports. " +
+      "Lindera, the Korean and Japanese tokenizer, needs `anywhere 443` for its dictionaries",
     egressForms,
     { keyBy: ["component", "range", "port", "namespace"] },
   ),

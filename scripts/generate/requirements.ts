@@ -38,7 +38,7 @@ const tools = [
   [
     "Milvus operator",
     minimumVersions.operator,
-    "`operator`. Release 1.3.0, for example, rejects `spread`",
+    `\`operator\`. Autoscaling needs ${minimumVersions.autoscalingOperator}`,
   ],
   [
     "Prometheus operator",

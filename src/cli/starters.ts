@@ -4,7 +4,7 @@
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
-import { fewChannels, quickHealthCheck, quickInserts, quickProbes } from "./starter-tuning.ts";
+import { fewChannels, quickHealthCheck, quickProbes } from "./starter-tuning.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -83,8 +83,6 @@ ${lines.expose}
   expose client 127.0.0.1:19530
 
 ${lines.target}
-
-${quickInserts}
 
 ${fewChannels}
 

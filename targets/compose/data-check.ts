@@ -60,7 +60,7 @@ export function scriptLines(layout: Layout): readonly string[] {
   if (!hasInlineScript(layout)) return [];
   return [
     "Script: the data check, which starts Milvus only on its own data. " +
-      `\`target compose { data-check-script file }\` moves it into ${checkFileName}.`,
+      `\`target compose { data-check-script extends }\` moves it into ${checkServicesName}.`,
   ];
 }
 

@@ -1,6 +1,7 @@
 /** The resource as leaves, for `values`, `defaults chart` and `omit`. Defaults are from milvus_webhook.go @1.3.8. */
 
 import { settingId } from "../../src/compiler/catalog/charts/stated-settings.ts";
+import { corrections } from "../../src/compiler/catalog/milvus/corrections.ts";
 import type { Yaml } from "../../src/compiler/emit/artifact.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import {
@@ -114,6 +115,7 @@ function ofConfig(plainLeaf: Leaf, key: string, { deployment, name, client }: In
     "minio.cloudProvider": "aws",
   };
   const isOpinion =
+    corrections.some((correction) => correction.key === key) ||
     (key === "common.gracefulStopTimeout" && !client.component.isStopSet) ||
     (key === "minio.region" && !deployment.stated?.region);
   const isWritten = deployment.configuration.settings.some((one) => one.key === key);

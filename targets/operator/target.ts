@@ -72,6 +72,14 @@ const oldestOperator = minimumVersions.operator;
 /** The first version that reads Kafka's login from a Secret, and that has `groups`. */
 const newerOperator = "1.3.8";
 
+function neededOperator(layout: Installation): string {
+  const { components } = layout.deployment;
+  if (secretOf(layout, "queue") || hasGroups(components)) return newerOperator;
+
+  const isAutoscaled = components.some(({ maxCount }) => maxCount !== undefined);
+  return isAutoscaled ? minimumVersions.autoscalingOperator : oldestOperator;
+}
+
 const resourceFile = "milvus.yaml";
 const servicesFile = "services.yaml";
 
@@ -161,10 +169,7 @@ function listSteps(
   beside: readonly KubernetesObject[],
 ): readonly InstallStep[] {
   const { deployment, target, context } = layout;
-  const needed =
-    secretOf(layout, "queue") || hasGroups(layout.deployment.components)
-      ? newerOperator
-      : oldestOperator;
+  const needed = neededOperator(layout);
   const controller = `the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`;
   const bucket: InstallStep = {
     label: "Before",

@@ -3,6 +3,7 @@
  * (pkg/controllers/deployment_updater.go). So the resource overwrites those that an earlier statement may have left.
  */
 
+import { metadataSwitch } from "../../src/compiler/catalog/milvus/corrections.ts";
 import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
 import type { Installation } from "../../src/compiler/emit/charts/installation.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
@@ -35,6 +36,7 @@ const externalSwitches: Readonly<Record<string, readonly string[]>> = {
     "MINIO_SSL_TLS_CA_CERT",
     "MINIO_ACCESS_KEY_ID",
     "MINIO_SECRET_ACCESS_KEY",
+    metadataSwitch,
   ],
   kafka: [
     "KAFKA_SECURITY_PROTOCOL",

@@ -21,7 +21,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     expect(built.exit).toBe(0);
     expect(built.errors).not.toMatch(/^(?:warning|note)/m);
     const output = Object.values(built.files).join("");
-    expect(output).toMatch(/segmentSyncPolicy:\s+maxInterval: "?30ms/);
+    expect(output).toMatch(/maxInterval\W+(?:value\W+)?30ms/i);
     expect(output).toContain("dmlChannelNum: 2\n");
     expect(output).toContain(target === "compose" ? "interval: 4s\n" : "periodSeconds: 2\n");
     if (target === "compose") {

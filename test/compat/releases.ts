@@ -6,21 +6,20 @@ import { listFiles } from "../support/fixture.ts";
 const folder = join(import.meta.dirname, "../../fixtures/releases");
 
 export const firstRelease = "e5680787";
+export const lastRelease = "c6566f27";
 export const releases = readdirSync(folder);
 
 export function frozenText(...path: string[]): string {
   return readFileSync(join(folder, ...path), "utf8");
 }
 
+export function frozenFiles(release: string, name: string) {
+  const paths = listFiles(join(folder, release, name));
+  return Object.fromEntries(paths.map((path) => [path, frozenText(release, name, path)]));
+}
+
 export const programs = releases.flatMap((release) =>
   readdirSync(join(folder, release))
     .filter((name) => !name.includes("."))
-    .map((name) => {
-      const paths = listFiles(join(folder, release, name));
-      return {
-        release,
-        name,
-        files: Object.fromEntries(paths.map((path) => [path, frozenText(release, name, path)])),
-      };
-    }),
+    .map((name) => ({ release, name, files: frozenFiles(release, name) })),
 );

@@ -81,9 +81,9 @@ const readers = {
   operator: operatorStores,
 };
 
-export function storesIn(files, target) {
+export function storesIn(files, target, folder = target) {
   const text = Object.entries(files)
-    .filter(([path]) => path.startsWith(`${target}/`) && path.endsWith(".yaml"))
+    .filter(([path]) => path.startsWith(`${folder}/`) && path.endsWith(".yaml"))
     .map(([, content]) => content)
     .join("\n---\n");
   const documents = parseAllDocuments(text, { merge: true }).flatMap((one) => one.toJS() ?? []);

@@ -7,6 +7,8 @@ export const minimumVersions = {
   helm: "3.14",
   helmController: "1.5",
   operator: "1.3.6",
+  // 1.3.6 never starts autoscaled query nodes (zilliztech/milvus-operator#481).
+  autoscalingOperator: "1.3.7",
   prometheusOperator: "0.79.1",
   pymilvus: "2.6.19",
   milvusBackup: "0.6.0",

@@ -6,6 +6,7 @@ import type { PlannedComponent } from "../catalog/catalog.ts";
 import { withoutTunedFlags } from "../catalog/components/etcd.ts";
 import { keyOfVariable } from "../catalog/configuration.ts";
 import { isDefaultImage } from "../catalog/images.ts";
+import { correctionOf } from "../catalog/milvus/corrections.ts";
 import { defaultRestart } from "../catalog/processes.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
 import { isMilvus } from "../model/queries.ts";
@@ -53,11 +54,13 @@ export function overlay(
   const pinsUsualStore = image !== undefined && isDefaultImage(planned.image);
   if (!isUsual && !pinsUsualStore && planned.capabilities !== undefined)
     record("capabilities", image);
-  // Milvus reads several spellings of a variable as one key, and an empty default must not hide any of them.
+  // Milvus reads several spellings of a variable as one key, and an empty or corrected default must not hide any of them.
   const keyOf = (variable: string) => keyOfVariable(variable, context.milvusVersion);
   const replaces = (written: string, one: Variable) =>
     written === one.name ||
-    (isMilvus(planned) && one.value === "" && keyOf(written) === keyOf(one.name));
+    (isMilvus(planned) &&
+      (one.value === "" || correctionOf(one)?.key !== undefined) &&
+      keyOf(written) === keyOf(one.name));
   return {
     ...withoutTunedFlags(planned, variables),
     image: textArgument(image, "image") ?? usual,

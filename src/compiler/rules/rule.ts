@@ -72,6 +72,8 @@ export interface DeploymentContext<M extends Messages> extends Resolved {
   readonly report: RuleReport<M>;
   /** The targets to check for. Ask these, and not which `target` blocks the program has. */
   readonly targets: readonly string[];
+  /** That of `--as`, or else of the program. */
+  readonly environment: Environment;
   /** Returns the span that sets exactly this path, or undefined for a default or derived value. */
   readonly written: (path: IrPath) => Span | undefined;
   /** Like `written`, but falls back to the nearest enclosing statement. */
@@ -133,6 +135,7 @@ export function defineRule<const M extends Messages>(
           deployment,
           origins,
           targets: targetsOf(deployment),
+          environment: checkAs ?? deployment.environment,
           report,
           written,
           place,

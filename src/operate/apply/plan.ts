@@ -7,6 +7,7 @@ import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
 import { type Change, isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
+import { type ExplainedChanges, explainNewDefaults } from "../../review/changes/new-defaults.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { Platform } from "../../review/changes/platform.ts";
 import { noteOf, titles } from "../../review/changes/render.ts";
@@ -92,7 +93,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     after: snapshot,
     rank: worstRank(changes),
     changes,
-    warnings: [],
+    warnings: (hasWorkloads && compared?.warnings) || [],
     diagnostics: [],
   };
 
@@ -265,7 +266,7 @@ async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
-): Promise<{ changes: readonly Change[]; installedView: ClusterView }> {
+): Promise<ExplainedChanges & { installedView: ClusterView }> {
   const counterpart = after.filter((file) => "documents" in file);
   const views = [
     await readSide({ ...snapshot, files: before, counterpart }),
@@ -273,11 +274,16 @@ async function compareSides(
   ] as const;
 
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
-  const { changes } = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
+  const compared = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
+  const { changes, warnings } = explainNewDefaults(
+    compared.changes,
+    compared.comparison,
+    snapshot.resolved,
+  );
   const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
-  return { changes: explained, installedView: views[0] };
+  return { changes: explained, warnings, installedView: views[0] };
 }
 
 async function readSide(snapshot: Snapshot): Promise<ClusterView> {

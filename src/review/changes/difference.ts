@@ -31,6 +31,7 @@ import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
 import { unexplainedChange } from "./kinds/unexplained.ts";
+import { explainNewDefaults } from "./new-defaults.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
 import { withMissingPause } from "./pauses.ts";
@@ -192,7 +193,15 @@ async function compareCluster(
     ...harmlessReasons,
     ...findHarmlessScripts(old.value, now.value),
   ]);
-  const applied = await judgeRelease([before, after], comparison, viewChanges);
+  // Two programs are compiled with the same defaults, and hand-written files have none of ours.
+  const oldRelease = before.resolved ? undefined : before.stamp?.toolVersion;
+  const update = explainNewDefaults(
+    viewChanges,
+    comparison,
+    oldRelease ? after.resolved : undefined,
+    oldRelease,
+  );
+  const applied = await judgeRelease([before, after], comparison, update.changes);
   const risks =
     worstRank(applied.changes) === "data"
       ? []
@@ -218,6 +227,7 @@ async function compareCluster(
     ),
     warnings: [
       ...warnings,
+      ...update.warnings,
       ...applied.warnings,
       ...changes.flatMap(({ caveat }) => caveat ?? []),
       ...passwordWarnings(old.value, now.value),

@@ -93,7 +93,8 @@ test("private CAs are mounted where the keys point", () => {
   expect(mounted("streamingnode", own.MINIO_SSL_TLS_CA_CERT)).toBe("one/ca.crt");
   expect(mounted("streamingnode", own.KAFKA_SSL_TLS_CA_CERT)).toBe("two/ca.crt");
   expect(own).toMatchObject({ KAFKA_SSL_ENABLED: "true", KAFKA_SECURITY_PROTOCOL: "SSL" });
-  for (const name of Object.keys(own)) expect(findKey("2.6", name), name).toBeDefined();
+  for (const name of Object.keys(own).filter((name) => !name.startsWith("AWS_")))
+    expect(findKey("2.6", name), name).toBeDefined();
   const folder = variables("backup").SSL_CERT_DIR;
   expect(["objects", "backups"].map((name) => mounted("backup", `${folder}/${name}.crt`))).toEqual([
     "one/ca.crt",

@@ -58,7 +58,12 @@ describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule
   it.each(cases.wrong)("has findings in %s", (text) => {
     if (code !== "unpinned-version") expect(text).toMatch(/milvus \d+\.\d+\.\d+/);
     const checked = compiled(text);
-    expect(onlyCodes(checked.diagnostics), described(checked)).toEqual([code]);
+    // Each example for production with the default etcd has that note.
+    const own = checked.diagnostics.filter(
+      (finding) =>
+        finding.code === code || finding.code !== "known-data-loss" || finding.severity !== "note",
+    );
+    expect(onlyCodes(own), described(checked)).toEqual([code]);
     for (const { message, why, help } of checked.diagnostics) {
       expect(message).toMatch(lowerCase);
       expect(why).toMatch(/[.:]$/);

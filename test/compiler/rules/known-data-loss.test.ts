@@ -65,3 +65,19 @@ test.each([
 ])("%s of %s is not reported", async (layout, image) => {
   expect(await findings(layouts[layout](image))).toEqual([]);
 });
+
+test.each([
+  ["storage etcd(3)", "production", ["note"]],
+  ["milvus 2.4.24; storage etcd(3); target k8s { }", "production", ["note"]],
+  ['storage etcd(3); registry "registry.example.com"', "production", ["note"]],
+  ['storage etcd(3) { image "quay.io/coreos/etcd:v3.5.35" }', "production", []],
+  ["storage etcd(3); target helm { }", "production", []],
+  ["storage etcd", "production", []],
+  ["storage etcd(3)", "development", []],
+])("`%s` as %s gets %j", async (statements, environment, severities) => {
+  const { output } = await milvusc(["check", "--as", environment, "--format", "json"], {
+    files: { "cluster.mvs": `cluster a distributed < ${statements} >` },
+  });
+  const reported = JSON.parse(output).diagnostics.filter(({ code }) => code === "known-data-loss");
+  expect(reported.map(({ severity }) => severity)).toEqual(severities);
+});

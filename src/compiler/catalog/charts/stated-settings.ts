@@ -1,7 +1,9 @@
 /** The keys of Milvus that a program decides, so that own values may not give them another value. */
+
 import type { Component, Deployment, Template, Variable } from "../../model/schema.ts";
 import { keyOfVariable, normalizeKey, variableName } from "../configuration.ts";
 import { choosesDataPlace, nameKeys } from "../data-names.ts";
+import { correctionOf } from "../milvus/corrections.ts";
 
 /** One name for all spellings of a key, and for its variable. */
 export function settingId(name: string, { milvusVersion }: Deployment): string {
@@ -51,8 +53,9 @@ export function statedSettings(
   ].map(normalizeKey);
   for (const { name, value } of role.variables) {
     const isWritten = stated?.components[role.name]?.variables.includes(name) === true;
-    if (isWritten || (value !== "" && !free.includes(normalizeKey(name))))
-      add(name, value, { mayRepeat: !isWritten });
+    const isFree =
+      value === "" || free.includes(normalizeKey(name)) || correctionOf({ name, value });
+    if (isWritten || !isFree) add(name, value, { mayRepeat: !isWritten });
   }
   for (const { key, value } of configuration.settings) {
     const mayRepeat = choosesDataPlace(key) || key === "common.security.authorizationEnabled";

@@ -7,6 +7,7 @@ import { environmentName, normalizeKey } from "../configuration.ts";
 import type { RoleName } from "../lines.ts";
 import { diskIndexes } from "../sizing/indexes.ts";
 import { hasFeature } from "../version.ts";
+import { correctedVariables } from "./corrections.ts";
 import { groupVariables } from "./groups.ts";
 import { indexBuilder, restPort, roleNamed, rootCoordPort, separateCoordinators } from "./roles.ts";
 
@@ -24,6 +25,7 @@ export function milvusVariables(
 ): readonly Variable[] {
   const all = [
     ...clientVariables(context),
+    ...correctedVariables(context),
     ...naming(context),
     ...ports(context, role.name, roles),
     ...standby(context, role.name, roles),

@@ -84,18 +84,30 @@ export function isGlobalAmazon(host: string): boolean {
   return /^s3(?:-external-1|-accelerate(?:\.dualstack)?)?\.amazonaws\.com$/.test(host);
 }
 
-/** Further services with the S3 API, and the usual host names of Ceph, NooBaa, SeaweedFS and Garage. */
-const otherStores = [
+/** Further services with the S3 API. */
+const otherClouds = [
   /(?:^|\.)(?:storage\.googleapis|r2\.cloudflarestorage|digitaloceanspaces|backblazeb2|wasabisys)\.com$/,
   /\.(?:linodeobjects\.com|your-objectstorage\.com|cloud-object-storage\.appdomain\.cloud)$|\.compat\.objectstorage\./,
-  /^(?![^.]*minio)[^.]*\b(?:rgw|noobaa|seaweedfs|garage)\b|^s3\.openshift-storage\b/,
 ];
+
+/** The usual host names of Ceph, NooBaa, SeaweedFS and Garage. */
+const selfHostedStores =
+  /^(?![^.]*minio)[^.]*\b(?:rgw|noobaa|seaweedfs|garage)\b|^s3\.openshift-storage\b/;
+
+/** Whether the name shows that a provider runs this S3 store. */
+export function isCloudHost(host: string): boolean {
+  return (
+    cloudAt(host) !== undefined ||
+    isGlobalAmazon(host) ||
+    otherClouds.some((name) => name.test(host))
+  );
+}
 
 /** The API at a host whose name shows that it is no MinIO. */
 export function objectApiAt(host: string): "S3" | "Azure" | undefined {
   if (/(?:^|\.)core\.(?:windows\.net|chinacloudapi\.cn|usgovcloudapi\.net)$/.test(host))
     return "Azure";
-  const isS3 = cloudAt(host) || isGlobalAmazon(host) || otherStores.some((name) => name.test(host));
+  const isS3 = isCloudHost(host) || selfHostedStores.test(host);
   return isS3 ? "S3" : undefined;
 }
 

@@ -60,7 +60,7 @@ function clientVariables(context: ClusterContext, component: string, port: numbe
 }
 
 /**
- * Without a region, the SDK queries a cloud metadata service, which a self-hosted store lacks (milvus-io/milvus #41232;
+ * The region that a self-hosted store expects in signatures (milvus-io/milvus #41232;
  * deployments/docker/standalone/docker-compose.yml @2.4.0). `config` can set another region.
  */
 const defaultRegion = "us-east-1";

@@ -8,6 +8,7 @@ import {
   tuningVariables,
   usualQuorums,
 } from "../../catalog/charts/opinions.ts";
+import { correctionOf } from "../../catalog/milvus/corrections.ts";
 import { parseBytes, parseCpu } from "../../model/quantity.ts";
 import { dependencyOf } from "../../model/queries.ts";
 import { dockerHub, registryFor } from "../../model/registry.ts";
@@ -57,7 +58,8 @@ export function roleLeaf(leaf: Leaf, subject: Subject): Leaf {
     from: ["components", component.name, "variables", name],
   };
   if (statedFor(component, layout).variables.includes(name)) return variable;
-  return opinionIf(isRepeatedVariable(name, leaf, layout), variable);
+  const isCorrection = correctionOf({ name, value: textOfLeaf(leaf) }) !== undefined;
+  return opinionIf(isCorrection || isRepeatedVariable(name, leaf, layout), variable);
 }
 
 function isRepeatedVariable(name: string, leaf: Leaf, { deployment }: Installation): boolean {

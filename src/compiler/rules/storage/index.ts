@@ -1,6 +1,7 @@
 export { backupBesideData } from "./backup-beside-data.ts";
 export { bucketInEndpoint } from "./bucket-in-endpoint.ts";
 export { conflictingObjects } from "./conflicting-objects.ts";
+export { costlyUploads } from "./costly-uploads.ts";
 export { disabledDataCheck } from "./disabled-data-check.ts";
 export { duplicateProject } from "./duplicate-project.ts";
 export { ephemeralData } from "./ephemeral-data.ts";

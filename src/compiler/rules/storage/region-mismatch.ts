@@ -1,5 +1,5 @@
 import { backupStore } from "../../catalog/components/backup.ts";
-import { cloudAt } from "../../catalog/stores/clouds.ts";
+import { cloudAt, isGlobalAmazon } from "../../catalog/stores/clouds.ts";
 import { write } from "../fixes.ts";
 import { valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -7,12 +7,15 @@ import { defineRule, message } from "../rule.ts";
 export const regionMismatch = defineRule({
   code: "region-mismatch",
   severity: "error",
-  summary: "the region differs from the one in the endpoint's name",
+  summary: "the region is missing, or differs from the one in the endpoint's name",
   why: "Requests are signed for a region, and S3 rejects signatures for another one.",
   help: "Use the region of the endpoint.",
   source:
     "AWS General Reference, Amazon S3 endpoints; milvus-io/milvus configs/milvus.yaml (minio.region)",
-  messages: { other: message`the endpoint is in ${"found"}, but the region is set to ${"region"}` },
+  messages: {
+    other: message`the endpoint is in ${"found"}, but the region is set to ${"region"}`,
+    missing: message`${"host"} names no region, and none is set`,
+  },
   examples: {
     wrong:
       'milvus 2.5.27; external s3 "s3.eu-central-1.amazonaws.com:443" { bucket "all"; ' +
@@ -29,7 +32,18 @@ export const regionMismatch = defineRule({
     for (const { name, addresses } of deployment.externals) {
       // Alibaba also accepts `oss-cn-hangzhou` for `cn-hangzhou`.
       const region = regions[name]?.replace(/^oss-/, "");
-      const { name: cloud, region: found } = cloudAt(addresses[0]?.host ?? "") ?? {};
+      const host = addresses[0]?.host ?? "";
+      // milvus-backup's client looks up the region of a bucket.
+      if (name === "s3" && !region && isGlobalAmazon(host.toLowerCase()))
+        report("missing", {
+          at: ["externals", name],
+          params: { host },
+          severity: "warning",
+          why: "Milvus' C++ client does not look up the region of a bucket. It assumes that of its EC2 machine or us-east-1, and Milvus panics if that is wrong.",
+          help: "Use the endpoint of the bucket's region, such as s3.us-east-1.amazonaws.com, and set that region.",
+        });
+
+      const { name: cloud, region: found } = cloudAt(host) ?? {};
       // "…" stands for a value from the environment.
       if (found === undefined || !region || [found, "…"].includes(region)) continue;
       report("other", {

@@ -2,6 +2,7 @@ export { emptyDefaultGroup } from "./empty-default-group.ts";
 export { emptyGroup } from "./empty-group.ts";
 export { evenQuorum } from "./even-quorum.ts";
 export { extraStandby } from "./extra-standby.ts";
+export { fewChannels } from "./few-channels.ts";
 export { fragileStandby } from "./fragile-standby.ts";
 export { idleRole } from "./idle-role.ts";
 export { implicitDefaultGroup } from "./implicit-default-group.ts";

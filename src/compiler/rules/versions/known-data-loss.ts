@@ -9,7 +9,7 @@ import {
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
 import { write } from "../fixes.ts";
-import { defineRule, message } from "../rule.ts";
+import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 
 /** Keeps the registry and the variant, because SeaweedFS' `large_disk` has another index format. Drops a digest. */
@@ -47,15 +47,21 @@ function seaweedAdvisory(image: string, runsApart: boolean): Advisory | undefine
   return loss === undefined ? undefined : advisory(image, release, loss, fixedRelease);
 }
 
-function etcdAdvisory(image: string, members: number): Advisory | undefined {
-  // Milvus is released with the default images. The manual lists their bugs.
-  if (isDefaultImage(image)) return undefined;
+function etcdAdvisory(
+  image: string,
+  members: number,
+  environment: Environment,
+  isDefault = isDefaultImage(image),
+): Advisory | undefined {
+  // Milvus is released with the default images, so they get only a note, and only in production.
+  if (isDefault && environment !== "production") return undefined;
 
   const bug = etcdBugOf(image, members);
   if (bug === undefined) return undefined;
 
   const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
-  if (bug.losesData) return { finding, fixedImage };
+  if (bug.losesData)
+    return { finding: { ...finding, ...(isDefault && { severity: "note" }) }, fixedImage };
 
   const why = "The bug is rare, and the other members keep the data.";
   return { finding: { ...finding, why, severity: "note" }, fixedImage };
@@ -94,17 +100,27 @@ export const knownDataLoss = defineRule({
     wrong: 'storage seaweedfs { image "chrislusf/seaweedfs:4.18" }',
     right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
   },
-  check({ deployment, written, report }) {
+  check({ deployment, environment, targets, written, report }) {
     for (const { name, product, image, count } of deployment.components) {
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
-      // Helm and the operator replace the default etcd by their own, so there is no advice that suits each target.
+      // Helm and the operator replace the default etcd by their own, for which no image with the fixes is known.
       const at = ["components", name, "image"] as const;
-      if (product === "etcd" && written(at) === undefined) continue;
+      const isWritten = written(at) !== undefined;
+      const runsOurImage = !targets.includes("helm") && !targets.includes("operator");
+      if (product === "etcd" && !isWritten && !runsOurImage) continue;
 
-      const known = product === "etcd" ? etcdAdvisory(image, count) : seaweedAdvisory(image, false);
-      if (known)
-        report(product, { ...known.finding, at, fixes: [write(`image "${known.fixedImage}"`)] });
+      const known =
+        product === "etcd"
+          ? etcdAdvisory(image, count, environment, !isWritten || isDefaultImage(image))
+          : seaweedAdvisory(image, false);
+      if (known === undefined) continue;
+
+      const setting = `image "${known.fixedImage}"`;
+      const help = isWritten
+        ? known.finding.help
+        : `Make a backup, and write \`storage ${product} { ${setting} }\`.`;
+      report(product, { ...known.finding, help, at, fixes: [write(setting)] });
     }
   },
   yaml: {
@@ -112,7 +128,7 @@ export const knownDataLoss = defineRule({
     via: "view",
     harm: "data",
     examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
-    check({ view, report }) {
+    check({ view, environment, report }) {
       for (const product of ["seaweedfs", "etcd"] as const) {
         const servers = serversOf(view, product);
         const members = membersIn(servers);
@@ -120,7 +136,9 @@ export const knownDataLoss = defineRule({
         for (const { image, at, component } of uniqueBy(servers, (server) => server.image?.text)) {
           const text = currentText(image);
           const known =
-            product === "etcd" ? etcdAdvisory(text, members) : seaweedAdvisory(text, members > 1);
+            product === "etcd"
+              ? etcdAdvisory(text, members, environment)
+              : seaweedAdvisory(text, members > 1);
           if (known) report(product, { ...known.finding, at: image?.at ?? at, component });
         }
       }

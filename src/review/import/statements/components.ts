@@ -9,6 +9,7 @@ import {
   variableFor,
 } from "../../../compiler/catalog/configuration.ts";
 import { milvusImage } from "../../../compiler/catalog/images.ts";
+import { correctionOf } from "../../../compiler/catalog/milvus/corrections.ts";
 import { credentialVariables, productNames } from "../../../compiler/catalog/products.ts";
 import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quantity.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
@@ -217,7 +218,8 @@ function variable(
   if (name === "" || wiring.some((pattern) => pattern.test(name))) return undefined;
   if (isMilvus(plain)) {
     const found = findKey(version, keyOfVariable(name, version)) ?? findKey(version, name);
-    if (given !== undefined || (found && isReadBy(version, found.key))) return undefined;
+    const isDecided = given !== undefined && correctionOf({ name, value: given }) === undefined;
+    if (isDecided || (found && isReadBy(version, found.key))) return undefined;
   } else if (logins.includes(name.replace(/_FILE$/, ""))) return undefined;
   // A file of variables is often shared with the application, whose passwords may have any name.
   if (isShared && (isMilvus(plain) || !name.startsWith(`${plain.product.toUpperCase()}_`)))

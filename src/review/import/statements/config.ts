@@ -9,6 +9,7 @@ import {
   normalizeKey,
 } from "../../../compiler/catalog/configuration.ts";
 import { isDataKey, valuesByKey } from "../../../compiler/catalog/data-names.ts";
+import { corrections } from "../../../compiler/catalog/milvus/corrections.ts";
 import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { hasFeature, mayHaveNewKeys } from "../../../compiler/catalog/version.ts";
@@ -132,11 +133,13 @@ export function config(draft: Draft, plain: Deployment): Maybe {
     if (draft.isAdoption && !isNeeded && (view.chart || from !== "file")) return undefined;
     const name = normalizeKey(key);
     if (managed.has(name) || isWiring(key, view.stores) || isLoadKey(key, plain)) return undefined;
-    // Of the keys that other statements set, only the region of a deployed store and an empty CA are mere defaults.
+    // Of the keys that other statements set, only these are mere defaults.
     const isRegion = key === "minio.region" && view.stores[1]?.placement === "deployed";
-    const isSoft = isRegion || (key === authorityKey && given.get(name) === "");
+    const isCorrected = given.has(name) && corrections.some((correction) => correction.key === key);
+    const isSoft = isRegion || isCorrected || (key === authorityKey && given.get(name) === "");
     if (given.has(name) && (!isSoft || given.get(name) === value.text)) return undefined;
-    if (isAlwaysDefault(draft, key, value)) return undefined;
+    const keepsOldDefault = isCorrected && from !== "base";
+    if (isAlwaysDefault(draft, key, value) && !keepsOldDefault) return undefined;
     const found = findKey(version, key)?.key;
     const isRead = found !== undefined && isReadBy(version, found);
     // A copied milvus.yaml is full of keys of other releases, and nobody chose them.

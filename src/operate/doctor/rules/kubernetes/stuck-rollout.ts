@@ -12,7 +12,7 @@ export const stuckRollout = defineSystemRule({
     "The operator moves query nodes from one Deployment to the other. Before 1.3.6, an autoscaler " +
     "keeps the old one alive.",
   help:
-    "Upgrade the operator to 1.3.6 or later. Until then, delete the autoscaler of the old " +
+    "Upgrade the operator to 1.3.7 or later. Until then, delete the autoscaler of the old " +
     "Deployment, and scale it to 0 step by step.",
   source: "zilliztech/milvus-operator#416",
   messages: { both: message`${"names"} both keep replicas` },

@@ -1,0 +1,108 @@
+/**
+ * Defaults of Milvus and of Amazon's SDK that milvusc corrects. They are variables, so that they need no file.
+ * `config`, `variables` and own values replace them, and `defaults chart` drops them.
+ */
+
+import type { Variable } from "../../model/schema.ts";
+import type { ClusterContext } from "../catalog.ts";
+import { environmentName, normalizeKey } from "../configuration.ts";
+import { cloudAt } from "../stores/clouds.ts";
+import { unlessConfigured } from "../variables.ts";
+import { hasFeature, isAtLeast } from "../version.ts";
+
+export interface Correction {
+  readonly variable: string;
+  /** The key of milvus.yaml, if the variable stands for one. */
+  readonly key?: string;
+  readonly value: string;
+  /** What counts without the variable. */
+  readonly oldValue: string;
+  /** The release of milvusc that first set it. */
+  readonly since: string;
+  /** Completes "so that". */
+  readonly gain: string;
+  readonly appliesTo: (context: ClusterContext) => boolean;
+}
+
+export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
+export const metadataSwitch = "AWS_EC2_METADATA_DISABLED";
+
+const forKey = (key: string) => ({ key, variable: environmentName(key) });
+
+export const corrections: readonly Correction[] = [
+  {
+    // An insert waits for the next upload. A cloud bills each one, and several members each write a part of it.
+    ...forKey(syncIntervalKey),
+    value: "30ms",
+    oldValue: "200ms",
+    since: "0.14.0",
+    gain: "inserts return sooner",
+    appliesTo: ({ queue, objects }) =>
+      queue.product.name === "woodpecker" && queue.count === 0 && objects.count === 1,
+  },
+  {
+    // Milvus' own default from 2.6.12 on (pkg/util/paramtable/component_param.go).
+    ...forKey("streaming.walBalancer.operationTimeout"),
+    value: "30m",
+    oldValue: "30s",
+    since: "0.14.0",
+    gain: "a busy channel has time to recover",
+    appliesTo: ({ line, milvusVersion }) =>
+      line.name === "2.6" && !isAtLeast(milvusVersion, "2.6.12"),
+  },
+  {
+    // The SDK asks for the machine's region before Milvus sets its own (milvus-io/milvus
+    // internal/core/src/storage/ChunkManager.cpp @2.6.11; aws/aws-sdk-cpp ClientConfiguration.cpp).
+    variable: metadataSwitch,
+    value: "true",
+    oldValue: "false",
+    since: "0.14.0",
+    gain: "Milvus does not wait for Amazon's metadata service",
+    appliesTo: (context) => usesS3Client(context) && !needsMetadataService(context),
+  },
+  {
+    // Milvus turns the SDK's trailing checksums off only for the clouds that it knows (milvus-io/milvus#49978).
+    variable: "AWS_REQUEST_CHECKSUM_CALCULATION",
+    value: "when_required",
+    oldValue: "when_supported",
+    since: "0.14.0",
+    gain: "stores without Amazon's checksums accept indexes",
+    appliesTo: (context) => isAtLeast(context.milvusVersion, "3.0.0") && isUnknownS3(context),
+  },
+];
+
+export function correctedVariables(context: ClusterContext): readonly Variable[] {
+  return corrections
+    .filter(({ appliesTo }) => appliesTo(context))
+    .flatMap(({ variable, value }) => unlessConfigured(context, variable, value));
+}
+
+/** The correction that gives a variable this value. */
+export function correctionOf({ name, value }: Variable): Correction | undefined {
+  return corrections.find(
+    (correction) => correction.variable === name && correction.value === value,
+  );
+}
+
+const amazonHost = /\.amazonaws\.com(?:\.cn)?$/i;
+
+function usesS3Client({ objects }: ClusterContext): boolean {
+  return !["local", "azure"].includes(objects.product.name);
+}
+
+/** The service gives the machine's identity, and its region to a client that is told none. */
+function needsMetadataService({ objects, config, milvusVersion }: ClusterContext): boolean {
+  const { external, credentials } = objects;
+  const host = external?.endpoints[0]?.host;
+  if (host === undefined) return false;
+
+  const region =
+    external?.region ?? cloudAt(host)?.region ?? config.get(normalizeKey("minio.region"));
+  const knowsRegion = region !== undefined && hasFeature(milvusVersion, "remoteStorage");
+  return credentials === undefined || (amazonHost.test(host) && !knowsRegion);
+}
+
+function isUnknownS3({ objects: { external } }: ClusterContext): boolean {
+  const host = external?.kind === "s3" ? external.endpoints[0]?.host : undefined;
+  return host !== undefined && !amazonHost.test(host) && cloudAt(host) === undefined;
+}

@@ -1,0 +1,53 @@
+import { isTrue } from "../../catalog/keys/values.ts";
+import { counted, milvusComponents, valueOfKey } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+const channelsKey = "rootCoord.dmlChannelNum";
+const usualChannels = 16;
+/** What the starters for development have. A few more are a usual way to save topics. */
+const developmentChannels = 2;
+
+const example = (channels: number): string =>
+  `distributed < milvus 2.6.27; environment test; streamingnode x4; config { ${channelsKey} ${channels} } >`;
+
+export const fewChannels = defineRule({
+  code: "few-channels",
+  severity: { development: "off", test: "note", production: "warning" },
+  summary: "the number of channels limits writes and shards",
+  why:
+    "One streaming node writes each channel, and each shard of a collection needs its own. " +
+    "A backup of a collection with more shards cannot be restored.",
+  help: `Raise ${channelsKey}. Milvus' default is ${usualChannels}, and channels cannot be removed later.`,
+  source:
+    "milvus-io/milvus internal/rootcoord/create_collection_task.go, internal/streamingcoord/server/balancer @2.6.11",
+  messages: {
+    nodes: message`${"nodes"} streaming nodes share ${"channels"}, so some get no writes`,
+    shards: message`with ${"channels"}, a collection can have only ${"shards"}`,
+  },
+  examples: { wrong: example(2), right: example(usualChannels) },
+  check({ deployment, report }) {
+    const count = Number(valueOfKey(deployment, channelsKey));
+    const hasListedTopics = isTrue(
+      valueOfKey(deployment, "common.preCreatedTopic.enabled") ?? "false",
+    );
+    if (!(count > 0) || hasListedTopics) return;
+
+    const nodes = milvusComponents(deployment)
+      .filter(({ role }) => role === "streamingnode")
+      .reduce((sum, component) => sum + (component.maxCount ?? component.count), 0);
+    const at = ["configuration", channelsKey] as const;
+    const channels = counted(count, "channel");
+
+    if (nodes > count) report("nodes", { at, params: { nodes, channels } });
+    else if (count <= developmentChannels)
+      report("shards", { at, params: { channels, shards: counted(count, "shard") } });
+  },
+  yaml: {
+    via: "program",
+    needs: ["settings"],
+    examples: {
+      wrong: { standalone: 'ROOTCOORD_DMLCHANNELNUM: "2"' },
+      right: { standalone: 'ROOTCOORD_DMLCHANNELNUM: "16"' },
+    },
+  },
+});

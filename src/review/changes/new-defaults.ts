@@ -1,0 +1,165 @@
+/**
+ * Finds the restarts that an update of milvusc causes. The program is unedited then, so the user needs the cause, and
+ * the way to keep the old value.
+ */
+
+import { listed } from "../../base/text/lists.ts";
+import {
+  type Correction,
+  corrections,
+  metadataSwitch,
+} from "../../compiler/catalog/milvus/corrections.ts";
+import { isAtLeast } from "../../compiler/catalog/version.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { settingOf } from "../../compiler/read/view.ts";
+import { type ComponentChange, namesOf } from "./components.ts";
+import type { Change } from "./kind.ts";
+import type { Comparison } from "./pair.ts";
+
+interface NewDefault {
+  /** The release of milvusc that brought it. */
+  readonly since: string;
+  /** What changes and why, and how to keep the old value. */
+  readonly text: string;
+  /** The labels of `ComponentChange.what` that it explains. */
+  readonly labels: readonly string[];
+  readonly reaches: (
+    component: ComponentChange,
+    comparison: Comparison,
+    program: Resolved,
+  ) => boolean;
+}
+
+const overrideHelp = "To keep the old value, add the override in `milvusc explain compatibility`.";
+
+const newDefaults: readonly NewDefault[] = [
+  ...corrections.map(describeCorrection),
+  {
+    since: "0.14.0",
+    text: `the spread gets matchLabelKeys, so that rolling restarts keep it. ${overrideHelp}`,
+    labels: ["placement"],
+    reaches: (component) =>
+      mentions(component.before, "DoNotSchedule") && gains(component, "matchLabelKeys"),
+  },
+  {
+    since: "0.14.0",
+    text: `the liveness probe uses HTTP, so that a member that hangs is restarted. ${overrideHelp}`,
+    labels: ["health check"],
+    reaches: (component) => gains(component, "/minio/health/ready"),
+  },
+  {
+    since: "0.14.0",
+    text: `${metadataSwitch} is listed as unset, because the operator never removes a variable. No value changes.`,
+    labels: [metadataSwitch],
+    reaches: (component, { after }, { deployment }) =>
+      after.target === "operator" &&
+      gains(component, metadataSwitch) &&
+      deployment.components.every(({ variables }) =>
+        variables.every(({ name }) => name !== metadataSwitch),
+      ),
+  },
+];
+
+function describeCorrection(correction: Correction): NewDefault {
+  const { variable, key, value, oldValue, since, gain } = correction;
+  const statement = key
+    ? `\`config { ${key} ${oldValue} }\``
+    : `\`variables { ${variable} "${oldValue}" }\` in \`roles { }\``;
+
+  return {
+    since,
+    text: `${key ?? variable} is now ${value}, so that ${gain}. To keep the old value, write ${statement}.`,
+    // The operator gets keys in its configuration, whose hash is an annotation.
+    labels: key ? [variable, "configuration", "milvusc/config"] : [variable],
+    reaches(component, { before, after }, program) {
+      if (!isDefaultOf(correction, component.name, program)) return false;
+      if (key === undefined) return gains(component, variable);
+      return settingOf(before, key) === undefined && settingOf(after, key)?.text === value;
+    },
+  };
+}
+
+function isDefaultOf(
+  { variable, value }: Correction,
+  component: string,
+  { deployment, origins }: Resolved,
+): boolean {
+  const variables = deployment.components.find(({ name }) => name === component)?.variables ?? [];
+  const isWritten =
+    origins.get(["components", component, "variables", variable])?.kind === "written";
+  return (
+    !isWritten &&
+    variables.some((candidate) => candidate.name === variable && candidate.value === value)
+  );
+}
+
+function mentions(workloads: ComponentChange["before"], word: string): boolean {
+  return JSON.stringify(workloads.map(({ definition }) => definition)).includes(`"${word}"`);
+}
+
+function gains({ before, after }: ComponentChange, word: string): boolean {
+  return !mentions(before, word) && mentions(after, word);
+}
+
+/** An edit of one of these decides which defaults apply, and restarts Milvus anyway. */
+function changesConditions({ before, after, changedStores }: Comparison): boolean {
+  const isOtherLogin = ["minio.useIAM", "minio.region"].some(
+    (key) => settingOf(before, key)?.text !== settingOf(after, key)?.text,
+  );
+  return before.milvus.text !== after.milvus.text || changedStores.length > 0 || isOtherLogin;
+}
+
+export interface ExplainedChanges {
+  readonly changes: readonly Change[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Returns a warning for each new default, and the changes with the update as their cause. `oldRelease` is the milvusc
+ * that wrote the old files. What is installed does not tell it, so there a missing default shows an older release.
+ */
+export function explainNewDefaults(
+  changes: readonly Change[],
+  comparison: Comparison,
+  program: Resolved | undefined,
+  oldRelease?: string,
+): ExplainedChanges {
+  if (program === undefined || (oldRelease === undefined && changesConditions(comparison)))
+    return { changes, warnings: [] };
+
+  const restarted = comparison.components.filter(({ replaced }) => replaced.length > 0);
+  const arrivals = newDefaults
+    .filter(({ since }) => oldRelease === undefined || !isAtLeast(oldRelease, since))
+    .map((newDefault) => ({
+      ...newDefault,
+      components: restarted.filter((component) =>
+        newDefault.reaches(component, comparison, program),
+      ),
+    }))
+    .filter(({ components }) => components.length > 0);
+
+  const isExplained = (component: ComponentChange, label: string): boolean =>
+    arrivals.some(
+      ({ components, labels }) => components.includes(component) && labels.includes(label),
+    );
+  const unedited = restarted
+    .filter(
+      (component) =>
+        component.what.length > 0 && component.what.every((label) => isExplained(component, label)),
+    )
+    .map(({ replaced }) => namesOf(replaced));
+
+  return {
+    changes: changes.map((change) =>
+      restartCodes.includes(change.code) && unedited.includes(change.object)
+        ? { ...change, message: `${change.message} with the update of milvusc`, causes: [] }
+        : change,
+    ),
+    warnings: arrivals.map(({ since, components, text }) => {
+      const names = listed(components.map(({ name }) => name));
+      return `the update to milvusc ${since} restarts ${names} once: ${text}`;
+    }),
+  };
+}
+
+const restartCodes = ["replaced-together", "rolling-restart"];

@@ -1,0 +1,48 @@
+/** Each change that an update of milvusc makes to running containers. docs/reference/compatibility.md has the rule. */
+import { parseAllDocuments } from "yaml";
+
+/** `field` matches the paths that change, and `word` is in the warning of `build` and `diff`. */
+export const corrections = [
+  { field: /segmentSyncPolicy.maxInterval/i, word: "maxInterval" },
+  { field: /walBalancer.operationTimeout/i, word: "operationTimeout" },
+  { field: /AWS_EC2_METADATA_DISABLED/, word: "AWS_EC2_METADATA_DISABLED" },
+  { field: /AWS_REQUEST_CHECKSUM_CALCULATION/, word: "AWS_REQUEST_CHECKSUM_CALCULATION" },
+  {
+    field: /^(?:Deployment|Milvus) .*topologySpreadConstraints\.0\.matchLabelKeys/,
+    word: "matchLabelKeys",
+  },
+  { field: /^StatefulSet (?:minio|silo)\..*Probe\.(?:httpGet|tcpSocket)/, word: "liveness probe" },
+];
+
+function leavesOf(value, path) {
+  if (value === null || typeof value !== "object") return [[path, value]];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    leavesOf(inner, `${path}.${/\.(?:env|extraEnv)$/.test(path) ? inner.name : key}`),
+  );
+}
+
+/** The paths at which two values differ. A variable of a pod goes by its name. */
+export function changedFields(before, after) {
+  const [old, now] = [before, after].map((value) => new Map(leavesOf(value, "")));
+  return [...new Set([...old.keys(), ...now.keys()])]
+    .filter((path) => old.get(path) !== now.get(path))
+    .map((path) => path.slice(1));
+}
+
+/** The changed fields of all YAML files in a folder. */
+export function changedFieldsIn(folder, before, after) {
+  const objectsOf = (files) =>
+    Object.fromEntries(
+      Object.entries(files)
+        .filter(([path]) => path.startsWith(`${folder}/`) && path.endsWith(".yaml"))
+        .flatMap(([path, text]) =>
+          parseAllDocuments(text, { merge: true })
+            .map((document) => document.toJS())
+            .map((object) => [
+              object?.metadata ? `${object.kind} ${object.metadata.name}` : path,
+              object,
+            ]),
+        ),
+    );
+  return changedFields(objectsOf(before), objectsOf(after));
+}
