@@ -6,7 +6,6 @@ import { groupKeys, milvusDefaultGroup } from "../compiler/catalog/milvus/groups
 import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
 import { replicatedQueueFor } from "../compiler/catalog/stores/woodpecker-log.ts";
 import { managementSwitchOf, stableVersion } from "../compiler/catalog/version.ts";
-import { quickInserts } from "./starter-tuning.ts";
 
 const roleLines = {
   standalone: `  // The smallest sizes that Milvus recommends. For those of your data, see \`milvusc explain sizes\`.
@@ -71,7 +70,7 @@ ${goalLines(mode, target)}
 ${roleLines[mode]}
 
 ${storeLines(mode, target)}
-${mode === "standalone" ? `\n${quickInserts}\n` : ""}
+
   // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
   authorization on { root generated secret milvus-root }
   // Without this key, port 9091 accepts management requests without a password.
@@ -86,7 +85,7 @@ ${mode === "distributed" && !isCompose ? targetBlock.replace(/\n {2}\}$/, taintL
   // tls server { certificate secret milvus-tls }
   // A backup each night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
-  // Your own object store, in place of \`storage minio\`${mode === "standalone" ? " and the line with `maxInterval`" : ""}:
+  // Your own object store, in place of \`storage minio\`:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >
 `;

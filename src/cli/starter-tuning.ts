@@ -1,12 +1,7 @@
 /**
- * The lines of the starters that make Milvus quicker, each with its price. They are no defaults, so that existing
- * programs keep their configuration. bench/README.md has the measurements.
+ * The lines of the starters that make Milvus quicker, each with its price. That price does not suit every cluster,
+ * so they are no defaults. bench/README.md has the measurements.
  */
-
-export const quickInserts = `\
-  // An insert waits for Woodpecker's next upload, by default 200ms. Less means more, smaller objects.
-  // Remove this line for a cloud's object store, which bills each upload.
-  config { woodpecker.logstore.segmentSyncPolicy.maxInterval 30ms }`;
 
 /** Not for production: Milvus never removes a channel, and the number limits shards and streaming nodes. */
 export const fewChannels = `\

@@ -58,7 +58,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
     expect(text).toMatch(/^ {2}environment production$.*managementMetricsOnly true/ms);
     expect(text).not.toContain("allow");
-    expect(text).toContain("maxInterval 30ms");
+    expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
     const isEtcdUnconfined = target === "compose" && mode === "distributed";
     expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);

@@ -8,10 +8,12 @@ export const corrections = [
   { field: /AWS_EC2_METADATA_DISABLED/, word: "AWS_EC2_METADATA_DISABLED" },
   { field: /AWS_REQUEST_CHECKSUM_CALCULATION/, word: "AWS_REQUEST_CHECKSUM_CALCULATION" },
   {
-    field: /^(?:Deployment|Milvus) .*topologySpreadConstraints\.0\.matchLabelKeys/,
+    field: /^(?:Deployment |Milvus |helm).*topologySpreadConstraints\.0\.matchLabelKeys/,
     word: "matchLabelKeys",
   },
   { field: /^StatefulSet (?:minio|silo)\..*Probe\.(?:httpGet|tcpSocket)/, word: "liveness probe" },
+  // The pause between the members of a store restarts nothing.
+  { field: /^HelmRelease .*\.patches\.2\./ },
 ];
 
 function leavesOf(value, path) {

@@ -133,7 +133,9 @@ test.each(ofLastRelease)(
       storesIn(built.files, target, out),
     );
 
-    const arrived = corrections.filter(({ field }) => changed.some((path) => field.test(path)));
+    const arrived = corrections.filter(
+      ({ field, word }) => word && changed.some((path) => field.test(path)),
+    );
     for (const printed of [compared.output, built.errors]) {
       const warnings = printed.match(/the update to milvusc .*/g) ?? [];
       expect(warnings, printed).toEqual(arrived.map(({ word }) => expect.stringContaining(word)));
