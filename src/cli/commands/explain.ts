@@ -4,6 +4,7 @@ import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { clustersOf } from "../compiler.ts";
 import { defaultPrograms } from "../default-program.ts";
+import { explainLogLine } from "../explain/log-line.ts";
 import { overview, pageText } from "../explain/page.ts";
 import { isForeignWord, searchText } from "../explain/search.ts";
 import { topicList, topicNames, topicText } from "../explain/topic.ts";
@@ -18,13 +19,15 @@ export const explain: Command = {
     "CODE",
     "PAGE",
     "WORD…",
+    "'LOG LINE'",
     "[FILE] CLUSTER.COMPONENT.SETTING",
     "[FILE] CLUSTER.config.KEY",
     "[FILE] CLUSTER.SETTING",
   ],
   about: [
     "Without arguments, lists the pages of the manual. For a name of both a statement and a page, such as " +
-      "data-check, prints both. For other words, lists the recipes, headings and settings that have them or a synonym.",
+      "data-check, prints both. For other words, lists the recipes, headings and settings that have them " +
+      "or a synonym. For a line of a log, names the fault that it shows.",
     "With a file and a path, shows the value and whether it is written in the file, a default " +
       "or derived from other values.",
     "Settings of a component: replicas (or members), cpu, memory, disk, gpu, image, " +
@@ -32,7 +35,7 @@ export const explain: Command = {
       "milvus, environment, storage, expose, network, authorization, tls, registry, host, " +
       "workload, config. A shorter path lists all values below it.",
   ],
-  operands: { least: 0, most: 5, choices: "topics", what: "NAME" },
+  operands: { least: 0, most: Infinity, choices: "topics", what: "NAME" },
   options: [
     { name: "all", summary: "list all statements, diagnostic codes and pages" },
     rootOption,
@@ -42,6 +45,7 @@ export const explain: Command = {
     "show what can be set for Docker Compose": "milvusc explain target compose",
     "explain one code, with examples": "milvusc explain duplicate-host-port",
     "find what the manual says about a word": "milvusc explain password",
+    "look up a line of a log": "milvusc explain 'etcdserver: mvcc: database space exceeded'",
     "read a page of the manual": "milvusc explain backups | less",
     "show why a query node has this much memory":
       "milvusc explain cluster.mvs prod.querynode.memory",
@@ -49,6 +53,9 @@ export const explain: Command = {
   },
   run: explainOperands,
 };
+
+/** In words. Anything longer is a pasted message. */
+const longestName = 5;
 
 async function explainOperands(call: Call): Promise<number> {
   const { host, operands } = call;
@@ -60,6 +67,8 @@ async function explainOperands(call: Call): Promise<number> {
   if (first === undefined) return print(call.has("all") ? topicList() : overview());
   if (call.has("all"))
     throw new UsageError("--all takes no name", `Use \`milvusc explain ${first}\`.`);
+  const ofLogLine = explainLogLine(operands.join(" "));
+  if (ofLogLine !== undefined) return print(ofLogLine);
   const texts = [topicOrPhrase(operands), second === undefined ? pageText(first) : undefined];
   // All products share one statement, so the manual says what is special about each.
   if (second === undefined && productNames.includes(first)) texts.push(searchText(operands));
@@ -77,6 +86,11 @@ async function explainOperands(call: Call): Promise<number> {
     throw new UsageError(
       "missing path of a value",
       `Use \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
+    );
+  if (operands.join(" ").split(/\s+/).length > longestName)
+    throw new UsageError(
+      "neither the doctor nor the manual knows this message",
+      "Run `milvusc doctor` in the folder of the deployment, or search with fewer words.",
     );
   throw unknownName(
     "name",
