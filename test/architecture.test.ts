@@ -259,6 +259,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/operate/doctor": {
     modules: [
       ...reading,
+      "src/compiler/survival",
       "src/operate/running",
       "src/compiler/rules",
       "src/compiler/emit",
@@ -340,6 +341,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/apply": {
     modules: [
+      "src/compiler/survival",
       "src/compiler/rules/security/short-credentials.ts",
       "src/review/guard",
       ...reading,

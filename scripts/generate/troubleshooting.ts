@@ -11,7 +11,7 @@ const introduction = `# Troubleshooting
 Run \`milvusc doctor\` in the folder of your deployment first. [The doctor](doctor.md) looks for every fault on this page,
 and prints the remedy with the names of your containers.
 
-To look a fault up yourself, search this page for the exit code, the symptom, or some words of the message.
+To look a fault up yourself, search this page for the exit code or the symptom, or run \`milvusc explain 'LOG LINE'\`.
 \`docker compose ps --all\` shows exit codes, and \`docker compose logs SERVICE\` shows a log.
 
 A message marked **seen** appeared when the tests caused that fault in a real cluster.

@@ -38,7 +38,7 @@ import {
   readDeployment,
   withOwner,
 } from "./deployment.ts";
-import { findApplyArguments } from "./program.ts";
+import { readProgram } from "./program.ts";
 
 export interface Listener {
   /** Called once, before anything of the cluster is asked. */
@@ -65,7 +65,10 @@ export async function observe(
   const token = tokenOf(call);
   const found = await collect(call, machine, listener);
   const { files } = found.seen;
-  if (files) files.applyArguments = await findApplyArguments(call, files);
+  const program = files && (await readProgram(call, files));
+  if (files) files.applyArguments = program?.applyArguments;
+  found.seen.goal = program?.goal;
+  found.seen.ranOutOfTime = found.session.ranOutOfTime();
   // A token is `USER:PASSWORD`, or an API key.
   const login = token === undefined ? [] : [token, token.slice(token.indexOf(":") + 1)];
   const hide = (seen: Observations): Observations =>

@@ -1,27 +1,37 @@
-/** Leads from emitted files back to their program, so that a remedy can be `milvusc apply`. */
+/** Leads from emitted files back to their program, which has the goal, and lets a remedy be `milvusc apply`. */
 
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
 import type { Files } from "../../operate/doctor/observations.ts";
+import { type Goal, goalOf } from "../../operate/doctor/placement.ts";
 import { destinationsOf, fromHere, isSameFolder } from "../../review/guard/destinations.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
 import { defaultPrograms } from "../default-program.ts";
 
+interface Program {
+  /** With these, `milvusc apply` builds and installs the files. Undefined if the files are not on the disk. */
+  readonly applyArguments: string[] | undefined;
+  readonly goal: Goal | undefined;
+}
+
 /**
- * Returns the arguments with which `milvusc apply` builds and installs these files. Returns undefined for hand-written
- * files, and if the program is missing or no longer has the cluster: only the plain commands work there.
+ * Returns what only the program of these files says. Returns undefined for hand-written files, and if the program is
+ * missing or no longer has the cluster: only the plain commands work there.
  */
-export async function findApplyArguments(call: Call, files: Files): Promise<string[] | undefined> {
+export async function readProgram(call: Call, files: Files): Promise<Program | undefined> {
   const { host } = call;
   const stamp = files.main[0] && readStamp(files.main[0].text);
-  if (stamp === undefined || files.builtFrom !== undefined) return undefined;
+  if (stamp === undefined) return undefined;
 
-  const program = fromHere(host, host.paths.resolve(files.folder, stamp.source));
+  const program = files.builtFrom ?? fromHere(host, host.paths.resolve(files.folder, stamp.source));
   const clusters = await readClusters(call, program);
   const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
   if (cluster === undefined) return undefined;
+
+  const goal = goalOf(cluster.deployment, stamp.target);
+  if (files.builtFrom !== undefined) return { applyArguments: undefined, goal };
 
   const [defaultProgram, secondProgram] = defaultPrograms(host);
   const [destination, secondDestination] = destinationsOf(host, [cluster]);
@@ -31,12 +41,13 @@ export async function findApplyArguments(call: Call, files: Files): Promise<stri
     isSameFolder(host, destination.folder, files.folder);
   const root = call.value("root");
 
-  return [
+  const applyArguments = [
     ...(program === defaultProgram && secondProgram === undefined ? [] : [program]),
     ...(clusters.length > 1 ? ["--cluster", stamp.cluster] : []),
     ...(isOnlyDestination ? [] : ["--target", stamp.target, "--out", fromHere(host, files.folder)]),
     ...(root === undefined ? [] : ["--root", root]),
   ];
+  return { applyArguments, goal };
 }
 
 /** A cluster needs the doctor also if its program cannot be read. */

@@ -46,6 +46,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ],
     ["etcd", "No active endpoints in cluster", "milvus-io/bitnami-docker-etcd libetcd.sh"],
   ],
+  "lost-bookie": [["server", "There are directories without a cookie", "apache/pulsar#23047"]],
   "damaged-store": [
     ["server", "walpb: crc mismatch", "etcd-io/etcd#11220"],
     ["server", "failed to recover v3 backend from snapshot", "etcd-io/etcd#14569"],

@@ -56,12 +56,19 @@ export function failuresOf(topology: Topology, loss: Loss): readonly Failure[] {
   if (topology.isOnOneHost && loss.unit !== "process")
     return [{ cause: "host", services, lost: 1 }];
 
-  const failures = worstCases(topology.parts, loss).flatMap((casualties) => [
-    ...topology.needs.flatMap((need) => failuresOfNeed(need, topology, casualties)),
-    ...failuresOfCopies(topology, casualties),
-  ]);
+  const failures = worstCases(topology.parts, loss).flatMap((casualties) =>
+    failuresAfter(topology, casualties),
+  );
   if (topology.hasOneBalancer) failures.push({ cause: "balancer", services, lost: 1 });
   return uniqueBy(failures, ({ cause, part }) => `${cause} ${part?.name}`);
+}
+
+/** Returns what fails if each part loses so many processes. */
+export function failuresAfter(topology: Topology, casualties: Casualties): readonly Failure[] {
+  return [
+    ...topology.needs.flatMap((need) => failuresOfNeed(need, topology, casualties)),
+    ...failuresOfCopies(topology, casualties),
+  ];
 }
 
 /** Returns the failures that break the goal `survive`. A reload meets it, if the data is known to fit. */

@@ -126,7 +126,10 @@ export class Run {
   }
 }
 
-function stopIfHopeless({ causes = [] }: Progress): void {
+function stopIfHopeless({ causes = [], obstacle, waiting }: Progress): void {
+  if (obstacle !== undefined)
+    throw new Failure(`${obstacle}, so this run does not wait for ${waiting.join(", ")}`);
+
   const cause = causes.find(({ isPermanent }) => isPermanent);
   if (cause !== undefined) throw new Failure(`${cause.component} cannot start: ${cause.reason}`);
 }

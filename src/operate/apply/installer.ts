@@ -146,6 +146,8 @@ export interface Progress {
   readonly waiting: readonly string[];
   /** Why components wait, as far as the platform knows. */
   readonly causes?: readonly Cause[];
+  /** Set once all that remains waits for a machine. A clause, such as `the node node2 is not ready`. */
+  readonly obstacle?: string | undefined;
   /** What the rollout needs to go on. */
   readonly steps: readonly Step[];
 }

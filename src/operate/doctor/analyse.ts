@@ -7,6 +7,7 @@ import { addressOf } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
 import { checksOf } from "./evidence/health.ts";
 import { comparisonGaps } from "./evidence/missing.ts";
+import { placementGaps } from "./evidence/spread.ts";
 import { givenOf, readFileView } from "./files.ts";
 import { findingsOfCheck } from "./lint.ts";
 import type { Observations } from "./observations.ts";
@@ -48,19 +49,37 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
   return {
     status: hasErrors(diagnostics) ? "failing" : status,
     subject: subjectOf(seen),
-    containers: shown.map((one) => ({
-      name: one.pod ? nameOf(one) : one.name,
-      condition: one.condition,
-      restarts: one.restarts,
-    })),
+    containers: [
+      ...shown.map((one) => ({
+        name: one.pod ? nameOf(one) : one.name,
+        condition: one.condition,
+        restarts: one.restarts,
+      })),
+      ...listStrandedPods(system),
+    ],
     checks,
     address: checks.some(({ name }) => name === "health") ? addressOf(system) : undefined,
     diagnostics,
+    ...(ranOutOfTime(seen) && { ranOutOfTime: true }),
     notLookedAt: uniqueBy(
-      [...seen.notLookedAt, ...unread, ...comparisonGaps(system)],
+      [...seen.notLookedAt, ...unread, ...comparisonGaps(system), ...placementGaps(system)],
       ({ what, why }) => what + why,
     ),
   };
+}
+
+function listStrandedPods({ objects }: System): Diagnosis["containers"] {
+  return (objects?.unreadyNodes ?? [])
+    .flatMap(({ pods }) => pods)
+    .filter(({ isReplaced }) => !isReplaced)
+    .map(({ name }) => ({ name, condition: "down", restarts: 0 }));
+}
+
+/** Releases before 0.14 saved this only in words. */
+function ranOutOfTime(seen: Observations): boolean {
+  return (
+    seen.ranOutOfTime ?? seen.notLookedAt.some(({ why }) => why.endsWith("did not answer in time"))
+  );
 }
 
 /** Any other error may be about data, or hide a finding that is. These come after all such rules. */

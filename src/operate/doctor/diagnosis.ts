@@ -46,5 +46,7 @@ export interface Diagnosis {
   readonly address?: string | undefined;
   /** Causes first. Each has `seen` and `commands`. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Set if a tool did not answer in time, so that a fault may have been missed. */
+  readonly ranOutOfTime?: true;
   readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];
 }

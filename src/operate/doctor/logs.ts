@@ -9,7 +9,7 @@ import { stopText } from "./system.ts";
 export interface Digest {
   /** Takes a line that starts with the time, as `logs --timestamps` prints it. */
   add(line: string): void;
-  result(container: Container): Pick<Container, "log" | "lastLines">;
+  result(container: Container): Pick<Container, "log" | "logStart" | "lastLines">;
 }
 
 function isWell({ state, health }: Container): boolean {
@@ -78,11 +78,13 @@ export function isCancellation({ level, text }: LogEntry): boolean {
 export function createDigest(isClient: boolean): Digest {
   const groups = new Map<string, LogEntry>();
   const lastLines: string[] = [];
+  let logStart: number | undefined;
   let plainLines: readonly { readonly time: string; readonly text: string }[] = [];
   return {
     add(line) {
       const gap = line.indexOf(" ");
       const time = line.slice(0, gap);
+      logStart ??= Date.parse(time) / 1000 || undefined;
       const body = line.slice(gap + 1).replace(unendedLine, "");
       if (isClient ? !ofClients.test(body) : stackLine.test(body)) return;
       if (!isClient && lastLines.push(body) > 4) lastLines.shift();
@@ -115,6 +117,7 @@ export function createDigest(isClient: boolean): Digest {
       keepLatest(groups);
       return {
         log: [...groups.values()].sort((one, other) => one.first - other.first),
+        logStart: container.restarts > 0 ? logStart : undefined,
         lastLines: isWell(container)
           ? undefined
           : lastLines.map((line) => trimLogLine(line, ofServers)),

@@ -4,6 +4,7 @@
  */
 import * as z from "zod/mini";
 import { ClientRequest } from "./client-request.ts";
+import { Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
 
@@ -155,7 +156,7 @@ const Container = z.object({
   /** The Compose service, or the Deployment or StatefulSet. */
   service: text,
   /** On Kubernetes: the container's name in its pod, and what owns the pod. */
-  pod: maybe(z.object({ container: text, owner: text, isInit: flag })),
+  pod: maybe(z.object({ container: text, owner: text, isInit: flag, place: maybe(PodPlace) })),
   project: maybe(text),
   /** The folder from which Compose started it. */
   folder: maybe(text),
@@ -210,6 +211,8 @@ const Container = z.object({
   memoryShare: maybe(number),
   logSize: maybe(number),
   log: maybe(z.array(LogEntry)),
+  /** After a restart: the time of the oldest line that was read. */
+  logStart: maybe(number),
   /** Kept only for a container that is not well. */
   lastLines: maybe(texts),
   /** Of Milvus, this is what `/healthz` says. */
@@ -283,6 +286,10 @@ const Objects = z.object({
       phase: text,
       storageClass: maybe(text),
       volume: maybe(text),
+      /** The node for which the volume was made. */
+      node: maybe(text),
+      /** Read only for a pod that waits, or is spread. */
+      reach: maybe(VolumeReach),
       createdAt: number,
     }),
   ),
@@ -294,6 +301,7 @@ const Objects = z.object({
   /** The releases to which the pods of Milvus belong. */
   releases: maybe(texts),
   isOfHelm: flag,
+  unreadyNodes: maybe(z.array(UnreadyNode)),
   driftedPolicies: maybe(z.array(z.object({ name: text, isMissing: flag, differences: texts }))),
   /** `object` is such as `Pod/etcd-0`. */
   events: z.array(z.object({ object: text, reason: text, message: text, last: number })),
@@ -342,8 +350,11 @@ const Observations = z.object({
   objects: maybe(Objects),
   procedure: maybe(Procedure),
   release: maybe(Release),
+  goal: maybe(Goal),
   /** Only with `--write`. */
   write: maybe(Write),
+  /** A command was cut off, or never started, for lack of time. */
+  ranOutOfTime: flag,
   notLookedAt: z.array(Gap),
 });
 

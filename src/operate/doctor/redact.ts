@@ -38,6 +38,9 @@ const fixedFields = new Set([
   "target",
   "reason",
   "outcome",
+  "unit",
+  "spread",
+  "goal",
 ]);
 
 /** `view` is that of the files. `more` are the values of Kubernetes Secrets. */

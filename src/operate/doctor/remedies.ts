@@ -8,6 +8,7 @@ import { fileOptions } from "../../compiler/project/names.ts";
 import { chooseProfiles } from "../../compiler/project/profiles.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
+import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
 import type { Container, Files } from "./observations.ts";
 import type { System } from "./system.ts";
 
@@ -26,6 +27,13 @@ export interface RemedyStep {
 /** A step that neither starts nor replaces a container. */
 export function plainStep(command: string): RemedyStep {
   return { command, effect: "none" };
+}
+
+/** Returns the steps as one command, which ends at its first failure. */
+export function chained(steps: readonly RemedyStep[]): readonly RemedyStep[] {
+  return steps.map((step, index) =>
+    index < steps.length - 1 ? { ...step, command: `${step.command} &&` } : step,
+  );
 }
 
 export function isKubernetes({ platform }: System): boolean {
@@ -139,9 +147,15 @@ export function onEach(
   return [toolStep(system, `${verb} ${names.join(" ")}`, effectsOfVerbs[verb])];
 }
 
-/** Nothing would create a pod without an owner again, so no command deletes one. */
+/**
+ * Returns the step that restarts these containers. It spares a pod without an owner, which nothing would create again,
+ * and a working member of a store whose restart can cut off Woodpecker's log.
+ */
 export function restart(system: System, all: readonly Container[]): readonly RemedyStep[] {
-  const owned = all.filter(({ pod }) => pod?.owner !== "Pod");
+  const spared = unsafeLogMembersOf(system)
+    .filter(({ condition }) => condition === "ready")
+    .map(({ name }) => name);
+  const owned = all.filter(({ name, pod }) => pod?.owner !== "Pod" && !spared.includes(name));
   return onEach(system, isKubernetes(system) ? "delete pod" : "restart", owned);
 }
 

@@ -99,8 +99,12 @@ function writeHint({ checks }: Diagnosis): string {
   return "No write was tried. `milvusc doctor --write` tries one, in a scratch collection.\n";
 }
 
-function verdict({ status, diagnostics, notLookedAt }: Diagnosis, caveat?: string): string {
+const lateText = "The doctor ran out of time, and may have missed a fault. Run it again.";
+
+function verdict(diagnosis: Diagnosis, ownCaveat?: string): string {
+  const { status, diagnostics, notLookedAt, ranOutOfTime } = diagnosis;
   if (status === "failing") return summaryText(diagnostics);
+  const caveat = ranOutOfTime ? [ownCaveat, lateText].filter(Boolean).join(" ") : ownCaveat;
   const scope =
     status === "starting"
       ? " so far"

@@ -1,6 +1,6 @@
 /** A rule about a running system. It has the description and the diagnostics of every other rule. */
 import type { Place, WithParams } from "../../base/diagnostics/define.ts";
-import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Diagnostic, Harm } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf } from "../../base/text/source.ts";
 import { get } from "../../compiler/read/node.ts";
 import { createSpanReport, type Description } from "../../compiler/rules/rule.ts";
@@ -18,6 +18,7 @@ interface SystemDescription<M extends Messages> extends Description<M> {
   readonly symptoms: readonly string[];
   /** Set if another fault can bring this one about. The rule then runs only if no earlier rule has found an error. */
   readonly mayBeEffect?: true;
+  readonly harm?: Harm;
   /** What a user does to containers who follows the help. `safeguard.ts` keeps that from losing data. */
   readonly effect: Effect;
 }

@@ -9,6 +9,7 @@ import { isWithin, normalPath } from "../../compiler/read/paths.ts";
 import { changesOf } from "./changes.ts";
 import { copyFolderOf } from "./evidence/copies.ts";
 import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
+import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
 import { type Effect, editAndBuild, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
 import { isStore, type Member, nameOf, type System } from "./system.ts";
 
@@ -154,12 +155,23 @@ function replacementOf(help: string, effect: Effect, system: System): Remedy | u
   return undefined;
 }
 
+/** No step restarts such members in turn, but an edit or a restart that the help asks for could. */
+function withLogCaution(help: string | undefined, system: System): string | undefined {
+  const member = unsafeLogMembersOf(system).find(({ condition }) => condition === "ready");
+  if (help === undefined || member === undefined) return help;
+  return (
+    `${help} If that restarts working members of ${member.component}, ` +
+    "stop Milvus first: see unsafe-woodpecker-store."
+  );
+}
+
 /** The finding with its commands, or with the remedy that must come before them. */
 export function safeguarded(finding: Diagnostic, advice: Advice, system: System): Diagnostic {
-  const safe = replacementOf(finding.help ?? "", strongestEffectOf(advice), system);
+  const help = advice.effect === "none" ? finding.help : withLogCaution(finding.help, system);
+  const safe = replacementOf(help ?? "", strongestEffectOf(advice), system);
   return {
     ...finding,
-    ...(safe && { help: safe.help }),
+    help: safe?.help ?? help,
     seen: finding.seen ?? [],
     commands: (safe?.commands ?? advice.steps).map(({ command }) => command),
   };

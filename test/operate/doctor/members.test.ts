@@ -25,7 +25,9 @@ async function findings(members, { lag = 60, milvus = {} } = {}) {
     containers: [pod("etcd", 0), pod("standalone", 0, milvus), ...minio],
     objects: { workloads, claims: [], events: [] },
   });
-  return diagnostics.map(({ severity, code, message }) => `${severity} ${code} ${message}`);
+  return diagnostics
+    .filter(({ code }) => code !== "unsafe-woodpecker-store")
+    .map(({ severity, code, message }) => `${severity} ${code} ${message}`);
 }
 
 test.each([pending, starting, null])(

@@ -7,6 +7,7 @@ import { createDigest } from "../../../src/operate/doctor/logs.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { allCodes } from "../../../src/review/codes.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { examine, logOfMilvus } from "./cluster.ts";
 import { savedNames, savedText } from "./support.ts";
 
 const gibibyte = 2 ** 30;
@@ -370,6 +371,57 @@ test("no remedy runs `up` while that would leave data behind", async () => {
   ]);
 });
 
+test.each([
+  ["no message", () => ({}), true],
+  ["a kill", () => ({ exitCode: 137 }), true],
+  ["an exit of its own", () => ({ exitCode: 1 }), false],
+  ["a panic", (end) => ({ log: [entry("panic: odd", end, { level: "fatal" })] }), false],
+  ["a signal", (end) => ({ log: [entry("Get signal to exit", end)] }), false],
+  ["an unread log", () => ({ log: undefined }), false],
+  ["a log that was read only since", (end) => ({ logStart: end + 100 }), false],
+])("is memory the likely cause of a restart with %s?", async (_, change, isLikely) => {
+  const { diagnostics } = await diagnosis(({ at, milvus }) => {
+    const endedAt = at - 600;
+    Object.assign(milvus, {
+      restarts: 1,
+      endedAt,
+      startedAt: endedAt + 1,
+      log: [],
+      ...change(endedAt),
+    });
+  });
+  const { message, commands } = diagnostics.find(({ code }) => code === "unexplained-restart");
+  expect([message.includes("memory"), commands[0].includes("dmesg")]).toEqual([isLikely, isLikely]);
+});
+
+test.each(inLogs)("`explain` leads to $code from: $line", async ({ code, line }) => {
+  const pasted = `standalone-1  | [2026/03/01 12:00:00.000 +00:00] ${line} [traceID=${"ab".repeat(200)}]`;
+  expect((await milvusc(["explain", pasted])).output).toContain(`\n${code} (`);
+});
+
+test.each([
+  ["etcd says at 12:00 that mvcc: database space exceeded".split(" "), /etcd-quota-exceeded/],
+  [["Fail connecting to\n  server on vectors:19530"], /misdirected-client/],
+  [["0/3 nodes are available: 3 Insufficient memory."], /unschedulable-pod/],
+  [["listen tcp :19530: bind: address already in use"], /^(?!.*occupied).*hidden-configuration/s],
+  [['[WARN] ["find no available querycoord, check querycoord state"]'], /^A healthy cluster/],
+  [["[ERROR] the flux capacitor of zork is qwzx"], /knows this message.*milvusc doctor/s],
+])("`explain` answers %j", async (words, expected) => {
+  const { output, errors } = await milvusc(["explain", ...words]);
+  expect(output + errors).toMatch(expected);
+});
+
+test("a doctor that ran out of time gives no all-clear, also for a file of an earlier release", async () => {
+  const [logCommand] = Object.keys(logOfMilvus(""));
+  const { seen } = await examine({ answers: { [logCommand]: { status: "late" } } });
+  for (const saved of [seen, { ...seen, ranOutOfTime: undefined }]) {
+    const files = { "seen.json": JSON.stringify(saved) };
+    const { output } = await milvusc(["doctor", "--from", "seen.json"], { files });
+    expect(output).toContain("The doctor ran out of time");
+    expect(output).not.toContain("No problems");
+  }
+});
+
 test("each rule has a test, a code of its own and an explanation", async () => {
   const tested = [
     ...savedNames,
@@ -382,6 +434,7 @@ test("each rule has a test, a code of its own and an explanation", async () => {
       "kubernetes",
       "certificates",
       "members",
+      "nodes",
     ].map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), "utf8")),
     ...inLogs.map(({ code }) => code),
     ...cases.map(([one]) => one ?? ""),
@@ -390,7 +443,9 @@ test("each rule has a test, a code of its own and an explanation", async () => {
   expect(codes.filter((code) => !tested.some((one) => one.split(/[ ./"]/).includes(code)))).toEqual(
     [],
   );
-  expect(allCodes().filter(({ code }) => codes.includes(code))).toEqual([]);
+  // `check` finds that same fault in the files.
+  const ownCodes = codes.filter((code) => code !== "unsafe-woodpecker-store");
+  expect(allCodes().filter(({ code }) => ownCodes.includes(code))).toEqual([]);
   expect(signatures.filter(({ code }) => !codes.includes(code))).toEqual([]);
   expect((await milvusc(["explain", "etcd-quota-exceeded"])).output).toContain(
     "database space exceeded",

@@ -18,6 +18,10 @@ const needlessHints = ["unfinished-procedure", "unknown-failure"];
 
 const undoAdvice = "Remove the cause or undo the edit, and run `milvusc apply` again.";
 
+/** No edit of the program repairs these. */
+const nodeFaults = ["unready-node", "stranded-volume"];
+const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` again.";
+
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
 export function createRun(session: Session): Run {
   const { installer, environment, output } = session;
@@ -32,9 +36,12 @@ export function createRun(session: Session): Run {
     if (finding === undefined) return;
 
     shownHints.add(finding.code);
+    const advice = nodeFaults.includes(finding.code)
+      ? "`milvusc doctor` prints the remedy."
+      : "To correct the program, press Ctrl-C.";
     output.error(
       `So far, the doctor finds ${finding.code}: ${finding.message}\n` +
-        `  ${describeService(diagnosis)} To correct the program, press Ctrl-C.\n`,
+        `  ${describeService(diagnosis)} ${advice}\n`,
     );
   };
 
@@ -81,9 +88,13 @@ export async function conclude(
     return success;
   }
 
+  const lacksNode = diagnosis.diagnostics.some(
+    ({ severity, code }) => severity === "error" && nodeFaults.includes(code),
+  );
+  const nextSteps = advice.map((line) => (line === undoAdvice && lacksNode ? nodeAdvice : line));
   report.failure = `${failure?.message ?? "the doctor finds a fault"}. ${service}`;
   output.error(
-    `\nThe cluster is not finished. ${service}\n${withSelection(advice.join("\n"), session.request)}\n`,
+    `\nThe cluster is not finished. ${service}\n${withSelection(nextSteps.join("\n"), session.request)}\n`,
   );
   return "failed";
 }

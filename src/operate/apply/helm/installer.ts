@@ -58,7 +58,7 @@ class Helm implements Installer {
     this.lock = new NamespaceLock(namespace, true);
     this.secrets = new NamespaceSecrets(built, namespace);
     this.records = new NamespaceRecords(namespace);
-    this.#preflight = createPreflight(namespace);
+    this.#preflight = createPreflight(namespace, built);
     this.#built = built;
     this.#namespace = namespace;
     this.#layout = layOutRelease(built.resolved, built.view.target);

@@ -38,7 +38,7 @@ export async function openManifests(
   const { objects: wanted, refusal } = await layOver(namespace.tools, emitted, overlays);
 
   const hasNamespace = wanted.some(({ kind }) => kind === "Namespace");
-  const preflight = createPreflight(namespace);
+  const preflight = createPreflight(namespace, built);
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,

@@ -107,6 +107,7 @@ export async function judgeResource(
       ...pairs.flatMap(({ causes = [] }) => causes),
       ...explanations.map((reason) => ({ component: name, reason })),
     ],
+    obstacle: isObserved(live) || waitsForStore(live) ? parts.obstacle : undefined,
     steps: [...parts.steps, ...pairs.flatMap(({ steps = [] }) => steps)],
   };
 }

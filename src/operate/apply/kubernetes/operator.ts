@@ -40,7 +40,7 @@ export async function openOperator(
     refuseOverlay(overlay, "apply keeps them only for the target k8s"),
   );
 
-  const preflight = createPreflight(namespace);
+  const preflight = createPreflight(namespace, built);
   return {
     subject: namespace.subject,
     doctorOptions: namespace.doctorOptions,

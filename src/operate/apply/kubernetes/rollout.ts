@@ -10,21 +10,33 @@ import {
 import type { Progress } from "../installer.ts";
 import { identify, type Step } from "../steps/step.ts";
 import { findCauses } from "./checks/causes.ts";
-import { isBroken, isReady, isTerminating, listContainers, selectPods } from "./checks/pods.ts";
+import {
+  hasEnded,
+  isBroken,
+  isReady,
+  isTerminating,
+  listContainers,
+  selectPods,
+} from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
+import { describeUnreadyNodes, findStrandedPods, readSuspectNodes } from "./unready-nodes.ts";
 
 export const runningKinds = "deployments,statefulsets,jobs,pods";
 
 /** A member that runs can be unready for a moment, as during an election. */
 const patienceSeconds = 60;
 
-/** Returns the `runningKinds` of the namespace, and its warnings if the user may list events. */
+/** Returns the `runningKinds` of the namespace, and the warnings and nodes that may explain a delay. */
 export async function readRunning(namespace: Namespace): Promise<readonly KubeObject[]> {
   const running = await namespace.list(runningKinds);
   if (running.filter(isWorkload).every(isRolledOut)) return running;
 
-  const events = await namespace.tryList("events", "--field-selector=type=Warning");
-  return [...running, ...events.objects];
+  const now = namespace.tools.environment.machine.now();
+  const [events, nodes] = await Promise.all([
+    namespace.tryList("events", "--field-selector=type=Warning"),
+    readSuspectNodes(namespace, running, (pod) => isLongUnready(pod, now)),
+  ]);
+  return [...running, ...events.objects, ...nodes];
 }
 
 /**
@@ -49,14 +61,49 @@ export function progressOf(
   const unfinished = waiting.flatMap((object) => findSame(live, object) ?? []);
   const images = waiting.flatMap(listContainers).map(({ image }) => image);
   const now = namespace.tools.environment.machine.now();
+
+  const stranded = findStrandedPods(live);
+  const nodesOf = (workload: KubeObject): readonly string[] =>
+    selectPods(workload, live).flatMap((pod) => stranded.get(pod) ?? []);
+  const held = unfinished.filter((workload) => isHeldByNode(workload, live, stranded, now));
+  // Without a store, the roles cannot become ready either.
+  const isStoreDown = held.some(
+    ({ kind, status }) => kind === "StatefulSet" && !status?.readyReplicas,
+  );
+  const isHeldUp = isStoreDown || (held.length > 0 && held.length === waiting.length);
+
   return {
     ready: awaited.filter(isDone).map(({ metadata }) => metadata.name),
     waiting: waiting.map(({ metadata }) => metadata.name),
-    causes: unfinished.flatMap((workload) => findCauses(namespace, workload, live, images)),
+    causes: unfinished.flatMap((workload) =>
+      findCauses(namespace, workload, live, images, stranded),
+    ),
+    obstacle: isHeldUp ? describeUnreadyNodes(held.flatMap(nodesOf)) : undefined,
     steps: unfinished
       .flatMap((workload) => findStuckPod(workload, live, now, areStoresEmpty) ?? [])
+      .filter((pod) => !stranded.has(pod))
       .map((pod) => replacePod(namespace, pod)),
   };
+}
+
+/** Returns whether the workload has got as far as it can without the nodes of the `stranded` pods. */
+function isHeldByNode(
+  workload: KubeObject,
+  live: readonly KubeObject[],
+  stranded: ReadonlyMap<KubeObject, string>,
+  now: number,
+): boolean {
+  // Only a StatefulSet waits for a pod that is being deleted.
+  const pods = selectPods(workload, live).filter(
+    (pod) => !hasEnded(pod) && (workload.kind === "StatefulSet" || !isTerminating(pod)),
+  );
+  const others = pods.filter((pod) => !stranded.has(pod));
+  if (others.length === pods.length || !isObserved(workload)) return false;
+
+  // Members may be unready for lack of their peers.
+  const isAtRest = (pod: KubeObject): boolean =>
+    !isTerminating(pod) && (isReady(pod) || isLongUnready(pod, now));
+  return others.every(isAtRest);
 }
 
 export function isComplete(job: KubeObject): boolean {

@@ -8,6 +8,7 @@ import {
 } from "../../running/kubernetes/objects.ts";
 import { parseObjects } from "../../running/kubernetes/reader.ts";
 import { type Command, Failure, failureOf, type Tools } from "../../running/tools.ts";
+import { stopIfAllStranded } from "../kubernetes/unready-nodes.ts";
 import { commandsOn } from "./print.ts";
 import type { Deletion, ObjectId } from "./step.ts";
 
@@ -119,11 +120,13 @@ export async function awaitOperator(tools: Tools, resource: ObjectId): Promise<"
 async function awaitPods(tools: Tools, workloads: readonly ObjectId[]): Promise<void> {
   for (const namespace of new Set(workloads.map((workload) => workload.namespace))) {
     const command = ["kubectl", "--namespace", namespace, "get", "pods", "--output=json"];
-    await waitForNone(tools, "still running", async () =>
-      parseObjects(command, await tools.read(command))
+    await waitForNone(tools, "still running", async () => {
+      const pods = parseObjects(command, await tools.read(command))
         .filter(({ status }) => status?.phase !== "Failed" && status?.phase !== "Succeeded")
-        .filter((pod) => workloads.some((workload) => isPodOf(pod, workload))),
-    );
+        .filter((pod) => workloads.some((workload) => isPodOf(pod, workload)));
+      stopIfAllStranded(pods);
+      return pods;
+    });
   }
 }
 

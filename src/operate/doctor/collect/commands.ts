@@ -39,6 +39,7 @@ export const kubernetesCommands = {
   warnings: ["get", "events", "--field-selector=type=Warning", "--output=json"],
   bindings: ["get", "events", "--field-selector=reason=FailedBinding", "--output=json"],
   locks: ["get", "configmaps", "--selector=milvusc/lock", "--output=json"],
+  volumes: ["get", "persistentvolumes", "--ignore-not-found", "--output=json", "--", "NAME…"],
   secrets: ["get", "secrets", "--ignore-not-found", "--output=json", "--", "NAME…"],
   logs: ["logs", "POD", "--container", "NAME", "--timestamps", "--tail", "LINES"],
   formerLogs: [

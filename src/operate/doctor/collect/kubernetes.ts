@@ -2,8 +2,15 @@
 
 import type * as z from "zod/mini";
 import type { View } from "../../../compiler/read/view.ts";
-import { type Event, kinds, type Pod, type Workload } from "../../running/kubernetes/kinds.ts";
+import {
+  type Event,
+  kinds,
+  type Node,
+  type Pod,
+  type Workload,
+} from "../../running/kubernetes/kinds.ts";
 import { hasLoginHelper, kubeconfig } from "../../running/kubernetes/login.ts";
+import { nameUnreadyNodes, selectedNodeKey } from "../../running/kubernetes/nodes.ts";
 import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
@@ -14,7 +21,8 @@ import { identityOf, nameOf, systemOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
-import { givesDoubt, type LogChoice, splitLogs } from "./needed-logs.ts";
+import { givesDoubt, type LogChoice, selectFailing, splitLogs } from "./needed-logs.ts";
+import { describeUnreadyNode, locatePod, readVolumes, selectMovableClaims } from "./nodes.ts";
 import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
@@ -50,22 +58,32 @@ export async function observeKubernetes(
   const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
     readList(session, kind, resource, kubernetesCommands.get, [resource]);
   const writtenPolicies = listWrittenPolicies(view, namespace);
-  const [allPods, deployments, sets, claims = [], services, warnings = [], locks = [], policies] =
-    await Promise.all([
-      list(kinds.pod, "pods"),
-      list(kinds.workload, "deployments"),
-      list(kinds.workload, "statefulsets"),
-      list(kinds.claim, "persistentvolumeclaims"),
-      list(kinds.service, "services"),
-      readList(session, kinds.event, "events", kubernetesCommands.warnings),
-      readList(
-        session,
-        kinds.configMap,
-        "the lock of a move or an upgrade",
-        kubernetesCommands.locks,
-      ),
-      writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
-    ]);
+  const [
+    allPods,
+    deployments,
+    sets,
+    claims = [],
+    services,
+    warnings = [],
+    locks = [],
+    policies,
+    nodes,
+  ] = await Promise.all([
+    list(kinds.pod, "pods"),
+    list(kinds.workload, "deployments"),
+    list(kinds.workload, "statefulsets"),
+    list(kinds.claim, "persistentvolumeclaims"),
+    list(kinds.service, "services"),
+    readList(session, kinds.event, "events", kubernetesCommands.warnings),
+    readList(
+      session,
+      kinds.configMap,
+      "the lock of a move or an upgrade",
+      kubernetesCommands.locks,
+    ),
+    writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
+    list(kinds.node, "nodes"),
+  ]);
   const at = session.machine.now();
   const allWorkloads = [...(deployments ?? []), ...(sets ?? [])];
   const asPod = ({ metadata, spec }: Workload): Pod => ({
@@ -73,9 +91,12 @@ export async function observeKubernetes(
     spec: spec?.template?.spec ?? {},
   });
   const isOurs = selector([...(allPods ?? []), ...allWorkloads.map(asPod)], release);
-  const pods = (allPods ?? []).filter((one) => isOurs(one) && !one.metadata.deletionTimestamp);
+  const clusterPods = (allPods ?? []).filter(isOurs);
+  const pods = clusterPods.filter(({ metadata }) => !metadata.deletionTimestamp);
+  const unreadyNodes = nameUnreadyNodes(nodes ?? [], allPods ?? []);
   const containers = pods
-    .flatMap((one) => withoutSidecars(containersOf(one, at)))
+    .filter(({ spec }) => !unreadyNodes.some((name) => name === spec?.nodeName))
+    .flatMap((pod) => placedContainersOf(pod, nodes, at))
     .filter((one) => !isPastTask(one, at));
   const workloads = allWorkloads.filter((one) => isOurs(asPod(one)));
   if (allPods && deployments && sets && pods.length + workloads.length === 0)
@@ -103,6 +124,7 @@ export async function observeKubernetes(
         phase: status?.phase ?? "Pending",
         storageClass: spec?.storageClassName,
         volume: spec?.volumeName,
+        node: metadata.annotations?.[selectedNodeKey],
         createdAt: timeOf(metadata.creationTimestamp) ?? at,
       })),
     services: services
@@ -114,6 +136,9 @@ export async function observeKubernetes(
     isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
     driftedPolicies:
       policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
+    unreadyNodes: unreadyNodes.flatMap(
+      (name) => describeUnreadyNode(name, nodes, clusterPods) ?? [],
+    ),
     events: [],
   };
   // That a PVC has no StorageClass is an event of the type Normal.
@@ -139,13 +164,14 @@ export async function observeKubernetes(
     const onLine = (line: string): void => {
       if (/^\d{4}-\d\d-\d\dT/.test(line)) digest.add(line);
     };
+    const options = { onLine, isUrgent: failing.includes(container) };
     const values = [name, pod?.container ?? "", linesFor(container)];
     // While a container waits for its restart, the plain log is that of its last run.
     if (restarts > 0 && state === "running")
-      await session.run(kubernetesCommands.formerLogs, values, { onLine });
+      await session.run(kubernetesCommands.formerLogs, values, options);
     session.note(
       `the log of ${nameOf(container)}`,
-      await session.run(kubernetesCommands.logs, values, { onLine }),
+      await session.run(kubernetesCommands.logs, values, options),
     );
     Object.assign(container, digest.result(container));
   };
@@ -153,7 +179,15 @@ export async function observeKubernetes(
   const logged = containers
     .filter(({ startedAt, reason }) => startedAt !== undefined && reason !== "Evicted")
     .sort((one, other) => Number(one.health === "healthy") - Number(other.health === "healthy"));
-  const { always, onDoubt } = splitLogs(logged, logs);
+  const failing = selectFailing(logged);
+  const { always, onDoubt } = splitLogs(
+    logged.filter((container) => !failing.includes(container)),
+    logs,
+  );
+  const firstReads = [
+    ...failing.map(readLog),
+    nodes && readVolumes(selectMovableClaims(objects.claims, containers), nodes, session),
+  ];
 
   const ownPods =
     view && isFromProgram(files)
@@ -177,6 +211,7 @@ export async function observeKubernetes(
       rootPasswordOf: ({ name }) =>
         ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
     }),
+    ...firstReads,
     ...always.map(readLog),
   ]);
   const failedProbes = containers
@@ -207,6 +242,18 @@ export async function observeKubernetes(
     client,
     session,
   };
+}
+
+function placedContainersOf(
+  pod: Pod,
+  nodes: readonly Node[] | undefined,
+  now: number,
+): readonly Container[] {
+  const place = locatePod(pod, nodes);
+  return withoutSidecars(containersOf(pod, now)).map((container) => ({
+    ...container,
+    pod: container.pod && { ...container.pod, place },
+  }));
 }
 
 /** Returns undefined, and notes `what` as not looked at, if the command fails or prints something else. */

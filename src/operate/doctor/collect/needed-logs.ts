@@ -1,4 +1,4 @@
-/** Which logs an `apply` without changes reads. Logs take most of the doctor's time, and only explain faults. */
+/** Which logs are read, and which first. Logs take most of the doctor's time, and only explain faults. */
 
 import { collectors } from "../../../compiler/model/data-check.ts";
 import { hasRestarted } from "../evidence/evidence.ts";
@@ -6,6 +6,7 @@ import { checksOf } from "../evidence/health.ts";
 import { runsDataCheck } from "../logs.ts";
 import type { Container } from "../observations.ts";
 import { identityOf, type System } from "../system.ts";
+import { limits } from "./session.ts";
 
 /** `needed` leaves most logs unread while all else is well. */
 export type LogChoice = "all" | "needed";
@@ -30,4 +31,16 @@ export function givesDoubt(system: System): boolean {
     checksOf(system).some(({ outcome }) => outcome !== "passed") ||
     system.members.some((member) => member.condition !== "ready" || hasRestarted(member, system))
   );
+}
+
+/** Returns the containers whose logs come before all questions: stores first, in half of the session's slots. */
+export function selectFailing(containers: readonly Container[]): readonly Container[] {
+  const isMilvus = (container: Container): boolean => identityOf(container).role === "milvus";
+  return containers
+    .filter(
+      ({ state, health, restarts }) =>
+        state !== "running" || (restarts > 0 && health !== "healthy"),
+    )
+    .sort((first, second) => Number(isMilvus(first)) - Number(isMilvus(second)))
+    .slice(0, limits.atOnce / 2);
 }

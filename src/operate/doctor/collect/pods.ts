@@ -37,7 +37,7 @@ export function containersOf(pod: Pod, now: number): readonly Container[] {
     : main;
 }
 
-function ownerOf({ name, ownerReferences: [owner] = [] }: Metadata): {
+export function ownerOf({ name, ownerReferences: [owner] = [] }: Metadata): {
   kind: string;
   name: string;
 } {

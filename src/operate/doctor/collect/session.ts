@@ -24,6 +24,8 @@ export interface Session {
   readonly gaps: Gap[];
   /** Whether a command has failed because the program is not installed. */
   isMissing(): boolean;
+  /** Whether the time was too short for a command of any session. */
+  ranOutOfTime(): boolean;
   run(command: readonly string[], values?: Values, options?: RunOptions): Promise<Ended>;
   /** Moves the deadline to this many seconds from now. */
   extend(seconds: number): void;
@@ -47,6 +49,7 @@ export function createSessions(
 ): (program: string, options: readonly string[]) => Session {
   let deadline = machine.now() + limits.allSeconds;
   const waiting: (() => void)[] = [];
+  let isLate = false;
   let [asked, done] = [0, 0];
   return (program, options) => {
     const gaps: Gap[] = [];
@@ -63,6 +66,7 @@ export function createSessions(
         seconds > 0
           ? await machine.run(program, words, { ...own, seconds, bytes: limits.bytes })
           : { status: "late", output: "", errors: "" };
+      isLate ||= ended.status === "late";
       done += 1;
       onProgress(done, asked);
       waiting.shift()?.();
@@ -97,7 +101,17 @@ export function createSessions(
     const extend = (seconds: number): void => {
       deadline = machine.now() + seconds;
     };
-    return { machine, gaps, isMissing: () => isMissing, run, extend, json, read, note };
+    return {
+      machine,
+      gaps,
+      isMissing: () => isMissing,
+      ranOutOfTime: () => isLate,
+      run,
+      extend,
+      json,
+      read,
+      note,
+    };
   };
 }
 

@@ -40,6 +40,9 @@ import { oldEngine } from "./machine/old-engine.ts";
 import { smallMachine } from "./machine/small-machine.ts";
 import { unsuitableProcessor } from "./machine/unsuitable-processor.ts";
 import { unsupportedPageSize } from "./machine/unsupported-page-size.ts";
+import { crowdedPods } from "./nodes/crowded-pods.ts";
+import { strandedVolume } from "./nodes/stranded-volume.ts";
+import { unreadyNode } from "./nodes/unready-node.ts";
 import { foreignProject } from "./project/foreign-project.ts";
 import { movedProject } from "./project/moved-project.ts";
 import { occupiedHostPort } from "./project/occupied-host-port.ts";
@@ -73,6 +76,7 @@ import { damagedStore } from "./stores/damaged-store.ts";
 import { disagreeingStores } from "./stores/disagreeing-stores.ts";
 import { fullQueue } from "./stores/full-queue.ts";
 import { lockedData } from "./stores/locked-data.ts";
+import { lostBookie } from "./stores/lost-bookie.ts";
 import { missingData } from "./stores/missing-data.ts";
 import { missingObjects } from "./stores/missing-objects.ts";
 import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts";
@@ -80,6 +84,7 @@ import { refusedStoreLogin } from "./stores/refused-store-login.ts";
 import { skewedClock } from "./stores/skewed-clock.ts";
 import { uncheckedData } from "./stores/unchecked-data.ts";
 import { unreadyMember } from "./stores/unready-member.ts";
+import { unsafeWoodpeckerStore } from "./stores/unsafe-woodpecker-store.ts";
 import { unwritableLog } from "./stores/unwritable-log.ts";
 
 export const systemRules: readonly SystemRule[] = [
@@ -91,6 +96,8 @@ export const systemRules: readonly SystemRule[] = [
   unsupportedPageSize,
   oldEngine,
   dockerSnap,
+  unreadyNode,
+  strandedVolume,
   pendingClaim,
   unschedulablePod,
   unpullableImage,
@@ -108,6 +115,7 @@ export const systemRules: readonly SystemRule[] = [
   refusedVersion,
   divergentRole,
   lostEtcdMember,
+  lostBookie,
   damagedStore,
   lockedData,
   shadowedStore,
@@ -151,7 +159,9 @@ export const systemRules: readonly SystemRule[] = [
   driftedPod,
   driftedPolicy,
   unkeptData,
+  unsafeWoodpeckerStore,
   uncheckedData,
+  crowdedPods,
   stuckRollout,
   growingLog,
   smallMachine,

@@ -42,7 +42,52 @@ const container = z.object({
   restartPolicy: text,
 });
 
+// A chart renders `null` for what it leaves empty.
+const orNull = z.nullish;
+const requirements = orNull(
+  z.array(z.object({ key: z.string(), operator: z.string(), values: orNull(words) })),
+);
+const nodeSelector = orNull(
+  z.object({
+    nodeSelectorTerms: z.array(
+      z.object({ matchExpressions: requirements, matchFields: requirements }),
+    ),
+  }),
+);
+const topologyTerm = z.object({ topologyKey: text });
+
+/** The fields of a pod's `spec` that decide where it runs. */
+export const scheduling = z.object({
+  nodeSelector: orNull(z.record(z.string(), z.unknown())),
+  tolerations: orNull(
+    list({
+      key: orNull(text),
+      operator: orNull(text),
+      value: maybe(z.unknown()),
+      effect: orNull(text),
+    }),
+  ),
+  topologySpreadConstraints: orNull(z.array(topologyTerm)),
+  affinity: orNull(
+    z.object({
+      nodeAffinity: orNull(
+        z.object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector }),
+      ),
+      podAntiAffinity: orNull(
+        z.object({
+          requiredDuringSchedulingIgnoredDuringExecution: orNull(z.array(topologyTerm)),
+          preferredDuringSchedulingIgnoredDuringExecution: orNull(
+            list({ podAffinityTerm: topologyTerm }),
+          ),
+        }),
+      ),
+    }),
+  ),
+});
+
 const podSpec = z.object({
+  ...scheduling.shape,
+  nodeName: text,
   containers: maybe(z.array(container)),
   initContainers: maybe(z.array(container)),
   securityContext,
@@ -69,19 +114,37 @@ const containerStatuses = list({
   lastState: section({ terminated }),
 });
 
+const conditions = list({
+  ...explanation,
+  type: z.string(),
+  status: z.string(),
+  lastTransitionTime: time,
+});
+
 export const kinds = {
+  node: z.object({
+    metadata,
+    spec: section({
+      unschedulable: flag,
+      taints: list({ key: z.string(), value: text, effect: text }),
+    }),
+    status: section({ conditions, allocatable: maybe(z.record(z.string(), z.unknown())) }),
+  }),
+  volume: z.object({
+    metadata,
+    spec: section({
+      persistentVolumeReclaimPolicy: text,
+      nodeAffinity: section({ required: nodeSelector }),
+    }),
+  }),
   pod: z.object({
     metadata,
     spec: maybe(podSpec),
     status: section({
       ...explanation,
       podIP: text,
-      conditions: list({
-        ...explanation,
-        type: z.string(),
-        status: z.string(),
-        lastTransitionTime: time,
-      }),
+      phase: text,
+      conditions,
       containerStatuses,
       initContainerStatuses: containerStatuses,
     }),
@@ -123,6 +186,10 @@ export const kinds = {
 
 export type Metadata = z.infer<typeof metadata>;
 export type ContainerSpec = z.infer<typeof container>;
+export type Scheduling = z.infer<typeof scheduling>;
+export type NodeSelector = z.infer<typeof nodeSelector>;
+export type Node = z.infer<typeof kinds.node>;
+export type Volume = z.infer<typeof kinds.volume>;
 export type Pod = z.infer<typeof kinds.pod>;
 export type Workload = z.infer<typeof kinds.workload>;
 export type Service = z.infer<typeof kinds.service>;

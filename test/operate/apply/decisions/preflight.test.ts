@@ -88,7 +88,7 @@ test.each([
 ])("a node for %j", (after, problem) => {
   const node = (pool, memory, taints) => ({
     kind: "Node",
-    metadata: { labels: { pool } },
+    metadata: { name: pool, labels: { pool } },
     spec: { taints },
     status: { allocatable: { memory, cpu: "2" } },
   });
@@ -210,7 +210,7 @@ test.each([
   (cpu, old, warnings) => {
     const node = {
       kind: "Node",
-      metadata: {},
+      metadata: { name: "only" },
       status: { allocatable: { memory: "8Gi", cpu: "4" } },
     };
     const rollouts = [planRollout(workload({ cpu }), old)];

@@ -6,6 +6,7 @@ import { pickCrashLines, searchedLines } from "../../../running/crash-log.ts";
 import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
 import type { Cause } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
+import { describeUnreadyNodes } from "../unready-nodes.ts";
 import {
   type ContainerStatus,
   isCrashing,
@@ -41,16 +42,20 @@ export function findCauses(
   workload: KubeObject,
   live: readonly KubeObject[],
   wantedImages: readonly string[],
+  stranded: ReadonlyMap<KubeObject, string>,
 ): readonly Cause[] {
-  const pods = selectPods(workload, live);
+  const allPods = selectPods(workload, live);
+  const nodes = allPods.flatMap((pod) => stranded.get(pod) ?? []);
+  const pods = allPods.filter((pod) => !stranded.has(pod));
   const unready = pods.filter(
     (pod) => !isReady(pod) && !isTerminating(pod) && pod.status?.phase !== "Succeeded",
   );
-  const lacksPods = pods.length < Number(workload.spec?.replicas ?? 1);
+  const lacksPods = allPods.length < Number(workload.spec?.replicas ?? 1);
   const pending = unready.filter(({ status }) => status?.phase === "Pending");
 
   const reasons = [
     ...explainWorkload(namespace, workload),
+    ...(nodes.length > 0 ? [{ reason: describeUnreadyNodes(nodes) }] : []),
     ...unready.flatMap((pod) => explainPod(namespace, pod, wantedImages)),
     ...explainEvents(
       [...(lacksPods ? [workload] : []), ...pending],

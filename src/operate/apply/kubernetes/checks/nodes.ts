@@ -1,9 +1,11 @@
 /** Warns about pods that no present node can take. It refuses nothing, because an autoscaler may add one. */
 
 import { groupBy, listed } from "../../../../base/text/lists.ts";
-import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
-import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
+import type { Node } from "../../../running/kubernetes/kinds.ts";
+import { listBlockingTaints } from "../../../running/kubernetes/nodes.ts";
+import { isWorkload } from "../../../running/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
+import { parseNodes } from "../unready-nodes.ts";
 import { type Rollout, startsPods } from "./planned-rollout.ts";
 import { formatResource, type PodSpec, parseAmount, parsePodSpec, sumResources } from "./pods.ts";
 import { sum } from "./quotas.ts";
@@ -16,7 +18,7 @@ export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Fi
   if (forbidden.includes("nodes"))
     return { unchecked: ["whether the pods fit a node: you may not list nodes"] };
 
-  const nodes = live.filter(({ kind }) => kind === "Node");
+  const nodes = parseNodes(live);
   const byReason = groupBy(starting, (workload) => findMisfit(parsePodSpec(workload), nodes));
   const warnings = [...byReason].flatMap(([reason, workloads]) => {
     const names = listed(workloads.map(({ metadata }) => metadata.name));
@@ -28,7 +30,7 @@ export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Fi
 }
 
 /** Adds up, for the nodes of each workload, the pods that can run nowhere else. */
-function checkSums(rollouts: readonly Rollout[], nodes: readonly KubeObject[]): readonly string[] {
+function checkSums(rollouts: readonly Rollout[], nodes: readonly Node[]): readonly string[] {
   const demands = rollouts
     .filter(({ wanted }) => isWorkload(wanted))
     .map(({ wanted, replicas }) => {
@@ -70,7 +72,7 @@ const systemRequests: Readonly<Record<string, number>> = { cpu: 1, memory: 300 *
 function findSmallRest(
   resource: string,
   requests: readonly number[],
-  pool: readonly KubeObject[],
+  pool: readonly Node[],
 ): string | undefined {
   const capacity = sum(pool.map((node) => readCapacity(node, resource)));
   const reserve = systemRequests[resource] ?? 0;
@@ -97,7 +99,7 @@ const tolerance = 1e-6;
 function findShortage(
   resource: string,
   requests: readonly number[],
-  pool: readonly KubeObject[],
+  pool: readonly Node[],
 ): string | undefined {
   const capacities = pool.map((node) => readCapacity(node, resource) + tolerance);
   const format = (amount: number): string => formatResource(resource, amount);
@@ -114,11 +116,11 @@ function findShortage(
   return undefined;
 }
 
-function readCapacity({ status }: KubeObject, resource: string): number {
-  return parseAmount(fieldsOf(status?.allocatable)[resource]);
+function readCapacity({ status }: Node, resource: string): number {
+  return parseAmount(status?.allocatable?.[resource]);
 }
 
-function findMisfit(pod: PodSpec, nodes: readonly KubeObject[]): string | undefined {
+function findMisfit(pod: PodSpec, nodes: readonly Node[]): string | undefined {
   if (nodes.length === 0) return "Kubernetes has no nodes";
 
   const labels = Object.entries(pod.nodeSelector ?? {});
@@ -137,26 +139,11 @@ function findMisfit(pod: PodSpec, nodes: readonly KubeObject[]): string | undefi
   const requests = [...sumResources(pod)].filter(([key]) => key.startsWith("requests."));
   for (const [key, amount] of requests) {
     const resource = key.replace("requests.", "");
-    const capacity = (node: KubeObject): number => readCapacity(node, resource);
+    const capacity = (node: Node): number => readCapacity(node, resource);
     const largest = formatResource(key, Math.max(...candidates.map(capacity)));
     candidates = candidates.filter((node) => capacity(node) >= amount);
     if (candidates.length === 0)
       return `a pod requests ${formatResource(key, amount)} of ${resource}, and the largest node has ${largest}`;
   }
   return undefined;
-}
-
-function listBlockingTaints({ tolerations }: PodSpec, node: KubeObject): readonly string[] {
-  return listOf(node.spec?.taints)
-    .map(fieldsOf)
-    .filter((taint) => {
-      const isTolerated = tolerations.some(
-        ({ key, operator, value, effect }) =>
-          (!key || key === taint.key) &&
-          (!effect || effect === taint.effect) &&
-          (operator === "Exists" || (value || undefined) === taint.value),
-      );
-      return taint.effect !== "PreferNoSchedule" && !isTolerated;
-    })
-    .map(({ key }) => String(key));
 }

@@ -2,7 +2,7 @@
 
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
-import type { Findings } from "../../installer.ts";
+import type { Built, Findings } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import { checkKinds, checkRights } from "./access.ts";
 import { checkAdmission } from "./admission.ts";
@@ -10,6 +10,7 @@ import { tryImages } from "./images.ts";
 import { checkNodes } from "./nodes.ts";
 import { checkQuotas } from "./quotas.ts";
 import { type Intent, readSituation, type Situation } from "./situation.ts";
+import { checkSpread, checkUnreadyNodes } from "./spread.ts";
 import { checkStorage } from "./storage.ts";
 
 export interface Preflight {
@@ -20,7 +21,7 @@ export interface Preflight {
 }
 
 /** Returns `check` and `tryOut` for an installer. */
-export function createPreflight(namespace: Namespace): Preflight {
+export function createPreflight(namespace: Namespace, built: Built): Preflight {
   let intent: Intent = { objects: [], removed: [] };
   let situation: Situation | undefined;
 
@@ -31,7 +32,7 @@ export function createPreflight(namespace: Namespace): Preflight {
 
     async check(): Promise<Findings> {
       situation = await readSituation(namespace, intent);
-      return await checkSituation(namespace, situation);
+      return await checkSituation(namespace, situation, built);
     },
 
     async tryOut(): Promise<Findings> {
@@ -47,7 +48,11 @@ export function createPreflight(namespace: Namespace): Preflight {
   };
 }
 
-async function checkSituation(namespace: Namespace, situation: Situation): Promise<Findings> {
+async function checkSituation(
+  namespace: Namespace,
+  situation: Situation,
+  { resolved, view }: Built,
+): Promise<Findings> {
   const answers = await Promise.all([
     checkRights(namespace, situation),
     checkAdmission(namespace, situation),
@@ -57,6 +62,8 @@ async function checkSituation(namespace: Namespace, situation: Situation): Promi
     ...answers,
     checkQuotas(situation),
     checkNodes(situation),
+    checkUnreadyNodes(situation),
+    checkSpread(situation, resolved.deployment, view.target),
     checkStorage(situation),
     nameOperatorGaps(situation),
   ]);

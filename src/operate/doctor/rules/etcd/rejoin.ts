@@ -1,6 +1,6 @@
 /** The commands that replace a member of etcd on Kubernetes. The other members run until it is back. */
 import { shellWord } from "../../../../base/text/shell.ts";
-import { exec, plainStep, type RemedyStep, toolStep } from "../../remedies.ts";
+import { chained, exec, plainStep, type RemedyStep, toolStep } from "../../remedies.ts";
 import type { Member, System } from "../../system.ts";
 
 const stateFlag = "initial-cluster-state";
@@ -33,7 +33,7 @@ export function rejoinSteps(system: System, lost: Member, peer: Member): readonl
   const state = stateSteps(system, lost);
   if (state === undefined) return [];
 
-  const steps = [
+  return chained([
     ...state.before,
     plainStep(`members=$(${etcdctl("list")})`),
     plainStep(`id=$(echo "$members" | grep -F ${shellWord(url)} | cut -d, -f1)`),
@@ -46,10 +46,7 @@ export function rejoinSteps(system: System, lost: Member, peer: Member): readonl
       `wait ${setOf(lost)} --for=jsonpath='{.status.readyReplicas}'=${members.length} --timeout=10m`,
     ),
     ...state.after,
-  ];
-  return steps.map((step, index) =>
-    index < steps.length - 1 ? { ...step, command: `${step.command} &&` } : step,
-  );
+  ]);
 }
 
 function setOf({ service }: Member): string {

@@ -1,6 +1,7 @@
 import { namesOf } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
+import { findStranded } from "../nodes/stranded-volume.ts";
 import { eventOf, withReason } from "./queries.ts";
 
 export const unschedulablePod = defineSystemRule({
@@ -19,7 +20,13 @@ export const unschedulablePod = defineSystemRule({
   source: "kubernetes.io/docs/tasks/debug/debug-application/debug-pods",
   messages: { unplaced: message`no node has room for ${"who"}` },
   check(system, report) {
-    for (const all of withReason(system, /^Unschedulable$/, ({ error = "" }) => error)) {
+    const stranded = findStranded(system).map(({ member }) => member.name);
+    const members = system.members.filter(({ name }) => !stranded.includes(name));
+    for (const all of withReason(
+      { ...system, members },
+      /^Unschedulable$/,
+      ({ error = "" }) => error,
+    )) {
       const [{ error = "", workload, name, createdAt }] = all;
       if (/unbound .*PersistentVolumeClaims/.test(error)) continue;
       const isScalingUp =

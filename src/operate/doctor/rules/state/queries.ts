@@ -1,5 +1,9 @@
+import { formatAmount } from "../../../../compiler/model/quantity.ts";
+import { hasSignature } from "../../evidence/evidence.ts";
 import { isCancellation, isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
+import { plainStep, type RemedyStep } from "../../remedies.ts";
+import { killedCode, type Member, type System, stopText } from "../../system.ts";
 
 /** The first error, and the first crash with its cause. Without either, the last warning about a failure. */
 export function firstError(
@@ -20,4 +24,51 @@ export function firstError(
     .sort((one, other) => one.first - other.first)
     .flatMap(({ text, before = leadingTo(text) }) => [...before, text]);
   return [...new Set(lines)];
+}
+
+/** Returns whether the container's last run ended without a word. `lastEntries` are what it logged before that end. */
+export function endedSilently(
+  member: Member,
+  lastEntries: readonly LogEntry[],
+  system: System,
+): boolean {
+  // Docker soon forgets the exit code of a container that it has restarted.
+  const {
+    name,
+    restarts,
+    log,
+    logStart = 0,
+    startedAt = 0,
+    endedAt = startedAt,
+    exitCode = killedCode,
+  } = member;
+  const wasEndRead = log !== undefined && logStart <= endedAt;
+  if (restarts === 0 || exitCode !== killedCode || !wasEndRead) return false;
+
+  const hasLastWords = lastEntries.some(
+    ({ level, text }) =>
+      level === "fatal" || text.includes(stopText) || hasSignature(text, "refused-start", "server"),
+  );
+  const hasFailedProbe = system.objects?.events.some(
+    ({ object, message }) =>
+      object === `Pod/${name}` && message.startsWith("Liveness probe failed"),
+  );
+  return !hasLastWords && !hasFailedProbe;
+}
+
+/** Returns the advice for a container that has ended silently. */
+export function suspectMemory({ pod, memoryLimit }: Member): {
+  why: string;
+  help: string;
+  commands: readonly RemedyStep[];
+} {
+  const host = pod?.place?.host ?? "the container's host";
+  const remedy = memoryLimit
+    ? `raise the memory limit of ${formatAmount(memoryLimit)}`
+    : "add memory";
+  return {
+    why: "Its log ends without a panic or a signal. The kernel kills in that way when memory runs out.",
+    help: `Read the kernel's log on ${host}. If it shows the kill, ${remedy}, or release collections.`,
+    commands: [plainStep("sudo dmesg -T | grep -iE 'out of memory|oom-kill'")],
+  };
 }

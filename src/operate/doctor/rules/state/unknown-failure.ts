@@ -3,8 +3,8 @@ import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/eviden
 import type { LogEntry } from "../../observations.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
-import { firstError } from "./queries.ts";
+import { isLooping, isStore, isUnwell, type Member, nameOf } from "../../system.ts";
+import { endedSilently, firstError, suspectMemory } from "./queries.ts";
 
 export const unknownFailure = defineSystemRule({
   code: "unknown-failure",
@@ -16,7 +16,10 @@ export const unknownFailure = defineSystemRule({
   why: "Other containers may fail only because this one does.",
   help: "Read its log around the first error. To ask for help, attach the file of `milvusc doctor --save FILE`.",
   source: "the container's own log",
-  messages: { failed: message`${"who"} failed${"first"}, and no rule knows the cause` },
+  messages: {
+    failed: message`${"who"} failed${"first"}, and no rule knows the cause`,
+    silent: message`${"who"} failed${"first"}, probably because it ran out of memory`,
+  },
   check(system, report) {
     const current = (member: Member): readonly LogEntry[] =>
       (member.log ?? []).filter((one) => isCurrent(one, member, system));
@@ -55,7 +58,11 @@ export const unknownFailure = defineSystemRule({
         ? (first.lastLines ?? []).filter((line) => !errors.includes(line))
         : [];
     const event = system.objects?.events.findLast(({ object }) => object === `Pod/${first.name}`);
-    report("failed", {
+    const isSilent =
+      errors.length === 0 &&
+      isLooping(first, system.at) &&
+      endedSilently(first, current(first), system);
+    report(isSilent ? "silent" : "failed", {
       at: serviceSpanOf(first),
       seen: [
         stateOf(first, system),
@@ -81,6 +88,7 @@ export const unknownFailure = defineSystemRule({
           ? toolStep(system, `describe pod ${shellWord(first.name)}`)
           : logs(system, first),
       ],
+      ...(isSilent && suspectMemory(first)),
       params: { who: nameOf(first), first: later.length > 0 ? " first" : "" },
     });
   },

@@ -1,6 +1,6 @@
 import { shellWord } from "../../../../base/text/shell.ts";
 import { loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
-import { onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
+import { chained, onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { milvusOf, type System, storeOf } from "../../system.ts";
 
@@ -26,13 +26,11 @@ function repairOf(
     run(milvus[0]?.image ?? "", "sh", `-ec ${shellWord(script)}`);
   const path = shellWord(disk.path);
   const steps = (...own: readonly string[]): readonly RemedyStep[] =>
-    [
+    chained([
       ...onEach(system, "stop", all.toReversed()),
       ...own.map(plainStep),
       ...onEach(system, "start", all),
-    ].map((step, index, { length }) =>
-      index < length - 1 ? { ...step, command: `${step.command} &&` } : step,
-    );
+    ]);
   if (isQueue && store?.product === "rocksmq")
     return {
       help: "Restore a backup, or move RocksMQ's folders aside. That keeps all flushed rows, and loses the others.",

@@ -1,0 +1,92 @@
+/** Warns of nodes that are not ready, and before a first start of too few nodes or zones. It refuses nothing. */
+import { counted, groupBy, listed } from "../../../../base/text/lists.ts";
+import type { Deployment } from "../../../../compiler/model/schema.ts";
+import { topologyKeys } from "../../../../compiler/model/target-settings.ts";
+import { isSame } from "../../../../compiler/read/fields.ts";
+import { domainsOf } from "../../../../compiler/survival/failures.ts";
+import { nodeLabelsOf, type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
+import { scheduling } from "../../../running/kubernetes/kinds.ts";
+import { admits, countDomains } from "../../../running/kubernetes/nodes.ts";
+import type { Findings } from "../../installer.ts";
+import { describeUnreadyNodes, findStrandedPods, parseNodes } from "../unready-nodes.ts";
+import { findTemplate, selectPods } from "./pods.ts";
+import type { Situation } from "./situation.ts";
+
+export function checkUnreadyNodes({ rollouts, live }: Situation): Partial<Findings> {
+  const stranded = findStrandedPods(live);
+  const nodes = rollouts
+    .flatMap((rollout) => (rollout.live ? selectPods(rollout.live, live) : []))
+    .flatMap((pod) => stranded.get(pod) ?? []);
+  if (nodes.length === 0) return {};
+
+  return {
+    warnings: [
+      `Some pods are down, because ${describeUnreadyNodes(nodes)}. This run may not finish: see \`milvusc doctor\`.`,
+    ],
+  };
+}
+
+/** Returns a warning for each `spread` that has too few hosts or zones. After the first start, the doctor judges. */
+export function checkSpread(
+  { rollouts, live, forbidden }: Situation,
+  deployment: Deployment,
+  target: string,
+): Partial<Findings> {
+  if (rollouts.some((rollout) => rollout.live !== undefined)) return {};
+
+  const { parts } = topologyOf(deployment, target);
+  const demands = parts
+    .flatMap((part) =>
+      part.spread
+        ? { part, unit: part.spread, needed: countNeeded(part, part.spread, deployment) }
+        : [],
+    )
+    .filter(({ needed }) => needed > 1);
+  if (demands.length === 0) return {};
+  if (forbidden.includes("nodes"))
+    return { unchecked: ["whether `spread` has enough nodes and zones: you may not list nodes"] };
+
+  // The operator has no dry run, so the pods of a part may be unknown. Those with the same node labels speak for them.
+  const pods = rollouts.flatMap(
+    ({ wanted }) => scheduling.safeParse(findTemplate(wanted).spec).data ?? [],
+  );
+  const nodes = parseNodes(live);
+  const shortages = demands.flatMap((demand) => {
+    const nodeSelector = Object.fromEntries(nodeLabelsOf(deployment, target, demand.part));
+    const alike = pods.filter((pod) => isSame(pod.nodeSelector ?? {}, nodeSelector));
+    const rules =
+      alike.length > 0 ? alike : [{ nodeSelector, tolerations: [{ operator: "Exists" }] }];
+
+    const pool = nodes.filter((node) => rules.some((pod) => admits(node, pod)));
+    const present = countDomains(pool)[demand.unit];
+    // `checkNodes` reports a pod that fits no node.
+    return pool.length > 0 && present < demand.needed ? { ...demand, present } : [];
+  });
+
+  const groups = groupBy(shortages, ({ unit, present }) => describeSupply(unit, present));
+  return {
+    warnings: [...groups].map(([supply, group]) => {
+      const names = listed([...new Set(group.map(({ part }) => part.group))]);
+      const needed = Math.max(...group.map((shortage) => shortage.needed));
+      const purpose = deployment.survival ? `survive ${deployment.survival.unit}` : "spread";
+      return (
+        `For ${names}, ${supply}, and \`${purpose}\` needs ${needed}. ` +
+        "Add nodes before the first start: a volume may stay where it is created."
+      );
+    }),
+  };
+}
+
+/** Without a goal, two domains serve a role, and a store needs three for its majority. */
+function countNeeded(part: Part, unit: "host" | "zone", { survival }: Deployment): number {
+  const hasGoal = survival !== undefined && survival.unit !== "process";
+  const loss = hasGoal ? survival : { unit, domains: part.product === "milvus" ? 2 : 3 };
+  return Math.min(part.count, domainsOf(part, loss));
+}
+
+function describeSupply(unit: "host" | "zone", present: number): string {
+  if (present === 0) return `there is no zone, as no node has the label ${topologyKeys.zone}`;
+
+  const noun = unit === "host" ? "usable node" : "usable zone";
+  return `there ${present === 1 ? "is" : "are"} only ${counted(present, noun)}`;
+}

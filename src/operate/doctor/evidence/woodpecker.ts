@@ -1,0 +1,34 @@
+/** Whether Woodpecker keeps its log in an object store whose members must not leave in turn. */
+import { groupBy } from "../../../base/text/lists.ts";
+import { settingIn } from "../settings.ts";
+import { type Member, milvusOf, type System, storeOf } from "../system.ts";
+
+/** Returns the members of the object store that holds the log. Empty if the log is elsewhere, or on a single server. */
+export function unsafeLogMembersOf(system: System): readonly Member[] {
+  const store = storeOf(system.running ?? system.file, "objects");
+  if (store?.placement === "external" || !hasLogInObjects(system)) return [];
+
+  const servers = system.members.filter(({ role }) => role === "objects");
+  const stores = groupBy(servers, ({ pod, service }) => (pod ? service : "containers"));
+  return [...stores].flatMap(([name, members]) => {
+    const owner = system.objects?.workloads.find((workload) => workload.name === name);
+    const hasSeveral = owner
+      ? owner.kind === "StatefulSet" && owner.wanted > 1
+      : (store?.members ?? members.length) > 1;
+    return hasSeveral ? members : [];
+  });
+}
+
+/** Milvus' metrics name the queue in use, which may differ from that of the files. */
+function hasLogInObjects(system: System): boolean {
+  const view = system.running ?? system.file;
+  const roles = milvusOf(system);
+  const setting = (key: string): string | undefined =>
+    roles.map((role) => settingIn(role, view, key)).find(Boolean);
+
+  const queue =
+    roles.map(({ channels }) => channels?.queue).find(Boolean) ??
+    storeOf(view, "queue")?.product ??
+    setting("mq.type");
+  return queue === "woodpecker" && setting("woodpecker.storage.type") !== "local";
+}

@@ -1,0 +1,148 @@
+import { listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
+import { causeText, hasPart } from "../../../../compiler/rules/survival/wording.ts";
+import { domainsOf, type Failure } from "../../../../compiler/survival/failures.ts";
+import { fullestDomain } from "../../../../compiler/survival/members.ts";
+import { findCrowdings, type Surplus } from "../../../../compiler/survival/placement.ts";
+import { namesOf } from "../../evidence/evidence.ts";
+import { podsOfPart, readPlacement, topologyOfGoal } from "../../evidence/spread.ts";
+import { unsafeLogMembersOf } from "../../evidence/woodpecker.ts";
+import type { Goal } from "../../placement.ts";
+import { chained, onEach, type RemedyStep, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+import { isStore, type Member, type System } from "../../system.ts";
+import { canStartEmpty, claimsOf, recipe, renewalSteps } from "./volumes.ts";
+
+/** The pods of one part in a crowded host or zone. */
+interface Crowd extends Surplus {
+  readonly pods: readonly Member[];
+}
+
+interface Remedy {
+  readonly help?: string;
+  readonly commands?: readonly RemedyStep[];
+}
+
+export const crowdedPods = defineSystemRule({
+  code: "crowded-pods",
+  severity: "warning",
+  effect: "replaces",
+  summary: "the pods are spread so unevenly that the program's `survive` does not hold",
+  symptoms: [],
+  why: "Kubernetes spreads pods only when they start, so they stay crowded after a drain or a failure.",
+  help: "Delete the surplus pods one at a time, so that they start elsewhere. Then run the doctor again.",
+  source: "kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints",
+  messages: {
+    crowded: message`\`survive ${"unit"}\` does not hold: ${"effect"} if ${"domain"} is lost`,
+    reload: message`pods crowd on ${"domain"}, so searches wait for a reload if that ${"unit"} is lost`,
+  },
+  check(system, report) {
+    const { goal } = system;
+    const placement = goal && readPlacement(goal, system);
+    if (goal === undefined || typeof placement !== "object") return;
+
+    const topology = topologyOfGoal(goal, system);
+    const crowdings = findCrowdings(topology, goal, placement);
+    for (const [index, { domain, failures, surpluses }] of crowdings.entries()) {
+      const crowds = surpluses.map((surplus) => ({
+        ...surplus,
+        pods: podsOfPart(surplus.part, system).filter(
+          ({ pod }) => pod?.place?.[goal.unit] === domain,
+        ),
+      }));
+      const breaches = failures.filter(({ cause }) => cause !== "fits");
+
+      const finding = {
+        at: undefined,
+        seen: [
+          ...crowds.map(({ pods }) => `${domain} has ${namesOf(pods)}`),
+          ...breaches
+            .filter(hasPart)
+            .map((failure) => `without ${domain}, ${causeText(failure, topology)}`),
+        ],
+        // The steps have their own effects.
+        effect: "none" as const,
+        ...planRemedy(crowds, goal, system, index === 0),
+      };
+
+      // A reload of data that fits still meets the goal.
+      const params = { unit: goal.unit, domain };
+      if (breaches.length === 0) report("reload", { ...finding, severity: "note", params });
+      else
+        report("crowded", { ...finding, params: { ...params, effect: describeEffect(breaches) } });
+    }
+  },
+});
+
+function describeEffect(failures: readonly Failure[]): string {
+  const services = listed([...new Set(failures.flatMap((failure) => failure.services))]);
+  return `${services} ${failures.every(({ isReload }) => isReload) ? "may stop" : "stop"}`;
+}
+
+/** A report moves at most one pod with a volume, because a store must catch up before its next member leaves. */
+function planRemedy(
+  crowds: readonly Crowd[],
+  goal: Goal,
+  system: System,
+  mayMoveData: boolean,
+): Remedy {
+  const leaving = crowds.flatMap(({ pods, count }) => pods.slice(-count));
+  const [first] = leaving;
+  if (first === undefined || !crowds.every((crowd) => hasRoomElsewhere(crowd, goal)))
+    return {
+      help: `Too few ${goal.unit}s take these pods. Add or uncordon a node, and run the doctor again.`,
+      commands: [toolStep(system, "get nodes -L topology.kubernetes.io/zone")],
+    };
+
+  const stateless = leaving.filter((pod) =>
+    isStore(pod) ? pod.component === "pulsar-broker" : !isPinned(pod, goal, system),
+  );
+  if (stateless.length > 0)
+    return { commands: chained(stateless.flatMap((pod) => relocationSteps(pod, system))) };
+
+  return mayMoveData
+    ? planMemberMove(first, goal, system)
+    : { help: "Follow the finding above first, and run the doctor again." };
+}
+
+/** Returns whether the open hosts or zones can take the whole surplus. If they are unknown, it is worth a try. */
+function hasRoomElsewhere({ part, pods, count }: Crowd, goal: Goal): boolean {
+  const open = pods[0]?.pod?.place?.open?.[goal.unit] ?? domainsOf(part, goal);
+  return fullestDomain(part.count, open) <= pods.length - count;
+}
+
+/** Returns whether a volume may keep the pod in its host or zone. */
+function isPinned(member: Member, { unit }: Goal, system: System): boolean {
+  return claimsOf(member, system).some(
+    ({ reach }) => reach === undefined || reach.unit === "host" || reach.unit === unit,
+  );
+}
+
+function relocationSteps(member: Member, system: System): readonly RemedyStep[] {
+  const owner = shellWord(`${member.pod?.owner.toLowerCase()}/${member.service}`);
+  return [...onEach(system, "delete pod", [member]), toolStep(system, `rollout status ${owner}`)];
+}
+
+function planMemberMove(member: Member, goal: Goal, system: System): Remedy {
+  if (unsafeLogMembersOf(system).includes(member))
+    return {
+      help: `Moving ${member.name} can lose rows. First resolve unsafe-woodpecker-store.`,
+    };
+
+  const check = `Before and after, check that the stores have caught up, as ${recipe} says.`;
+  if (!isPinned(member, goal, system))
+    return {
+      help: `Delete ${member.name}, whose volume can follow it, and run the doctor again. ${check}`,
+      commands: chained(relocationSteps(member, system)),
+    };
+
+  const isKnown = claimsOf(member, system).every(({ reach }) => reach !== undefined);
+  if (!isKnown || !canStartEmpty(member, system))
+    return { help: `${member.name} must move, but its volume may hold it there. See ${recipe}.` };
+  return {
+    help:
+      `The volume of ${member.name} cannot move. Make a backup, give the pod an empty volume, ` +
+      `and run the doctor again. ${check}`,
+    commands: chained(renewalSteps(system, [member])),
+  };
+}

@@ -1,0 +1,150 @@
+import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
+import { fullestDomain } from "../../../../compiler/survival/members.ts";
+import { namesOf } from "../../evidence/evidence.ts";
+import { chained, type RemedyStep, toolStep } from "../../remedies.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+import { isStore, type Member, type System } from "../../system.ts";
+import { eventOf } from "../kubernetes/queries.ts";
+import {
+  type Claim,
+  canStartEmpty,
+  claimsOf,
+  recipe,
+  renewalSteps,
+  replicasOf,
+} from "./volumes.ts";
+
+/** The scheduler's words, which depend on its version. */
+const affinityConflict = /volume node affinity conflict|PersistentVolume's node affinity/;
+
+const helps = {
+  unknown: `Look where the volumes are, and bring a node back there. If the disks are gone, follow ${recipe}.`,
+  zonal: "Add or bring back a node in that zone. Keep the PVCs: their volumes still have the data.",
+  cordoned: "Uncordon the node when its maintenance is over, and drain no other until then.",
+  unready: `Bring the node back, and drain no other until then. If it is gone for good, follow ${recipe}.`,
+  irreplaceable:
+    "Keep the PVCs: the doctor sees no other whole copy of their data. Bring back the disks or the other " +
+    "members, or restore a backup of all stores.",
+  crowding:
+    "First add a node in place of the lost one, in the same zone. Run the doctor again when that node is ready " +
+    "and not cordoned. Keep the PVCs until then, or the new volumes land beside the other members for good.",
+  renewable:
+    "If the disks are gone for good, give these pods empty volumes. Then run the doctor again: a member of " +
+    `etcd and a bookie need one more step. ${recipe} says how to check the result.`,
+} as const;
+
+type Situation = keyof typeof helps;
+
+interface Stranded {
+  readonly member: Member;
+  readonly claim: Claim;
+}
+
+export const strandedVolume = defineSystemRule({
+  code: "stranded-volume",
+  severity: "error",
+  effect: "none",
+  summary: "a pod's volume is on a node that is away or gone",
+  symptoms: ["`volume node affinity conflict`", "`didn't match PersistentVolume's node affinity`"],
+  why: "A pod runs only where its volume is.",
+  help: helps.unready,
+  source: "kubernetes.io/docs/concepts/storage/volumes/#local",
+  messages: { stranded: message`${"who"} cannot start without ${"place"}` },
+  check(system, report) {
+    const bySituation = groupBy(findStranded(system), (pod) => judgeSituation(pod, system));
+    for (const [situation, pods] of bySituation) {
+      const places = [...new Set(pods.map(({ claim }) => describePlace(claim)))];
+      report("stranded", {
+        at: undefined,
+        seen: pods.map((pod) => describeClaim(pod, system)),
+        help: helps[situation],
+        commands: planRemedy(situation, pods, system),
+        params: { who: namesOf(pods.map(({ member }) => member)), place: listed(places) },
+      });
+    }
+  },
+});
+
+/** Returns the pods that cannot start because of where a volume is. */
+export function findStranded(system: System): readonly Stranded[] {
+  const waiting = system.members.filter(({ state, pod }) => state === "created" && !pod?.isInit);
+  return waiting.flatMap((member) => {
+    const claim = claimsOf(member, system).find((candidate) => {
+      const { reach } = candidate;
+      if (reach === undefined) return affinityConflict.test(String(member.error));
+      if (member.pod?.place?.host) return findMissingPath(member, candidate, system) !== undefined;
+      return reach.unit !== undefined && reach.state !== "ready";
+    });
+    return claim ? { member, claim } : [];
+  });
+}
+
+/** A new node with the name of the lost one gets the pod, and lacks the folder of its volume. */
+function findMissingPath(member: Member, claim: Claim, system: System): string | undefined {
+  const event = eventOf(system, `Pod/${member.name}`, /^FailedMount$/);
+  if (event === undefined || event.last < member.createdAt || claim.reach?.unit !== "host")
+    return undefined;
+  return event.message.includes(`"${claim.volume}"`)
+    ? /path "[^"]*" does not exist/.exec(event.message)?.[0]
+    : undefined;
+}
+
+function judgeSituation({ member, claim: { reach } }: Stranded, system: System): Situation {
+  if (reach === undefined) return "unknown";
+  if (reach.unit === "zone") return "zonal";
+  if (reach.state === "cordoned" || reach.state === "unready") return reach.state;
+
+  if (!canStartEmpty(member, system)) return "irreplaceable";
+  return isStore(member) && wouldCrowd(member, system) ? "crowding" : "renewable";
+}
+
+/** There is room if a host or zone has no member yet, or if the store can spare the fullest one of an even spread. */
+function wouldCrowd({ pod, service }: Member, system: System): boolean {
+  const { spread = "host", open } = pod?.place ?? {};
+  if (open === undefined) return true;
+
+  const { wanted, ready, spare } = replicasOf(service, system);
+  const occupied = new Set(ready.map((peer) => peer.pod?.place?.[spread]));
+  return open[spread] <= occupied.size && fullestDomain(wanted, open[spread]) > spare;
+}
+
+function planRemedy(
+  situation: Situation,
+  pods: readonly Stranded[],
+  system: System,
+): readonly RemedyStep[] {
+  const members = pods.map(({ member }) => member);
+  const words = (select: (claim: Claim) => string | readonly string[] | undefined): string =>
+    [...new Set(pods.flatMap(({ claim }) => select(claim) ?? []))].map(shellWord).join(" ");
+
+  switch (situation) {
+    case "renewable":
+      return chained(renewalSteps(system, members));
+    case "cordoned":
+      return [toolStep(system, `uncordon ${words(({ reach }) => reach?.places)}`)];
+    case "unknown":
+      return [toolStep(system, `describe pvc ${words(({ name }) => name)}`)];
+    default:
+      return [toolStep(system, "get nodes -L topology.kubernetes.io/zone")];
+  }
+}
+
+function describePlace({ reach, node }: Claim): string {
+  if (reach === undefined)
+    return node ? `the volumes made for ${node}` : "a node that reaches the volumes";
+  return `${reach.unit === "zone" ? "a node in" : "the disks of"} ${listed(reach.places)}`;
+}
+
+const stateTexts = { cordoned: "is cordoned", unready: "is not ready", absent: "no longer exists" };
+
+function describeClaim({ member, claim }: Stranded, system: System): string {
+  const { name, reach } = claim;
+  if (reach === undefined) return `no available node reaches the volume of ${name}`;
+
+  const places = listed(reach.places);
+  if (reach.unit === "zone") return `${name} is in ${places}, where no node takes pods`;
+  return reach.state === "ready"
+    ? `${name} is on ${places}, where the ${findMissingPath(member, claim, system)}`
+    : `${name} is on ${places}, which ${stateTexts[reach.state]}`;
+}

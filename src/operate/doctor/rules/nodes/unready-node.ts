@@ -1,0 +1,54 @@
+import { counted, listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
+import { ago } from "../../evidence/evidence.ts";
+import type { UnreadyNode } from "../../placement.ts";
+import { toolStep } from "../../remedies.ts";
+import { defineSystemRule, message } from "../../rule.ts";
+import type { System } from "../../system.ts";
+import { recipe, replicasOf } from "./volumes.ts";
+
+export const unreadyNode = defineSystemRule({
+  code: "unready-node",
+  severity: "error",
+  effect: "none",
+  summary: "a node with pods of the cluster is not ready",
+  symptoms: ["`NotReady`", "pods stay `Terminating`"],
+  why: "Kubernetes replaces the pods of a Deployment after five minutes. Those of a StatefulSet wait for the node.",
+  help: `Bring the node back, and drain no other until then. If it is gone for good, follow ${recipe}.`,
+  source: "kubernetes.io/docs/concepts/architecture/nodes",
+  messages: { unready: message`the node ${"node"} is not ready, and has ${"pods"} of the cluster` },
+  check(system, report) {
+    for (const node of system.objects?.unreadyNodes ?? []) {
+      const { name, pods, isInferred } = node;
+      const missed = pods.filter(({ isReplaced }) => !isReplaced);
+      const services = [...new Set(missed.map(({ service }) => service))];
+
+      report("unready", {
+        at: undefined,
+        severity: missed.length > 0 ? "error" : "warning",
+        seen: [
+          describeState(node, system),
+          missed.length > 0
+            ? `not replaced: ${listed(missed.map((pod) => pod.name))}`
+            : "all its pods have been replaced",
+          ...services.flatMap((service) => describeStore(service, system)),
+        ],
+        commands: [
+          toolStep(system, isInferred ? "get pods -o wide" : `describe node ${shellWord(name)}`),
+        ],
+        params: { node: name, pods: counted(pods.length, "pod") },
+      });
+    }
+  },
+});
+
+function describeState({ name, since, isInferred }: UnreadyNode, system: System): string {
+  if (isInferred) return `the kubelet of ${name} no longer reports on its pods`;
+  return `Kubernetes marked ${name} as not ready${since ? ` ${ago(since, system)}` : ""}`;
+}
+
+function describeStore(service: string, system: System): readonly string[] {
+  const { wanted, ready, spare } = replicasOf(service, system);
+  if (spare === 0) return [];
+  return [`${service} has ${ready.length} of ${wanted} members ready, and needs ${wanted - spare}`];
+}
