@@ -8,10 +8,14 @@ import type { SourceFile } from "../../base/text/source.ts";
 import { listMainFilesAbove } from "../../compiler/project/candidates.ts";
 import { exposureOf } from "../../review/guard/secret-files.ts";
 import type { Checkout } from "../../review/import/importer.ts";
+import { Projects } from "../../review/repository/files/projects.ts";
 
 /** `folder` is the absolute folder of the imported file. Git is asked only when an answer is needed. */
-export function openCheckout(host: Host, folder: string): Checkout {
+export async function openCheckout(host: Host, folder: string): Promise<Checkout> {
   const { paths } = host;
+  const projects = new Projects(host);
+  await projects.load(folder);
+
   // Where Git gives no answer, nothing counts as tracked, so no password enters the program.
   const ask = (where: string, ...words: string[]): string => {
     const result = host.runGit(["-C", where, ...withoutMonitor, ...words], "");
@@ -36,6 +40,7 @@ export function openCheckout(host: Host, folder: string): Checkout {
       ...filesIn(""),
       ...recordsIn(ask(folder, "ls-files", "-z", "--", ":(top)*compose*.y*ml")),
     ],
+    isExcluded: (path) => projects.isExcluded(paths.join(folder, path)),
     shortestPath: (path) =>
       paths.relative(folder, paths.resolve(folder, path)).replaceAll("\\", "/"),
     nameOfFolder: (path) => paths.basename(paths.resolve(folder, path)),

@@ -95,7 +95,7 @@ export async function readRequest(call: Call, program: string): Promise<ImportRe
       root: root && (paths.relative(folder, paths.resolve(cwd, root)) || "."),
       exists: (name) => host.kindOf(paths.join(folder, name)) !== "nothing",
       read: (name) => contentOf(host, paths.join(folder, name)),
-      checkout: openCheckout(host, folder),
+      checkout: await openCheckout(host, folder),
       nameOf: (source) => pathOf(source) && paths.relative(folder, paths.resolve(cwd, source.name)),
     },
   };

@@ -20,6 +20,7 @@ const here: NonNullable<ImportPlan["paths"]> = {
   checkout: {
     filesIn: () => [],
     listOtherFiles: () => [],
+    isExcluded: () => false,
     shortestPath: (path) => path,
     nameOfFolder: () => "",
     isTracked: () => false,

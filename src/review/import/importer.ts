@@ -73,6 +73,8 @@ export interface Checkout {
   filesIn(folder: string): readonly string[];
   /** The files that may be Compose files of the same project. */
   listOtherFiles(): readonly string[];
+  /** Whether `exclude` in the project file covers a path. */
+  isExcluded(path: string): boolean;
   shortestPath(path: string): string;
   nameOfFolder(path: string): string;
   isTracked(path: string): boolean;

@@ -79,6 +79,9 @@ export function summarizeChanges(
   const limits = differences.flatMap(({ subject, before: old, after: now }) =>
     !old && now?.name.endsWith("limits.memory") ? `${subject} ${now.value.text}` : [],
   );
+  const unconfined = differences.flatMap(({ subject, before: old, after: now }) =>
+    !old && now?.name.endsWith("seccomp:unconfined") ? subject : [],
+  );
   const replaced = replacedWorkloads(before, after);
   const left = before.workloads.filter((service) => !replaced.includes(service));
   const added = after.workloads.filter(
@@ -92,6 +95,7 @@ export function summarizeChanges(
   const lists = Object.entries({
     "Milvus now starts without its profile too": [...new Set(profiles.map(({ value }) => value))],
     "new memory limits": limits,
+    "now with seccomp:unconfined": unconfined,
     "new services": added.map(({ name }) => name),
     "not in the program": left.map(({ name }) => name),
   }).flatMap(([title, items]) => (items.length > 0 ? `${title}: ${items.join(", ")}` : []));

@@ -143,3 +143,21 @@ test("inline settings of the embedded etcd become a file", async () => {
   expect(read("embedEtcd.yaml")).toBe("election-timeout: 2500");
   expect(read("milvus/compose.yaml")).toContain('source: "../embedEtcd.yaml"');
 });
+
+test("another stack with a MinIO of the same name is no obstacle", async () => {
+  const minio =
+    "{image: minio/minio, command: server /data, volumes: [./traces:/data], environment: {MINIO_SECRET_KEY: walnut77secret}}";
+  const { importing } = committed({
+    [main]: standalone(),
+    "tracing.yaml": `services: {minio: ${minio}}`,
+  });
+  expect(await importing()).toMatch(/^0 .*tracing.yaml counts as another stack/s);
+});
+
+test("a refusal for a further file ends with `exclude`", async () => {
+  const { importing, write } = committed(amended("{etcd: {mem_limit: 3g}}"));
+  expect(await importing()).toMatch(/^1 .*`exclude`/s);
+
+  write(".milvusc.yaml", `exclude: [${production}]`);
+  expect(await importing()).toMatch(/^0 .*now with seccomp:unconfined: milvus/s);
+});

@@ -4,7 +4,7 @@
  */
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { entriesAt, get, type YamlNode } from "../../../compiler/read/node.ts";
-import { storeOf, type View } from "../../../compiler/read/view.ts";
+import { storeOf, type View, type Workload } from "../../../compiler/read/view.ts";
 
 /** Whether the files have a Milvus with all that it needs to start. */
 export function startsAlone(view: View): boolean {
@@ -40,6 +40,18 @@ export function amends(file: View, base: View): boolean {
     services.length === 0 ||
     services.some(([name, service]) => isInBase(name) && !hasImage(service));
   return isFragment && (get(file.root, "name") !== undefined || declaresDisk(file, base));
+}
+
+/** Whether `file` needs no other, and has only the names of stores in common with the cluster of `base`. */
+export function hasOwnStores(file: View, base: View): boolean {
+  const shared = base.workloads.filter(({ name }) => get(file.root, "services", name));
+  const isOwnStore = ({ name, product }: Workload): boolean => {
+    const service = get(file.root, "services", name);
+    return product !== "milvus" && (isWhole(service) || get(service, "command") !== undefined);
+  };
+
+  const hasAllImages = entriesAt(file.root, "services").every(([, service]) => hasImage(service));
+  return hasAllImages && shared.length > 0 && shared.every(isOwnStore);
 }
 
 /** Milvus and its stores, also those of an unknown product. */

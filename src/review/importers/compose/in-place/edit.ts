@@ -66,6 +66,9 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
       ...listCaveats(request),
       ...saved.map(({ path }) => `the embedded etcd now reads ${path}, and no longer \`configs\``),
       ...folded.map((name) => `what ${name} says of Milvus now holds without that file too`),
+      ...(proof.clashing ?? []).map(
+        (name) => `${name} counts as another stack: do not pass it with -f together with this one`,
+      ),
       ...(request.assignments.length > 0 ? [moved] : []),
     ],
     tasks: [

@@ -29,6 +29,8 @@ interface Proof {
   readonly obstacles: readonly Obstacle[];
   /** The variables that the project newly needs, and that no file sets. */
   readonly unset: readonly string[];
+  /** Files of other stacks. Passed together with the edited one, they would have another effect than before. */
+  readonly clashing?: readonly string[];
 }
 
 interface Trial {
@@ -58,13 +60,31 @@ export function proveEdit(request: EditRequest, written: readonly EditedFile[]):
     return { obstacles: [unreadableEdit(openAll(newTree), openAll(oldTree))], unset: [] };
   }
 
+  const clashing = new Set<string>();
   for (const set of listFileSets(before, files, oldTree)) {
     const obstacles = proveFileSet(set, { request, reported, oldTree, compare });
-    if (obstacles.length > 0) return { obstacles, unset: [] };
+    if (obstacles.length === 0) continue;
+
+    const further = set.files.findLast(
+      (path) => ![...files.old, ...files.overrides].includes(path),
+    );
+    if (further === undefined) return { obstacles, unset: [] };
+    if (!set.isOtherStack)
+      return {
+        obstacles: obstacles.map((obstacle) => withExcludeHelp(obstacle, further)),
+        unset: [],
+      };
+    clashing.add(further);
   }
+
   const isNew = (variable: string): boolean =>
     !reported.old.required.includes(variable) && !/^(?:PWD|HOME) /.test(variable);
-  return { obstacles: [], unset: reported.now.required.filter(isNew) };
+  return { obstacles: [], unset: reported.now.required.filter(isNew), clashing: [...clashing] };
+}
+
+function withExcludeHelp(obstacle: Obstacle, path: string): Obstacle {
+  const exclusion = `If you never use ${path} with this Milvus, add it to \`exclude\` in .milvusc.yaml.`;
+  return { ...obstacle, help: [obstacle.help, exclusion].join(" ").trim() };
 }
 
 /** Returns the text of a `.env` with each password whose variable it does not set. */

@@ -9,13 +9,15 @@ import { currentText } from "../../../../compiler/read/value.ts";
 import type { Given, View } from "../../../../compiler/read/view.ts";
 import type { Includer, OldFiles } from "../../../import/importer.ts";
 import { isYamlName } from "../../../import/plan.ts";
-import { amends, startsAlone } from "../../../readers/compose/variants.ts";
+import { amends, hasOwnStores, startsAlone } from "../../../readers/compose/variants.ts";
 import { folderOf, ProjectTree, type Way } from "./tree.ts";
 
 export interface FileSet {
   readonly files: readonly string[];
   /** One of the files has a whole Milvus of its own, so they are hardly passed together. */
   readonly isUnlikely?: boolean;
+  /** One file is another stack, which only has a store of the same name. */
+  readonly isOtherStack?: boolean;
 }
 
 function listComposeFiles({ checkout, old }: OldFiles, tree: ProjectTree): readonly string[] {
@@ -54,6 +56,7 @@ export function listFileSets(before: View, files: OldFiles, tree: ProjectTree): 
     ? files.overrides.filter(files.exists).slice(0, 1)
     : [];
   const starts = [[first], base, files.old, [...base, ...override]];
+  const isRead = (path: string): boolean => [...files.old, ...override].includes(path);
 
   const setsWith = (path: string): readonly FileSet[] => {
     const alone = tree.read({ files: [path] });
@@ -76,12 +79,19 @@ export function listFileSets(before: View, files: OldFiles, tree: ProjectTree): 
     const hasSameService = before.workloads.some(({ name }) => get(alone.root, "services", name));
     const isUnlikely =
       isAlternative || (hasSameService && !isAmendment && !override.includes(path));
+    const isOtherStack = !isUser && !isRead(path) && hasOwnStores(alone, before);
     if (files.mainFiles.includes(path))
-      return isUnlikely ? own : [...own, { files: [path, ...base] }];
-    return [...own, ...starts.map((start) => ({ files: [...start, path], isUnlikely }))];
+      return isUnlikely ? own : [...own, { files: [path, ...base], isOtherStack }];
+    return [
+      ...own,
+      ...starts.map((start) => ({ files: [...start, path], isUnlikely, isOtherStack })),
+    ];
   };
 
-  const others = listComposeFiles(files, tree).filter((path) => !base.includes(path));
+  const isUnused = (path: string): boolean => files.checkout.isExcluded(path) && !isRead(path);
+  const others = listComposeFiles(files, tree).filter(
+    (path) => !base.includes(path) && !isUnused(path),
+  );
   const sets = [{ files: base }, { files: files.old }, ...others.flatMap(setsWith)];
   return uniqueBy(
     sets.map((set) => ({ ...set, files: [...new Set(set.files)] })),
