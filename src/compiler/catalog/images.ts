@@ -46,6 +46,11 @@ export function milvusImage(version: string, hasGpu: boolean): string {
   return `${table.milvus.image}:v${version}${hasGpu ? "-gpu" : ""}`;
 }
 
+/** Whether an image of Milvus has one of the two tags that exist for each release. */
+export function isPlainRelease(image: string, version: string): boolean {
+  return [version, `${version}-gpu`].includes(releaseOf(image));
+}
+
 /** The tag of an image without a leading `v`; empty if it has none. */
 export function releaseOf(image: string): string {
   const [name = ""] = image.split("@");

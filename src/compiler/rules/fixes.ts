@@ -3,7 +3,7 @@
 import { unsafeFix } from "../../base/diagnostics/define.ts";
 import type { Edit, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import { releaseOf } from "../catalog/images.ts";
+import { isPlainRelease, releaseOf } from "../catalog/images.ts";
 import { componentNames } from "../catalog/products.ts";
 import { compareVersions } from "../catalog/version.ts";
 import type { IrPath } from "../model/origins.ts";
@@ -148,11 +148,17 @@ export function onVersion(
 ): Fix[] {
   const at = within(written(["milvusVersion"]), milvusVersion);
   if (at === undefined || compareVersions(version, milvusVersion) <= 0) return [];
-  const images = components
-    .filter(
-      ({ product, image }) => product === "milvus" && releaseOf(image).includes(milvusVersion),
-    )
-    .flatMap(({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? []);
+
+  const roles = components.filter(
+    ({ product, image }) => product === "milvus" && releaseOf(image).includes(milvusVersion),
+  );
+  // A date, a commit or a digest belongs to one release.
+  if (roles.some(({ image }) => !isPlainRelease(image, milvusVersion) || image.includes("@")))
+    return [];
+
+  const images = roles.flatMap(
+    ({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? [],
+  );
   const edits = [at, ...images].map((span) => ({ span, text: version }));
   return [unsafeFix(`write \`milvus ${version}\``, ...edits)];
 }
