@@ -329,6 +329,8 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/fix": {
     modules: [
       ...finding,
+      "src/base/host/host.ts",
+      "src/compiler/catalog/charts",
       "src/compiler/rules",
       "src/review/changes",
       "src/review/check",

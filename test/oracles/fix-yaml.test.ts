@@ -37,7 +37,9 @@ const effects = {
       const wait = { condition: "service_healthy", required: true };
       milvus.depends_on = { ...milvus.depends_on, etcd: wait, minio: wait };
       etcd.healthcheck = checkWith("etcdctl endpoint health");
-      minio.healthcheck = checkWith("curl -f http://localhost:9000/minio/health/live");
+      minio.healthcheck = minio.healthcheck
+        ? { ...minio.healthcheck, interval: "5s", retries: 18 }
+        : checkWith("curl -f http://localhost:9000/minio/health/live");
     },
   ],
   compaction: [

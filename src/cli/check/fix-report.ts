@@ -6,13 +6,15 @@ import type { Host } from "../../base/host/host.ts";
 import { counted, groupBy, listed } from "../../base/text/lists.ts";
 import { patchForGit } from "../../base/text/unified-diff.ts";
 import type { FixedYaml, Restart } from "../../review/fix/fix.ts";
+import type { LeftImage } from "../../review/fix/left-images.ts";
 import { isInside, topOf } from "../../review/repository/files/sources.ts";
 import type { FileWrite } from "../write.ts";
 
-/** Returns a line for each fix and each reason against one, file by file. The last lines say what restarts. */
+/** Returns a line for each fix and each reason against one, file by file. Then come restarts and withdrawn images. */
 export function renderFixReport(
   host: Host,
   { applied, skipped, files, restarts }: FixedYaml,
+  leftImages: readonly LeftImage[],
   isDryRun: boolean,
 ): string {
   const verb = isDryRun ? "would fix" : "fixed";
@@ -37,8 +39,17 @@ export function renderFixReport(
       ? `${verb} nothing in YAML files`
       : `${verb} ${counted(applied.length, "problem")} in ${counted(files.length, "YAML file")}`,
     ...restarts.map(describeRestart),
+    ...(leftImages.length > 0
+      ? [`${counted(leftImages.length, "withdrawn image is", "withdrawn images are")} left:`]
+      : []),
+    ...leftImages.map(describeLeftImage),
   ];
   return lines.map((line) => `${printable(line, !host.utf8)}\n`).join("");
+}
+
+function describeLeftImage({ image, at: { source, start }, reason }: LeftImage): string {
+  const line = source.text.slice(0, start).split(/\r\n?|\n/).length;
+  return `  ${source.name}:${line}: ${image}: ${hideSecrets(reason, [source])}`;
 }
 
 function describeRestart({ deployment, replaced, dependents, isOutage }: Restart): string {

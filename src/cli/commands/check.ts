@@ -146,7 +146,12 @@ async function checkFiles(typed: Call): Promise<number> {
     exitCode = await finish(call, now, fixed?.remaining);
   }
 
-  if (fixed) host.writeError(renderFixReport(host, fixed, call.has("diff")));
+  if (fixed === undefined) return exitCode;
+
+  const { listLeftImages } = await import("../../review/fix/left-images.ts");
+  const hasMilvus = outcome.units.length > 0 || outcome.tally.programs > 0;
+  const leftImages = hasMilvus ? await listLeftImages(host, call.operands, fixed) : [];
+  host.writeError(renderFixReport(host, fixed, leftImages, call.has("diff")));
   return exitCode;
 }
 

@@ -2,7 +2,7 @@
 import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
-import type { View } from "./view.ts";
+import type { View, Workload } from "./view.ts";
 import { commentsIn } from "./yaml.ts";
 
 export interface Allow {
@@ -39,6 +39,28 @@ export function isFor(
   return (
     name === undefined ||
     (component !== undefined && [name, named?.component, named?.product].includes(component))
+  );
+}
+
+/** An `allow` with this code also declares that the data in a container may be lost with it. */
+export const disposalCode = "unmounted-data";
+
+/** Returns the `allow` that makes a workload's data disposable: a comment, or one of the project file. */
+export function findDisposal(
+  view: View,
+  workload: Workload,
+  ofProject: readonly Allow[],
+): Allow | undefined {
+  // The application may have a MinIO of its own, and an `allow` for one says nothing about the other.
+  const isNeighbour = (name: string | undefined): boolean =>
+    view.neighbours.some((neighbour) => neighbour.name === name);
+  const covers = (allow: Allow): boolean =>
+    isNeighbour(allow.name) || isNeighbour(workload.name)
+      ? [undefined, workload.name].includes(allow.name)
+      : isFor(allow, workload.component, view);
+
+  return [...allowsOf(view), ...ofProject].find(
+    (allow) => allow.code === disposalCode && covers(allow),
   );
 }
 

@@ -18,10 +18,10 @@ import { checkClusters } from "../lint/clusters.ts";
 import { discover } from "../repository/deployments/discover.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import { Projects } from "../repository/files/projects.ts";
-import { isInside, Sources, topOf } from "../repository/files/sources.ts";
+import { Sources } from "../repository/files/sources.ts";
 import { walk } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
-import { viewsOf } from "./propose.ts";
+import { folderAround, viewsOf } from "./propose.ts";
 
 export type Deployment = Pick<CheckedDeployment, "reading" | "environment" | "run">;
 
@@ -106,18 +106,6 @@ export async function withDeploymentsAround(
     ...checked,
     ...uniqueBy(around, keyOf).filter((deployment) => !known.has(keyOf(deployment))),
   ];
-}
-
-/** Returns the Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
-function folderAround({ view, run: { host, flags } }: CheckedDeployment): string {
-  const { paths, cwd } = host;
-  const folder = paths.resolve(cwd, paths.dirname(view.root.at.source.name));
-  const top = topOf(host, folder, flags.root);
-
-  const isRepository =
-    flags.root !== undefined || host.kindOf(paths.join(top, ".git")) !== "nothing";
-  const isBelowHere = isInside(host, folder, cwd) && paths.dirname(cwd) !== cwd;
-  return paths.relative(cwd, !isRepository && isBelowHere ? cwd : top) || ".";
 }
 
 async function findDeploymentsIn(folder: string, outer: CheckRun): Promise<readonly Deployment[]> {

@@ -3,6 +3,8 @@ import type { Diagnostic, Edit, Fix } from "../../base/diagnostics/diagnostic.ts
 import { applyEdits } from "../../base/diagnostics/fix.ts";
 import { groupBy, uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
+import { isSame } from "../../compiler/read/fields.ts";
+import type { View } from "../../compiler/read/view.ts";
 import { isAtLeastRank } from "../changes/kind.ts";
 import type { LoadPlatform, Platform } from "../changes/platform.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
@@ -20,6 +22,7 @@ import { Unfixable } from "./editor.ts";
 import { withDependents } from "./guards.ts";
 import {
   compareClusters,
+  isSecurityRelease,
   listReplaced,
   proveFindingsGone,
   proveFitsOther,
@@ -40,6 +43,10 @@ export interface FixedYaml {
   readonly skipped: readonly Skipped[];
   /** The unsafe fixes that were not asked for, and passed their trial. */
   readonly remaining: readonly Fix[];
+  /** The reason for each finding whose fix was skipped or not asked for. */
+  readonly unfixed: readonly Skipped[];
+  /** The checked clusters after the fixes. */
+  readonly views: readonly View[];
   readonly restarts: readonly Restart[];
 }
 
@@ -91,10 +98,10 @@ export async function fixYaml(
     if (lastRound.every(({ candidates }) => candidates.length === 0)) break;
   }
 
-  const unwanted = checked.flatMap(
-    (deployment) =>
-      findProvedFixes(deployment, subjects, texts, (candidate) => !isWanted(candidate)).candidates,
+  const unsafeRound = checked.map((deployment) =>
+    findProvedFixes(deployment, subjects, texts, (candidate) => !isWanted(candidate)),
   );
+  const unwanted = unsafeRound.flatMap(({ candidates }) => candidates);
   const byFinding = ({ finding }: Candidate | Skipped): string => keyOfFinding(finding);
   return {
     files: [...texts].map(([path, after]) => ({ path, before: originals.get(path), after })),
@@ -104,6 +111,16 @@ export async function fixYaml(
       byFinding,
     ),
     remaining: uniqueBy(unwanted, byFinding).map(({ fix }) => fix),
+    unfixed: [
+      ...unwanted.map(({ finding, fix }) => ({
+        finding,
+        reason: `--unsafe-fixes would ${fix.title}`,
+      })),
+      ...[...lastRound, ...unsafeRound].flatMap(({ skipped }) => skipped),
+    ],
+    views: subjects
+      .filter((subject) => checked.some((deployment) => deployment === subject.deployment))
+      .flatMap(({ stateWith }) => stateWith(texts).views),
     restarts: subjects
       .filter(({ original }) => usesAny(original, texts))
       .map((subject) => restartOf(subject, texts)),
@@ -191,6 +208,12 @@ function findObjection(
 ): string | undefined {
   if (hasOverlap(editsOf(candidates))) return "another fix edits the same place";
 
+  // A security release may add warnings, so the other fixes must also pass without it.
+  const others = candidates.filter((candidate) => !isSecurityRelease(candidate));
+  const isMixed = others.length > 0 && others.length < candidates.length;
+  const objection = isMixed && findObjection(owner, subjects, texts, others);
+  if (objection) return objection;
+
   const edited = editedTexts(owner, candidates);
   const newTexts = new Map([...texts, ...edited]);
   for (const { deployment, original, stateWith, platform } of subjects) {
@@ -244,7 +267,15 @@ function titleOf({ reading }: Deployment): string {
 function restartOf({ deployment, original, stateWith, platform }: Subject, texts: Texts): Restart {
   const after = stateWith(texts);
   const clusters = compareClusters({ before: original, after, platform });
-  const replaced = [...new Set(clusters.flatMap(listReplaced))];
+  const neighbours = clusters.flatMap(({ comparison }) =>
+    comparison.after.neighbours.filter(({ name, definition }) => {
+      const old = comparison.before.neighbours.find((neighbour) => neighbour.name === name);
+      return !isSame(old?.definition, definition);
+    }),
+  );
+  const replaced = [
+    ...new Set([...clusters.flatMap(listReplaced), ...neighbours.map(({ name }) => name)]),
+  ];
   const affected = new Set(after.views.flatMap((view) => [...withDependents(view, replaced)]));
   return {
     deployment: titleOf(deployment),

@@ -1,6 +1,6 @@
 /** What the fixer of a rule gets and returns, and the steps that several fixers share. */
 import type { Diagnostic, Edit } from "../../base/diagnostics/diagnostic.ts";
-import { type Span, textOfSpan } from "../../base/text/source.ts";
+import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
 import { get, leavesOf, type YamlNode } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
@@ -13,7 +13,13 @@ export interface FixContext extends LintContext {
   marks(span: Span | undefined): boolean;
   /** Whether an `allow` would accept the finding for this workload. */
   isAllowedFor(workload: Workload): boolean;
+  readonly isDisposable: IsDisposable;
+  /** Returns the path of a file from the top of its repository. */
+  pathInRepository(source: SourceFile): string;
 }
+
+/** Whether the owner has declared that this workload may lose the data in its container. */
+export type IsDisposable = (workload: Workload) => boolean;
 
 /** The edits of one field. */
 export interface FieldEdit {

@@ -1,15 +1,19 @@
 /** The reasons against a fix that need no trial: whose file it is, who shares an anchor, and data without a volume. */
+import { listed } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
-import { dataFolders } from "../../compiler/read/cluster/disks.ts";
+import { isClientImage } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { disposalCode, findDisposal } from "../../compiler/read/allow.ts";
+import { identify } from "../../compiler/read/cluster/commands.ts";
+import { dataFolders, disksAt, isLasting } from "../../compiler/read/cluster/disks.ts";
 import { isGenerated } from "../../compiler/read/find/signs.ts";
 import { entriesAt, get, itemsAt, type YamlNode } from "../../compiler/read/node.ts";
-import type { Value } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { currentText, type Value } from "../../compiler/read/value.ts";
+import type { Disk, View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
 import { Unfixable } from "./editor.ts";
-import { type FieldEdit, isSameSpan } from "./fixer.ts";
+import { type FieldEdit, type IsDisposable, isSameSpan } from "./fixer.ts";
 
 const header = /^\ufeff?(?:(?:#.*|---| *)\r?\n)*/;
 const generatorsMark =
@@ -109,20 +113,77 @@ export function withDependents(view: View, names: readonly string[]): ReadonlySe
   return all;
 }
 
-export function refuseLostContainer(view: View, replaced: readonly string[]): void {
+/** Returns the test for `allow unmounted-data`. In production that finding is an error, which no `allow` accepts. */
+export function disposalTestOf(
+  { run, environment }: Pick<CheckedDeployment, "run" | "environment">,
+  view: View,
+): IsDisposable {
+  const ofProject = view.files.flatMap(({ source }) =>
+    run.projects.allowsFor(source.name, disposalCode),
+  );
+  return (workload) =>
+    environment !== "production" && findDisposal(view, workload, ofProject) !== undefined;
+}
+
+export function refuseLostContainer(
+  view: View,
+  replaced: readonly string[],
+  isDisposable: IsDisposable,
+): void {
   const affected = withDependents(view, replaced);
   const allDisks = view.stores.flatMap(({ disks }) => disks);
 
-  for (const workload of [...view.workloads, ...view.neighbours]) {
-    const { name } = workload;
-    const disks = allDisks.filter((disk) => disk.workload === name);
-    if (!affected.has(name) || disks.length === 0) continue;
+  const holders = [...view.workloads, ...view.neighbours]
+    .filter((workload) => affected.has(workload.name) && !isDisposable(workload))
+    .map((workload) => ({
+      workload,
+      disks: allDisks.filter((disk) => disk.workload === workload.name),
+    }));
+  refuseLostDisks(holders.filter(({ disks }) => disks.length > 0));
+}
 
-    if (disks.some(({ kind }) => kind === "none"))
-      throw new Unfixable(`${name} has no volume for its data, which a new container would lose`);
-    if (disks.some(({ source }) => source.kind === "unknown") || hasGuessedFolders(workload))
-      throw new Unfixable(`the files do not show that ${name} keeps its data on a volume`);
-  }
+/** The same for a service that holds none of Milvus' data, so that the view lacks its disks. */
+export function refuseLostNeighbour(
+  view: View,
+  service: Workload,
+  isDisposable: IsDisposable,
+): void {
+  const { name, image, mounts, isInstalled } = service;
+  const isStore = view.stores.some(({ disks }) => disks.some(({ workload }) => workload === name));
+  if (isStore || isInstalled || isClientImage(currentText(image)) || isDisposable(service)) return;
+
+  const server = { ...service, ...identify(name, { ...service, isTask: false }) };
+  const disks = dataFolders(server).flatMap((folder) => disksAt(server, folder));
+  // Bitnami's images keep all data below this folder.
+  const hasBitnamiVolume = mounts.some(
+    (mount) => isLasting(mount) && mount.path.startsWith("/bitnami"),
+  );
+  if (disks.length > 0 || !hasBitnamiVolume) refuseLostDisks([{ workload: server, disks }]);
+}
+
+function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly Disk[] }[]): void {
+  const losses = holders.flatMap(({ workload, disks }) => {
+    const reason = describeLoss(workload, disks);
+    return reason ? { name: workload.name, reason } : [];
+  });
+  if (losses[0] === undefined) return;
+
+  const comments = losses.map(
+    ({ name }) => `\`# milvusc: allow ${disposalCode} for ${name} "REASON"\``,
+  );
+  throw new Unfixable(
+    `${losses[0].reason}; for disposable data outside production, add ${listed(comments)}`,
+  );
+}
+
+function describeLoss(workload: Workload, disks: readonly Disk[]): string | undefined {
+  if (disks.some(({ kind }) => kind === "none"))
+    return `${workload.name} has no volume for its data, which a new container would lose`;
+
+  const isUnknown = disks.length === 0 || disks.some(({ source }) => source.kind === "unknown");
+  return isUnknown || hasGuessedFolders(workload)
+    ? `the files do not show that ${workload.name} keeps its data on a volume`
+    : undefined;
 }
 
 /** If nothing names a store's folder, the view takes each mount for one, even that of a start script. */

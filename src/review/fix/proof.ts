@@ -6,6 +6,7 @@ import { currentText } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { type ComparedViews, compareViews } from "../changes/compare.ts";
 import { isAtLeastRank } from "../changes/kind.ts";
+import { recreatedStore } from "../changes/kinds/data.ts";
 import { seriesUpgrade } from "../changes/kinds/versions.ts";
 import type { Platform } from "../changes/platform.ts";
 import { findHarmlessScripts } from "../changes/start-scripts.ts";
@@ -13,8 +14,9 @@ import { harmlessUnread } from "../changes/unread-parts.ts";
 import { contextOf } from "../lint/context.ts";
 import { findingsOf, type State } from "./deployments.ts";
 import { Unfixable } from "./editor.ts";
-import { workingTestOf } from "./fixers/health.ts";
-import { refuseLostContainer } from "./guards.ts";
+import type { IsDisposable } from "./fixer.ts";
+import { findSlowIntervals, workingTestOf } from "./fixers/health.ts";
+import { disposalTestOf, refuseLostContainer, refuseLostNeighbour } from "./guards.ts";
 import type { Candidate } from "./propose.ts";
 
 export interface Trial {
@@ -43,21 +45,36 @@ export function listReplaced({ comparison }: ComparedViews): readonly string[] {
 
 export function proveHarmless(trial: Trial, candidates: readonly Candidate[]): void {
   for (const compared of compareClusters(trial)) {
-    refuseRisk(compared);
+    refuseRisk(compared, disposalTestOf(trial.after, compared.comparison.after));
+    refuseSlowWait(compared);
     refuseOtherFields(compared, candidates);
   }
   refuseNewFindings(trial, candidates);
 }
 
-function refuseRisk(compared: ComparedViews): void {
+function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
   const { changes, comparison } = compared;
-  refuseLostContainer(comparison.after, listReplaced(compared));
+  refuseLostContainer(comparison.after, listReplaced(compared), isDisposable);
 
-  const risk = changes.find(
-    ({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep,
-  );
+  // A store that is recreated has passed the guard above, so its data is disposable.
+  const risk = changes
+    .filter(({ code }) => code !== recreatedStore.code)
+    .find(({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep);
   if (risk) throw new Unfixable(`\`diff\` would report ${risk.code}: ${risk.message}`);
   if (seriesUpgrade(comparison)) throw new Unfixable("Milvus would change its release series");
+}
+
+/** A variant may lay its own interval over the one that the fix has shortened. */
+function refuseSlowWait({ comparison: { before, after } }: ComparedViews): void {
+  const isAwaitedIn = ({ workloads }: View, name: string): boolean =>
+    workloads.some(({ waitsFor }) =>
+      waitsFor?.some(({ workload, until }) => workload === name && until === "healthy"),
+    );
+  const slow = after.workloads
+    .filter(({ name }) => isAwaitedIn(after, name) && !isAwaitedIn(before, name))
+    .find((server) => findSlowIntervals(server).length > 0);
+  if (slow)
+    throw new Unfixable(`Milvus would wait long for the first health check of ${slow.name}`);
 }
 
 function refuseOtherFields(
@@ -86,8 +103,15 @@ function countAlike(
     .length;
 }
 
+export function isSecurityRelease({ finding }: Candidate): boolean {
+  return finding.code === "known-vulnerability";
+}
+
 function refuseNewFindings({ before, after }: Trial, candidates: readonly Candidate[]): void {
-  const least = Math.min(...candidates.map(({ finding }) => weights[finding.severity]));
+  // Some warnings begin with the release that has a remedy, although the fault was there before.
+  const least = candidates.some(isSecurityRelease)
+    ? weights.error
+    : Math.min(...candidates.map(({ finding }) => weights[finding.severity]));
   const isSevere = ({ severity, harm }: Diagnostic): boolean =>
     weights[severity] >= least || harm !== undefined;
 
@@ -127,8 +151,8 @@ export function proveFitsOther({ before, after }: Trial, fixed: State): void {
       const isInCluster = before.views.some(({ workloads }) =>
         workloads.some(({ name }) => name === old.name),
       );
-      if (!isInCluster && old.count > 0 && old.mounts.every(({ kind }) => kind === "none"))
-        throw new Unfixable(`${old.name} has no volume, and would get a new container`);
+      if (!isInCluster && old.count > 0)
+        refuseLostNeighbour(view, old, disposalTestOf(before, view));
 
       const image = currentText(now?.image);
       if (image !== currentText(old.image) && !images.includes(image))

@@ -1,7 +1,7 @@
 /** Asks the fixers for the edits of each finding. Nothing is tried here, so a plain `check` can afford it. */
 import type { Diagnostic, Edit, Fix } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import type { Span } from "../../base/text/source.ts";
+import type { SourceFile, Span } from "../../base/text/source.ts";
 import type { Reading } from "../../compiler/read/find/found.ts";
 import { readFiles } from "../../compiler/read/read.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
@@ -9,10 +9,16 @@ import type { CheckedDeployment } from "../check/checked.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { mostClusters } from "../lint/clusters.ts";
 import { contextOf } from "../lint/context.ts";
+import { isInside, topOf } from "../repository/files/sources.ts";
 import { Unfixable } from "./editor.ts";
 import { type FieldEdit, isSameSpan } from "./fixer.ts";
 import { fixersByTarget } from "./fixers/index.ts";
-import { refuseForeignFile, refuseLostContainer, refuseSharedAnchor } from "./guards.ts";
+import {
+  disposalTestOf,
+  refuseForeignFile,
+  refuseLostContainer,
+  refuseSharedAnchor,
+} from "./guards.ts";
 
 export interface Candidate {
   readonly finding: Diagnostic;
@@ -36,6 +42,18 @@ export function viewsOf(first: View, { reader, files, given }: Reading): readonl
   return Array.from({ length }).flatMap((_, cluster) =>
     cluster === 0 ? first : (readFiles(reader, files, { ...given, cluster }).value ?? []),
   );
+}
+
+/** Returns the Git repository. Without one, it is the current folder if that has the file, or the file's folder. */
+export function folderAround({ view, run: { host, flags } }: CheckedDeployment): string {
+  const { paths, cwd } = host;
+  const folder = paths.resolve(cwd, paths.dirname(view.root.at.source.name));
+  const top = topOf(host, folder, flags.root);
+
+  const isRepository =
+    flags.root !== undefined || host.kindOf(paths.join(top, ".git")) !== "nothing";
+  const isBelowHere = isInside(host, folder, cwd) && paths.dirname(cwd) !== cwd;
+  return paths.relative(cwd, !isRepository && isBelowHere ? cwd : top) || ".";
 }
 
 export function proposeFixes(
@@ -74,8 +92,19 @@ function proposeFix(
   };
   const { reading, environment = "development" } = deployment;
   const context = contextOf(view, reading.reader, environment, reading.given.load);
+  const isDisposable = disposalTestOf(deployment, view);
+  const { paths, cwd } = deployment.run.host;
+  const pathInRepository = ({ name }: SourceFile): string =>
+    paths.relative(paths.resolve(cwd, folderAround(deployment)), paths.resolve(cwd, name));
 
-  const proposal = fixer({ ...context, finding, marks, isAllowedFor });
+  const proposal = fixer({
+    ...context,
+    finding,
+    marks,
+    isAllowedFor,
+    isDisposable,
+    pathInRepository,
+  });
   const edits = distinctEdits(proposal?.fields ?? []);
   if (proposal === undefined || edits.length === 0) return undefined;
 
@@ -85,6 +114,7 @@ function proposeFix(
   refuseLostContainer(
     view,
     fields.flatMap(({ replaces }) => replaces.map(({ name }) => name)),
+    isDisposable,
   );
 
   const fix = { title, safe: warning === undefined, edits, ...(warning && { warning }) };

@@ -3,7 +3,7 @@
 import { createReport } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { coversCode, isFormerCode } from "../../base/diagnostics/former-codes.ts";
-import { type Allow, allowsOf, isFor } from "../../compiler/read/allow.ts";
+import { type Allow, allowsOf, disposalCode, isFor } from "../../compiler/read/allow.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { ruleCodes } from "../../compiler/rules/run.ts";
 import { acceptsChange } from "../changes/diagnostics.ts";
@@ -19,6 +19,9 @@ export function applyAllows(
     !isError(diagnostic) &&
     coversCode(comment.code ?? "", diagnostic.code) &&
     isFor(comment, diagnostic.component, view);
+  // No rule reports the data of other services, but `--fix-yaml` asks for this comment.
+  const disposesOfNeighbour = ({ code, name }: Allow): boolean =>
+    code === disposalCode && view.neighbours.some((neighbour) => neighbour.name === name);
   // The finding may only have been withheld.
   const isComplete = !diagnostics.some(({ code }) => code === "partly-checked");
   const kept = diagnostics.filter((one) => !comments.some((comment) => accepts(comment, one)));
@@ -35,6 +38,7 @@ export function applyAllows(
     else if (
       isComplete &&
       !acceptsChange(code) &&
+      !disposesOfNeighbour(comment) &&
       !diagnostics.some((one) => accepts(comment, one))
     )
       report("unused-allow", "unused", { at, params: { code } });

@@ -103,9 +103,9 @@ test.each(imagesToReplace)(
   "the image that a help offers can follow $image",
   async ({ image, text }) => {
     const edit = await editOfYaml({ code: "unavailable-image", before: text });
-    const [offered] = /milvusdb\/minio:[\w.-]+Z/.exec(edit.finding.help) ?? [];
-    // Behind a tag that moves, `diff` cannot see a step back.
-    if (!hasRelease(image)) expect(offered).toBeUndefined();
+    const [offered] = /(?:milvusdb\/minio|pgsty\/silo):[\w.-]+Z/.exec(edit.finding.help) ?? [];
+    // Behind a tag that moves, `diff` cannot see a step back. Only Silo is certainly newer.
+    if (!hasRelease(image)) expect(offered).toContain("silo");
     expect(await follow({ ...edit, after: text.replace(image, offered ?? image) })).toEqual([]);
   },
 );

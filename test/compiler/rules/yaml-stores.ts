@@ -24,7 +24,7 @@ const azure = (tag) =>
 
 export const wrong = {
   "exposed-store": [idle("ports: [9000:9000]")],
-  "unavailable-image": [idle(deleted)],
+  "unavailable-image": [idle(deleted), unawaited(deleted), { buckets: "image: minio/mc" }],
   "failing-health-check": [
     { minio: curl("2024-05-28T17-19-04Z") },
     idle(...curl("2024-01-16T16-07-38Z")),
@@ -43,7 +43,7 @@ export const wrong = {
 
 export const right = {
   "exposed-store": [idle("ports: [127.0.0.1:9000:9000]"), unawaited("ports: [9000:9000]")],
-  "unavailable-image": [unawaited(deleted)],
+  "unavailable-image": [{ cache: "image: bitnami/redis:latest" }],
   "failing-health-check": [
     { minio: curl("2024-12-18T13-15-44Z") },
     { minio: curl("2024-05-28T17-19-04Z", "platform: linux/amd64") },

@@ -1,6 +1,7 @@
 /** `check --fix-yaml`: the fixes that test/oracles/fix-yaml.test.ts does not draw, and each reason against a fix. */
 import { describe, expect, test } from "vitest";
-import { resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { stableVersion } from "../../../src/compiler/catalog/version.ts";
+import { resource, userYaml, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const main = "compose.yaml";
@@ -172,7 +173,6 @@ test.each([
   ["from a variable", { standalone: `image: milvusdb/milvus:\${TAG:-v2.5.4}` }],
   ["digest", { standalone: `${oldMilvus}@sha256:${"0".repeat(64)}` }],
   ["no release of Milvus 2.3", { standalone: "image: milvusdb/milvus:v2.3.5" }],
-  ["which release wrote the data", { minio: "image: minio/minio" }],
   ["no public image", { minio: "image: minio/minio:RELEASE.2022-03-17T06-34-49Z" }],
   ["knows no health check", unchecked("etcd", "image: example/etcd:v3.5.25")],
   ["may not reach minio", unchecked("minio", "volumes: [./m:/data, ./c:/root/.minio/certs]")],
@@ -197,13 +197,10 @@ test.each([
     { etcd: "restart:", app: ["extends: etcd", "image: a", "command: a"] },
   ],
   [
-    "would add open-management-port",
+    "from a variable",
     {
-      standalone: [
-        "image: milvusdb/milvus:v2.6.13",
-        "ports: [127.0.0.1:9091:9091]",
-        'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
-      ],
+      etcd: `healthcheck: { test: [CMD, etcdctl, endpoint, health], interval: "\${EVERY:-30s}" }`,
+      standalone: "depends_on: [etcd, minio]",
     },
   ],
   ["`nodePort` needs", values("minio: { service: { type: NodePort, nodePort: 30900 } }")],
@@ -217,6 +214,7 @@ test.each([
 });
 
 test.each([
+  ["would wait long", yamlOf(unchecked("etcd")), "etcd: { healthcheck: { interval: 1m } }"],
   ["etcd has no volume", noRestart, "etcd: { volumes: !reset [] }"],
   ["knows no health check", yamlOf(unchecked("etcd")), "etcd: { image: example/etcd:v3.5.25 }"],
 ])("a variant that is not named counts too: %s", async (reason, text, service) => {
@@ -244,4 +242,78 @@ test.each([
   },
 ])("leaves an allowed finding alone", async (files) => {
   expect(await fixAll(files)).toMatchObject({ files, errors: "fixed nothing in YAML files\n" });
+});
+
+test.each([
+  ["", ", interval: 5s, retries: 18"],
+  [", interval: 1m, retries: 5", ", interval: 5s, retries: 60"],
+  [", interval: 2s", ", interval: 2s"],
+  [", start_period: 1m, start_interval: 20s", ", start_period: 1m, start_interval: 5s"],
+])("a new wait gets a quick check that is as patient as before: %j", async (before, after) => {
+  const checkWith = (timing) => `healthcheck: { test: mc ready local${timing} }`;
+  const text = yamlOf({ minio: checkWith(before), standalone: "depends_on: [etcd, minio]" });
+  const { files, errors } = await check({ [main]: text }, "--fix-yaml");
+  expect(files[main], errors).toContain(checkWith(after));
+  expect(files[main]).toContain("minio: { condition: service_healthy }");
+});
+
+test.each([
+  ["docker-compose.ci.yml", false],
+  ["examples/search/compose.yaml", false],
+  ["integration_tests/compose.yaml", false],
+  ["compose.yaml --as=test", false],
+  ["demo/compose.yaml --as=production", true],
+  ["latest/special.yaml", true],
+])("a restart policy for %s: %s", async (line, isAdded) => {
+  const [name, ...words] = line.split(" ");
+  const { files } = await check({ [name]: noRestart }, "--fix-yaml", ...words);
+  expect(files[name] !== noRestart).toBe(isAdded);
+});
+
+test.each([
+  [[`FILES: \${HOST_IP}:9000`], false],
+  [[`FILES: http://\${HOST_IP:-localhost}:\${PORT:-9000}/a`], false],
+  [["FILES_HOST: $HOST_IP", "FILES_PORT: 9000"], false],
+  [["S3_URL: http://host.docker.internal:$PORT"], false],
+  [["environment: [MINIO_ENDPOINT]"], false],
+  [["command: serve --files=http://$HOST_IP:9000"], false],
+  [["extra_hosts: [outer:host-gateway]", "FILES: outer:9000"], false],
+  [["env_file: missing.env"], false],
+  [[`S3_URL: \${S3_URL:-http://minio:9000}`], true],
+  [["MINIO_HOST: minio", "MINIO_PORT: 9000", "MINIO_SECRET_KEY: $KEY"], true],
+  [["DB_URL: postgres://$NAME:$WORD@$HOST_IP:5432", "MODEL_URL: $MODEL_URL"], true],
+])("with a client that has %j, the port is closed: %s", async (lines, isClosed) => {
+  const text = yamlOf({ minio: "ports: [9000:9000]", app: ["image: a", ...lines] });
+  const { files, errors } = await fixAll({ [main]: text });
+  expect(files[main].includes("127.0.0.1:9000"), errors).toBe(isClosed);
+});
+
+test.each([
+  yamlOf({
+    standalone: [
+      "image: milvusdb/milvus:v2.6.4",
+      "ports: [9091:9091]",
+      'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
+    ],
+    app: "image: a",
+  }),
+  values(
+    "image: { all: { tag: v2.6.14 } }",
+    userYaml("common: { security: { authorizationEnabled: true } }"),
+  ),
+])("a port that was open before withholds no security release: %#", async (text) => {
+  for (const environment of ["development", "production"]) {
+    const { files, errors } = await fixAll({ "a.yaml": text }, `--as=${environment}`);
+    expect(files["a.yaml"], errors).toContain(`v${stableVersion}`);
+    expect(errors).toContain("[open-management-port]");
+  }
+});
+
+test.each([
+  ["-gpu", true],
+  ["-20250718-3a3b374f-gpu-arm64", false],
+])("the fix of a program invents no tag: %s", async (suffix, exists) => {
+  const text = `cluster a standalone < milvus 2.5.4; standalone { image "milvusdb/milvus:v2.5.4${suffix}" } >\n`;
+  const { errors } = await check({ "a.mvs": text });
+  expect(errors.includes(`:v2.5.27${suffix}`), errors).toBe(exists);
 });

@@ -8,7 +8,9 @@ const flags = (names) =>
 export const drawnProjects = fc
   .record({
     faults: flags("restart health order compaction advertised metrics store patch image"),
-    style: flags("indentSeq crlf lastBreak listedVariables listedCommand anchor repeated"),
+    style: flags(
+      "indentSeq crlf lastBreak listedVariables listedCommand anchor repeated slowCheck",
+    ),
     indent: fc.constantFrom(2, 3, 4),
     quotes: fc.constantFrom("PLAIN", "QUOTE_DOUBLE", "QUOTE_SINGLE"),
     waits: fc.constantFrom("list", "map", "half", "none"),
@@ -54,7 +56,7 @@ function servicesOf({ faults, style, waits, port }) {
       image: `${faults.image ? "minio" : "milvusdb"}/minio:RELEASE.2024-12-18T13-15-44Z`,
       command: command("minio server /data"),
       volumes: ["./minio:/data"],
-      ...(!faults.order && check("mc ready local")),
+      ...((!faults.order || style.slowCheck) && check("mc ready local")),
       ...(faults.store && { ports: [open(9000)] }),
     },
     milvus: {

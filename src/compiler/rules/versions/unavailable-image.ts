@@ -1,51 +1,15 @@
-import type { Severity } from "../../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { hasCurlEverywhere } from "../../catalog/image-traits.ts";
-import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
-import { canFollow } from "../../catalog/stores/store-releases.ts";
-import { lines } from "../../catalog/version.ts";
+import { releaseOf } from "../../catalog/images.ts";
+import { hasRelease } from "../../catalog/stores/store-releases.ts";
+import { findWithdrawal, isClientImage, siloImage } from "../../catalog/stores/withdrawn-images.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import { get } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Workload } from "../../read/view.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
-import { idleStores, membersOf } from "../view-queries.ts";
+import { membersOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
-
-interface Moved {
-  readonly from: RegExp;
-  readonly because: string;
-  /** Returns the image to use instead, or undefined if there is no replacement for this release. */
-  readonly to: (image: string, members: number) => string | undefined;
-  readonly severity: Severity;
-}
-
-const moved: readonly Moved[] = [
-  {
-    from: /^(?:docker\.io\/)?minio\/minio(?=[:@]|$)/,
-    because: "MinIO's repositories on Docker Hub were deleted",
-    to: minioCopy,
-    severity: "error",
-  },
-  {
-    from: /^quay\.io\/minio\/minio(?=[:@]|$)/,
-    because: "quay.io refuses anonymous pulls",
-    to: minioCopy,
-    // Only a warning, because users with a login can still pull the image.
-    severity: "warning",
-  },
-  {
-    from: /^(?:docker\.io\/)?bitnami\//,
-    because: "Bitnami moved its versioned images",
-    to: (image) => image.replace(/^(?:docker\.io\/)?bitnami\//, "docker.io/bitnamilegacy/"),
-    severity: "error",
-  },
-];
-
-export function findMove(image: string): Moved | undefined {
-  return moved.find(({ from }) => from.test(image));
-}
 
 /** Names that people guess: the mistake, what replaces it, and why. */
 const misspelled: readonly (readonly [RegExp, string, string])[] = [
@@ -67,24 +31,9 @@ const misspelled: readonly (readonly [RegExp, string, string])[] = [
   [/^(milvusdb\/milvus:v[23]\.\d+)(?:\.x+)?$/i, "$1.PATCH", "a tag names a whole release"],
 ];
 
-/**
- * Finds a default MinIO image of the same release or newer that can read the disks. Most health checks run curl, so
- * another release is preferably one that has it.
- */
-function minioCopy(image: string, members: number): string | undefined {
-  const release = releaseOf(image);
-  const copies = lines
-    .map(({ name }) => imageOf("minio", name))
-    .filter((copy) => isReleaseAtLeast(releaseOf(copy), release))
-    .filter((copy) => canFollow({ product: "minio", members, from: image, to: copy }));
-
-  const isSame = (copy: string) => releaseOf(copy) === release;
-  const hasCurl = (copy: string) => hasCurlEverywhere(releaseOf(copy));
-  return copies.find(isSame) ?? copies.find(hasCurl) ?? copies[0];
-}
-
 function helpFor(image: string, members: number): string {
-  const there = findMove(image)?.to(image, members);
+  const there = findWithdrawal(image)?.to(image, members);
+  if (isClientImage(image)) return `Change to ${there}, and try your scripts with it.`;
   if (there !== undefined)
     return `Copy the image into a registry of your own, or make a backup and change to ${there}.`;
 
@@ -98,6 +47,18 @@ function helpFor(image: string, members: number): string {
 function storesWithDefaultImage({ view, servers }: LintContext): readonly Workload[] {
   if (view.chart === undefined || view.isChartAssumed || view.nearestChart) return [];
   return servers.filter(({ image }) => image !== undefined && image.at === undefined);
+}
+
+/** Returns the services that the cluster's program lacks, such as tasks and the application's own stores. */
+function servicesOutsideProgram({ view, planned, earlier }: LintContext): readonly Workload[] {
+  const isPlanned = ({ component, product }: Workload): boolean =>
+    planned.some((other) => other.name === component || other.product === product);
+  const unplanned = view.workloads.filter((service) => service.image?.at && !isPlanned(service));
+
+  // Each cluster has the others as neighbours, so only the last one knows what belongs to none.
+  if (earlier.length + 1 < (view.clusters ?? 1)) return unplanned;
+  const inClusters = earlier.flatMap(({ workloads }) => workloads.map(({ name }) => name));
+  return [...unplanned, ...view.neighbours.filter(({ name }) => !inClusters.includes(name))];
 }
 
 export const unavailableImage = defineRule({
@@ -120,7 +81,7 @@ export const unavailableImage = defineRule({
     );
 
     for (const { name, image, count } of deployment.components) {
-      const found = findMove(image);
+      const found = findWithdrawal(image);
       if (found === undefined) continue;
       // A machine that runs the image still has it, and another release may not read its data.
       const isAllowed = deployment.allowances.some(
@@ -128,11 +89,13 @@ export const unavailableImage = defineRule({
       );
       const there = found.to(image, count);
       const isSame = there !== undefined && releaseOf(there) === releaseOf(image);
+      // Behind `latest`, a release may have written the disks that Silo cannot follow.
+      const hasFix = there !== undefined && (there !== siloImage || hasRelease(image));
       report("moved", {
         at: ["components", name, "image"],
         params: { image, because: found.because },
         severity: isAllowed || isAdopted ? "warning" : found.severity,
-        fixes: there === undefined ? [] : [write(`image "${there}"`, isSame ? "safe" : "unsafe")],
+        fixes: hasFix ? [write(`image "${there}"`, isSame ? "safe" : "unsafe")] : [],
       });
     }
   },
@@ -147,9 +110,12 @@ export const unavailableImage = defineRule({
     },
     check(context) {
       const { view, servers, report } = context;
-      for (const store of [...idleStores(context), ...storesWithDefaultImage(context)]) {
+      for (const store of [
+        ...servicesOutsideProgram(context),
+        ...storesWithDefaultImage(context),
+      ]) {
         const image = currentText(store.image);
-        const { because } = findMove(image) ?? {};
+        const { because } = findWithdrawal(image) ?? {};
         if (!because || get(store.node, "build")) continue;
         const help = helpFor(image, membersOf(view, store));
         report("moved", {

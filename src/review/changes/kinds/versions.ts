@@ -18,7 +18,7 @@ import { namesOf } from "../components.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
-import { contentsOf, isSameImage } from "../stores.ts";
+import { contentsOf, isDiskOff, isSameImage } from "../stores.ts";
 
 export function versionOf({ milvus }: View): string | undefined {
   return /^\d+\.\d+\.\d+/.exec(resolvedOf(milvus) ?? "")?.[0];
@@ -233,7 +233,8 @@ const unreadableStore = defineChange({
       const to = resolvedOf(image);
       if (after.placement !== "deployed" || to === undefined) return [];
       const risk = riskOfImageChange({ product: after.product, members: after.members, from, to });
-      if (risk === undefined) return [];
+      // Without a disk, `recreated-store` reports the loss.
+      if (risk === undefined || isDiskOff(before)) return [];
       return {
         object: contentsOf(before),
         message: `${after.product} ${releaseOf(from)} becomes ${releaseOf(to) || "latest"}`,

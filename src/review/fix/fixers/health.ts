@@ -14,9 +14,10 @@ import { metricsPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { objectPort } from "../../../compiler/catalog/stores/object-stores.ts";
 import { hasRelease } from "../../../compiler/catalog/stores/store-releases.ts";
 import { stableVersion } from "../../../compiler/catalog/version.ts";
+import { parseDuration } from "../../../compiler/model/quantity.ts";
 import type { Health } from "../../../compiler/model/schema.ts";
 import { etcdOption, flagOf } from "../../../compiler/read/cluster/commands.ts";
-import { get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
+import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { probesOf } from "../../../compiler/rules/containers/probes.ts";
@@ -116,7 +117,7 @@ function setInHealthCheck(
   view: View,
   server: Workload,
   key: string,
-  value: string | readonly string[],
+  value: string | number | readonly string[],
 ): FieldEdit {
   const checks = layersOf(view, server).flatMap((layer) => get(layer, "healthcheck") ?? []);
   const check = checks.findLast((written) => get(written, key)) ?? checks.at(-1);
@@ -124,6 +125,36 @@ function setInHealthCheck(
 
   const { at } = get(check, key) ?? check;
   return serviceEdit(server, "healthcheck", at, ...setEntries(check, { [key]: value }));
+}
+
+/** Docker waits one interval before the first check, and so does each service that waits for it. */
+const awaitedSeconds = 5;
+
+function secondsOf({ node }: Workload, key: string, standard: number): number | undefined {
+  const written = textAt(node, "healthcheck", key);
+  return written === undefined ? standard : parseDuration(written);
+}
+
+/** Returns the keys of a health check that delay its first answer. Only Docker 25 and later have `start_interval`. */
+export function findSlowIntervals(server: Workload): readonly string[] {
+  const keys = get(server.node, "healthcheck", "start_interval")
+    ? ["start_interval", ...(secondsOf(server, "start_period", 0) ? [] : ["interval"])]
+    : ["interval"];
+  return keys.filter((key) => (secondsOf(server, key, 30) || Infinity) > awaitedSeconds);
+}
+
+/** More retries make up for the shorter interval, so that a slow store has as much time as before. */
+function quickenHealthCheck(view: View, server: Workload): readonly FieldEdit[] {
+  const slow = findSlowIntervals(server);
+  const edits = slow.map((key) => setInHealthCheck(view, server, key, `${awaitedSeconds}s`));
+  if (!slow.includes("interval")) return edits;
+
+  const retries = Number(textAt(server.node, "healthcheck", "retries") ?? 3);
+  const patience = retries * (secondsOf(server, "interval", 30) || 30);
+  return [
+    ...edits,
+    setInHealthCheck(view, server, "retries", Math.ceil(patience / awaitedSeconds)),
+  ];
 }
 
 export const fixMissingHealthCheck: Fixer = (context) => {
@@ -177,7 +208,13 @@ export const fixUnorderedStart: Fixer = (context) => {
     .map((store) => serversOf(context, store))
     .flatMap((members) => (members.some(isAwaited) ? [] : members));
   const unchecked = late.filter(({ hasHealthCheck }) => !hasHealthCheck);
-  const checks = unchecked.map((server) => addHealthCheck(context, server));
+  const slow = late.filter(
+    (server) => server.hasHealthCheck && findSlowIntervals(server).length > 0,
+  );
+  const checks = [
+    ...unchecked.map((server) => addHealthCheck(context, server)),
+    ...slow.flatMap((server) => quickenHealthCheck(view, server)),
+  ];
 
   // A role that names some stores needs only those. If no role names a store, all of them wait for it.
   const needs = (role: Workload, server: Workload): boolean =>
@@ -189,8 +226,12 @@ export const fixUnorderedStart: Fixer = (context) => {
     return [...layers].map((layer) => waitUntilHealthy(role, layer, byLayer.get(layer) ?? []));
   });
 
-  const added = unchecked.length > 0 ? `add a health check to ${namesOf(unchecked)}, and ` : "";
-  return { title: `${added}let Milvus wait for ${namesOf(late)}`, fields: [...checks, ...waits] };
+  const steps = [
+    unchecked.length > 0 && `add a health check to ${namesOf(unchecked)}`,
+    slow.length > 0 && `check ${namesOf(slow)} every ${awaitedSeconds} seconds`,
+    `let Milvus wait for ${namesOf(late)}`,
+  ];
+  return { title: steps.filter(Boolean).join("; "), fields: [...checks, ...waits] };
 };
 
 /**

@@ -1,13 +1,10 @@
-/** Other images: a patch release of Milvus, a copy of a withdrawn image, and the Attu that fits. */
-import { imageOf, isReleaseAtLeast, releaseOf } from "../../../compiler/catalog/images.ts";
+/** Other images: a patch release of Milvus, and the Attu that fits. */
+import { imageOf, isPlainRelease, releaseOf } from "../../../compiler/catalog/images.ts";
 import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
-import { hasRelease, minioWithoutFiles } from "../../../compiler/catalog/stores/store-releases.ts";
 import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/version.ts";
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { findMove } from "../../../compiler/rules/versions/unavailable-image.ts";
-import { membersOf, namesOf } from "../../../compiler/rules/view-queries.ts";
 import { type NewEntries, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
@@ -32,8 +29,7 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
   const roles = view.workloads.filter(({ product }) => product === "milvus");
   const fields = roles.map((role) => {
     const image = currentText(role.image);
-    // Only these tags exist for each release.
-    if (![version, `${version}-gpu`].includes(releaseOf(image)))
+    if (!isPlainRelease(image, version))
       throw new Unfixable(`the image of ${role.name} is not the plain release ${version}`);
     return changeImage(view, role, withRelease(image, releaseOf(image).replace(version, newest)));
   });
@@ -46,32 +42,6 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
     title: `upgrade Milvus from ${version} to ${newest}`,
     warning: `Make a backup first: ${reason}.`,
     fields,
-  };
-};
-
-export const fixUnavailableImage: Fixer = ({ view, servers, marks }) => {
-  const marked = servers.find(
-    ({ image, at }) => marks(image?.at ?? at) && findMove(currentText(image)),
-  );
-  if (marked === undefined) return undefined;
-
-  const image = currentText(marked.image);
-  if (!hasRelease(image)) throw new Unfixable(`${image} does not say which release wrote the data`);
-  const copy = findMove(image)?.to(image, membersOf(view, marked));
-  if (copy === undefined)
-    throw new Unfixable(`no public image is known to read the data of ${image}`);
-
-  const members = servers.filter((server) => currentText(server.image) === image);
-  const isSameRelease = releaseOf(copy) === releaseOf(image);
-  if (!isSameRelease && !isReleaseAtLeast(releaseOf(image), minioWithoutFiles))
-    throw new Unfixable(`${image} is too old for an upgrade without a test`);
-
-  return {
-    title: `use ${copy} for ${namesOf(members)}`,
-    warning: isSameRelease
-      ? undefined
-      : `Make a backup first: ${releaseOf(image)} may not read what the newer release writes.`,
-    fields: members.map((member) => changeImage(view, member, copy)),
   };
 };
 
@@ -94,10 +64,11 @@ function withRelease(image: string, release: string): string {
   return image.replace(/(?<=:v?)\d[^:/]*$/, release);
 }
 
-function changeImage(view: View, workload: Workload, image: string): FieldEdit {
+export function changeImage(view: View, workload: Workload, image: string): FieldEdit {
   const { name, node } = workload;
   const [old, at] = [currentText(workload.image), workload.image?.at];
-  if (at) refuseVariable(at);
+  const isDefaultOfVariable = workload.image?.text.replace(/^\$\{\w+:?-/, "") === `${old}}`;
+  if (at && !isDefaultOfVariable) refuseVariable(at);
   if (old.includes("@")) throw new Unfixable(`the image of ${name} is pinned by a digest`);
   if (get(node, "build") || textAt(node, "pull_policy") === "never")
     throw new Unfixable(`the image of ${name} is not pulled from a registry`);

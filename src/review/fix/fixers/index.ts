@@ -6,7 +6,7 @@ import {
   fixShortStartPeriod,
   fixUnorderedStart,
 } from "./health.ts";
-import { fixAttuVersion, fixKnownVulnerability, fixUnavailableImage } from "./images.ts";
+import { fixAttuVersion, fixKnownVulnerability } from "./images.ts";
 import { fixHostPort, fixServiceType } from "./ports.ts";
 import {
   fixAdvertisedLoopback,
@@ -14,6 +14,7 @@ import {
   fixMissingRestartPolicy,
   fixUnboundedEtcd,
 } from "./settings.ts";
+import { fixUnavailableImage } from "./withdrawn.ts";
 
 type FixersByCode = Readonly<Record<string, Fixer>>;
 

@@ -3,7 +3,6 @@ import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { releaseOf } from "../../../compiler/catalog/images.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -20,6 +19,7 @@ import {
   serviceEdit,
   setEntries,
 } from "../fixer.ts";
+import { refuseClientsOfHostPort } from "./host-clients.ts";
 
 const loopback = "127.0.0.1";
 
@@ -51,7 +51,7 @@ function bindToLoopback(view: View, server: Workload, port: Port): readonly Fiel
 
   refuseVariable(marked.at);
   if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);
-  refuseClientsOfHostPort(view, port);
+  refuseClientsOfHostPort(view, server, port);
 
   const isAttu3 =
     server.product === "attu" && releaseOf(currentText(server.image)).startsWith("3.");
@@ -72,19 +72,6 @@ function withLoopback(entry: YamlNode): readonly Edit[] {
   const text = ports.includes(":") ? `${loopback}:${ports}` : `${loopback}::${ports}`;
   const wasNumber = /^\d+$/.test(textOfSpan(entry.at));
   return [replaceWithin(entry.at, written, wasNumber ? `"${text}"` : text)];
-}
-
-/** A container that connects through the host cannot reach the host's loopback address. */
-function refuseClientsOfHostPort({ workloads, neighbours }: View, { published }: Port): void {
-  const services = [...workloads, ...neighbours];
-  const mayBeHost = (host: string): boolean =>
-    host.includes(".") && !isOwnHost(host) && !services.some(({ hosts }) => hosts.includes(host));
-
-  for (const { name, variables } of services)
-    for (const [variable, { value }] of variables)
-      for (const [, host = "", port] of currentText(value).matchAll(/(?<![\w.-])([\w.-]+):(\d+)/g))
-        if (port === published?.text && mayBeHost(host))
-          throw new Unfixable(`${variable} of ${name} seems to use this port through the host`);
 }
 
 /** Milvus' own Service stays as it is, because it has the client port too. */

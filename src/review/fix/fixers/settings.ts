@@ -1,4 +1,5 @@
 /** Restart policies, and the settings of etcd. */
+import type { SourceFile } from "../../../base/text/source.ts";
 import { etcdCompaction } from "../../../compiler/catalog/components/etcd.ts";
 import { defaultRestart } from "../../../compiler/catalog/processes.ts";
 import { etcdOption } from "../../../compiler/read/cluster/commands.ts";
@@ -10,6 +11,7 @@ import { namesOf } from "../../../compiler/rules/view-queries.ts";
 import { addItems, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
+  type FixContext,
   type Fixer,
   findLayer,
   refuseVariable,
@@ -17,7 +19,21 @@ import {
   setEntries,
 } from "../fixer.ts";
 
-export const fixMissingRestartPolicy: Fixer = ({ view, servers, marks, isAllowedFor }) => {
+/** Words in a path that mark a stack which should not come back after a reboot. */
+const shortLived = new RegExp(
+  "(?<![a-z])(?:(?:test|example|sample|demo|tutorial|fixture|benchmark)s?|testing|testdata|" +
+    "e2e|integration|smoke|bench|quickstart|ci|cicd|github|gitlab|circleci|buildkite|jenkins)(?![a-z])",
+  "i",
+);
+
+function refuseShortLived({ environment, pathInRepository }: FixContext, file: SourceFile): void {
+  if (environment === "production") return;
+  if (environment === "test" || shortLived.test(pathInRepository(file)))
+    throw new Unfixable("a stack for tests, CI or examples should not start again after a reboot");
+}
+
+export const fixMissingRestartPolicy: Fixer = (context) => {
+  const { view, servers, marks, isAllowedFor } = context;
   const lacking = servers.filter(
     (server) =>
       currentText(server.restart) === "no" && server.product !== "attu" && !isAllowedFor(server),
@@ -30,6 +46,7 @@ export const fixMissingRestartPolicy: Fixer = ({ view, servers, marks, isAllowed
       throw new Unfixable(`restarts of ${server.name} are turned off on purpose`);
     }
     const layer = findLayer(view, server, ({ tag }) => tag);
+    refuseShortLived(context, layer.at.source);
     return serviceEdit(
       server,
       "restart",

@@ -1,0 +1,122 @@
+/** Lists the withdrawn images that are left after the fixes, also in files that no rule reads. */
+import { trackedBelow } from "../../base/host/git.ts";
+import type { Host } from "../../base/host/host.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
+import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { findWithdrawal } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { get } from "../../compiler/read/node.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { View, Workload } from "../../compiler/read/view.ts";
+import { Projects } from "../repository/files/projects.ts";
+import { walk } from "../repository/files/walk.ts";
+import type { FixedYaml } from "./fix.ts";
+import { isSameSpan } from "./fixer.ts";
+import { fixersByTarget } from "./fixers/index.ts";
+
+export interface LeftImage {
+  readonly image: string;
+  /** In the text after the fixes. */
+  readonly at: Span;
+  readonly reason: string;
+}
+
+/** `paths` are the files and folders of the command line. */
+export async function listLeftImages(
+  host: Host,
+  paths: readonly string[],
+  fixed: FixedYaml,
+): Promise<readonly LeftImage[]> {
+  const ofServices = fixed.views.flatMap((view) =>
+    [...view.workloads, ...view.neighbours].flatMap((service) => {
+      const image = currentText(service.image);
+      if (!findWithdrawal(image) || get(service.node, "build")) return [];
+      return {
+        image,
+        at: service.image?.at ?? service.at,
+        reason: findReason(fixed, view, service),
+      };
+    }),
+  );
+
+  const isListed = ({ image, at }: LeftImage): boolean =>
+    ofServices.some(
+      (listed) => listed.at.source.name === at.source.name && listed.image.includes(image),
+    );
+  const inTexts = (await readFilesIn(host, paths, fixed))
+    .flatMap(findInText)
+    .filter((left) => !isListed(left));
+
+  return uniqueBy(
+    [...ofServices, ...inTexts],
+    ({ image, at }) => `${at.source.name} ${at.start} ${image}`,
+  );
+}
+
+function findReason({ unfixed }: FixedYaml, view: View, service: Workload): string {
+  const image = currentText(service.image);
+  const alike = unfixed.filter(
+    ({ finding }) => finding.code === "unavailable-image" && finding.message.includes(`${image} `),
+  );
+  const at = service.image?.at ?? service.at;
+  const own = alike.find(({ finding }) => isSameSpan(finding.primary, at));
+  if (own) return own.reason;
+
+  if (service.image?.at === undefined)
+    return "it is the default of the assumed chart, so write the image that you run";
+  if (!fixersByTarget[view.target]) return withAdvice("manifests get no fixes", image);
+
+  // The members of a store share one finding.
+  const ofStore = alike.find(({ finding }) => finding.component === service.component);
+  return ofStore?.reason ?? "its finding is accepted, or its service was not checked";
+}
+
+function withAdvice(reason: string, image: string): string {
+  const successor = /:[^$]+$|^[^:]+$/.test(image) && findWithdrawal(image)?.to(image, 1);
+  return successor ? `${reason}; back up any data, and try ${successor}` : reason;
+}
+
+async function readFilesIn(
+  host: Host,
+  paths: readonly string[],
+  { files: edited }: FixedYaml,
+): Promise<readonly SourceFile[]> {
+  const projects = new Projects(host);
+  const names: string[] = [];
+  for (const path of paths) {
+    if (host.kindFollowingLinks(path) === "directory") {
+      const listing = await walk(host, path, projects, (below) => trackedBelow(host, below));
+      for (const { files, isLeftOut } of [...listing.folders, ...listing.templates])
+        names.push(...files.filter((name) => !isLeftOut(name)));
+    } else if (host.kindFollowingLinks(path) === "file" && !path.endsWith(".mvs")) {
+      await projects.load(host.paths.dirname(path));
+      if (!projects.isExcluded(path)) names.push(path);
+    }
+  }
+
+  return names.flatMap((name) => {
+    const reading = host.read(name);
+    if (reading.kind !== "text") return [];
+
+    const edit = edited.find(({ path }) => path === host.realPath(name));
+    return { name, text: edit?.after ?? reading.text };
+  });
+}
+
+/** `bitnami/kafka` is also the name of a chart, so only these lines count. */
+const lineWithImage =
+  /^[^#\n]*?(?:(?:image|IMAGE|repository)"? *[:=]|FROM |--from=|docker (?:run|pull) )[^#\n]*/gm;
+const imageName = /(?<=[\s"'=]|:-)[\w./]+\/[\w-]+(?::[\w.${}:-]*\w)?/g;
+
+function findInText(source: SourceFile): readonly LeftImage[] {
+  return [...source.text.matchAll(lineWithImage)].flatMap(({ 0: line, index }) =>
+    (line.match(imageName) ?? []).filter(findWithdrawal).map((image) => {
+      const reason = "it is outside the hand-written deployments of Milvus that were checked";
+      const hasTagApart = line.includes("repository");
+      return {
+        image,
+        at: spanOf(source, index, index + line.length),
+        reason: hasTagApart ? reason : withAdvice(reason, image),
+      };
+    }),
+  );
+}

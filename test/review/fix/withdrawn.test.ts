@@ -1,0 +1,96 @@
+/** Each withdrawn image is replaced, or named in the last lines. */
+import { expect, test } from "vitest";
+import {
+  siloClientImage,
+  siloImage,
+} from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
+import { manifests, resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { milvusc } from "../../support/command-line.ts";
+
+const main = "compose.yaml";
+const fix = (files, ...words) => milvusc(["check", "--fix-yaml", ...words], { files });
+const lastLines = ({ errors }) => errors.split(/withdrawn images? \w+ left:\n/)[1];
+
+const copied = "minio/minio:RELEASE.2024-12-18T13-15-44Z";
+const copy = copied.replace("minio/", "milvusdb/");
+const recent = "minio/minio:RELEASE.2025-04-22T22-12-26Z";
+const uploads = (image, ...lines) => ({
+  uploads: [`image: ${image}`, "command: server /data", "volumes: [./uploads:/data]", ...lines],
+});
+const client = (script) => ({ buckets: ["image: minio/mc", `entrypoint: sh -c '${script}'`] });
+const kafka = (tag, ...lines) => ({
+  events: [`image: bitnami/kafka:${tag}`, "volumes: [./events:/bitnami]", ...lines],
+});
+
+test.each([
+  ["the application's MinIO", uploads(copied), copied, copy],
+  ["a service of a profile", uploads(copied, "profiles: [extra]"), copied, copy],
+  ["the application's Kafka", kafka("3.7"), "bitnami/kafka", "docker.io/bitnamilegacy/kafka"],
+  ["a variable's default", { minio: `image: \${STORE:-${copied}}` }, copied, copy],
+  ["a shared anchor", { minio: `image: &store ${copied}`, ...uploads("*store") }, copied, copy],
+])("a copy is safe for %s", async (_, example, from, to) => {
+  const ran = await fix({ [main]: yamlOf(example) });
+  expect(ran.files[main], ran.errors).toBe(yamlOf(example).replace(from, to));
+  expect(ran.errors).not.toMatch(/left:|restarts nothing/);
+});
+
+test.each([
+  [recent, { minio: `image: ${recent}` }, siloImage],
+  ["quay.io/minio/minio", { minio: "image: quay.io/minio/minio" }, siloImage],
+  ["minio/minio:latest", uploads("minio/minio:latest"), siloImage],
+  ["minio/mc", client("mc alias set s http://minio:9000 a b; mc mb s/files"), siloClientImage],
+])("%s needs --unsafe-fixes", async (image, example, successor) => {
+  const files = { [main]: yamlOf(example), "compose.prod.yaml": "services: { etcd: { cpus: 2 } }" };
+  const safe = await fix(files);
+  expect(safe.files).toEqual(files);
+  expect(lastLines(safe)).toContain(`${image}: --unsafe-fixes would use ${successor}`);
+
+  const unsafe = await fix(files, "--unsafe-fixes");
+  expect(unsafe.files[main], unsafe.errors).toBe(files[main].replace(image, successor));
+  expect(lastLines(unsafe)).toBeUndefined();
+});
+
+test.each([
+  ["no public image", { minio: "image: minio/minio:RELEASE.2020-12-03T00-03-10Z" }],
+  ["call `silo`", uploads(recent, "command: sh -c 'mkdir /data/a && minio server /data'")],
+  ["/root/.minio", uploads(recent, "volumes: [./u:/data, ./c:/root/.minio/certs]")],
+  ["uploads has no volume", uploads(copied, "volumes: [./uploads:/other]")],
+  ["do not show that cache", { cache: "image: bitnami/redis:7.2" }],
+  ["`mc alias set`", client("mc config host add s http://minio:9000 a b")],
+  ["cannot use ZooKeeper", kafka("latest", "KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181")],
+  ["is accepted", `# milvusc: allow unavailable-image "cached"\n${yamlOf(uploads(copied))}`],
+  ["assumed chart", values("cluster: { enabled: false }")],
+  [
+    "manifests get no fixes",
+    manifests("", "", manifests("milvusdb/milvus:v2.6.27", recent).replaceAll("milvus", "files")),
+  ],
+])("the last lines say why an image is left: %s", async (reason, example) => {
+  const files = { "milvus.yaml": yamlOf(example) };
+  const ran = await fix(files, "milvus.yaml", "--unsafe-fixes");
+  expect(ran.files).toEqual(files);
+  expect(lastLines(ran), ran.errors).toContain(reason);
+});
+
+test("they name images in other files, but no comment, chart, mirror or excluded file", async () => {
+  const files = {
+    [main]: yamlOf({ minio: `image: ${copied}`, cache: "image: bitnami/redis:latest" }),
+    "tools/Dockerfile": "# FROM minio/minio\nFROM minio/mc AS client\n",
+    "other/compose.yaml": `services:\n  a: { image: example.com/${recent} }\n  b: { image: "${recent}" }\n`,
+    "releases.yaml": "chart: bitnami/kafka\n",
+    "vendor.yaml": `image: ${recent}\n`,
+    ".milvusc.yaml": "exclude: [vendor.yaml]",
+  };
+  expect(lastLines(await fix(files, "--diff")).match(/\S+:\d+: \S+(?=:)/g)).toEqual([
+    `other/compose.yaml:3: ${recent}`,
+    "tools/Dockerfile:2: minio/mc",
+  ]);
+});
+
+test.each([
+  [copied, /milvusdb\/minio.*operators before 1\.3\.11.*needs pgsty\/silo/],
+  ["minio/minio:RELEASE.2023-03-20T20-16-18Z", /use pgsty\/silo.*before and since 1\.3\.11/],
+])("the successor of %s names the operators that it fits", async (image, words) => {
+  const written = `image: { repository: ${image.replace(":", ", tag: ")} }`;
+  const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);
+  expect((await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors).toMatch(words);
+});
