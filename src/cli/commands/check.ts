@@ -64,7 +64,8 @@ export const check: Command = {
       name: "unsafe-fixes",
       summary:
         "with --fix-yaml: also change versions and close ports. " +
-        "With --fix: also write each missing `root-path`, which makes a cluster with data start empty",
+        "With --fix: also add the replicas that `survive` needs, and each missing `root-path`, " +
+        "which makes a cluster with data start empty",
     },
     {
       name: "diff",
@@ -140,8 +141,15 @@ async function checkFiles(typed: Call): Promise<number> {
   write(fixed?.files ?? []);
 
   let exitCode: number = exitCodes.errors;
-  if (unwritten.size > 0) host.writeOutput(renderPatch(host, [...unwritten.values()]));
-  else {
+  if (unwritten.size > 0) {
+    host.writeOutput(renderPatch(host, [...unwritten.values()]));
+    // The programs were checked with their fixes, so these errors are what the patch leaves to the user.
+    if (fixed === undefined)
+      await report(
+        host,
+        outcome.diagnostics.filter(({ severity }) => severity === "error"),
+      );
+  } else {
     const now = fixed?.files.length ? await runCheck(call, hasNamedPaths, write) : outcome;
     exitCode = await finish(call, now, fixed?.remaining);
   }

@@ -1,11 +1,12 @@
-/** Edits a program as the helps of `unmet-survival` say, from their text alone. */
-import { setStatements } from "../../../src/compiler/syntax/edit.ts";
+/** Edits a program as `unmet-survival` says: with its patch, or else from the text of its help. */
+import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
+import { documentOf } from "../../../src/compiler/syntax/parse.ts";
 import { compileText, described } from "../../support/compile.ts";
 
 /** Returns the program once the goal is met. */
 export function followHelps(program) {
   let text = program;
-  for (let step = 0; step < 20; step += 1) {
+  for (let step = 0; step < 8; step += 1) {
     const errors = compileText(text).diagnostics.filter(({ severity }) => severity === "error");
     if (errors.length === 0) return text;
     if (errors.some(({ code }) => code !== "unmet-survival"))
@@ -15,17 +16,14 @@ export function followHelps(program) {
   throw new Error(`the helps do not end:\n${text}`);
 }
 
-function followed(text, { help, primary }) {
-  const [, advice] = /(?:[Ww]rite|as in) `(.*?)`/.exec(help);
-  if (advice.startsWith("spread"))
-    return text.slice(0, primary.start) + advice + text.slice(primary.end);
-  if (advice.startsWith("workload")) return text.replace("survive", `${advice}; survive`);
+export function followed(text, { help, primary, fixes: [fix] }) {
+  if (fix) return applyEdits(text, fix.edits);
+  const advice = help.match(/(?<=(?:[Ww]rite|as in|add) `).*?(?=`)/g).join("; ");
 
-  const paths = advice.split("; ").map((statement) =>
-    statement
-      .replaceAll(" }", "")
-      .split(" { ")
-      .map((level) => /^((?:storage |group )?[\w.-]+) ?(.+)?$/.exec(level).slice(1)),
-  );
-  return setStatements({ name: "test.mvs", text }, "a", paths).text;
+  const [keyword] = advice.split(" ");
+  const { entries } = documentOf(primary.source).clusters.at(-1);
+  const removals = entries
+    .filter(({ name }) => name.text === keyword)
+    .map(({ span }) => ({ span, text: "" }));
+  return applyEdits(text, removals).replace(/>\s*$/, `\n${advice} >`);
 }

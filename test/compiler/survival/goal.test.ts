@@ -3,10 +3,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
 import { defaultShape, vectorsThatFit } from "../../../src/compiler/catalog/sizing/capacity.ts";
+import { fix } from "../../../src/index.ts";
 import { outputOf } from "../../generator/compiled.ts";
 import { patience, runs } from "../../generator/runs.ts";
+import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
-import { followHelps } from "./follow.ts";
+import { followed, followHelps } from "./follow.ts";
 import { design, programOf } from "./programs.ts";
 
 const cluster = (body, version = "2.6.27") =>
@@ -55,6 +57,53 @@ test.each([
 ])("`survive %s` on %s names etcd's missing keepalive: %s", (unit, version, isNamed) => {
   const text = followHelps(cluster(`survive ${unit}`, version));
   expect(described(compileText(text)).includes("lost silently")).toBe(isNamed);
+});
+
+const readme = "querynode x2; proxy x2; storage pulsar,minio(4),etcd(3)";
+const patched = (text) => fix([{ name: "a.mvs", text }], { unsafeFixes: true });
+
+test.each([
+  `survive host; ${readme}`,
+  "survive process",
+  "survive host; storage etcd(3) { spread host }, minio(6); target k8s { }",
+  "survive zone; roles { spread host }; proxy { spread host }; proxy x1; querynode x6",
+  "survive zone; workload { vectors 50M; dim 768 }; querynode { memory 32Gi }; storage seaweedfs",
+  `survive host of 5\n  querynode x3; streamingnode x2\n  ${twice}\n`,
+])("one patch and one `storage` line meet the goal of `%s`", async (body) => {
+  const text = `cluster a distributed < milvus 2.6.27; ${body} >`;
+  const { sources, diagnostics, warnings, count } = await patched(text);
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  expect([count, errors.length]).toEqual([1, 1]);
+
+  const podsOf = (program) =>
+    deployed(program).components.reduce((sum, { count }) => sum + count, 0);
+  expect(warnings[0]).toContain(`adds ${podsOf(sources[0].text) - podsOf(text)} pod`);
+  expect(deployed(sources[0].text).dependencies).toEqual(deployed(text).dependencies);
+  expect(described(compileText(followed(sources[0].text, errors[0])))).toBe("");
+});
+
+test("the patch says that it halves the capacity, and a plain --fix leaves it out", async () => {
+  const text = cluster(`survive host; ${readme}`);
+  expect((await patched(text)).warnings[0]).toContain("must fit 1 query node, not 2");
+  expect((await fix([{ name: "a.mvs", text }])).count).toBe(0);
+});
+
+test("--diff shows the patch, its price and the error that remains", async () => {
+  const files = { "a.mvs": cluster(`survive host; ${readme}`) };
+  const run = await milvusc(["check", "--fix", "--unsafe-fixes", "--diff"], { files });
+  expect(run.output).toMatch(/^\+.*mixcoord x2/m);
+  expect(run.errors).toMatch(/adds 3 pods.*`storage pulsar\(3\)/s);
+  expect(run.files).toEqual(files);
+});
+
+test("the `storage` line keeps the user's settings, but shows no password", async () => {
+  const login = 'credentials { access-key env U; secret-key "hunter2hunter2" }';
+  const { diagnostics } = await patched(
+    cluster(`survive zone; storage minio { disk 1Ti }; storage minio { ${login} }`),
+  );
+  expect(diagnostics.find(({ code }) => code === "unmet-survival").help).toContain(
+    "`storage minio(6) { disk 1Ti; credentials { access-key env U; secret-key … }; spread zone }, kafka(3) { spread zone }, etcd(3)",
+  );
 });
 
 test("`survive node` is not corrected to `zone`", () => {

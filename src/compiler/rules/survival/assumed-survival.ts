@@ -15,7 +15,7 @@ import {
 } from "../../survival/failures.ts";
 import { nodeLabelsOf, type Part, topologyOf } from "../../survival/topology.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
-import { canForceCopies, isTied } from "./remedies.ts";
+import { canForceCopies, isTied, type Problem } from "./remedies.ts";
 import { judgedTargets } from "./wording.ts";
 
 const messages = {
@@ -117,12 +117,7 @@ function assumptionsOf(
     (part) =>
       loss.unit !== "process" && part.spread !== undefined && part.count > 1 && !isTied(part, loss),
   );
-  const { unit, domains = usualDomains } = loss;
-  const countsTaintedNodes =
-    unit === "host" &&
-    kubernetesSettingsOf(deployment, target).every(
-      ({ setting }) => setting.name !== "tainted-nodes",
-    );
+  const { unit } = loss;
 
   return {
     external: deployment.dependencies
@@ -135,8 +130,7 @@ function assumptionsOf(
       .filter((part) => nodeLabelsOf(deployment, target, part).size > 0)
       .map(({ group }) => group),
     taints: spread
-      .filter((part) => countsTaintedNodes && part.product !== "milvus" && part.spread === "host")
-      .filter((part) => part.count > domains && !isOnlyPreferred(part, deployment, target))
+      .filter((part) => isBlockedByTaints(part, { deployment, target, topology, loss }))
       .map(({ group }) => group),
     zones: spread
       .filter((part) => unit === "host" && part.spread === "zone")
@@ -164,11 +158,25 @@ function assumptionsOf(
   };
 }
 
+/** Returns whether a store has more members than hosts, and so needs `tainted-nodes skip`. */
+export function isBlockedByTaints(
+  part: Pick<Part, "product" | "group" | "count" | "spread">,
+  { deployment, target, loss }: Problem,
+): boolean {
+  const { unit, domains = usualDomains } = loss;
+  const isCrowded =
+    unit === "host" && part.product !== "milvus" && part.spread === "host" && part.count > domains;
+  if (!isCrowded || isOnlyPreferred(part, deployment, target)) return false;
+  return kubernetesSettingsOf(deployment, target).every(
+    ({ setting }) => setting.name !== "tainted-nodes",
+  );
+}
+
 const parityVariables = ["MINIO_STORAGE_CLASS_STANDARD", "RUSTFS_STORAGE_CLASS_STANDARD"];
 
 /** Whether the part's chart has no value for a strict spread, so that `spread` becomes a preferred anti-affinity. */
 function isOnlyPreferred(
-  { product, group }: Part,
+  { product, group }: Pick<Part, "product" | "group">,
   deployment: Deployment,
   target: string,
 ): boolean {

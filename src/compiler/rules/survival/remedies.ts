@@ -1,7 +1,7 @@
 /** Finds the smallest edit that removes a counterexample, by trying edits on the model. */
 
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
-import { counted } from "../../../base/text/lists.ts";
+import { counted, groupBy } from "../../../base/text/lists.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
@@ -9,13 +9,7 @@ import { productOf } from "../../catalog/products.ts";
 import { loadGroupsIn, smallestShare } from "../../catalog/sizing/copies.ts";
 import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Deployment } from "../../model/schema.ts";
-import {
-  counterexamples,
-  domainsOf,
-  type Loss,
-  partNamed,
-  usualDomains,
-} from "../../survival/failures.ts";
+import { counterexamples, domainsOf, type Loss, usualDomains } from "../../survival/failures.ts";
 import { chartZookeepers, type Part, type Pool, type Topology } from "../../survival/topology.ts";
 import { type Level, printPath } from "../../syntax/edit.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
@@ -33,10 +27,15 @@ export type Statement = readonly Level[];
 export interface Remedy {
   readonly help: string;
   readonly dataWarning?: string;
-  /** Another part whose count the help sets too, so that it needs no help of its own. */
-  readonly covers?: string | undefined;
-  /** Only if the help is no more than these statements, and they leave the stores as they are. */
+  /** The edit, if it leaves the stores as they are, and the problem that remains after it. */
   readonly statements?: readonly Statement[];
+  readonly after?: Problem;
+  readonly store?: StoreChange;
+}
+
+export interface StoreChange extends Pick<Part, "product" | "count" | "spread"> {
+  /** The product that the cluster has now. */
+  readonly replaces: string;
 }
 
 export function remedyFor(part: Part, problem: Problem): Remedy {
@@ -56,11 +55,23 @@ export function remedyFor(part: Part, problem: Problem): Remedy {
   const count = enoughReplicas(part, problem);
   return count === undefined
     ? { help: groupsHelp(problem.loss) }
-    : writing(resized(part, count, problem));
+    : { ...writing(resized(part, count, problem)), after: withCount(problem, part, count) };
 }
 
 export function writing(statements: readonly Statement[]): Remedy {
-  return { help: `Write \`${statements.map(printPath).join("; ")}\`.`, statements };
+  return { help: `Write \`${printStatements(statements)}\`.`, statements };
+}
+
+/** Returns the statements on one line. Those with the same head share a block. */
+export function printStatements(statements: readonly Statement[]): string {
+  const byHead = groupBy(statements, (statement) => printPath(statement.slice(0, 1)));
+  const blocks = [...byHead].map(([head, same]) => {
+    const settings = same
+      .map((statement) => statement.slice(1))
+      .filter((inner) => inner.length > 0);
+    return settings.length === 0 ? head : `${head} { ${printStatements(settings)} }`;
+  });
+  return blocks.join("; ");
 }
 
 /** Whether `place` keeps all pods in one domain, whatever `spread` says. */
@@ -112,7 +123,17 @@ function resized(part: Part, count: number, { deployment, target }: Problem): re
   );
 }
 
-const dataSize =
+/** Returns the problem after the statements of `resized`. */
+function withCount(problem: Problem, part: Part, count: number): Problem {
+  const isForAll = problem.target === "helm" && count !== part.count;
+  const alike = isForAll ? problem.topology.parts.filter(({ role }) => role === part.role) : [part];
+  return withParts(
+    problem,
+    alike.map((other) => ({ ...other, count })),
+  );
+}
+
+export const dataSize =
   "the size of your data, as in `workload { vectors 1M; dim 768 }`, which also sets the unwritten sizes.";
 
 /** Without a known size of the data, more nodes prove nothing: only a copy that keeps its nodes does. */
@@ -135,17 +156,16 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
     return { help: deployment.workload ? groupsHelp(loss) : `State ${dataSize}` };
 
   const { copies, count } = choice;
-  const edited = withParts(withCopies(copies), [{ ...part, count }]);
-  const leaders = pool.leaders.slice(0, 1).flatMap((name) => {
-    const leader = partNamed(topology, name);
-    const loadable = { ...leader, count: Math.max(leader.count, copies) };
-    return resized(leader, enoughReplicas(loadable, edited) ?? loadable.count, problem);
-  });
+  const edited = withCount(withCopies(copies), part, count);
+  const leader = topology.parts.find(({ name }) => name === pool.leaders[0]);
+  const loadable = Math.max(leader?.count ?? 0, copies);
+  const leaderCount =
+    (leader && enoughReplicas({ ...leader, count: loadable }, edited)) ?? loadable;
   const key: Statement = [["config"], [groupKeys.replicas, String(copies)]];
 
-  const { help } = writing([
+  const { help, statements = [] } = writing([
     ...resized(part, count, problem),
-    ...leaders,
+    ...(leader ? resized(leader, leaderCount, problem) : []),
     ...(copies > pool.copies ? [key] : []),
     ...forcingStatements(deployment),
   ]);
@@ -153,7 +173,8 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
   const share = counted(smallestShare(count, copies), "query node");
   return {
     help: `${help} The data must then fit ${share}.${sizeHelp}`,
-    covers: leaders.length > 0 ? pool.leaders[0] : undefined,
+    statements,
+    after: leader ? withCount(edited, leader, leaderCount) : edited,
   };
 }
 
@@ -189,6 +210,7 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
       help:
         `Write \`storage ${part.group}(${members}) { spread ${spread} }\`. ` +
         "Members that have started stay where their volumes are, so check their nodes.",
+      store: { replaces: part.group, product: part.group, count: members ?? part.count, spread },
     };
 
   const dataWarning = dataWarnings.otherMembers;
@@ -221,6 +243,7 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   return {
     help: `Before the first start, write \`${statement}\`${otherQueue}, or use \`external ${external}\`.`,
     dataWarning,
+    store: { replaces: part.group, product, count, spread: edited.spread },
   };
 }
 

@@ -2,7 +2,8 @@ import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { defineRule, message } from "../rule.ts";
-import { forcingStatements, writing } from "./remedies.ts";
+import { forcingStatements, printStatements, writing } from "./remedies.ts";
+import { editCluster } from "./role-patch.ts";
 import { judgedTargets } from "./wording.ts";
 
 const example = (keys: string): string =>
@@ -25,7 +26,7 @@ export const unforcedCopies = defineRule({
     wrong: example(""),
     right: example(`; ${groupKeys.override} true; ${groupKeys.load} "${milvusDefaultGroup}"`),
   },
-  check({ deployment, targets, report }) {
+  check({ deployment, targets, place, report }) {
     const loss = deployment.survival;
     if (loss === undefined) return;
 
@@ -40,9 +41,13 @@ export const unforcedCopies = defineRule({
       );
     if (!needsCopies) return;
 
+    const title = `write \`${printStatements(statements)}\``;
+    const warning = "Collections that are loaded once then need memory for each copy.";
+    const edits = editCluster(place([]), deployment.name, statements);
     report("unforced", {
       at: ["survival"],
-      help: `${writing(statements).help} Collections that are loaded once then need memory for each copy.`,
+      help: writing(statements).help,
+      fixes: edits.length > 0 ? [{ title, safe: false, warning, edits }] : [],
     });
   },
   yaml: { via: "never", reason: "It is about the statement `survive`." },

@@ -1,11 +1,29 @@
-import { groupBy, listed, uniqueBy } from "../../../base/text/lists.ts";
+import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
-import { topologyOf } from "../../survival/topology.ts";
-import { printPath, setStatement } from "../../syntax/edit.ts";
-import { edit, write } from "../fixes.ts";
+import { type Part, topologyOf } from "../../survival/topology.ts";
+import { type Level, printPath } from "../../syntax/edit.ts";
+import { locate } from "../../syntax/find.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
-import { isTied, type Problem, type Remedy, remedyFor, withParts, writing } from "./remedies.ts";
+import { isBlockedByTaints } from "./assumed-survival.ts";
+import {
+  dataSize,
+  isTied,
+  type Problem,
+  printStatements,
+  remedyFor,
+  type Statement,
+  withParts,
+  writing,
+} from "./remedies.ts";
+import {
+  describePrice,
+  editCluster,
+  listRoleFailures,
+  patchRoles,
+  withLastValues,
+} from "./role-patch.ts";
+import { adviseStorage } from "./storage-line.ts";
 import {
   causeText,
   effectText,
@@ -18,7 +36,7 @@ import {
 
 const messages = {
   part: message`${"effect"} if ${"loss"} is lost: ${"cause"}`,
-  unspread: message`one ${"unit"} may hold all replicas of ${"roles"}`,
+  several: message`${"parts"} cannot survive the loss of ${"loss"}`,
   standalone: message`a standalone is one process, so it cannot survive the loss of a ${"unit"}`,
   host: message`Compose runs on one host, so it cannot survive the loss of a ${"unit"}`,
   balancer: message`on Compose, clients reach the proxies through one balancer, and stop if it is lost`,
@@ -69,7 +87,7 @@ export const unmetSurvival = defineRule({
         }),
       )
       .find(({ topology }) => counterexamples(topology, loss).length > 0);
-    if (problem) checkCounts(context, checkSpread(context, problem));
+    if (problem) reportProblem(context, problem);
   },
   yaml: { via: "never", reason: "It is about the statement `survive`." },
 });
@@ -94,94 +112,123 @@ function checkCompose({ deployment, targets, report }: Context, loss: Loss): boo
   return isNamed;
 }
 
-/** Reports the roles that lack the right `spread`, which is one mistake for all. Returns the problem that remains. */
-function checkSpread(context: Context, problem: Problem): Problem {
+/** Reports one error for the roles, with a patch, and one for the stores. What neither can solve gets its own. */
+function reportProblem(context: Context, problem: Problem): void {
+  const { target, topology, loss } = problem;
+  const unspread = findUnspreadRoles(problem);
+  const spread = withParts(problem, unspread);
+  const patch = patchRoles(spread);
+  const forRoles = [...unspread.map((part) => writeSpread(context, part)), ...patch.statements];
+
+  // The processes of Pulsar have one statement.
+  const remaining = uniqueBy(
+    counterexamples(patch.after.topology, loss).filter(hasPart),
+    ({ part }) => part.group,
+  ).map((failure) => ({ failure, remedy: remedyFor(failure.part, patch.after) }));
+  const changes = remaining.flatMap(({ remedy }) => remedy.store ?? []);
+  const needsSkip = changes.some((store) =>
+    isBlockedByTaints({ ...store, group: store.product }, problem),
+  );
+  const skip: Statement = [[`target ${target}`], ["tainted-nodes", "skip"]];
+
+  // That setting would restart the stores that are spread already, which no fix may do.
+  const hasSpreadStore = topology.parts.some((part) => part.product !== "milvus" && part.spread);
+  const hasPatch = unspread.length > 0 || patch.after !== spread;
+  const patchesSkip = needsSkip && hasPatch && !hasSpreadStore;
+  if (hasPatch) {
+    const block: Statement[] = context.targets.length === 0 ? [[["target k8s", "{ }"]]] : [];
+    const statements = withLastValues([...forRoles, ...(patchesSkip ? [skip] : block)]);
+    reportFailures(
+      context,
+      problem,
+      listRoleFailures(problem),
+      adviseRoles(context, statements, problem, patch.after),
+    );
+  }
+
+  if (changes.length > 0) {
+    const { help, dataWarning } = adviseStorage(context.place([]), changes, problem);
+    const further = needsSkip && !patchesSkip ? ` Also add \`${printPath(skip)}\`.` : "";
+    const failures = remaining.flatMap(({ failure, remedy }) => (remedy.store ? failure : []));
+    reportFailures(context, problem, failures, { help: help + further, dataWarning });
+  }
+
+  for (const {
+    failure,
+    remedy: { help, dataWarning, store },
+  } of remaining)
+    if (store === undefined) reportFailures(context, patch.after, [failure], { help, dataWarning });
+}
+
+/** Returns the roles of which one host or zone may hold all replicas, with the `spread` that they need. */
+function findUnspreadRoles(problem: Problem): readonly Part[] {
   const { topology, loss } = problem;
   const { unit } = loss;
-  const failsInRole = counterexamples(topology, loss).some(
-    ({ part }) => part?.product === "milvus",
-  );
-  if (unit === "process" || !failsInRole) return problem;
-
-  const unspread = topology.parts.filter(
-    (part) => part.product === "milvus" && domainsOf(part, loss) === 1 && !isTied(part, loss),
-  );
-  for (const [setting, parts] of groupBy(unspread, ({ name }) =>
-    context.written(["components", name, "spread"]),
-  )) {
-    const params = { unit, roles: listed(parts.map(({ name }) => name)) };
-    const place: RulePlace = setting
-      ? {
-          at: setting,
-          see: goal,
-          help: `Write \`spread ${unit}\`.`,
-          fixes: [write(`spread ${unit}`)],
-        }
-      : { at: ["survival"], ...adviceOf(context, writing([[["roles"], ["spread", unit]]])) };
-    context.report("unspread", { ...place, params });
-  }
-
-  return withParts(
-    problem,
-    unspread.map((part) => ({ ...part, spread: unit })),
-  );
+  if (unit === "process" || listRoleFailures(problem).length === 0) return [];
+  return topology.parts
+    .filter(
+      (part) => part.product === "milvus" && domainsOf(part, loss) === 1 && !isTied(part, loss),
+    )
+    .map((part) => ({ ...part, spread: unit }));
 }
 
-const goal: NonNullable<RulePlace["see"]> = [{ at: ["survival"], message: "the goal" }];
-
-function checkCounts(context: Context, problem: Problem): void {
-  const { deployment, target, topology, loss } = problem;
-  // The processes of Pulsar have one statement.
-  const failures = uniqueBy(
-    counterexamples(topology, loss).filter(hasPart),
-    ({ part }) => part.group,
-  );
-  const advised = failures.map((failure) => ({
-    failure,
-    words: context.written(pathOfPart(failure.part, deployment, target)),
-    remedy: remedyFor(failure.part, problem),
-  }));
-  const findings = advised.filter(({ failure }) =>
-    advised.every(({ remedy }) => remedy.covers !== failure.part.name),
-  );
-
-  const report = (failure: PartFailure, cause: string, place: RulePlace): void =>
-    context.report("part", {
-      ...place,
-      component: failure.part.name,
-      params: { effect: effectText(failure), loss: lossText(loss), cause },
-    });
-
-  // Roles that the program does not name have no words of their own, so they are reported together, at the goal.
-  const unnamed = findings.filter(
-    ({ failure, words, remedy }) => !words && remedy.statements && failure.part.count === 1,
-  );
-  const [first, second] = unnamed;
-  if (first && second) {
-    const roles = listed(unnamed.map(({ failure }) => failure.part.name));
-    const remedy = writing(unnamed.flatMap((finding) => finding.remedy.statements ?? []));
-    report(first.failure, `${roles} have one replica each`, {
-      at: ["survival"],
-      ...adviceOf(context, remedy),
-    });
-  }
-
-  for (const { failure, words, remedy } of findings.filter(
-    (finding) => !(second && unnamed.includes(finding)),
-  )) {
-    const place: RulePlace = words ? { at: words, see: goal } : { at: ["survival"] };
-    report(failure, causeText(failure, topology), { ...place, ...adviceOf(context, remedy) });
-  }
+/** A role's own `spread` would win over that of `roles`. */
+function writeSpread({ written }: Context, { name, role, resourceGroup, spread }: Part): Statement {
+  const setting: Level = ["spread", String(spread)];
+  const words = written(["components", name, "spread"]);
+  if (words === undefined || locate(words)?.parent?.entry.name.text === "roles")
+    return [["roles"], setting];
+  return resourceGroup ? [[`group ${resourceGroup}`], [role], setting] : [[role], setting];
 }
 
-/** The fix writes into the cluster's own body, so that the other children of its parent stay as they are. */
-function adviceOf(
+type Advice = Pick<RulePlace, "help" | "dataWarning" | "fixes">;
+
+function adviseRoles(
   { deployment, place }: Context,
-  { statements = [], ...advice }: Remedy,
-): Pick<RulePlace, "help" | "dataWarning" | "fixes"> {
+  statements: readonly Statement[],
+  before: Problem,
+  after: Problem,
+): Advice {
+  const addsCopies = after.topology.pools !== before.topology.pools && !deployment.workload;
+  const help =
+    writing(statements).help +
+    (addsCopies ? ` To need no further copy, first state ${dataSize}` : "");
+  const warning = describePrice(before, after);
+
   const mayScale = statements.flat().every(([words]) => mayHaveReplicas(deployment, words));
-  const fix = edit(`write \`${statements.map(printPath).join("; ")}\``, ({ source }) =>
-    statements.flatMap((statement) => setStatement(source, deployment.name, statement)),
-  );
-  return { ...advice, fixes: mayScale ? fix(place([])) : [] };
+  const edits = mayScale ? editCluster(place([]), deployment.name, statements) : [];
+  if (edits.length === 0) return { help: `${help} ${warning}` };
+  return {
+    help,
+    fixes: [{ title: `write \`${printStatements(statements)}\``, safe: false, warning, edits }],
+  };
+}
+
+function reportFailures(
+  context: Context,
+  { deployment, target, topology, loss }: Problem,
+  all: readonly PartFailure[],
+  advice: Advice,
+): void {
+  const failures = uniqueBy(all, ({ part }) => part.group);
+  const [first, second] = failures as [PartFailure, ...PartFailure[]];
+  const isAtGoal = second !== undefined && first.part.product === "milvus";
+  const words = isAtGoal ? undefined : context.written(pathOfPart(first.part, deployment, target));
+  const place: RulePlace = words
+    ? { at: words, see: [{ at: ["survival"], message: "the goal" }] }
+    : { at: ["survival"] };
+
+  const cause = failures.map((failure) => causeText(failure, topology)).join("; ");
+  if (second === undefined) {
+    const params = { effect: effectText(first), loss: lossText(loss), cause };
+    context.report("part", { ...place, ...advice, component: first.part.name, params });
+    return;
+  }
+  const params = { parts: listed(failures.map(({ part }) => part.group)), loss: lossText(loss) };
+  context.report("several", {
+    ...place,
+    ...advice,
+    params,
+    why: `In the worst placement, ${cause}.`,
+  });
 }

@@ -1,0 +1,119 @@
+/** Gathers all that a goal needs of Milvus' roles into one edit, and says what that edit costs. */
+import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
+import { counted, listed } from "../../../base/text/lists.ts";
+import { type Span, spanOf, textOfSpan } from "../../../base/text/source.ts";
+import { smallestShare } from "../../catalog/sizing/copies.ts";
+import { formatAmount } from "../../model/quantity.ts";
+import { formatCores, sizeOf } from "../../model/size.ts";
+import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
+import type { Topology } from "../../survival/topology.ts";
+import { setStatement, setStatements } from "../../syntax/edit.ts";
+import { clusterAt } from "../../syntax/find.ts";
+import { forcingStatements, type Problem, remedyFor, type Statement } from "./remedies.ts";
+import { hasPart, type PartFailure } from "./wording.ts";
+
+export interface RolePatch {
+  readonly statements: readonly Statement[];
+  /** The problem that remains after the edit. */
+  readonly after: Problem;
+}
+
+export function listRoleFailures({ topology, loss }: Problem): readonly PartFailure[] {
+  return counterexamples(topology, loss)
+    .filter(hasPart)
+    .filter(({ part }) => part.product === "milvus");
+}
+
+/** Returns the counts and copies with which no role fails. One remedy can call for another, so each is tried on the model. */
+export function patchRoles(problem: Problem): RolePatch {
+  const remedy = listRoleFailures(problem)
+    .map(({ part }) => remedyFor(part, problem))
+    .find(({ after }) => after && countAll(after.topology) > countAll(problem.topology));
+  if (remedy?.after === undefined) {
+    const { topology, loss, deployment } = problem;
+    const needsCopies =
+      topology.pools.some(({ copies }) => copies > 1) &&
+      restsOnCopies({ ...topology, needs: [] }, loss);
+    return { statements: needsCopies ? forcingStatements(deployment) : [], after: problem };
+  }
+
+  const rest = patchRoles(remedy.after);
+  const statements = withLastValues([...(remedy.statements ?? []), ...rest.statements]);
+  return { statements, after: rest.after };
+}
+
+function countAll({ parts, pools }: Topology): number {
+  const counts = [...parts.map(({ count }) => count), ...pools.map(({ copies }) => copies)];
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+/** Returns the statements, with only the last one for each setting. */
+export function withLastValues(statements: readonly Statement[]): readonly Statement[] {
+  const bySetting = new Map(
+    statements.map((statement) => [statement.map(([words]) => words).join(), statement]),
+  );
+  return [...bySetting.values()];
+}
+
+/** Returns sentences on the added pods, and on the room that is left for data. */
+export function describePrice(before: Problem, after: Problem): string {
+  const countAfter = (name: string): number | undefined =>
+    after.topology.parts.find((part) => part.name === name)?.count;
+  const { components } = before.deployment;
+  const added = sizeOf({
+    components: components.map((component) => ({
+      ...component,
+      count: (countAfter(component.name) ?? component.count) - component.count,
+    })),
+  });
+  const [cpu, memory] = [added.cpuMillicores.request, added.memoryBytes.request];
+  const requests = [
+    ...(cpu > 0 ? [`${formatCores(cpu)} CPU`] : []),
+    ...(memory > 0 ? [`${formatAmount(memory)} of memory`] : []),
+  ];
+  const size = requests.length > 0 ? `, with ${listed(requests)}` : "";
+
+  const capacities = after.topology.pools.flatMap(({ part, copies }) => {
+    const earlierCopies = before.topology.pools.find((pool) => pool.part === part)?.copies ?? 1;
+    if (copies === earlierCopies) return [];
+    const earlierCount = components.find(({ name }) => name === part)?.count ?? 1;
+    const earlierShare = smallestShare(earlierCount, earlierCopies);
+    const share = smallestShare(countAfter(part) ?? earlierCount, copies);
+    const change = share === earlierShare ? "as before" : `not ${earlierShare} as before`;
+    return `With ${copies} loaded copies, the data must fit ${counted(share, "query node")}, ${change}.`;
+  });
+  return [
+    `The patch for ${before.deployment.name} adds ${counted(added.containers, "pod")}${size}.`,
+    ...capacities,
+  ].join(" ");
+}
+
+/** Returns the edit of the cluster's own body, so that the other children of its parent stay as they are. */
+export function editCluster(place: Span, name: string, statements: readonly Statement[]): Edit[] {
+  const span = clusterAt(place)?.span;
+  if (span === undefined) return [];
+  const cluster = { name: span.source.name, text: textOfSpan(span) };
+
+  // The keys are long. In a cluster of several lines, a new `config` gets a line for each.
+  const [lineBreak] = /\r?\n[ \t]*(?=\S)/.exec(cluster.text) ?? [];
+  const needsConfig =
+    statements.some(([outer]) => outer?.[0] === "config") &&
+    setStatement(cluster, name, [["config"]]).length > 0;
+  const blocks: Statement[] = lineBreak && needsConfig ? [[["config", `{${lineBreak}}`]]] : [];
+
+  // Each new statement goes to the top.
+  const { text } = setStatements(cluster, name, [...blocks, ...statements.toReversed()]);
+  return [withoutEqualEnds(span, text)];
+}
+
+function withoutEqualEnds(span: Span, text: string): Edit {
+  const old = textOfSpan(span);
+  const shortest = Math.min(old.length, text.length);
+  let [head, tail] = [0, 0];
+  while (head < shortest && old[head] === text[head]) head += 1;
+  while (head + tail < shortest && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  return {
+    span: spanOf(span.source, span.start + head, span.end - tail),
+    text: text.slice(head, text.length - tail),
+  };
+}

@@ -1,0 +1,102 @@
+/** Writes the one `storage` statement that meets a goal. Other members do not take the data over, so no fix applies it. */
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
+import { groupBy } from "../../../base/text/lists.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
+import { productOf } from "../../catalog/products.ts";
+import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { dependencyOf } from "../../model/queries.ts";
+import type * as ast from "../../syntax/ast.ts";
+import { clusterAt } from "../../syntax/find.ts";
+import type { Problem, Remedy, StoreChange } from "./remedies.ts";
+
+/** Returns the help for these changes. `name` is the span of the cluster's name. */
+export function adviseStorage(
+  name: Span,
+  needed: readonly StoreChange[],
+  problem: Problem,
+): Remedy {
+  const queueChanges = replaceWoodpecker(needed, problem);
+  const changes = [...queueChanges, ...needed];
+  const items = (clusterAt(name)?.entries ?? [])
+    .filter((entry) => entry.name.text === "storage")
+    .flatMap((entry) => entry.items);
+  const itemsByStore = groupBy(items, ({ values }) => values[0]?.text.text ?? "");
+
+  const stores = new Set([...itemsByStore.keys(), ...changes.map(({ replaces }) => replaces)]);
+  const line = [...stores].map((store) =>
+    printStore(
+      store,
+      itemsByStore.get(store) ?? [],
+      changes.find(({ replaces }) => replaces === store),
+    ),
+  );
+  const statement = `\`storage ${line.join(", ")}\``;
+  const replaces = items.length > 0 ? ", to replace your `storage`" : "";
+
+  const keepsMembers = changes.every(({ product, count }) =>
+    problem.deployment.dependencies.some(
+      (store) => store.product === product && store.members === count,
+    ),
+  );
+  if (keepsMembers)
+    return {
+      help: `Write ${statement}${replaces}. Members that have started stay where their volumes are, so check their nodes.`,
+    };
+
+  const reason =
+    queueChanges.length > 0
+      ? " Woodpecker would lose rows on an object store with several members."
+      : "";
+  return {
+    help: `Before the first start, write ${statement}${replaces}.${reason} An \`external\` store needs no members.`,
+    dataWarning: dataWarnings.otherMembers,
+  };
+}
+
+function replaceWoodpecker(
+  changes: readonly StoreChange[],
+  { deployment, target, loss }: Problem,
+): readonly StoreChange[] {
+  const objects = changes.find(({ product }) => productOf(product)?.kind === "objects");
+  const members = objects?.count ?? dependencyOf(deployment, "objects").members;
+  if (members <= 1 || !hasLogInObjects(deployment.dependencies)) return [];
+
+  const [product = "", count] = replicatedQueueFor([target]).split(/[()]/);
+  const spread = loss.unit === "process" ? undefined : loss.unit;
+  return [{ replaces: "woodpecker", product, count: Number(count), spread }];
+}
+
+/** The store keeps the settings that the user has written, except those that belong to another product. */
+function printStore(
+  store: string,
+  items: readonly ast.Item[],
+  change: StoreChange | undefined,
+): string {
+  const dropped = [
+    ...(change?.spread ? ["spread"] : []),
+    ...(change && change.product !== store ? ["image", "variables"] : []),
+  ];
+  const settings = items
+    .flatMap(({ block }) => block?.entries ?? [])
+    .filter(({ name }) => !dropped.includes(name.text))
+    .map(printSetting);
+  if (change?.spread) settings.push(`spread ${change.spread}`);
+
+  const count = change?.count ?? items.map(({ values }) => values[0]?.members?.text).find(Boolean);
+  const head = `${change?.product ?? store}${count ? `(${count})` : ""}`;
+  return settings.length > 0 ? `${head} { ${settings.join("; ")} }` : head;
+}
+
+/** Prints a setting on one line. What may be a password is left out. */
+function printSetting({ name, items }: ast.Entry): string {
+  const values = items
+    .map((item) => item.values.map(({ span }) => textOfSpan(span)).join(" "))
+    .join(", ");
+  const isLiteral = values !== "" && !/^(?:(?:generated )?secret |env \w+$|given$)/.test(values);
+  const isHidden = isLiteral && (namesSecret(name.text) || values.includes("://"));
+
+  const settings = items.flatMap(({ block }) => block?.entries ?? []).map(printSetting);
+  const block = settings.length > 0 ? `{ ${settings.join("; ")} }` : "";
+  return [textOfSpan(name.span), isHidden ? "…" : values, block].filter(Boolean).join(" ");
+}
