@@ -3,6 +3,7 @@
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import { counted } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
+import type { Form } from "../compiler/emit/target.ts";
 import type { Theme } from "../compiler/graph/picture/colours.ts";
 import { pictureOf } from "../compiler/graph/picture/picture.ts";
 import { pictureSvg } from "../compiler/graph/picture/svg.ts";
@@ -50,7 +51,11 @@ export async function pictureFor(
   if (shown === undefined || target === undefined) return undefined;
 
   const deployment = deployedBy(target.name, shown.deployment);
-  const deployed = { table: target.reach(shown), startsInstead: target.startsInstead };
+  const deployed = {
+    table: target.reach(shown),
+    startsInstead: target.startsInstead,
+    startDependencies: target.startDependencies?.(shown),
+  };
   return pictureSvg(
     [pictureOf({ ...shown, deployment }, { diagnostics, target: deployed })],
     theme,
@@ -76,8 +81,14 @@ export async function filesFor(
   { parts, load }: Analysis,
   cluster: string,
   target: string,
+  form?: Form,
 ): Promise<{ readonly files: readonly OutputFile[]; readonly diagnostics: readonly Diagnostic[] }> {
-  const { files, diagnostics } = await build(parts, { files: load, cluster, targets: [target] });
+  const { files, diagnostics } = await build(parts, {
+    files: load,
+    cluster,
+    targets: [target],
+    form,
+  });
   return { files, diagnostics };
 }
 

@@ -219,7 +219,7 @@ export function jobService(job: Job, layout: Layout): Service {
  * Returns what a component waits for. All Milvus roles share their derived waits, so that one `depends_on` list serves
  * them. They do not if a store has an `after`: the wait of another role could then close a cycle.
  */
-function listWaits(component: Component, layout: Layout): readonly StartDependency[] {
+export function listWaits(component: Component, layout: Layout): readonly StartDependency[] {
   const waits = layout.deployment.startDependencies;
   const findWaiter = (wait: StartDependency) => layout.componentByName.get(wait.component);
   const stores = storeComponents(layout.deployment);

@@ -12,7 +12,7 @@ import { checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
 import { formatAmount } from "../../src/compiler/model/quantity.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
-import type { Deployment } from "../../src/compiler/model/schema.ts";
+import type { Deployment, StartDependency } from "../../src/compiler/model/schema.ts";
 import { sizeOf } from "../../src/compiler/model/size.ts";
 import { contextOf } from "../../src/compiler/model/target-settings.ts";
 import { attach } from "./attachment.ts";
@@ -30,6 +30,7 @@ import {
   requiredVariables,
 } from "./next-steps.ts";
 import { reachOf } from "./reach.ts";
+import { listWaits } from "./service.ts";
 import { summary } from "./summary.ts";
 import { composeLimits } from "./support.ts";
 import exampleTemplate from "./templates/env.example.ejs?raw";
@@ -39,6 +40,7 @@ export const compose: Target = {
   ...summary,
   ...composeLimits,
   reach: (input, _form, project) => reachOf(layOut(input.deployment), project),
+  startDependencies,
   size,
   nextSteps,
   prerequisites,
@@ -61,6 +63,14 @@ export const compose: Target = {
     ];
   },
 };
+
+function startDependencies({ deployment }: Resolved): StartDependency[] {
+  const layout = layOut(deployment);
+  const shared = deployment.components.flatMap((component) =>
+    listWaits(component, layout).map((wait) => ({ ...wait, component: component.name })),
+  );
+  return [...deployment.startDependencies, ...shared];
+}
 
 /** `.env.example`, only if there are variables that the user must set. */
 function example(used: readonly UserVariable[]): Artifact[] {

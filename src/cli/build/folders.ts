@@ -1,5 +1,6 @@
 import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
+import { shellWord } from "../../base/text/shell.ts";
 import { isFormat1, readStamp } from "../../compiler/emit/stamp.ts";
 import { compile } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
@@ -89,7 +90,22 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
     printErrors(host, []);
     return undefined;
   }
-  return { request, plan, diagnostics: [...diagnostics, ...ofPasswords] };
+  const warnings = [...warnOfFileName(call), ...plan.warnings];
+  return { request, plan: { ...plan, warnings }, diagnostics: [...diagnostics, ...ofPasswords] };
+}
+
+/** `--out compose.dev.yml` reads like a file. It stays a folder, because clusters run from such folders. */
+function warnOfFileName({ host, operands, value, values }: Call): readonly string[] {
+  const out = value("out");
+  if (out === undefined || !/\.(?:ya?ml|json)$/i.test(out)) return [];
+  if (host.kindFollowingLinks(out) !== "nothing") return [];
+
+  const flags = ["target", "cluster", "as", "root"].map((name) => [name, values(name)]);
+  const command = `${buildCommand(operands, Object.fromEntries(flags))} > ${shellWord(out)}`;
+  return [
+    `--out makes a folder named ${out}. For one file, remove that folder before the first start, and run \`${command}\`. ` +
+      "Only a build into a folder is compared with the earlier one.",
+  ];
 }
 
 /** Staged files are not yet beside their passwords. The script that stages them verifies those. */

@@ -8,7 +8,9 @@ import { pictureSvg } from "../../compiler/graph/picture/svg.ts";
 import { graphText } from "../../compiler/graph/text.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { deployedBy, isKubernetes } from "../../compiler/model/queries.ts";
+import { findOwnTarget } from "../../compiler/model/target-choice.ts";
 import { withDeployedNetworks } from "../../review/programs.ts";
+import { targetEntries } from "../../review/targets.ts";
 import {
   type Call,
   type Command,
@@ -28,15 +30,15 @@ export const graph: Command = {
   usage: ["[FILE]", "[FILE] --target NAME", "[FILE] --format mermaid"],
   about: [
     "Shows the connections that Milvus and its dependencies need. A target may allow more, for " +
-      "example because Docker does not filter connections inside a network. Use --target to " +
-      "see them, who else is let in and out, and what is blocked.",
+      "example because Docker does not filter connections inside a network. For the program's own target, or " +
+      "that of --target, graph also shows those, who else is let in and out, and what is blocked.",
     "The first lines show the CPU, memory and disk of all containers together, except load balancers and jobs. " +
       "Containers without a limit can use more.",
   ],
   operands: { least: 0, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "cluster", value: "NAME", summary: "show only this cluster" },
-    targetOption("also show what this target allows and blocks"),
+    targetOption("show this target in place of the program's own"),
     formatOption(formats),
     rootOption,
   ],
@@ -48,18 +50,22 @@ export const graph: Command = {
 };
 
 async function showGraph(call: Call): Promise<number> {
-  const target = await namedTargets(call)[0]?.load();
+  const [named] = namedTargets(call);
   const { resolved, diagnostics, exit } = await clustersOf(call, call.operands[0] as string);
   if (resolved.length === 0 && exit !== exitCodes.success) return exit;
   const found = selectClusters(resolved, call.value("cluster"));
   const shown = await Promise.all(
-    found.map(async (cluster) => ({
-      ...cluster,
-      deployment: target
-        ? deployedBy(target.name, cluster.deployment)
-        : await withDeployedNetworks(cluster),
-      deployed: target && (await deployedOn(target, cluster, call, exit === exitCodes.success)),
-    })),
+    found.map(async (cluster) => {
+      const own = findOwnTarget(cluster.deployment);
+      const target = await (named ?? targetEntries.find(({ name }) => name === own))?.load();
+      return {
+        ...cluster,
+        deployment: target
+          ? deployedBy(target.name, cluster.deployment)
+          : await withDeployedNetworks(cluster),
+        deployed: target && (await deployedOn(target, cluster, call, exit === exitCodes.success)),
+      };
+    }),
   );
   const format = call.value("format") ?? "text";
   const text =
@@ -80,14 +86,17 @@ async function deployedOn(
   call: Call,
   isValid: boolean,
 ): Promise<Deployed> {
-  const { startsInstead } = target;
-  if (!isValid || isKubernetes(target.name)) return { table: target.reach(cluster), startsInstead };
+  const order = {
+    startsInstead: target.startsInstead,
+    startDependencies: target.startDependencies?.(cluster),
+  };
+  if (!isValid || isKubernetes(target.name)) return { table: target.reach(cluster), ...order };
 
   const { outputsBesideApplications } = await import("../../review/check/applications.ts");
   const { mergedProjectOf } = await import("../../review/guard/merged-project.ts");
   const [output] = await outputsBesideApplications(call.host, cluster, call.value("root"));
   const project = output && (await mergedProjectOf(output));
-  return { table: target.reach(cluster, "files", project), startsInstead };
+  return { table: target.reach(cluster, "files", project), ...order };
 }
 
 function print(graphs: readonly Graph[], format: string): string {

@@ -6,7 +6,7 @@ import type { GitOpsTool } from "../model/gitops.ts";
 import type { Resolved } from "../model/origins.ts";
 import type { Split } from "../model/own-values.ts";
 import type { MergedProject, ReachTable } from "../model/reach.ts";
-import type { OwnValues, TemplatePart } from "../model/schema.ts";
+import type { OwnValues, StartDependency, TemplatePart } from "../model/schema.ts";
 import type { KeyPath } from "../model/value-keys.ts";
 import type { Artifact, Yaml } from "./artifact.ts";
 
@@ -58,6 +58,8 @@ export interface Written {
 export interface Target extends TargetSummary {
   /** Reports settings of the deployment that the target does not support. */
   supports(input: Resolved): readonly Diagnostic[];
+  /** Returns what waits for what in the output, if that is more than the deployment asks for. */
+  startDependencies?(input: Resolved): StartDependency[];
   /**
    * Generates the output, main artifact first. `form` defaults to "files"; with "stream", only the main artifact is
    * written. Must not throw once the deployment has passed the rules and `supports`.

@@ -12,6 +12,7 @@ export interface Deployed {
   readonly table: ReachTable;
   /** See `Target.startsInstead`. */
   readonly startsInstead?: string | undefined;
+  readonly startDependencies?: Deployment["startDependencies"] | undefined;
 }
 
 interface TargetPart {
@@ -62,6 +63,7 @@ export interface Graph {
 export function graphOf(deployment: Deployment, target?: Deployed): Graph {
   const { name: cluster, mode, milvusVersion, components } = deployment;
   const groups = new Map(components.map(({ name, product }) => [name, product]));
+  const startDependencies = target?.startDependencies ?? deployment.startDependencies;
   return {
     cluster,
     mode,
@@ -76,7 +78,7 @@ export function graphOf(deployment: Deployment, target?: Deployed): Graph {
       ...deployment.jobs.map(({ name, component }) => vertex("job", name, groups.get(component))),
       ...deployment.externals.map(({ name }) => vertex("external", name)),
     ],
-    startOrder: startOrder(deployment),
+    startOrder: startOrder({ ...deployment, startDependencies }),
     connections: deployment.connections
       .flatMap((one) =>
         portsOf(deployment, one).map((port) => ({

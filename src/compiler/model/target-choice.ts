@@ -1,4 +1,5 @@
 /** Chooses the targets that a cluster is checked for. Every command, the editor and the API ask here. */
+import { isKubernetes } from "./queries.ts";
 import type { Deployment } from "./schema.ts";
 import { outOf } from "./target-settings.ts";
 
@@ -36,4 +37,15 @@ export function chooseTargets(deployment: Deployment, request: TargetRequest): T
     forLimits,
     assumesCompose: withBlocks && forLimits.length === 0,
   };
+}
+
+/** Returns the target that a cluster is written for. Undefined if it names none, or both Compose and Kubernetes. */
+export function findOwnTarget(deployment: Deployment): string | undefined {
+  const blocks = Object.keys(deployment.targets);
+  const withOut = blocks.filter((target) => outOf(deployment, target) !== undefined);
+  const candidates = withOut.length > 0 ? withOut : blocks;
+  if (candidates.length > 1 && !candidates.every(isKubernetes)) return undefined;
+
+  // Helm and the operator read `target k8s` too, so beside one of them it only holds common settings.
+  return candidates.find((target) => target !== "k8s") ?? candidates[0];
 }
