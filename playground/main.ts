@@ -4,7 +4,7 @@ import { applyFix, createEditor, replaceText, select, showChecked } from "./edit
 import { afterPause, element, find, latest } from "./elements.ts";
 import { examples } from "./examples.ts";
 import { decodeLink, encodeLink, type Shared } from "./link.ts";
-import { copy, copyFile, offerFiles, showFiles } from "./output.ts";
+import { copy, copyFile, offerFiles, type ShownFile, showFiles } from "./output.ts";
 import { showPicture } from "./picture.ts";
 import { countsOf, problemItems } from "./problems.ts";
 import { isLinkable, isPastedYaml } from "./text-kind.ts";
@@ -69,11 +69,20 @@ async function showResults(): Promise<void> {
     if (found !== undefined) select(view, found);
   });
   showFiles(files, `${cluster}-${target}`);
-  hint.hidden = files.length > 0;
-  hint.textContent =
-    checked.clusters.length > 0 || checked.problems.some(({ severity }) => severity === "error")
-      ? "Fix the errors to get new files."
-      : "Write a cluster with the word standalone or distributed to get files.";
+
+  const hasErrors =
+    checked.clusters.length > 0 || checked.problems.some(({ severity }) => severity === "error");
+  hint.textContent = hintFor(files, hasErrors);
+  hint.hidden = hint.textContent === "";
+}
+
+function hintFor([main]: readonly ShownFile[], hasErrors: boolean): string {
+  if (main?.copiedText)
+    return `Copy puts the data check into ${main.path}, so that it works alone.`;
+  if (main !== undefined) return "";
+  return hasErrors
+    ? "Fix the errors to get new files."
+    : "Write a cluster with the word standalone or distributed to get files.";
 }
 
 async function showYaml(): Promise<void> {

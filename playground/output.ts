@@ -2,14 +2,19 @@
 import type { TextFile } from "./archive.ts";
 import { element, find } from "./elements.ts";
 
+export interface ShownFile extends TextFile {
+  /** A form of the file that works without the others. */
+  readonly copiedText?: string;
+}
+
 const choice = find<HTMLSelectElement>("#files");
 const content = find("#text");
 
-let shown: readonly TextFile[] = [];
+let shown: readonly ShownFile[] = [];
 let folder = "";
 
 /** Shows new files. `files` is empty if the program has errors: the last files then stay visible. */
-export function showFiles(files: readonly TextFile[], name: string): void {
+export function showFiles(files: readonly ShownFile[], name: string): void {
   const isOutdated = files.length === 0;
   find("#output").classList.toggle("outdated", isOutdated);
   offerFiles(!isOutdated);
@@ -63,7 +68,7 @@ export async function copy(text: string): Promise<void> {
 }
 
 export function copyFile(): Promise<void> {
-  return copy(chosenText());
+  return copy(shown[choice.selectedIndex]?.copiedText ?? chosenText());
 }
 
 /** Downloads a single file as it is, and several files as an archive. */

@@ -10,6 +10,7 @@ import type { Facts } from "../src/editor/pasted.ts";
 import { clusterSummaries, filesFor, pictureFor, statementOf } from "../src/editor/preview.ts";
 import { type Analysis, Program } from "../src/editor/program.ts";
 import { targetEntries } from "../src/review/targets.ts";
+import type { ShownFile } from "./output.ts";
 
 const noFile = { problem: "missing", text: "the playground has only one file" } as const;
 
@@ -33,6 +34,22 @@ async function withLateModules<T>(work: () => Promise<T>): Promise<T> {
     await thrown;
     return await withLateModules(work);
   }
+}
+
+/** Copy takes one file, so its compose.yaml has the script of the data check inside, as on standard output. */
+async function listFiles(
+  analysis: Analysis,
+  cluster: string,
+  targetName: string,
+): Promise<readonly ShownFile[]> {
+  const { files } = await filesFor(analysis, cluster, targetName);
+  const [main, ...others] = files;
+  if (targetName !== "compose" || main === undefined || others.length === 0) return files;
+
+  const [alone] = (await filesFor(analysis, cluster, targetName, "stream")).files;
+  return alone === undefined || alone.text === main.text
+    ? files
+    : [{ ...main, copiedText: alone.text }, ...others];
 }
 
 const answers = {
@@ -60,7 +77,7 @@ const answers = {
   preview: (text: string, cluster: string, target: string) =>
     ask(text, async (analysis) => ({
       picture: await pictureFor(analysis, cluster, target),
-      files: (await filesFor(analysis, cluster, target)).files,
+      files: await listFiles(analysis, cluster, target),
     })),
 
   statement: (text: string, cluster: string, component: string) =>

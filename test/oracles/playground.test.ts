@@ -81,6 +81,16 @@ withOracle("playground", findBrowser, (command) => {
     expect(await clipboard(page)).toBe(file?.text);
   }, 120_000);
 
+  test("Copy gives a compose.yaml that needs no other file", async () => {
+    const page = await open(address);
+    await page.getByText("so that it works alone").waitFor();
+    await page.getByRole("button", { name: "Copy", exact: true }).click();
+    const source = { name: "cluster.mvs", text: examples[0].text };
+    const { files } = await build([source], { targets: ["compose"], form: "stream" });
+    expect(files).toHaveLength(1);
+    await expect.poll(() => clipboard(page)).toBe(files[0].text);
+  }, 120_000);
+
   test("while there are errors, the last good files stay, and the keyboard fixes them", async () => {
     const page = await open();
     const before = await page.locator("#text").textContent();
