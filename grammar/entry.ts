@@ -39,8 +39,6 @@ export interface Entry {
   readonly keyword?: "role" | "variable" | "configuration";
   /** The arguments that identify a repeatable statement: `["name"]` allows one `network` per name. */
   readonly keyBy?: readonly string[];
-  /** Repeating the statement in one cluster merges the settings. Without this option, repeating it is an error. */
-  readonly twice?: "adds";
   /**
    * How a child cluster overrides this statement. By default, it replaces the parent's matching statement. `merges`
    * merges their settings instead. `replaces-all` drops all of the parent's statements with this keyword. With

@@ -149,7 +149,6 @@ const kubernetes = {
     "COMPONENT:member",
     {
       keyBy: ["component"],
-      twice: "adds",
       child: "merges",
       settings: {
         "node-label": entry(

@@ -39,7 +39,6 @@ export const groupStatement = entry(
   {
     example: "querynode x2; group hot { querynode x4 { memory 64Gi } }",
     keyBy: ["name"],
-    twice: "adds",
     child: "merges",
     settings: {
       querynode: groupRole("the query nodes of the group, which are named `querynode-NAME`"),

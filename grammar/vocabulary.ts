@@ -77,7 +77,6 @@ export const statements = {
       default: "etcd, MinIO and the queue that the Milvus version recommends, one replica each",
       example: "storage minio(4) { disk 500Gi }, etcd(3), kafka(3)",
       list: "items",
-      twice: "adds",
       child: "merges",
       settings: {
         ...sizes,
@@ -112,7 +111,6 @@ export const statements = {
       example:
         'external s3 "s3.eu-central-1.amazonaws.com:443" { bucket milvus; region eu-central-1 }',
       list: "values",
-      twice: "adds",
       child: "merges",
       settings: {
         "root-path": entry(
@@ -237,7 +235,6 @@ export const statements = {
   config: entry("Milvus configuration, as keys of milvus.yaml", "file FILE:path |", {
     default: "the values in milvus.yaml of the Milvus version",
     example: "config { proxy.maxNameLength 128 }",
-    twice: "adds",
     child: "merges",
     open: entry(
       "a key of milvus.yaml; `file secret` mounts an entry of a Secret and sets the key to its path",
@@ -311,7 +308,6 @@ export const statements = {
   target: entry("settings for one output format", "TARGET:target", {
     example: "target compose { project demo }",
     keyBy: ["target"],
-    twice: "adds",
     child: "merges",
     settingsBy: targetBlocks,
   }),

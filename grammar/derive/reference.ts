@@ -13,7 +13,7 @@ one means that it can be a list, \`[ ]\` marks an optional part, and \`{ … }\`
 \`PRODUCT\` and \`KIND\` are [stores](../configure/language.md#stores).
 [Common arguments](#common-arguments) are described once, at the end.
 
-Unless an entry says otherwise, writing it twice is an error. In a child cluster, an entry with settings adds to
+Repeated blocks are merged, and two values for one setting are an error. In a child cluster, an entry with settings adds to
 the parent's, and any other entry replaces the parent's.`;
 
 /** The block in whose table each setting is described. Later blocks that share the setting link to it. */
@@ -119,7 +119,7 @@ const inChild = {
 };
 
 function meaningOf(entry: Entry): string[] {
-  const { summary, keyBy, twice, child = "replaces" } = entry;
+  const { summary, keyBy, child = "replaces" } = entry;
   const usualChild = Object.keys(settingsOf(entry)).length > 0 ? "merges" : "replaces";
   const typed = argumentsOf(entry).filter(
     ([name, type]) => type !== (commonArguments.get(name) ?? plainType),
@@ -129,7 +129,6 @@ function meaningOf(entry: Entry): string[] {
     ...typed.map(([argument, type]) => `\`${argument}\`: ${type}.`),
     ...(entry.default ? [`Default: ${entry.default}.`] : []),
     ...(keyBy ? [`One per ${keyBy.map((key) => `\`${key.toUpperCase()}\``).join(" and ")}.`] : []),
-    ...(twice ? ["Repeated blocks are merged."] : []),
     ...(child === usualChild ? [] : [inChild[child]]),
   ];
 }

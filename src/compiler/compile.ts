@@ -31,6 +31,7 @@ import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
 import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
+import { withReplacements } from "./bind/replacements.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
 import { asAssumedLimit, limitsOf } from "./emit/limits.ts";
 import { passwordFileCodes } from "./emit/own-values/codes.ts";
@@ -176,7 +177,9 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
     otherCodes,
   });
 
-  const sorted = withoutRepeats(sortDiagnostics(inFiles(checked).flatMap(adaptedToIr)));
+  const sorted = withoutRepeats(
+    sortDiagnostics(inFiles(withReplacements(checked)).flatMap(adaptedToIr)),
+  );
   return {
     resolved,
     workspace: { irVersion: 1, deployments: resolved.map(({ deployment }) => deployment) },

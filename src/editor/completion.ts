@@ -183,7 +183,8 @@ function names(analysis: Analysis, place: Place): Suggestion[] {
   const entries = Object.entries(scope.entries);
   if (levels.length === 1) entries.sort((a, b) => rankOf(a) - rankOf(b));
   return entries.flatMap(([label, entry]): Suggestion[] => {
-    const isRepeatable = entry.keyBy !== undefined || entry.twice === "adds";
+    const isRepeatable =
+      entry.keyBy !== undefined || ["storage", "external", "config"].includes(label);
     if (written.has(label) && !isRepeatable) return [];
     if (label === "storage" && freeProducts(siblings).length === 0) return [];
     if (entry.keyword === "role" && !roles.includes(label)) return [];

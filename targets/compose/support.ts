@@ -9,6 +9,7 @@ import {
   publicationPath,
   type Resolved,
 } from "../../src/compiler/model/origins.ts";
+import { formatCpu } from "../../src/compiler/model/quantity.ts";
 import {
   accessRole,
   allowedConnections,
@@ -67,7 +68,7 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
 /** A setting that Compose ignores. One diagnostic lists all components that use it. */
 interface Loss {
   readonly variant: "spread" | "cpu" | "disk" | "range";
-  readonly help: string;
+  readonly help: string | ((first: Component) => string);
   /** The container can use what the setting asks for, although Docker does not set it aside. */
   readonly isMinor?: true;
   readonly path: ComponentValue;
@@ -84,7 +85,8 @@ const losses: readonly Loss[] = [
   {
     variant: "cpu",
     isMinor: true,
-    help: "Write only a limit, such as `cpu ..2`.",
+    help: ({ requirements: { cpu } }) =>
+      `Replace it with a limit: \`cpu ..${formatCpu((cpu.limit ?? cpu.request) as number)}\`.`,
     path: ["requirements", "cpu"],
     isLost: ({ requirements: { cpu } }) => cpu.request !== undefined && cpu.request !== cpu.limit,
   },
@@ -111,15 +113,19 @@ function checkLosses(
   // In a program that is also for Kubernetes, these settings have a purpose.
   const isShared = Object.keys(deployment.targets).some(isKubernetes);
   for (const { variant, help, path, isLost, isMinor } of losses) {
-    const found = deployment.components.filter(isLost).flatMap(({ name, group }) => {
+    const found = deployment.components.filter(isLost).flatMap((component) => {
+      const { name, group } = component;
       const places = [name, group].map((one) => ["components", one, ...path] as const);
       const at = places.find(isWritten);
-      return at === undefined ? [] : [{ name, at }];
+      return at === undefined ? [] : [{ name, at, component }];
     });
+    if (found[0] === undefined) continue;
+
     const components = found.map(({ name }) => name).join(", ");
     const places = found.map(({ at }) => at);
     const report = isShared || isMinor ? ignored : dropped;
-    if (places.length > 0) report(variant, places, { components }, isShared ? undefined : help);
+    const advice = typeof help === "string" ? help : help(found[0].component);
+    report(variant, places, { components }, isShared ? undefined : advice);
   }
   const balancer = ["targets", "compose", "balancer"] as const;
   // A standalone may inherit the setting from a parent that it shares with a distributed cluster.

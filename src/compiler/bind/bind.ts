@@ -9,15 +9,7 @@ import { once } from "../../base/text/once.ts";
 import { joinSpans, type Span } from "../../base/text/source.ts";
 import { isUndeployable, roleNames } from "../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
-import {
-  type Body,
-  type Bound,
-  type BoundValue,
-  bodyOf,
-  hasWord,
-  lookUp,
-  type Scope,
-} from "./bound.ts";
+import { type Body, type Bound, type BoundValue, bodyOf, lookUp, type Scope } from "./bound.ts";
 import { type BindReport, bindCodes } from "./diagnostics.ts";
 import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
@@ -25,10 +17,10 @@ import { matchForms } from "./forms.ts";
 import { hasSkippedWords, readGuess, withoutFutileFixes } from "./guesses/guess.ts";
 import type { Attempt } from "./guesses/report.ts";
 import { keyOf } from "./inherit.ts";
+import { addStatement } from "./repeats.ts";
 import {
   type ExpectedArgument,
   type Group,
-  reportTwice,
   reportWrongArguments,
   reportWrongValue,
 } from "./reports.ts";
@@ -58,7 +50,7 @@ interface Binder {
 
 export const bind = once((cluster: ast.Cluster): Result<Body> => bindCluster(cluster, 50));
 
-function bindCluster(cluster: ast.Cluster, guessesLeft: number): Result<Body> {
+export function bindCluster(cluster: ast.Cluster, guessesLeft: number): Result<Body> {
   const diagnostics: Diagnostic[] = [];
   const report = createReport(bindCodes, (diagnostic) => diagnostics.push(diagnostic));
   const scope = { entries: bodyEntries, known: bodyNames, surroundings: surroundingsIn(cluster) };
@@ -88,7 +80,7 @@ function bindEntries(binder: Binder, entries: readonly ast.Entry[], scope: Scope
     const { text, span } = written.name;
     const invalidNames = meant ? [text, ...meant] : isWrong ? [intendedName(text, scope)] : [];
     for (const name of invalidNames) attempted.set(name, span);
-    for (const one of meant ? [] : bound) add(binder.report, body, one);
+    for (const one of meant ? [] : bound) addStatement(binder.report, body, one);
   }
   return bodyOf(body, attempted);
 }
@@ -258,19 +250,4 @@ function evaluate(
     return undefined;
   }
   return { value: read, text, quoted, span: value.span };
-}
-
-/** Adds a statement to the body. A duplicate is reported, unless the vocabulary allows merging the two blocks. */
-function add(report: BindReport, body: Map<string, Bound>, bound: Bound): void {
-  const earlier = body.get(bound.key);
-  if (earlier === undefined) body.set(bound.key, bound);
-  else if (
-    bound.entry.twice === "adds" &&
-    !bound.key.startsWith("dependency:") &&
-    hasWord(bound, "off") === hasWord(earlier, "off")
-  ) {
-    const settings = new Map(earlier.settings);
-    for (const setting of bound.settings.values()) add(report, settings, setting);
-    body.set(bound.key, { ...earlier, settings });
-  } else reportTwice(report, earlier, bound);
 }

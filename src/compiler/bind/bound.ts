@@ -45,7 +45,7 @@ export interface BoundValue {
 type Key = Keyword | `${Keyword | "dependency"}:${string}`;
 
 export interface Bound extends Statement {
-  /** Two entries with the same key in one body are duplicates. */
+  /** Two entries with the same key in one body are merged. */
   readonly key: string;
 }
 

@@ -131,12 +131,12 @@ export const bindCodes = defineCodes({
   },
   "duplicate-statement": {
     severity: "error",
-    summary: "a statement that is allowed once is written twice",
+    summary: "one setting is written twice, with different values",
     background:
-      "It is unclear which of the two applies. A cluster with `extends` may repeat a statement " +
-      "of its parent to replace it.",
+      "Repeated blocks are merged, but it is unclear which of two values applies. A cluster with " +
+      "`extends` may repeat a statement of its parent to replace it.",
     messages: {
-      twice: message`"${"name"}" is written twice`,
+      twice: message`"${"name"}" is written twice, with different values`,
       kind: message`a cluster can have only one ${"kind"}, found ${"first"} and ${"second"}`,
       endpoint: message`"${"name"}" is exposed twice`,
     },

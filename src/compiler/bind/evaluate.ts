@@ -115,7 +115,10 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   ),
   "label-name": matching(label),
   "label-value": matching(/^[A-Za-z0-9](?:[\w.-]{0,61}[A-Za-z0-9])?$/),
-  "log-size": matching(/^[1-9]\d*[bkmg]?$/i),
+  "log-size": {
+    ...matching(/^[1-9]\d*[bkmg]?$/i),
+    meant: (text) => /^\d+[kmg](?=i?b?$)/.exec(text.toLowerCase())?.[0],
+  },
   member: { ...matching(/^[a-z][a-z0-9-]*$/), meant: knownInLowerCase },
   "memory-range": {
     read: (text) => (isBareNumber(text) ? undefined : readRange(text, parseBytes)),

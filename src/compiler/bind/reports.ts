@@ -11,7 +11,6 @@ import { roleNames } from "../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { asciiOf } from "../syntax/full-width.ts";
 import { quoted } from "../syntax/tokens.ts";
-import { type Bound, productName } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { helpForArguments } from "./dictionary/arguments.ts";
 import { zeroReplicas } from "./dictionary/topics/sizes.ts";
@@ -209,49 +208,4 @@ function describeArguments(entry: Entry): string | undefined {
 
 function exampleOf({ example }: Entry): string | undefined {
   return example && `Example: \`${example}\`.`;
-}
-
-const kindNames: Readonly<Record<string, string>> = {
-  metadata: "metadata store",
-  objects: "object store",
-  queue: "message queue",
-};
-
-/** Reports a second statement with the same key in one body. */
-export function reportTwice(report: BindReport, earlier: Bound, later: Bound): void {
-  const at = later.words;
-  const see = [{ span: earlier.words, message: "first here" }];
-  const [group = "", kind = ""] = later.key.split(":");
-  if (group === "dependency") {
-    const isElsewhere = earlier.keyword !== later.keyword;
-    const [first, second] = [earlier, later].map((one) =>
-      isElsewhere ? `${one.keyword} ${productName(one)}` : productName(one),
-    ) as [string, string];
-    report("duplicate-statement", "kind", {
-      at,
-      see,
-      params: { kind: kindNames[kind] ?? "message queue", first, second },
-      help: "Remove one of them. If the cluster has data, see `milvusc explain moving-data` first.",
-    });
-    return;
-  }
-  const label = "and again here";
-  if (later.keyword === "expose")
-    report("duplicate-statement", "endpoint", {
-      at,
-      see,
-      label,
-      params: { name: later.key.slice("expose:".length) },
-      help: "Remove one of them, or join their ports with `and`.",
-    });
-  else {
-    const hasSettings = earlier.settings.size + later.settings.size > 0;
-    report("duplicate-statement", "twice", {
-      at,
-      see,
-      label,
-      params: { name: later.name },
-      help: hasSettings ? "Merge them into one block." : "Remove one of them.",
-    });
-  }
 }

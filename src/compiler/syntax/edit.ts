@@ -1,7 +1,7 @@
 /** Edits that add and replace statements. They follow the layout of the file, and leave all other text as it is. */
 import type { Edit } from "../../base/diagnostics/diagnostic.ts";
 import { applyEdits } from "../../base/diagnostics/fix.ts";
-import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
+import { type SourceFile, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import type * as ast from "./ast.ts";
 import { bracketsOf, clusterAt, locate, semicolonIn } from "./find.ts";
 import { documentOf } from "./parse.ts";
@@ -24,10 +24,17 @@ export function withStatements(name: Span, ...statements: readonly string[]): Ed
 export function withSetting(words: Span, setting: string): Edit[] {
   const found = locate(words);
   if (found === undefined) return [];
-  const block = found.item?.block;
-  if (block === undefined) return [newBlock(found.item ?? found.entry, setting)];
-  const present = block.entries.find(({ name }) => name.text === setting.split(" ")[0]);
-  return present === undefined ? insert(block, [setting]) : [{ span: present.span, text: setting }];
+  const { scope, entry, item } = found;
+
+  // The setting may be in another block of the same statement.
+  const isNamed = ["storage", "external", "target", "group"].includes(entry.name.text);
+  const head = isNamed ? `${entry.name.text} ${item?.values[0]?.text.text}` : entry.name.text;
+  const present = findStatements(scope, head)
+    .flatMap(({ block }) => block?.entries ?? [])
+    .filter(({ name }) => name.text === setting.split(" ")[0]);
+  if (present.length > 0) return present.map(({ span }) => ({ span, text: setting }));
+
+  return item?.block ? insert(item.block, [setting]) : [newBlock(item ?? entry, setting)];
 }
 
 /**
@@ -58,12 +65,35 @@ function setIn(scope: Scope, path: readonly Level[]): Edit[] {
   const [level, ...inner] = path;
   if (level === undefined) return [];
   const [words, rest] = level;
-  const found = findStatement(scope, words, inner);
-  if (found === undefined) return insert(scope, [printPath(path)]);
-  const { block, rest: span } = found;
-  const edits = rest === undefined ? [] : [{ span, text: spaced(rest) }];
+  const statements = findStatements(scope, words);
+  const [first] = statements;
+  if (first === undefined) return insert(scope, [printPath(path)]);
+
+  // A statement can be repeated, and its repetitions must not get different values.
+  const written = statements.map((statement) => textOfSpan(statement.rest)).find(Boolean);
+  const heads = written ? statements.filter((head) => textOfSpan(head.rest) === written) : [first];
+  const edits =
+    rest === undefined ? [] : heads.map((head) => ({ span: head.rest, text: spaced(rest) }));
   if (inner.length === 0) return edits;
-  return [...edits, ...(block ? setIn(block, inner) : [newBlock({ span }, printPath(inner))])];
+
+  const depths = statements.map(({ block }) => countWrittenLevels(block, inner));
+  const deepest = statements.filter((_, index) => depths[index] === Math.max(...depths));
+  const owners = depths.includes(inner.length) ? deepest : deepest.slice(0, 1);
+  return [
+    ...edits,
+    ...owners.flatMap(({ block, rest: span }) =>
+      block ? setIn(block, inner) : [newBlock({ span }, printPath(inner))],
+    ),
+  ];
+}
+
+function countWrittenLevels(block: ast.Block | undefined, path: readonly Level[]): number {
+  const [level, ...inner] = path;
+  const statements = block && level ? findStatements(block, level[0]) : [];
+  return Math.max(
+    0,
+    ...statements.map((statement) => 1 + countWrittenLevels(statement.block, inner)),
+  );
 }
 
 interface Statement {
@@ -72,20 +102,15 @@ interface Statement {
   readonly block: ast.Block | undefined;
 }
 
-/** A statement such as `config` can be written several times. Prefers the one that has the inner setting. */
-function findStatement(
-  scope: Scope,
-  words: string,
-  inner: readonly Level[],
-): Statement | undefined {
+function findStatements(scope: Scope, words: string): readonly Statement[] {
   const [name, ...keys] = words.split(" ");
-  const all = scope.entries
+  const statements = scope.entries
     .filter((entry) => entry.name.text === name)
-    .flatMap((entry) => statementsIn(entry, keys))
-    // The block of `config file "milvus.yaml"` does not take every key, so keys go into a `config` of their own.
-    .filter(({ block, rest }) => words !== "config" || (block && rest.start === rest.end));
-  const [next, ...others] = inner;
-  return all.find(({ block }) => block && next && findStatement(block, next[0], others)) ?? all[0];
+    .flatMap((entry) => statementsIn(entry, keys));
+  // The block of `config file "milvus.yaml"` does not take every key, so keys go into a `config` of their own.
+  return statements.filter(
+    ({ block, rest }) => words !== "config" || (block && rest.start === rest.end),
+  );
 }
 
 function statementsIn({ name, items }: ast.Entry, keys: readonly string[]): readonly Statement[] {

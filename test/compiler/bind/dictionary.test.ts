@@ -231,7 +231,7 @@ test.each([
   ['tolerations "a=b:NoSchedule"', "covers every effect"],
   ["namespace n", "Helm and the operator read `target k8s` too"],
   ["etcd { size 1Gi; colour red }", "leaves out `colour`"],
-  ["storage minio; minio { size 1Gi }", "Merge it with the `minio`"],
+  ["storage minio; minio { size 1Gi }", "Write `storage minio { disk 1Gi }`."],
   ['root-password "hunter2"', "root secret NAME"],
 ])("%s says: %s", (body, words) => expect(answerTo(body).help).toContain(words));
 

@@ -44,7 +44,7 @@ test.each([
   ["querynode x0", "The minimum is 1"],
   ["depends_on etcd, minio", "derives the start order"],
   ["querynode, datanode x2", "`querynode x2; datanode x2`"],
-  ["proxy x2; proxy needs querynode", "Merge it"],
+  ["proxy x2; proxy needs querynode", "Write `proxy { after querynode }`."],
   ["querynode quick memory 8Gi", "leaves out"],
   ["expose metrics 9091", "`proxy.metrics`"],
   ['roles { image "milvusdb/milvus:v2.4.0" }', "`milvus 2.4.0`"],

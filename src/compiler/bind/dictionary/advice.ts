@@ -1,7 +1,7 @@
 /** Puts the statements and notes of an answer into one help. */
 import { groupBy } from "../../../base/text/lists.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
-import { headFrom, type Question } from "./question.ts";
+import type { Question } from "./question.ts";
 import type { StatementPath } from "./term.ts";
 
 export interface Answer {
@@ -17,7 +17,7 @@ export interface Translation {
 
 export function adviceFor(answer: Answer, question: Question): Translation {
   const notes = new Set(answer.notes);
-  // A second `storage etcd` would be an error.
+  // A second `storage etcd` would say nothing.
   const needed = answer.paths.filter(
     (path) => !question.stores.some((store) => path.join() === `storage ${store}`),
   );
@@ -25,10 +25,6 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   if (paths.length === 0) return { help: [...notes].join(" ") };
   const shared = Math.min(...paths.map((path) => sharedBlocks(path, question)));
   for (const path of shared === 0 ? paths : []) {
-    const { name, values } = headFrom(path[0] ?? "");
-    const store = values[0]?.text.text ?? "";
-    if (name === "storage" && question.stores.includes(store))
-      notes.add(`Merge it with the \`${store}\` that \`storage\` lists already.`);
     if (isForAllTargets(path)) notes.add("Helm and the operator read `target k8s` too.");
     const block = /^target (helm|operator)$/.exec(path[0] ?? "")?.[1];
     if (block && question.targets.includes("k8s") && !question.targets.includes(block))

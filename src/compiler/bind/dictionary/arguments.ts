@@ -58,15 +58,20 @@ export function rightHead(name: string, entry: Entry, question: Question): strin
 export function helpForArguments(written: ast.Entry): string | undefined {
   const word = written.name.text;
   const values = ownValues(written).join(" ");
-  if (word === "credentials" && /^env\b/.test(values))
-    return "Write `credentials { access-key env USER_VARIABLE; secret-key env PASSWORD_VARIABLE }`.";
+  if (word === "credentials" && /^env\b/.test(values)) {
+    const [, user = "USER_VARIABLE", password = "PASSWORD_VARIABLE"] =
+      /^env ([A-Z_][A-Z\d_]*) (?:env )?([A-Z_][A-Z\d_]*)$/.exec(values) ?? [];
+    return `Write \`credentials { access-key env ${user}; secret-key env ${password} }\`.`;
+  }
+  if (word === "credentials" && /^(?:iam|irsa|role|(?:workload-)?identity)\b/i.test(values))
+    return "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host.";
   if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
     return `Write \`survive ${values.replace(/^\w+/, "host")}\`.`;
 
   const question = { ...surroundingsIn(undefined), word, written };
   const isTaint = word === "tolerate" && /=|NoSchedule|NoExecute|Equal/.test(values);
   const isLabel = word === "node-label" && /^\S+=\S+$/.test(values);
-  const isReference = word === "root" && /^secret \S+ key \S+$/.test(values);
+  const isReference = word === "root" && /^secret \S+ key \S+$|\$|^password env /.test(values);
   const isTopology = word === "spread" && /^nodes?$|hostname|\/zone/.test(values);
   const lacksPort = word === "service" && plainWord(values) === "nodeport";
   const isKnown = isTaint || isLabel || isReference || isTopology || lacksPort;

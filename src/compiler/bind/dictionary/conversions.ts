@@ -1,6 +1,7 @@
 /** Settings whose values have another shape in Kubernetes. Each function is a `convert` of the dictionary. */
 import type * as ast from "../../syntax/ast.ts";
 import { quoted } from "../../syntax/tokens.ts";
+import { readVariable } from "./logins.ts";
 import {
   componentOf,
   fieldOf,
@@ -46,6 +47,9 @@ export function rootSecret(question: Question): string | undefined {
   const values = ownValues(question.written);
   const [first, ...others] = values;
   if (first === "env" && others.length === 1) return `root ${values.map(asValue).join(" ")}`;
+  const variable = readVariable(first === "password" ? others : values);
+  if (variable !== undefined) return `root ${variable}`;
+
   const given = first === "secret" ? others : /secret/i.test(question.word) ? values : [];
   const [name = fieldValue(question, "name secret secretName existingSecret"), ...rest] = given;
   const key = rest.at(-1) ?? fieldValue(question, "key");

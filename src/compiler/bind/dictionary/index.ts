@@ -4,11 +4,13 @@
  */
 import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { groupBy } from "../../../base/text/lists.ts";
+import { locate } from "../../syntax/find.ts";
 import { accessTerms } from "./access.ts";
 import { type Answer, adviceFor, type Translation } from "./advice.ts";
 import { rightHead } from "./arguments.ts";
 import { composeTerms, dockerLabels } from "./compose.ts";
 import { entryAt, isOwnWord, statementElsewhere } from "./elsewhere.ts";
+import { writeCredentials } from "./logins.ts";
 import { milvusTerms } from "./milvus.ts";
 import {
   blockKindOf,
@@ -101,7 +103,28 @@ export function isKnownWord(word: string): boolean {
 
 /** Returns the statements and notes for a word with its values. Undefined if it means nothing in this place. */
 export function answerTo(question: Question): Answer | undefined {
-  return answerByTopic(question) ?? answerByTerm(question);
+  return answerStoreLogin(question) ?? answerByTopic(question) ?? answerByTerm(question);
+}
+
+/**
+ * Answers `user` and `password` in a store's block, if one of them reads a variable. Each gets its half of
+ * `credentials`, so that the two answers add up.
+ */
+function answerStoreLogin(question: Question): Answer | undefined {
+  const { word, written, around } = question;
+  if (!["storage", "external", "to"].includes(blockKindOf(question))) return undefined;
+
+  const block = written && locate(written.span)?.scope;
+  const logins = [written ?? [], block?.kind === "block" ? block.entries : []].flat();
+  const hasVariable = logins.some(
+    (entry) => writeCredentials([entry.name.text, ...ownValues(entry)]).length > 0,
+  );
+  if (!hasVariable) return undefined;
+
+  const own = writeCredentials([word, ...ownValues(written)]);
+  const settings = own.length > 0 ? own : writeCredentials([word, "env", "VARIABLE"]);
+  const paths = settings.map((setting) => [...around.map(headText), "credentials", setting]);
+  return paths.length > 0 ? { paths, notes: [] } : undefined;
 }
 
 /** Topics read values. A block has the structure of another tool, which the rows know. */
@@ -122,9 +145,10 @@ function answerByTopic({ written, ...question }: Question): Answer | undefined {
 
 function answerByTerm(question: Question): Answer | undefined {
   // The plural is Compose's list of containers, and has nothing to do with our `service`.
-  const term = termFor(
-    question.word === "services" ? { ...question, word: "components" } : question,
-  );
+  const meant = question.word === "services" ? "components" : question.word;
+  // `storage s3` would be the next error.
+  const isBucket = meant === "s3" && question.around.length === 0;
+  const term = termFor({ ...question, word: isBucket ? "externalS3" : meant });
   const { word, written } = question;
   // Each item of `storage etcd, minio` has its own block.
   if (term === undefined && written?.items[1] && entryAt([word])?.list === "items") {

@@ -32,7 +32,11 @@ export const milvusTerms: readonly Term[] = [
       "A bulk import needs no setting, but the client must upload its files to Milvus' bucket. " +
       "On Compose, `expose minio 127.0.0.1:9000` opens that store to the host.",
   },
-  { words: "schedule | CronJob cron", write: 'backup "$SCHEDULE" { … }' },
+  {
+    words: "schedule | CronJob cron",
+    write: 'backup "$SCHEDULE" { … }',
+    note: 'Its block needs a place, such as `to "./backups"`.',
+  },
   { words: "| retention retain", in: "backup", write: "backup > keep $COUNT" },
   {
     words: "extraConfigFiles | customConfigMap user.yaml extraConfig",
@@ -81,7 +85,7 @@ export const milvusTerms: readonly Term[] = [
     write: "authorization on",
     convert: authorizationSwitch,
     keepsBlock: true,
-    note: "In its block, `root` names the Secret with the password.",
+    note: "In its block, `root` names the Secret or the variable with the password.",
   },
   {
     words: "| rootPassword defaultRootPassword rootPasswordSecret rootSecret",

@@ -6,7 +6,6 @@ import type * as ast from "../../syntax/ast.ts";
 import { lookUp, type Scope } from "../bound.ts";
 import { bindCodes } from "../diagnostics.ts";
 import { type Answer, adviceFor, type Translation } from "../dictionary/advice.ts";
-import { headFrom } from "../dictionary/question.ts";
 import type { Reading } from "./phrases.ts";
 import { isKeyword, splitWords, type Word } from "./words.ts";
 
@@ -65,7 +64,7 @@ function chooseError(
   return errors[0] as Diagnostic;
 }
 
-/** A role or a store may have only one statement, so the help says if the cluster has another. */
+/** The answer replaces the guess, so only the other statements count as declaring a store. */
 function advise({ written, siblings, scope }: Attempt, answer: Answer): Translation {
   const question = { ...scope.surroundings, word: written.name.text };
   if (scope.owner !== undefined) return adviceFor(answer, question);
@@ -74,17 +73,7 @@ function advise({ written, siblings, scope }: Attempt, answer: Answer): Translat
   const stores = others
     .flatMap(({ name, items }) => (name.text === "storage" ? items : []))
     .flatMap(({ values }) => values[0]?.text.text ?? []);
-  const merges = answer.paths
-    .map(([head]) => headFrom(head as string).name)
-    .filter((role) => lookUp(scope, role)?.keyword === "role")
-    .filter((role) => others.some(({ name }) => name.text === role))
-    .map((role) => `Merge it with the other statement for \`${role}\`.`);
-
-  const advice = adviceFor(
-    { ...answer, notes: [...answer.notes, ...merges] },
-    { ...question, stores },
-  );
-  return merges.length > 0 ? { help: advice.help } : advice;
+  return adviceFor(answer, { ...question, stores });
 }
 
 /** A topic skips the values that it does not know, and may write a placeholder. A fix must do neither. */

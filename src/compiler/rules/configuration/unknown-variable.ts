@@ -1,8 +1,10 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { keyNames, keyOfVariable, keysOf, normalizeKey } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
 import { hasFeature, lineName, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
+import type { Template } from "../../model/schema.ts";
 import { get } from "../../read/node.ts";
 import { currentText, type Value } from "../../read/value.ts";
 import { settingOf, storeOf, type View } from "../../read/view.ts";
@@ -36,11 +38,11 @@ export const unknownVariable = defineRule({
   check({ deployment, written, report }) {
     const { components, milvusVersion } = deployment;
     for (const { name: component, product, image, variables } of components)
-      for (const { name: variable } of variables) {
+      for (const { name: variable, value } of variables) {
         if (written(["components", component, "variables", variable]) === undefined) continue;
         const found =
           product === "milvus"
-            ? unreadInProgram(variable, milvusVersion)
+            ? unreadInProgram(variable, value, milvusVersion)
             : unreadByOther(variable, image);
         if (found === undefined) continue;
         report(found.mayBeNew ? "newer" : "unread", {
@@ -124,16 +126,22 @@ function unreadInFile(variable: string, context: LintContext): IgnoredVariable |
   return { because, ...(version && ifMayBeNew(variable, version)) };
 }
 
-function unreadInProgram(variable: string, version: string): IgnoredVariable | undefined {
+function unreadInProgram(
+  variable: string,
+  value: Template,
+  version: string,
+): IgnoredVariable | undefined {
   const because =
     reasonFor(variable, version) ??
     (unreadByMilvus(variable, version) && `Milvus ${version} does not read it`);
   if (because === undefined) return undefined;
   const key = keysOf(lineName(version))?.get(normalizeKey(variable.replace(prefixed, "$2")));
   if (key === undefined) return { because, ...ifMayBeNew(variable, version) };
+
+  const isPlain = typeof value === "string" && /^[\w.-]+$/.test(value) && !namesSecret(variable);
   return {
     because,
-    help: `Replace it with \`config { ${key.name} VALUE }\`.`,
+    help: `Replace it with \`config { ${key.name} ${isPlain ? value : "VALUE"} }\`.`,
     dataWarning: choosesDataPlace(key.name) ? dataWarnings.takesEffect : undefined,
   };
 }

@@ -58,8 +58,13 @@ function ownPage(deployment: Deployment): string {
 export function exposure(component: string, { deployment, origins }: Resolved) {
   const { publications, networks } = deployment;
   const usedPorts = new Set(publications.map(({ port }) => port));
-  let port = webPort;
-  while (usedPorts.has(port)) port += 1;
+  const freeFrom = (port: number): number => (usedPorts.has(port) ? freeFrom(port + 1) : port);
+  // If Attu gets this advice too, it takes the first free port.
+  const followsAttu =
+    component !== "attu" &&
+    deployment.components.some(({ name }) => name === "attu") &&
+    publications.every((publication) => publication.component !== "attu");
+  const port = freeFrom(followsAttu ? freeFrom(webPort) + 1 : webPort);
   const statement = `expose ${component} 127.0.0.1:${port}`;
   // Default networks follow `expose`. In written ones, the port may be unreachable.
   const isEnclosed =

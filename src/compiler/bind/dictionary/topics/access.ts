@@ -1,6 +1,7 @@
 /** The words for ports, networks, logins and TLS. */
 import { componentNames, exposableEndpoints } from "../../../catalog/products.ts";
 import type { Answer } from "../advice.ts";
+import { readLogin, writeCredentials } from "../logins.ts";
 import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 export const accessTopics: readonly Topic[] = [
@@ -161,19 +162,34 @@ export const userIdNote =
   "milvusc chooses the user of each container. On Compose, set `user` in `compose.override.yaml`, with the group 0 " +
   "before Milvus 3.0, and give the data folders to that user. On Kubernetes, see `milvusc explain runAsUser`.";
 
-/** No value is repeated, because any of them may be the password. */
+/** Only the names of variables and Secrets are repeated, because any other value may be the password. */
 function answerLogin({ word, values, component, block }: Clause): Answer {
   const isUserId =
     values.length > 0 &&
     /^(?:(?:\d+|\$\{?\w*UID\S*|nobody|nonroot)(?::\S+)?|root:root)$/.test(values.join(":"));
   if (word === "user" && isUserId) return { paths: [], notes: [userIdNote] };
 
+  const words = [word, ...values];
+  const secret = `secret ${/^secret ([a-z][a-z\d-]*)$/.exec(values.join(" "))?.[1] ?? "NAME"}`;
   if (!isStore(component) && !/^cred|key$/.test(word)) {
-    const note = "That Secret has the password of Milvus' user root.";
-    return { paths: [["authorization on", "root secret NAME"]], notes: [note] };
+    // Milvus' first user has one name, so this adds up with the answer for the password.
+    if (word.includes("user") && values.length === 1)
+      return {
+        paths: [["authorization on"]],
+        notes: ["The user is root, and `root` in this block sets its password."],
+      };
+
+    const { password } = readLogin(words);
+    const note = `That ${password ? "variable" : "Secret"} has the password of Milvus' user root.`;
+    return { paths: [["authorization on", `root ${password ?? secret}`]], notes: [note] };
   }
+
+  const store = isStore(component) ? block : ["storage minio"];
+  const settings = writeCredentials(words);
+  if (settings.length > 0)
+    return { paths: settings.map((setting) => [...store, "credentials", setting]), notes: [] };
   return {
-    paths: [[...(isStore(component) ? block : ["storage minio"]), "credentials secret NAME"]],
+    paths: [[...store, `credentials ${secret}`]],
     notes: [
       "On Compose, `credentials { access-key env U; secret-key env P }` reads two variables instead.",
     ],

@@ -17,6 +17,10 @@ export const sizeTopics: readonly Topic[] = [
   { words: countWords, takes: `${countWords} →`, answer: answerCount },
   { words: `${diskWords} storage mount`, takes: `${diskWords} enabled →`, answer: answerDisk },
   {
+    words: "path folder directory dir",
+    answer: (clause) => (isStore(clause.component) ? answerDisk(clause) : undefined),
+  },
+  {
     words: "gpus",
     takes: "count",
     answer: ({ values, component, block, client }) => {

@@ -1,0 +1,104 @@
+/** What a help or a fix prints can be pasted into its program, alone and with the other advice of the run. */
+import { expect, test } from "vitest";
+import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
+import { rules } from "../../../src/compiler/rules/index.ts";
+import { locate } from "../../../src/compiler/syntax/find.ts";
+import { allCodes } from "../../../src/review/codes.ts";
+import { createCompiler } from "../../../src/review/programs.ts";
+import { paste, statementsOf } from "../../support/paste.ts";
+import { casesOf } from "./cases.ts";
+
+const compile = await createCompiler({});
+const check = (text) => compile([{ name: "a.mvs", text }]).diagnostics;
+const errorsIn = (diagnostics) => diagnostics.filter(({ severity }) => severity === "error");
+const saysReplace = ({ help }) => /\breplace|instead of|in place of/i.test(help);
+
+/** Other mistakes of the program may remain, but the edits must add none. */
+function expectNoNewError(text, diagnostics, edits) {
+  const known = errorsIn(diagnostics).map(({ code }) => code);
+  const edited = applyEdits(text, edits);
+  const added = errorsIn(check(edited)).filter(({ code }) => !known.includes(code));
+  expect.soft(added.map(({ message }) => message).join("\n"), edited).toBe("");
+}
+
+/** Returns, for each statement of the help, the edits that follow it. */
+function followHelp(diagnostic) {
+  if (saysReplace(diagnostic)) return [];
+  const { help = "", primary } = diagnostic;
+  const removals = /^Remove [^.]*, and write/.test(help)
+    ? [{ span: locate(primary).entry.span, text: "" }]
+    : [];
+  return statementsOf(help)
+    .map((statement) => paste(statement, diagnostic))
+    .map((edit) => [...removals, edit]);
+}
+
+const examples = allCodes()
+  .map(({ wrong }) => wrong)
+  .filter((text) => text.startsWith("cluster"));
+const withOtherValues = [
+  "environment production; authorization off; mixcoord x1; storage etcd(1), minio",
+  "survive host; querynode x3; streamingnode x1; storage pulsar, minio(4), etcd",
+  "authorization on; config { common.security.managementMetricsOnly false }",
+  "environment production; attu; monitor; config { queryCoord.clusterLevelLoadReplicaNumber 3 }",
+  "environment production; survive host; workload { vectors 10M; dim 768 }; querynode { memory 4Gi }",
+].map((body) => `cluster a distributed < milvus 2.6.27; ${body} >`);
+
+test("the helps and fixes of all rules and codes", () => {
+  const programs = [
+    ...rules.flatMap((rule) => casesOf(rule).wrong),
+    ...examples,
+    ...withOtherValues,
+  ];
+  let count = 0;
+  for (const text of new Set(programs)) {
+    const diagnostics = check(text);
+    const advice = diagnostics.map(followHelp).filter((ways) => ways.length > 0);
+    const fixes = diagnostics.flatMap(({ fixes }) => fixes.map(({ edits }) => edits));
+    const together = advice.length > 1 ? [advice.flatMap(([first]) => first)] : [];
+
+    for (const edits of [...advice.flat(), ...fixes, ...together])
+      expectNoNewError(text, diagnostics, edits);
+    count += advice.length;
+  }
+  expect(count).toBeGreaterThan(75);
+}, 120_000);
+
+/** Returns the program with each invalid statement exchanged for that of its help. */
+function answerGuesses(body, mode) {
+  const text = `cluster a ${mode} <\n${body}\n>`;
+  const edits = errorsIn(check(text)).flatMap((error) => {
+    const [statement] = statementsOf(error.help);
+    const { span } = locate(error.primary).entry;
+    return error.help.startsWith("Directly in the cluster")
+      ? [{ span, text: "" }, paste(statement, error)]
+      : [{ span, text: statement }];
+  });
+  return applyEdits(text, edits);
+}
+
+test.each([
+  ["memory 8Gi; cpus 4; timezone UTC; env A=1", "standalone"],
+  ['user root; password "$P"; auth true', "standalone"],
+  ['storage minio { user "$U"; password "$P" }', "standalone"],
+  ['storage minio { user admin; password "$P" }', "standalone"],
+  ['external kafka "k:9092" { username "$U"; password "$P" }', "standalone"],
+  ['s3 { endpoint "s3.example.com:443"; bucket abc }', "standalone"],
+  ["storage etcd(3); etcd memory 2Gi; etcd disk 20Gi", "distributed"],
+  ["querynode x2; querynode ram 8G; querynode cores 4; gpus 1", "distributed"],
+])("the answers to %s compile together", (body, mode) => {
+  const text = answerGuesses(body, mode);
+  expect(
+    errorsIn(check(text)).map(({ message }) => message),
+    text,
+  ).toEqual([]);
+});
+
+test.each([
+  ["querynode x2 { autoscale 2..8 }", "`querynode x2..8`. That replaces your `querynode x2`."],
+  ["roles { memory 4Gi }; memory 8Gi", "That replaces your `memory`."],
+  ["proxy { cpu 8..16 }", "`cpu ..16`"],
+  ["proxy { variables { MILVUS_LOG_LEVEL debug } }", "`config { log.level debug }`"],
+])("the help for %s has the user's values", (body, words) => {
+  expect(check(`cluster a distributed < milvus 2.6.27; ${body} >`)[0].help).toContain(words);
+});

@@ -1,0 +1,61 @@
+/** Pastes the statements of a help into a program, from the text of the help alone. */
+
+import { textOfSpan } from "../../src/base/text/source.ts";
+import { bodyEntries } from "../../src/compiler/bind/bind.ts";
+import { clusterAt } from "../../src/compiler/syntax/find.ts";
+
+const placeholders = {
+  PORT: "19999",
+  CIDR: "192.0.2.0/24",
+  ENDPOINT: '"dumps.example.com:443"',
+  FOLDER: '"./dumps"',
+  VERSION: "2.6.27",
+  URL: "https://example.com/hook",
+};
+
+/** Returns the statements that a help asks for, with values for its placeholders. Later ones are alternatives. */
+export function statementsOf(help = "") {
+  return (
+    [
+      ...help.matchAll(
+        /\b(?:write|add|use|set) `([^`]+[ (][^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the |\S+\.mvs))/gi,
+      ),
+    ]
+      .map(([, statement]) => statement)
+      // These only name a statement or a value, or are commands.
+      .filter(
+        (statement) =>
+          !/…|^(?:milvusc|--|env |secret |\w+\()|^(?:external \w+|config file)$/.test(statement),
+      )
+      .map((statement) =>
+        statement.replace(
+          /\b(?:PORT|ENDPOINT|FOLDER|VERSION|URL|CIDR|NAMESPACE|NAME|HOST|BUCKET|KEY|SECRET)\b/g,
+          (word) => placeholders[word] ?? "mine",
+        ),
+      )
+  );
+}
+
+const insertAt = ({ source }, start, text) => ({ span: { source, start, end: start }, text });
+
+/** Returns the edit that adds a statement to the end of the diagnostic's cluster, and a setting in one more block. */
+export function paste(statement, { primary, help }) {
+  const [name] = statement.split(/[ ;]/);
+  const cluster = clusterAt(primary);
+  const append = (text) => insertAt(primary, cluster.span.end - 1, `\n${text}\n`);
+  if (name in bodyEntries && !statement.startsWith("tls on")) return append(statement);
+  if (help.includes("for the object store")) return append(`storage minio { ${statement} }`);
+
+  const takesIt = ({ name: { text }, items }) => {
+    const { settings, settingsBy } = bodyEntries[text];
+    return name in (settings ?? settingsBy?.[items[0].values[0].text.text].settings ?? {});
+  };
+  const isAround = ({ span }) => span.start <= primary.start && primary.end <= span.end;
+  const owners = cluster.entries.filter(takesIt);
+  const owner = owners.find(isAround) ?? owners[0];
+  if (owner === undefined) return append(`target k8s { ${statement} }`);
+
+  const { values = [] } = owner.items.find(isAround) ?? owner.items[0] ?? {};
+  const head = [owner.name, ...values].map(({ span }) => textOfSpan(span)).join(" ");
+  return append(`${head} { ${statement} }`);
+}
