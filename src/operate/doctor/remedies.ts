@@ -3,14 +3,17 @@
 import { type ComposeOptions, composeCommand } from "../../base/text/compose.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
+import { milvusDefaultGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { groupVariable } from "../../compiler/model/groups.ts";
 import { fileOptions } from "../../compiler/project/names.ts";
 import { chooseProfiles } from "../../compiler/project/profiles.ts";
+import { normalPath } from "../../compiler/read/paths.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import { reader } from "../../review/readers/compose/reader.ts";
 import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
 import type { Container, Files } from "./observations.ts";
-import type { System } from "./system.ts";
+import { isStore, type Member, type System } from "./system.ts";
 
 /**
  * What following a remedy does to containers. An edit of the files `replaces`, because it has to be applied. `compares`
@@ -172,6 +175,27 @@ export function editAndBuild(system: System, inProgram: string, inFile: string):
   return program === undefined ? inFile : `${inProgram} in ${program}, and build again`;
 }
 
+/** Returns the words for `edit` that give a container's component this setting. The program may have it already. */
+export function writeSetting(member: Member, setting: string): string {
+  const statement = blocksOf(member).reduceRight((inner, head) => `${head} { ${inner} }`, setting);
+  return `write \`${statement}\` to replace any earlier value`;
+}
+
+function blocksOf(member: Member): readonly string[] {
+  const { component, product = component, variables } = member;
+  if (isStore(member)) return [`storage ${product}`];
+  if (["prometheus", "grafana", "alertmanager"].includes(component)) return ["monitor", component];
+
+  const group = variables[groupVariable];
+  return group && group !== milvusDefaultGroup ? [`group ${group}`, component] : [component];
+}
+
+/** Returns the program's path from the current folder. The header of an emitted file has it from that file. */
 function findProgram({ files }: System): string | undefined {
-  return files?.builtFrom ?? (files?.main[0] && readStamp(files.main[0].text)?.source);
+  const main = files?.main[0];
+  if (files?.builtFrom !== undefined || main === undefined) return files?.builtFrom;
+
+  const source = readStamp(main.text)?.source;
+  if (!source?.endsWith(".mvs") || source.startsWith("/")) return source;
+  return normalPath(`${main.name.replaceAll("\\", "/")}/../${source}`).replace(/^\.\//, "");
 }

@@ -82,7 +82,7 @@ export const etcdQuotaExceeded = defineSystemRule({
           "embedded etcd ignores other ETCD_ variables"
         : editAndBuild(
             system,
-            `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\``,
+            `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\` to replace any earlier value`,
             `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,
           );
     const at =

@@ -3,6 +3,8 @@ import { shellWord } from "../../../../base/text/shell.ts";
 import { edit } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 
+const ownProject = "write `target compose { project NAME }` to replace any earlier name";
+
 export const foreignProject = defineSystemRule({
   code: "foreign-project",
   severity: "error",
@@ -31,7 +33,7 @@ export const foreignProject = defineSystemRule({
         seen: [`${listed(namesakes.map(({ name }) => name))}: started from ${first.folder}`],
         help:
           "Give this project another name: " +
-          `${edit(system, "write `target compose { project NAME }`", "add COMPOSE_PROJECT_NAME=NAME to .env")}. ` +
+          `${edit(system, ownProject, "add COMPOSE_PROJECT_NAME=NAME to .env")}. ` +
           `If those containers are this deployment, run \`milvusc doctor --project ${shellWord(place)}\`.`,
         params: { name: place },
       });

@@ -1,9 +1,9 @@
 import { groupBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { ago, hasRestarted, namesOf, stateOf } from "../../evidence/evidence.ts";
-import { apply, applyProgram, edit, isKubernetes } from "../../remedies.ts";
+import { apply, applyProgram, edit, isKubernetes, writeSetting } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isStore, isUnwell, type Member, nameOf } from "../../system.ts";
+import { isUnwell, type Member, nameOf } from "../../system.ts";
 import { mebibyte } from "./queries.ts";
 
 /** A container that fills its limit is not always ended. It may spend all its time on dropping and reading pages. */
@@ -38,14 +38,13 @@ export const outOfMemory = defineSystemRule({
     );
     for (const all of groupBy(hit, ({ component }) => component).values()) {
       const one = all.find(isUnwell) ?? (all[0] as Member);
-      const { memoryLimit, memoryShare, wasOutOfMemory, component, role } = one;
+      const { memoryLimit, memoryShare, wasOutOfMemory, role } = one;
       const wanted = formatAmount(
         Math.max(2 * (memoryLimit ?? 0), (role === "milvus" ? 4096 : 1024) * mebibyte),
       );
-      const statement = `${isStore(one) ? "storage " : ""}${component} { memory ${wanted} }`;
       const raise = edit(
         system,
-        `write \`${statement}\``,
+        writeSetting(one, `memory ${wanted}`),
         `set it to ${wanted.replace("i", isKubernetes(system) ? "i" : "")}`,
       );
       const isPast = !isUnwell(one) && !isCrawling(one);
