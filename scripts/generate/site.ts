@@ -32,10 +32,18 @@ export async function generate(): Promise<Record<string, string>> {
   };
 }
 
-/** The README without the part for contributors. It has no outline, so that its code fits. */
+/** The README without the part for contributors. style.css puts its opening beside the picture that ends it. */
 function frontPage(): string {
-  const readme = read("README.md").replace(/^## Work on milvusc$.*/ms, "");
-  return `---\naside: false\n---\n\n${withSiteLinks(readme, "README.md")}`;
+  const readme = withSiteLinks(read("README.md"), "README.md")
+    .replace(/^## (?:Work on milvusc|Try it in a browser)$.*?(?=^## |(?!.))/gms, "")
+    .replace(
+      "[Playground](#try-it-in-a-browser)",
+      '<a href="playground/index.html" target="_self">Playground</a>',
+    )
+    .replace(/(.*?)^(!\[.*?)$/ms, '<div class="opening"><div>\n\n$1</div>\n\n$2\n\n</div>')
+    // The grammar of a shell session paints all output in one colour.
+    .replaceAll("```console", "```text");
+  return `---\naside: false\npageClass: front\n---\n\n${readme}`;
 }
 
 function read(path: string): string {

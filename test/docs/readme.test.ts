@@ -1,6 +1,7 @@
 /** The README's blocks run as written, and it shows what its commands really print. `UPDATE=1` rewrites that. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { check } from "../../src/index.ts";
 import { Terminal } from "./tutorial.ts";
 
 const page = readFileSync("README.md", "utf8");
@@ -9,60 +10,20 @@ const blocksIn = (language: string): string[] =>
 const terminal = new Terminal();
 afterAll(() => rmSync(terminal.home, { recursive: true }));
 
-/** Hand-written values with a misspelt key. The branch changes their bucket. */
-const values = `# milvusc place release=search namespace=prod chart=5.0.19
-image: { all: { tag: v2.6.27 } }
-cluster: { enabled: false }
-pulsarv3: { enabled: false }
-minio: { enabled: false }
-externalS3:
-  enabled: true
-  host: s3.example.com
-  port: 443
-  useSSL: true
-  useIAM: true
-  bucketName: vectors
-standalone:
-  resource: { limits: { memory: 8Gi } }
-`;
-
-const split = `cluster prod distributed <
-  milvus 2.6.27
-  network front { members proxy }
-  network back { members all except proxy }
->
-`;
-
-const application = `services:
-  app: {image: example/app, depends_on: [milvus]}
-  milvus:
-    image: milvusdb/milvus:v2.6.27
-    command: [milvus, run, standalone]
-    environment:
-      ETCD_USE_EMBED: "true"
-      ETCD_DATA_DIR: /var/lib/milvus/etcd
-      COMMON_STORAGETYPE: local
-      DEPLOY_MODE: STANDALONE
-    volumes: [./data:/var/lib/milvus]
-`;
-
-/** Each way in begins in a folder of its own. */
-const waysIn = { "init &&": "new", "docker-compose.yml": "shop", "--as production": "production" };
-
 /** What stands in for the programs that would install something, or that need a cluster. */
 const standIns = `npm() { echo "npm $*"; }
+python3() { echo "python3 $*"; }
 npx() { "$@"; }
 milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
 
 test("each block is one command line, and all can be pasted in their order", async () => {
   const [line] = blocksIn("mvs");
   writeFileSync(`${terminal.home}/cluster.mvs`, line);
-  for (const folder of Object.values(waysIn)) mkdirSync(`${terminal.home}/${folder}`);
-  writeFileSync(`${terminal.home}/shop/docker-compose.yml`, application);
+  mkdirSync(`${terminal.home}/new`);
 
   for (const block of blocksIn("sh")) {
     expect(block.trimEnd()).not.toContain("\n");
-    const [, folder = "."] = Object.entries(waysIn).find(([words]) => block.includes(words)) ?? [];
+    const folder = block.includes("milvusc init") ? "new" : ".";
     const { isGood, output } = await terminal.paste(
       `cd ${terminal.home}/${folder}; set -o pipefail\n${standIns}\n${block}`,
     );
@@ -74,27 +35,36 @@ test("each block is one command line, and all can be pasted in their order", asy
   expect(read("compose/compose.yaml")).toMatch(/^# Size: +16 containers/m);
   expect(read("k8s/kustomization.yaml")).toContain("deployment-querynode.yaml");
   expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
-  expect(read("shop/docker-compose.yml")).toContain("milvus/compose.yaml");
-  expect(read("production/deploy/deployment-mixcoord.yaml")).toContain("milvus-root");
-  expect(read("shop/docker-compose.yml.before-import")).toContain("restart: unless-stopped");
 });
 
-test("the output of check and diff", async () => {
-  mkdirSync(`${terminal.home}/repository/milvus`, { recursive: true });
-  writeFileSync(`${terminal.home}/repository/milvus/values.yaml`, values);
-  await terminal.paste(`cd repository; git init -q -b main; git add .
-    git -c user.name=test -c user.email=test@example.com commit -q -m values
-    sed -i.old 's/: vectors/: vectors-eu/' milvus/values.yaml; rm milvus/values.yaml.old`);
-  writeFileSync(`${terminal.home}/split.mvs`, split);
+test.each(["compose", "k8s"])("the ten lines have no finding for %s", async (target) => {
+  const [, text] = blocksIn("mvs");
+  expect(text.trimEnd().split("\n")).toHaveLength(10);
+  expect(await check([{ name: "shop.mvs", text }], { targets: [target] })).toEqual([]);
+});
+
+const statements = [...page.matchAll(/ \| `(.*)` \|$/gm)].map(([, statement]) => statement);
+
+test.each(statements)("the table's `%s` compiles", async (statement) => {
+  const text = `cluster a standalone < milvus 2.6.27; ${statement} >`;
+  const errors = (await check([{ name: "a.mvs", text }])).filter(
+    ({ severity }) => severity === "error",
+  );
+  // These two ask for more than the rest of this program has.
+  const codes = errors.map(({ code }) => code);
+  if (/^(?:survive|environment)/.test(statement))
+    expect(codes.join()).not.toMatch(/unknown|invalid/);
+  else expect(codes).toEqual([]);
+});
+
+test("the output of check", async () => {
   let real = page;
   const blocks = [...page.matchAll(/```console\n\$ (.*?)\n.*?```/gs)];
   for (const [block, command] of blocks) {
-    const { output } = await terminal.paste(
-      `cd ${terminal.home}${command.includes(".mvs") ? "" : "/repository"}; ${command}`,
-    );
+    const { output } = await terminal.paste(`cd ${terminal.home}; ${command}`);
     real = real.replace(block, () => `\`\`\`console\n$ ${command}\n${output}\`\`\``);
   }
-  expect(blocks).toHaveLength(3);
+  expect(blocks).toHaveLength(1);
   if (process.env.UPDATE) writeFileSync("README.md", real);
   else expect(page).toBe(real);
 });

@@ -75,7 +75,9 @@ withOracle("site", findBrowser, (command) => {
 
   test("the front page says what milvusc is, and each code has a page with its examples", () => {
     const textOf = (name) => readFileSync(join(folder, name), "utf8").replace(/<[^>]*>/g, "");
-    expect(textOf("index.html")).toMatch(/without mistakes.*cluster prod.*npm install.*error\[/s);
+    expect(textOf("index.html")).toMatch(
+      /compiles a short program.*cluster prod.*npm install.*error\[/s,
+    );
     expect(textOf("examples.html")).toContain("standby-of");
     // A program can allow these refusals, but their causes are in no program.
     const refusals = ["foreign-project", "dropped-protection"];
@@ -112,6 +114,12 @@ withOracle("site", findBrowser, (command) => {
       await page.goto(address, { waitUntil: "networkidle" });
       return page;
     }
+
+    test("the first screen shows the picture", { timeout: 120_000 }, async ({ onTestFinished }) => {
+      const page = await open(onTestFinished);
+      const box = await page.locator("main img").boundingBox();
+      expect(box.y + box.height).toBeLessThan(height);
+    });
 
     test.for([
       ["rollback", "operate/upgrades"],

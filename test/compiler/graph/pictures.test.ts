@@ -38,8 +38,8 @@ test("pictures of the valid fixtures", () => {
     expect(text, file).toBe(readFileSync(join(folder, file), "utf8"));
 });
 
-test("README.md shows the picture of its first program", () => {
-  const [program = ""] = /(?<=```mvs\n)cluster [^<]*<[^>]*>/m.exec(
+test("README.md shows the picture of its ten lines", () => {
+  const [program = ""] = /(?<=```mvs\n)cluster shop [^<]*<[^>]*>/m.exec(
     readFileSync(join(root, "README.md"), "utf8"),
   ) as RegExpExecArray;
   const [resolved] = compileText(program).resolved;
