@@ -13,8 +13,8 @@ one means that it can be a list, \`[ ]\` marks an optional part, and \`{ … }\`
 \`PRODUCT\` and \`KIND\` are [stores](../configure/language.md#stores).
 [Common arguments](#common-arguments) are described once, at the end.
 
-Repeated blocks are merged, and two values for one setting are an error. In a child cluster, an entry with settings adds to
-the parent's, and any other entry replaces the parent's.`;
+Repeated blocks are merged, and two values for one setting are an error. In a child cluster, an entry with
+settings adds to the parent's, and any other entry replaces the parent's.`;
 
 /** The block in whose table each setting is described. Later blocks that share the setting link to it. */
 type Described = Map<string, string>;

@@ -3,7 +3,6 @@
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
 import { counted } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
-import type { Form } from "../compiler/emit/target.ts";
 import type { Theme } from "../compiler/graph/picture/colours.ts";
 import { pictureOf } from "../compiler/graph/picture/picture.ts";
 import { pictureSvg } from "../compiler/graph/picture/svg.ts";
@@ -81,7 +80,7 @@ export async function filesFor(
   { parts, load }: Analysis,
   cluster: string,
   target: string,
-  form?: Form,
+  form?: "stream",
 ): Promise<{ readonly files: readonly OutputFile[]; readonly diagnostics: readonly Diagnostic[] }> {
   const { files, diagnostics } = await build(parts, {
     files: load,

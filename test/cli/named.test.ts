@@ -41,7 +41,7 @@ test("--out with the name of a file warns when it makes the folder, and its comm
   const words = ["build", "--target", "compose", "--out", "compose.dev.yml"];
   const first = await milvusc(words, { files: filesOf("") });
   const [, command] = /warning: --out makes a folder .*`milvusc (.*) > compose.dev.yml`/.exec(
-    first.error,
+    first.errors,
   );
   expect(first.files).toHaveProperty(["compose.dev.yml/compose.yaml"]);
   expect((await milvusc(command.split(" "), { files: filesOf("") })).output).toContain(

@@ -18,14 +18,16 @@ export function statementsOf(help = "") {
   return (
     [
       ...help.matchAll(
-        /\b(?:write|add|use|set) `([^`]+[ (][^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the |\S+\.mvs))/gi,
+        /\b(?:write|add|use|set) `([^`]+[ (][^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|\S+\.mvs))/gi,
       ),
     ]
       .map(([, statement]) => statement)
       // These only name a statement or a value, or are commands.
       .filter(
         (statement) =>
-          !/…|^(?:milvusc|--|env |secret |\w+\()|^(?:external \w+|config file)$/.test(statement),
+          !/…|^(?:milvusc|cluster |--|env |secret |\w+\()|^(?:external \w+|config file)$/.test(
+            statement,
+          ),
       )
       .map((statement) =>
         statement.replace(
@@ -39,12 +41,11 @@ export function statementsOf(help = "") {
 const insertAt = ({ source }, start, text) => ({ span: { source, start, end: start }, text });
 
 /** Returns the edit that adds a statement to the end of the diagnostic's cluster, and a setting in one more block. */
-export function paste(statement, { primary, help }) {
+export function paste(statement, { primary }) {
   const [name] = statement.split(/[ ;]/);
   const cluster = clusterAt(primary);
   const append = (text) => insertAt(primary, cluster.span.end - 1, `\n${text}\n`);
   if (name in bodyEntries && !statement.startsWith("tls on")) return append(statement);
-  if (help.includes("for the object store")) return append(`storage minio { ${statement} }`);
 
   const takesIt = ({ name: { text }, items }) => {
     const { settings, settingsBy } = bodyEntries[text];

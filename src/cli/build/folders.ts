@@ -103,8 +103,8 @@ function warnOfFileName({ host, operands, value, values }: Call): readonly strin
   const flags = ["target", "cluster", "as", "root"].map((name) => [name, values(name)]);
   const command = `${buildCommand(operands, Object.fromEntries(flags))} > ${shellWord(out)}`;
   return [
-    `--out makes a folder named ${out}. For one file, remove that folder before the first start, and run \`${command}\`. ` +
-      "Only a build into a folder is compared with the earlier one.",
+    `--out makes a folder named ${out}. For one file, remove that folder before the first start, ` +
+      `and run \`${command}\`. Only a build into a folder is compared with the earlier one.`,
   ];
 }
 

@@ -3,21 +3,22 @@
  * the statement would be an error. That depends on the program, so the text of a rule cannot say it.
  */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { listed } from "../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../base/text/source.ts";
 import { clusterAt, type Located, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { bind, bindCluster } from "./bind.ts";
-import { type Body, type Bound, productName } from "./bound.ts";
+import type { Body, Bound } from "./bound.ts";
 import { nested } from "./dictionary/term.ts";
 import { findReplaced } from "./repeats.ts";
 
-const sentence = /(?:`[^`]*`|[^`])+?(?:\.(?= |$)|$)/g;
-const advisedStatement = /(?<=\b(?:write|add|use|set) `)[^`]+[ (][^`]+(?=`)/gi;
-const saysReplace = /\breplace|\binstead of|\bin place of/i;
-/** As in "write `ingress off` in a child". */
-const namesOtherCluster = /` in(?:to)? (?!`|the |its )/;
+/** A statement for another cluster is left out, as in "write `ingress off` in a child". */
+const advisedStatement =
+  /\b(?:write|add|use|set) `([^` ]+ [^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|this |its ))/gi;
+const saysReplace = /\bto replace your|\binstead of|\bin place of/;
 
-/** Returns the diagnostics, with "That replaces …" after each such sentence of a help. */
+/** Returns the diagnostics, with "(replaces your …)" after each such statement of a help. */
 export function withReplacements(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   // Many clusters get the same advice.
   const bodies = new Map<string, Body | undefined>();
@@ -28,31 +29,30 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
 
   return diagnostics.map((diagnostic) => {
     const { help, primary } = diagnostic;
-    if (help === undefined || /\.(?:ya?ml|json)$/.test(primary.source.name)) return diagnostic;
-    return {
-      ...diagnostic,
-      help: help.replace(sentence, (text) => complete(text, primary, bindOnce)),
-    };
+    const isProgram = !/\.(?:ya?ml|json)$/.test(primary.source.name);
+    if (help === undefined || !isProgram || saysReplace.test(help)) return diagnostic;
+
+    const completed = help.replace(advisedStatement, (words, statement: string) => {
+      const names = listReplaced(statement, primary, bindOnce).map(nameStatement);
+      return names.length === 0 ? words : `${words} (replaces your ${listed([...new Set(names)])})`;
+    });
+    return completed === help ? diagnostic : { ...diagnostic, help: completed };
   });
 }
 
-function complete(text: string, place: Span, bindText: typeof bindAdvice): string {
-  const statements = text.match(advisedStatement);
-  if (statements === null || saysReplace.test(text) || namesOtherCluster.test(text)) return text;
+function listReplaced(
+  statement: string,
+  place: Span,
+  bindText: typeof bindAdvice,
+): readonly Bound[] {
   const cluster = clusterAt(place);
-  if (cluster === undefined) return text;
+  if (cluster === undefined) return [];
 
   // A setting belongs into the innermost block around the diagnostic that takes it.
   const heads = listHeads(locate(place));
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
-  const replaced = statements.flatMap((statement) => {
-    const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);
-    return advice ? findReplaced(bind(cluster).value, advice) : [];
-  });
-
-  const names = [...new Set(replaced.map(nameStatement))];
-  if (names.length === 0) return text;
-  return `${text} That replaces your ${names.map((name) => `\`${name}\``).join(" and ")}.`;
+  const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);
+  return advice ? findReplaced(bind(cluster).value, advice) : [];
 }
 
 function listHeads(located: Located | undefined): readonly string[] {
@@ -76,8 +76,9 @@ function bindAdvice(statements: string): Body | undefined {
   return bound?.diagnostics.length === 0 ? bound.value : undefined;
 }
 
-/** Only a count is quoted, because another value may be a password. */
-function nameStatement(bound: Bound): string {
-  if (bound.keyword === "storage" || bound.args.has("replicas")) return textOfSpan(bound.words);
-  return `${bound.name} ${productName(bound)}`.trim();
+/** Leaves out texts and the values of keys and variables, which may be passwords. */
+function nameStatement({ keyword, name, words }: Bound): string {
+  const mayBeSecret =
+    ["configuration", "variable", "set", "root"].includes(keyword) || namesSecret(name);
+  return `\`${mayBeSecret ? name : textOfSpan(words).replace(/\s*["\n].*/s, "")}\``;
 }

@@ -176,14 +176,23 @@ export function editAndBuild(system: System, inProgram: string, inFile: string):
 }
 
 /** Returns the words for `edit` that give a container's component this setting. The program may have it already. */
-export function writeSetting(member: Member, setting: string): string {
-  const statement = blocksOf(member).reduceRight((inner, head) => `${head} { ${inner} }`, setting);
+export function writeSetting(system: System, member: Member, setting: string): string {
+  const statement = blocksOf(system, member).reduceRight(
+    (inner, head) => `${head} { ${inner} }`,
+    setting,
+  );
   return `write \`${statement}\` to replace any earlier value`;
 }
 
-function blocksOf(member: Member): readonly string[] {
+/** Returns `storage etcd(3)`. Without that number, a child cluster would get one member. */
+export function storageHead({ file }: System, product: string): string {
+  const { members = 1 } = file?.stores.find((store) => store.product === product) ?? {};
+  return `storage ${product}${members > 1 ? `(${members})` : ""}`;
+}
+
+function blocksOf(system: System, member: Member): readonly string[] {
   const { component, product = component, variables } = member;
-  if (isStore(member)) return [`storage ${product}`];
+  if (isStore(member)) return [storageHead(system, product)];
   if (["prometheus", "grafana", "alertmanager"].includes(component)) return ["monitor", component];
 
   const group = variables[groupVariable];

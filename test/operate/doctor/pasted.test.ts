@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { groupVariable } from "../../../src/compiler/model/groups.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { writeSetting } from "../../../src/operate/doctor/remedies.ts";
+import { read } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 import { statementsOf } from "../../support/paste.ts";
@@ -49,10 +50,14 @@ test.each([
   ["pulsar-broker", { component: "pulsar-broker", product: "pulsar", role: "queue" }],
   ["pulsar-bookie", { component: "pulsar-bookie", product: "pulsar", role: "queue" }],
   ["grafana", { component: "grafana", role: "other" }],
-])("a setting for %s reaches that component", (name, member) => {
-  const program =
-    "cluster a distributed < proxy x2; group hot { querynode x2 }; storage pulsar(3); monitor >";
-  const statements = statementsOf(writeSetting({ variables: {}, ...member }, "memory 7Gi"));
+])("a setting for %s reaches that component", async (name, member) => {
+  const parent =
+    "cluster base < proxy x2; group hot { querynode x2 }; storage pulsar(3); monitor >";
+  const program = `${parent}\ncluster a distributed extends base < target compose { out "." } >`;
+  const { files } = await milvusc(["build"], { files: { "cluster.mvs": program } });
+  const system = { file: (await read(files["compose.yaml"])).value };
+
+  const statements = statementsOf(writeSetting(system, { variables: {}, ...member }, "memory 7Gi"));
   const { components } = compileText(withStatements(program, statements)).resolved[0].deployment;
   expect(components.find((component) => component.name === name).requirements.memory.limit).toBe(
     7 * 2 ** 30,

@@ -71,7 +71,7 @@ function nodePorts(cluster: Resolved): readonly Claim[] {
     const port = settings.findLast(({ name }) => name === "service")?.arguments.port;
     if (port === undefined) return [];
     const at = origins.placeOf(["targets", target, "service"]);
-    const remedy = "`service node-port` with another port, or `service cluster-ip`";
+    const remedy = "`service node-port PORT` with another port, or `service cluster-ip`";
     return { cluster, target, what: "node port", value: String(port), at, remedy };
   });
 }

@@ -48,7 +48,9 @@ export const missingMemoryLimit = defineRule({
         component: name,
         params: { component: group, request: formatAmount(request) },
         why: "It can use up the host's memory, and the system then kills processes.",
-        help: `Write one amount, which is both request and limit, or a range such as \`${formatAmount(request)}..${formatAmount(2 * request)}\`.`,
+        help:
+          "Write one amount, which is both request and limit, or a range such as " +
+          `\`${formatAmount(request)}..${formatAmount(2 * request)}\`.`,
         fixes: [write(`memory ${formatAmount(request)}`)],
       });
     }

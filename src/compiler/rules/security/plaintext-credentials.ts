@@ -42,6 +42,11 @@ export const plaintextCredentials = defineRule({
         ...(isKnown && {
           why: `Anyone who reaches ${nameOf(product)} can log in, and read and delete all data.`,
         }),
+        // Without a statement for the store, the user has no block for the setting.
+        ...(missing.words === undefined &&
+          written(at) === undefined && {
+            help: `Write \`${missing.statement} { ${setting} }\`. See \`milvusc explain passwords\`.`,
+          }),
         component: product,
         params: { component: nameOf(product) },
         fixes:

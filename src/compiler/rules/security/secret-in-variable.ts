@@ -19,7 +19,7 @@ function helpFor(name: string, deployment: Deployment): { readonly help?: string
       externalOf(deployment, "objects") === undefined
         ? ""
         : " In a cloud, the identity of the pod or host, such as an IAM role, can replace the password.";
-    const help = 'Remove the variable, and write `credentials secret "NAME"` for the object store.';
+    const help = 'Replace the variable with `credentials secret "NAME"` for the object store.';
     return { help: `${help}${role}` };
   }
   const provider = keyOfProvider.exec(name)?.[1]?.toLowerCase() ?? "";

@@ -24,7 +24,7 @@ export function listRoleFailures({ topology, loss }: Problem): readonly PartFail
     .filter(({ part }) => part.product === "milvus");
 }
 
-/** Returns the counts and copies with which no role fails. One remedy can call for another, so each is tried on the model. */
+/** Returns the counts and copies with which no role fails. One remedy can call for another. */
 export function patchRoles(problem: Problem): RolePatch {
   const remedy = listRoleFailures(problem)
     .map(({ part }) => remedyFor(part, problem))
@@ -55,6 +55,8 @@ export function withLastValues(statements: readonly Statement[]): readonly State
   return [...bySetting.values()];
 }
 
+export const priceOfForcing = "Collections that are loaded once then need memory for each copy.";
+
 /** Returns sentences on the added pods, and on the room that is left for data. */
 export function describePrice(before: Problem, after: Problem): string {
   const countAfter = (name: string): number | undefined =>
@@ -71,6 +73,7 @@ export function describePrice(before: Problem, after: Problem): string {
     ...(cpu > 0 ? [`${formatCores(cpu)} CPU`] : []),
     ...(memory > 0 ? [`${formatAmount(memory)} of memory`] : []),
   ];
+  const pods = added.containers === 0 ? "no pods" : counted(added.containers, "pod");
   const size = requests.length > 0 ? `, with ${listed(requests)}` : "";
 
   const capacities = after.topology.pools.flatMap(({ part, copies }) => {
@@ -82,10 +85,7 @@ export function describePrice(before: Problem, after: Problem): string {
     const change = share === earlierShare ? "as before" : `not ${earlierShare} as before`;
     return `With ${copies} loaded copies, the data must fit ${counted(share, "query node")}, ${change}.`;
   });
-  return [
-    `The patch for ${before.deployment.name} adds ${counted(added.containers, "pod")}${size}.`,
-    ...capacities,
-  ].join(" ");
+  return [`The patch for ${before.deployment.name} adds ${pods}${size}.`, ...capacities].join(" ");
 }
 
 /** Returns the edit of the cluster's own body, so that the other children of its parent stay as they are. */

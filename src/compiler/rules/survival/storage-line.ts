@@ -1,4 +1,4 @@
-/** Writes the one `storage` statement that meets a goal. Other members do not take the data over, so no fix applies it. */
+/** Writes the one `storage` statement that meets a goal. It can put data at risk, so no fix applies it. */
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";

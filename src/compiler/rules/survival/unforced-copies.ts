@@ -3,7 +3,7 @@ import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { defineRule, message } from "../rule.ts";
 import { forcingStatements, printStatements, writing } from "./remedies.ts";
-import { editCluster } from "./role-patch.ts";
+import { editCluster, priceOfForcing } from "./role-patch.ts";
 import { judgedTargets } from "./wording.ts";
 
 const example = (keys: string): string =>
@@ -42,12 +42,11 @@ export const unforcedCopies = defineRule({
     if (!needsCopies) return;
 
     const title = `write \`${printStatements(statements)}\``;
-    const warning = "Collections that are loaded once then need memory for each copy.";
     const edits = editCluster(place([]), deployment.name, statements);
     report("unforced", {
       at: ["survival"],
       help: writing(statements).help,
-      fixes: edits.length > 0 ? [{ title, safe: false, warning, edits }] : [],
+      fixes: edits.length > 0 ? [{ title, safe: false, warning: priceOfForcing, edits }] : [],
     });
   },
   yaml: { via: "never", reason: "It is about the statement `survive`." },

@@ -1,8 +1,10 @@
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { groupKeys } from "../../catalog/milvus/groups.ts";
 import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
 import { type Part, topologyOf } from "../../survival/topology.ts";
 import { type Level, printPath } from "../../syntax/edit.ts";
-import { locate } from "../../syntax/find.ts";
+import { isWithin, locate } from "../../syntax/find.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
 import { isBlockedByTaints } from "./assumed-survival.ts";
@@ -21,6 +23,7 @@ import {
   editCluster,
   listRoleFailures,
   patchRoles,
+  priceOfForcing,
   withLastValues,
 } from "./role-patch.ts";
 import { adviseStorage } from "./storage-line.ts";
@@ -117,47 +120,48 @@ function reportProblem(context: Context, problem: Problem): void {
   const { target, topology, loss } = problem;
   const unspread = findUnspreadRoles(problem);
   const spread = withParts(problem, unspread);
-  const patch = patchRoles(spread);
-  const forRoles = [...unspread.map((part) => writeSpread(context, part)), ...patch.statements];
+  const { statements, after } = patchRoles(spread);
+  const hasPatch = unspread.length > 0 || after !== spread;
 
   // The processes of Pulsar have one statement.
-  const remaining = uniqueBy(
-    counterexamples(patch.after.topology, loss).filter(hasPart),
-    ({ part }) => part.group,
-  ).map((failure) => ({ failure, remedy: remedyFor(failure.part, patch.after) }));
-  const changes = remaining.flatMap(({ remedy }) => remedy.store ?? []);
+  const failures = counterexamples(after.topology, loss).filter(hasPart);
+  const remaining = uniqueBy(failures, ({ part }) => part.group).map((failure) => ({
+    failure,
+    ...remedyFor(failure.part, after),
+  }));
+  const changes = remaining.flatMap(({ store }) => store ?? []);
+
+  // `tainted-nodes` would restart the stores that are spread already, which no fix may do.
+  const skip: Statement = [[`target ${target}`], ["tainted-nodes", "skip"]];
   const needsSkip = changes.some((store) =>
     isBlockedByTaints({ ...store, group: store.product }, problem),
   );
-  const skip: Statement = [[`target ${target}`], ["tainted-nodes", "skip"]];
-
-  // That setting would restart the stores that are spread already, which no fix may do.
   const hasSpreadStore = topology.parts.some((part) => part.product !== "milvus" && part.spread);
-  const hasPatch = unspread.length > 0 || patch.after !== spread;
   const patchesSkip = needsSkip && hasPatch && !hasSpreadStore;
+
   if (hasPatch) {
+    const spreads = unspread.map((part) => writeSpread(context, part));
     const block: Statement[] = context.targets.length === 0 ? [[["target k8s", "{ }"]]] : [];
-    const statements = withLastValues([...forRoles, ...(patchesSkip ? [skip] : block)]);
+    const patch = withLastValues([...spreads, ...statements, ...(patchesSkip ? [skip] : block)]);
+    const ofRoles = listRoleFailures(problem);
+    const untied = ofRoles.filter(({ part }) => !isTied(part, loss));
     reportFailures(
       context,
       problem,
-      listRoleFailures(problem),
-      adviseRoles(context, statements, problem, patch.after),
+      untied.length > 0 ? untied : ofRoles,
+      adviseRoles(context, patch, problem, after),
     );
   }
 
   if (changes.length > 0) {
     const { help, dataWarning } = adviseStorage(context.place([]), changes, problem);
     const further = needsSkip && !patchesSkip ? ` Also add \`${printPath(skip)}\`.` : "";
-    const failures = remaining.flatMap(({ failure, remedy }) => (remedy.store ? failure : []));
-    reportFailures(context, problem, failures, { help: help + further, dataWarning });
+    const ofStores = remaining.flatMap(({ failure, store }) => (store ? failure : []));
+    reportFailures(context, problem, ofStores, { help: help + further, dataWarning });
   }
 
-  for (const {
-    failure,
-    remedy: { help, dataWarning, store },
-  } of remaining)
-    if (store === undefined) reportFailures(context, patch.after, [failure], { help, dataWarning });
+  for (const { failure, help, dataWarning, store } of remaining)
+    if (store === undefined) reportFailures(context, after, [failure], { help, dataWarning });
 }
 
 /** Returns the roles of which one host or zone may hold all replicas, with the `spread` that they need. */
@@ -193,7 +197,10 @@ function adviseRoles(
   const help =
     writing(statements).help +
     (addsCopies ? ` To need no further copy, first state ${dataSize}` : "");
-  const warning = describePrice(before, after);
+  const forces = statements
+    .flat()
+    .some(([key]) => key === groupKeys.override || key === groupKeys.load);
+  const warning = describePrice(before, after) + (forces ? ` ${priceOfForcing}` : "");
 
   const mayScale = statements.flat().every(([words]) => mayHaveReplicas(deployment, words));
   const edits = mayScale ? editCluster(place([]), deployment.name, statements) : [];
@@ -214,9 +221,7 @@ function reportFailures(
   const [first, second] = failures as [PartFailure, ...PartFailure[]];
   const isAtGoal = second !== undefined && first.part.product === "milvus";
   const words = isAtGoal ? undefined : context.written(pathOfPart(first.part, deployment, target));
-  const place: RulePlace = words
-    ? { at: words, see: [{ at: ["survival"], message: "the goal" }] }
-    : { at: ["survival"] };
+  const place = placeInCluster(context, words);
 
   const cause = failures.map((failure) => causeText(failure, topology)).join("; ");
   if (second === undefined) {
@@ -231,4 +236,11 @@ function reportFailures(
     params,
     why: `In the worst placement, ${cause}.`,
   });
+}
+
+/** The advice is for the cluster's own body, so a diagnostic never points into a parent that others share. */
+function placeInCluster({ place }: Context, words: Span | undefined): RulePlace {
+  const [name, goal] = [place([]), place(["survival"])];
+  const at = [words, goal].find((span) => span && isWithin(span, name)) ?? name;
+  return at === goal ? { at } : { at, see: [{ at: goal, message: "the goal" }] };
 }

@@ -3,7 +3,14 @@ import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { etcdOption } from "../../../../compiler/read/cluster/commands.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import type { Etcd } from "../../observations.ts";
-import { apply, editAndBuild, exec, type RemedyStep, restart } from "../../remedies.ts";
+import {
+  apply,
+  editAndBuild,
+  exec,
+  type RemedyStep,
+  restart,
+  storageHead,
+} from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, type System } from "../../system.ts";
 import { serversOf } from "./queries.ts";
@@ -82,7 +89,8 @@ export const etcdQuotaExceeded = defineSystemRule({
           "embedded etcd ignores other ETCD_ variables"
         : editAndBuild(
             system,
-            `write \`storage etcd { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\` to replace any earlier value`,
+            `write \`${storageHead(system, "etcd")} { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\` ` +
+              "to replace any earlier value",
             `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,
           );
     const at =

@@ -44,7 +44,7 @@ export const outOfMemory = defineSystemRule({
       );
       const raise = edit(
         system,
-        writeSetting(one, `memory ${wanted}`),
+        writeSetting(system, one, `memory ${wanted}`),
         `set it to ${wanted.replace("i", isKubernetes(system) ? "i" : "")}`,
       );
       const isPast = !isUnwell(one) && !isCrawling(one);
