@@ -109,6 +109,10 @@ function namedValues({ name: file, text }: SourceFile): readonly SecretRange[] {
     const nameKind = kindOfName(name);
     if (nameKind === undefined) continue;
 
+    // A comment such as `// The password is in a Secret:` has no value on the next line.
+    const isInComment = (isProgram ? /(?:^|\s)\/\// : /^\s*#/).test(line);
+    if (isInComment && lead.includes("\n")) continue;
+
     const start = index + lead.length;
     if (groups.space !== undefined && !/^(?:--|&)/.test(name)) {
       // In a program, `credentials`, `passwords`, `secret` and `env` are followed by names.
