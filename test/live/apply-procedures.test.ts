@@ -91,7 +91,7 @@ function testSavedPlan(target) {
 await withClusters(() => {
   testUpgrade(
     "compose",
-    ["stops or deletes no", "Step 2 of 3: stop", "Step 3 of 3: copy", "^\\+ docker"],
+    ["stops or deletes no", "Step 2 of 6: stop", "Step 3 of 6: copy", "^\\+ docker"],
     ["Step 2 of 4", "copied and compared", "^\\+ docker"],
   );
   testMove("compose", 'data etcd \\"$(dirname $PWD)/etcd\\"', ["Step 3 of 4", "Step 4 of 4"]);
@@ -99,7 +99,7 @@ await withClusters(() => {
 });
 
 withNode(() => {
-  const upgradeSteps = ["Trying PVC", "Step 2 of 3", "Step 3 of 3", "ready, waiting for"];
+  const upgradeSteps = ["Trying PVC", "Step 2 of 5", "Step 3 of 5", "ready, waiting for"];
   const rollbackSteps = ["Deleting (statefulset|deployment)", "Deleting PVC", "start the old"];
   testUpgrade("k8s", upgradeSteps, rollbackSteps);
   if (process.env.MILVUSC_HELM_CHART) testUpgrade("helm", upgradeSteps.slice(-1), ["Deleting PVC"]);

@@ -78,7 +78,7 @@ await withClusters(() => {
       "network backend { members all; mtu 1400 }; expose standalone.metrics 127.0.0.1:22366",
     );
     const output = await apply("one");
-    expect(output).toMatch(/_backend, driver_opts.*mtu: unset becomes 1400/);
+    expect(output).toMatch(/_backend\n +\+ driver_opts.*mtu: 1400/);
     expect(output).not.toMatch(/22365.*(?:unset|removed)|data at risk/);
     expect(await run("one", `docker network inspect ${name}_backend`)).toContain('mtu": "1400"');
     expect(await cluster.containers()).toHaveLength(3);
@@ -100,7 +100,7 @@ await withClusters(() => {
     await write("app", "standalone { memory 3Gi }", 'out "milvus"; data-check-script file');
     await run("app", "echo WORD=made-up-9c1 >own.env");
     const output = await apply("app");
-    expect(output).toContain("standalone, environment.WORD: changes");
+    expect(output).toContain("variable WORD: (not shown)");
     expect(output).not.toMatch(/made-up|\/extra|warning\[unapplied/);
     expect(await run("app", `docker inspect ${name}-standalone-1`)).toContain("WORD=made-up-9c1");
     expect([await others(), await plan("app")]).toEqual([

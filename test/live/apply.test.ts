@@ -67,7 +67,7 @@ function lifeOf(target, helm) {
     await cluster.shell(hotfixes[target]);
     await expectRefusal(cluster, "milvusc apply --yes", /refused: the files have an older Milvus/);
     await cluster.shell(`sed -i 's/milvus ${milvusVersion}/milvus ${nextPatch}/' cluster.mvs`);
-    expect(await cluster.shell("milvusc apply --dry-run")).toMatch(/memory: 5Gi becomes 3(?:Gi|g)/);
+    expect(await cluster.shell("milvusc apply --dry-run")).toMatch(/memory: 5Gi -> 3Gi/);
 
     const [code, output] = await cluster.interruptAt(/^\+ /m);
     expect(code, output).toBe(130);

@@ -62,17 +62,20 @@ export class Output implements Printer {
     this.error(`milvusc: ${message}\n${details.map((line) => `  ${line}\n`).join("")}`);
   }
 
-  /** A terminal has one line that changes. A log gets a line for each change. */
-  async progress({ ready, waiting, causes = [] }: Progress): Promise<void> {
+  /** A terminal has one line that changes. A log gets a line for each change, and for each minute. */
+  async progress({ ready, waiting, causes = [] }: Progress, seconds = 0): Promise<void> {
     if (waiting.length === 0) return;
 
     const more = waiting.length > mostNames ? ", ..." : "";
     const names = waiting.slice(0, mostNames).join(", ") + more;
     const status = `${ready.length} of ${ready.length + waiting.length} ready, waiting for ${names}`;
+    const minutes = Math.floor(seconds / 60);
+    const clock = ` (${minutes}:${String(Math.floor(seconds % 60)).padStart(2, "0")})`;
 
-    if (this.#host.errors.isTerminal) this.activity(status);
-    else if (status !== this.#status) this.error(`${status}\n`);
-    this.#status = status;
+    const { isTerminal, columns = 80 } = this.#host.errors;
+    if (isTerminal) this.activity(status.slice(0, columns - 1 - clock.length) + clock);
+    else if (`${minutes} ${status}` !== this.#status) this.error(`${status}${clock}\n`);
+    this.#status = `${minutes} ${status}`;
 
     for (const cause of causes) await this.#showCause(cause);
   }

@@ -8,20 +8,19 @@ import type {
   Request,
 } from "../../operate/apply/flow/request.ts";
 import type { Installer } from "../../operate/apply/installer.ts";
+import { renderBriefly } from "../../operate/apply/wording/warnings.ts";
 import { ranks } from "../../review/changes/kind.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import { writeFolders } from "../build/folders.ts";
 import { printLines } from "../build/report.ts";
 import { type Call, retyped, UsageError } from "../command.ts";
-import { report } from "../compiler.ts";
+import { report, styleOf } from "../compiler.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { observe } from "../doctor/observe.ts";
 import { procedureOptions } from "./options.ts";
 
 export function readRequest(call: Call): Request {
-  const options = ["cluster", "target", "out", "context", "root", "engine"].flatMap((name) =>
-    call.values(name).map((value) => `--${name} ${pathWord(value)}`),
-  );
+  const options = repeatOptions(call, ["cluster", "target", "out", "context", "root", "engine"]);
 
   return {
     procedure: chooseProcedure(call),
@@ -33,6 +32,10 @@ export function readRequest(call: Call): Request {
     token: tokenOf(call),
     selection: [...call.operands.map(pathWord), ...options],
   };
+}
+
+function repeatOptions(call: Call, names: readonly string[]): readonly string[] {
+  return names.flatMap((name) => call.values(name).map((value) => `--${name} ${pathWord(value)}`));
 }
 
 /** Returns the procedure that was asked for, as in `--upgrade copy`. Throws a `UsageError` for several. */
@@ -52,8 +55,16 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
   return {
     writeFiles: () => writeFolders(host, plan),
 
-    async printWarnings(diagnostics, warnings) {
-      await report(host, diagnostics);
+    async printWarnings(inFull, brief, warnings) {
+      await report(host, inFull);
+      if (inFull.length > 0) host.writeError("\n");
+
+      const check = [
+        "milvusc check",
+        ...call.operands.map(pathWord),
+        ...repeatOptions(call, ["target", "root"]),
+      ];
+      host.writeError(renderBriefly(brief, check.join(" "), styleOf(host, host.errors)));
       printLines(
         host,
         warnings.map((warning) => `warning: ${warning}`),

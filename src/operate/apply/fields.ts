@@ -1,8 +1,10 @@
 /** Words the values that change, so that the plan shows what a hotfix has set before it is undone. */
 
+import { unsetSource } from "../../../targets/operator/names.ts";
 import { holdsSecret } from "../../base/diagnostics/secrets/find.ts";
 import { placeholder } from "../../base/diagnostics/secrets/hide.ts";
 import { surelyNamesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { formatBytes } from "../../compiler/model/quantity.ts";
 import { isWithin, type KeyPath } from "../../compiler/model/value-keys.ts";
 import { compareValues, isEmptyValue, type ValueChange } from "../../compiler/read/fields.ts";
@@ -13,11 +15,48 @@ const longestValue = 80;
 /** An upgrade changes these labels on each object and each pod. */
 const versionLabels = ["app.kubernetes.io/version", "helm.sh/chart"];
 
+/** The checksums that restart a pod, and the mount of its configuration. */
+const derivedField = /\.(?:checksum\/|milvusc\/config$|volume(?:s|Mounts)\.configuration\.)/;
+
+export type Sign = "+" | "-" | "~";
+
+/** One difference between what is installed and the files. */
+export interface FieldChange {
+  /** Such as `standalone` or `Service milvus`. Missing for a value of Helm. */
+  readonly object?: string;
+  /** Empty if the change concerns the whole object. */
+  readonly path: KeyPath;
+  readonly sign: Sign;
+  /** Such as `8Gi becomes 4Gi`, as JSON has it. */
+  readonly effect: string;
+  /** The same after a sign, such as `8Gi -> 4Gi`. Empty if the sign says all. */
+  readonly detail: string;
+  /** Both values, if they may be shown. */
+  readonly values?: readonly string[];
+  /** Set if the change only follows from another one, as a checksum does. */
+  readonly isSideEffect?: boolean;
+}
+
+/** Returns the change of a whole object. */
+export function objectEffect(object: string, effect: string, sign: Sign = "~"): FieldChange {
+  return { object, path: [], sign, effect, detail: sign === "~" ? effect : "" };
+}
+
+export function inObject(object: string, fields: readonly FieldChange[]): FieldChange[] {
+  return fields.map((field) => ({ ...field, object }));
+}
+
+/** Returns a line such as `standalone, limits.memory: 8Gi becomes 4Gi`, as JSON and Markdown have it. */
+export function printField({ object, path, effect }: FieldChange): string {
+  const subject = [object, path.join(".")].filter(Boolean).join(", ");
+  return subject === "" ? effect : `${subject}: ${effect}`;
+}
+
 /**
- * Returns lines such as `limits.memory: 8Gi becomes 4Gi`. No value that `hidden` has a key for is shown. The lines are
- * for display: `isSame` decides whether something changes.
+ * Returns the values that differ. No value that `hidden` has a key for is shown. The result is for display: `isSame`
+ * decides whether something changes.
  */
-export function changedFields(before: unknown, after: unknown, hidden?: unknown): string[] {
+export function changedFields(before: unknown, after: unknown, hidden?: unknown): FieldChange[] {
   const all = compareValues(before, after).flatMap(openSettingsFile);
   const hiddenValues = compareValues(undefined, hidden).flatMap(openSettingsFile);
   const isHidden = (change: ValueChange): boolean =>
@@ -27,21 +66,17 @@ export function changedFields(before: unknown, after: unknown, hidden?: unknown)
     );
 
   const telling = all.filter((change) => !isVersionLabel(change) && !repeatsKey(change, all));
-  const lines = (telling.length > 0 ? telling : all.slice(0, 1)).map((change) =>
-    describeChange(change, isHidden(change)),
-  );
-  return [...new Set(lines)];
-}
-
-/** Returns the lines of a plan, with one last line for all objects of which only a version label changes. */
-export function foldVersionLabels(lines: readonly string[]): readonly string[] {
-  const isAboutLabel = (line: string): boolean =>
-    versionLabels.some((label) => line.includes(`, metadata.labels.${label}: `));
-  const objects = lines.filter(isAboutLabel).map((line) => line.slice(0, line.indexOf(", ")));
-  if (objects.length < 2) return lines;
-
-  const others = lines.filter((line) => !isAboutLabel(line));
-  return [...others, `only the version label changes: ${objects.join(", ")}`];
+  const placeholders = all
+    .filter((change) => [change.before, change.after].includes(unsetSource))
+    .map(({ path }) => path.slice(0, -1));
+  const fields = (telling.length > 0 ? telling : all.slice(0, 1)).map((change) => ({
+    ...describeChange(change, isHidden(change)),
+    isSideEffect:
+      isVersionLabel(change) ||
+      derivedField.test(change.path.join(".")) ||
+      placeholders.some((path) => isWithin(change.path, path)),
+  }));
+  return uniqueBy(fields, printField);
 }
 
 function isVersionLabel({ path }: ValueChange): boolean {
@@ -74,29 +109,39 @@ function openSettingsFile(change: ValueChange): readonly ValueChange[] {
   return changes.length > 0 ? changes : [change];
 }
 
-function describeChange(change: ValueChange, isHidden: boolean): string {
+function describeChange(change: ValueChange, isHidden: boolean): FieldChange {
   const { before, after, isReordered } = change;
+  const inWords = (path: KeyPath, effect: string): FieldChange => ({
+    path,
+    sign: "~",
+    effect,
+    detail: effect,
+  });
   // The rules of a network policy have no key. The ranked changes say who gains and who loses access.
   const [top, list] = change.path;
   if (top === "spec" && (list === "ingress" || list === "egress"))
-    return `spec.${list}: the rules change`;
+    return inWords([top, list], "the rules change");
 
   // `env.TZ.value` reads better as `env.TZ`, and the name of the variable tells whether it is a secret.
   const path = change.path.at(-1) === "value" ? change.path.slice(0, -1) : change.path;
-  const key = path.join(".");
-  if (isReordered) return `${key}: the order changes`;
-  if (before === undefined && isEmptyValue(after) && !Array.isArray(after)) return `${key}: added`;
-  if (after === undefined && isEmptyValue(before)) return `${key}: removed`;
+  if (isReordered) return inWords(path, "the order changes");
 
   const texts = [before, after].map((value) => formatValue(value, path));
+  const sign = texts[0] === undefined ? "+" : texts[1] === undefined ? "-" : "~";
+  const field = { path, sign, detail: "" } as const;
+  if (before === undefined && isEmptyValue(after) && !Array.isArray(after))
+    return { ...field, effect: "added" };
+  if (after === undefined && isEmptyValue(before)) return { ...field, effect: "removed" };
   if (isHidden || texts.some((text) => isSecret(path, text)))
-    return `${key}: changes ${placeholder}`;
-  if ([before, after].some(isSection) || texts.some(isLong)) return `${key}: changes`;
+    return { ...field, effect: `changes ${placeholder}`, detail: placeholder };
+  if ([before, after].some(isSection) || texts.some(isLong)) return { ...field, effect: "changes" };
 
   // The number 1 and the string "1" differ for Helm.
-  const [from = "unset", to = "unset"] =
+  const [from, to] =
     texts[0] === texts[1] ? [before, after].map((value) => JSON.stringify(value)) : texts;
-  return `${key}: ${from} becomes ${to}`;
+  const values = [from, to].filter((text) => text !== undefined);
+  const effect = `${from ?? "unset"} becomes ${to ?? "unset"}`;
+  return { ...field, effect, values, detail: values.join(" -> ") };
 }
 
 function formatValue(value: unknown, path: KeyPath): string | undefined {

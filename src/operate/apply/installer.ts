@@ -9,6 +9,7 @@ import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
 import type { Tools } from "../running/tools.ts";
 import type { Refusal } from "./codes/index.ts";
+import type { FieldChange } from "./fields.ts";
 import type { Evidence } from "./record/history.ts";
 import type { Records } from "./record/records.ts";
 import type { SecretStore } from "./secrets/store.ts";
@@ -112,7 +113,7 @@ export interface Installed {
   /** The changes that a comparison of these files does not find. */
   readonly changes: readonly Change[];
   /** A line for each field that changes. */
-  readonly fields: readonly string[];
+  readonly fields: readonly FieldChange[];
   readonly notes: readonly string[];
   readonly refusals: readonly Refusal[];
   /** What has left the program, and is removed by the steps, such as `Ingress milvus`. */

@@ -37,6 +37,8 @@ export interface Plan extends Required<Pick<Installed, Lists>> {
   readonly hasAddedFields?: boolean | undefined;
   /** What is installed, as its files would describe it. */
   readonly installedView?: ClusterView | undefined;
+  /** The components that a first start creates, such as `proxy x2`. */
+  readonly created: readonly string[];
   /** Undefined if the installer has refused before it looked. */
   readonly history?: History | undefined;
   /** How much of the cluster is installed. Its data may exist in any case. */
@@ -110,6 +112,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     installedView: compared?.installedView,
     history,
     presence,
+    created: presence === "none" && steps.length > 0 ? nameComponents(wanted) : [],
     notes: [
       ...(history ? describeHistory(history) : []),
       ...installed.notes,
@@ -124,6 +127,12 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     refusals,
     steps,
   };
+}
+
+function nameComponents({ workloads }: ClusterView): readonly string[] {
+  return workloads
+    .filter(({ isTask, count }) => !isTask && count > 0)
+    .map(({ name, count }) => (count > 1 ? `${name} x${count}` : name));
 }
 
 function measurePresence({ installed, missing }: Sides): Plan["presence"] {

@@ -2,13 +2,13 @@
 
 import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts";
 import { groupBy } from "../../base/text/lists.ts";
-import { renderPretty } from "../../review/changes/render.ts";
+import { prettyDifference } from "../../review/changes/render.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
-import { foldVersionLabels } from "./fields.ts";
 import type { Destruction, Refusal } from "./installer.ts";
 import type { Plan } from "./plan.ts";
 import { printStep } from "./steps/print.ts";
 import type { Step } from "./steps/step.ts";
+import { listConsequences, renderChanges, signed } from "./wording/changes.ts";
 
 export type Section = readonly [title: string, lines: readonly string[]];
 
@@ -20,20 +20,21 @@ const codesOfWrongProject = ["foreign-project", "other-project"];
 
 /** Returns the plan as text. `folder` is where the steps run. */
 export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): string {
-  const fields = abridge(foldVersionLabels(plan.fields), mostFields);
+  const lines = [
+    ...abridge(renderChanges(plan, style), mostFields),
+    ...plan.removed.map((object) => signed(style, "-", object)),
+  ];
 
   return [
-    renderPretty([plan.difference], style),
+    prettyDifference({ ...plan.difference, changes: listConsequences(plan) }, style, lines),
     ...plan.notes.map((note) => `\n${note}\n`),
-    renderSections(listSections({ ...plan, fields }, folder), style),
+    renderSections(listSections(plan, folder), style),
   ].join("");
 }
 
-/** Returns the lists of a plan with their titles. A refused plan has no steps. */
+/** Returns the lists that follow the changes, with their titles. A refused plan has no steps. */
 export function listSections(plan: Plan, folder: string): readonly Section[] {
   return [
-    ["From what is installed to the files:", plan.fields],
-    ["Not in the program, and removed:", plan.removed],
     ["Not in the program, and kept:", plan.kept],
     ["Not checked:", plan.unchecked],
     [`Steps, in ${folderText(folder)}:`, listSteps(plan)],
@@ -44,7 +45,7 @@ export function listSections(plan: Plan, folder: string): readonly Section[] {
 export function renderDestruction(destruction: Destruction, style: PrettyStyle): string {
   const { warnings, removed, kept, unchecked } = destruction;
   const sections: readonly Section[] = [
-    ["Removed:", removed],
+    ["Removed:", removed.map((object) => signed(style, "-", object))],
     ["Kept:", kept],
     ["Not checked:", unchecked],
     ["Steps:", listSteps(destruction)],

@@ -3,9 +3,10 @@
 import { fenced } from "../../base/text/markdown.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { renderMarkdown, reportOf, withCode } from "../../review/changes/render.ts";
+import { printField } from "./fields.ts";
 import type { Refusal } from "./installer.ts";
 import type { Plan } from "./plan.ts";
-import { listSections } from "./render.ts";
+import { listSections, type Section } from "./render.ts";
 import { printStep } from "./steps/print.ts";
 
 export type Outcome =
@@ -34,7 +35,7 @@ export function renderJsonReport(report: Report, hide: Hide): string {
     outcome,
     subject,
     differences: plan === undefined ? [] : [reportOf(plan.difference)],
-    fields,
+    fields: fields.map(printField),
     removed,
     kept,
     unchecked,
@@ -58,7 +59,7 @@ export function renderMarkdownReport(report: Report, hide: Hide): string {
   const ofPlan = plan && [
     renderMarkdown([hideInChanges(plan.difference, hide)]),
     ...plan.notes.map(paragraph),
-    ...listSections(plan, folder)
+    ...listAll(plan, folder)
       .filter(([, lines]) => lines.length > 0)
       .map(([title, lines]) => block(title, lines)),
   ];
@@ -70,6 +71,14 @@ export function renderMarkdownReport(report: Report, hide: Hide): string {
     ...(failure === undefined ? [] : [paragraph(failure)]),
     paragraph(subject === undefined ? `Outcome: ${outcome}` : `Outcome for ${subject}: ${outcome}`),
   ].join("\n");
+}
+
+function listAll(plan: Plan, folder: string): readonly Section[] {
+  return [
+    ["From what is installed to the files:", plan.fields.map(printField)],
+    ["Not in the program, and removed:", plan.removed],
+    ...listSections(plan, folder),
+  ];
 }
 
 function hideInChanges(difference: Difference, hide: Hide): Difference {

@@ -42,6 +42,8 @@ export interface FoundChange {
   /** Each of them, if `object` lists several. */
   readonly objects?: readonly string[] | undefined;
   readonly message: string;
+  /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
+  readonly consequence?: string | undefined;
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */

@@ -129,7 +129,12 @@ export function renderPretty(all: readonly Difference[], style: PrettyStyle): st
   return all.map((one) => prettyDifference(one, style)).join("\n");
 }
 
-function prettyDifference(one: Difference, style: PrettyStyle): string {
+/** Returns one cluster as text. `details` stand between its heading and its ranked changes. */
+export function prettyDifference(
+  one: Difference,
+  style: PrettyStyle,
+  details: readonly string[] = [],
+): string {
   const { cluster, target, rank } = one;
   const title = paint(style, tones[rank], one.note ?? nameRank(rank, one.changes));
   const remarks = (text: string) =>
@@ -147,7 +152,8 @@ function prettyDifference(one: Difference, style: PrettyStyle): string {
   const steps = stepsOf(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
   const warnings = one.warnings.map((text) => `${paint(style, "warning", "warning")}: ${text}`);
   const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
-  return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
+  const list = details.length === 0 ? [] : ["", ...details.map((line) => `  ${line}`)];
+  return `${[heading, ...warnings, ...list, ...sections, ...steps].join("\n")}\n`;
 }
 
 /** Prints the changes as Markdown, for a comment in a pull request. */

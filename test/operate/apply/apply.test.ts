@@ -75,7 +75,7 @@ describe.each(targets)("%s", (target) => {
       const { exit, output } = await world.apply(words, answer);
       expect(output).toMatch(
         new RegExp(
-          `shop, ${target}: new\n(?:warning: No node .*\n)?${target === "compose" ? "" : "warning: There is no default StorageClass .*\n"}(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
+          `shop, ${target}: new\n(?:warning: No node .*\n)?${target === "compose" ? "" : "warning: There is no default StorageClass .*\n"}\n(?: {2}[+] .*\n)+(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
         ),
       );
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
@@ -103,16 +103,14 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, memory));
     world.edit(program(target, "standalone { memory 6Gi }"));
     const { exit, output } = await world.apply();
-    expect(output).toMatch(/: outage\n.*memory changed {2}\(cluster\.mvs:3:16\)/s);
+    expect(output).toMatch(/: outage\n.*: restarted {2}\(cluster\.mvs:3:16\)/s);
     expect([exit, (await world.apply()).changed]).toEqual([0, []]);
   });
 
   test("shows the value of a hotfix before it undoes it", async () => {
     const world = await installed(program(target, memory));
     hotfixes[target](world, { limit: "8Gi" });
-    expect((await world.apply(["--dry-run"])).output).toMatch(
-      /limits\.memory: 8(?:Gi|g) becomes 4(?:Gi|g)/,
-    );
+    expect((await world.apply(["--dry-run"])).output).toMatch(/memory: 8Gi -> 4Gi/);
     expect((await world.apply()).exit).toBe(0);
     expect((await world.apply()).output).toContain("nothing changes");
   });
@@ -196,7 +194,7 @@ describe.each(targets)("%s", (target) => {
 
     world.clone(text("second-k3y-Xv").replace("; allow", '; allow manual-step "test"; allow'));
     const { said } = await world.apply(["--dry-run"]);
-    expect(said).toMatch(/SERVICE_TOKEN: changes \(not shown\)/);
+    expect(said).toMatch(/SERVICE_TOKEN: \(not shown\)/);
     expect(said).not.toMatch(/k3y/);
   });
 
@@ -387,9 +385,7 @@ test("Helm: what kubectl has changed in the release is shown, and a newer image 
       spec: { template: { spec: { containers: [container] } } },
     });
   change(withLimit("8Gi"));
-  expect((await world.apply()).output).toMatch(
-    /changed outside Helm.*limits\.memory: 8Gi becomes 4Gi/s,
-  );
+  expect((await world.apply()).output).toMatch(/memory: 8Gi -> 4Gi.*changed outside Helm/s);
   change({ image: "milvusdb/milvus:v2.6.27" });
   await expectRefusal(world, /older Milvus/);
 });

@@ -95,7 +95,7 @@ beforeAll(async () => {
 
 test.each(targets)("the plan for %s", async (target) => {
   const { exit, said, changed } = await installed[target].copy().destroy(["--dry-run"]);
-  const plan = said.replace(/uid-\d+/g, "UID").replace(/\b[\da-f]{12}\b/g, "ID");
+  const plan = said.replace(/uid-\d+/g, "UID");
   const golden = new URL(`rendered/destroy-${target}.txt`, import.meta.url);
   if (process.env.UPDATE === "1") writeFileSync(golden, plan);
   expect([exit, changed, plan]).toEqual([0, [], readFileSync(golden, "utf8")]);

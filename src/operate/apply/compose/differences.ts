@@ -13,7 +13,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { hostPath } from "../../doctor/collect/inspect.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange, inObject } from "../fields.ts";
 import type { EngineContainer } from "./project.ts";
 
 /** Compose does not notice `docker update`. A limit of 0 is no update: an engine without cgroups discards limits. */
@@ -43,12 +43,12 @@ export function needsNewContainers(
   );
 }
 
-/** Returns lines such as `standalone, image: A becomes B`. `emitted` is the service as milvusc has written it. */
+/** Returns the fields in which a service changes. `emitted` is the service as milvusc has written it. */
 export function describeDifferences(
   before: Workload,
   after: Workload,
   emitted: Fields,
-): readonly string[] {
+): readonly FieldChange[] {
   const [old, now] = [before, after].map(simplify) as [Fields, Fields];
 
   // A value from `.env` or from a file of the user may be a secret under any name.
@@ -63,8 +63,14 @@ export function describeDifferences(
     ),
     ...(String([emitted.entrypoint, emitted.command]).includes("${") && { command: "hidden" }),
   };
-  return changedFields(...withoutMovedSettings(old, now), hidden).map(
-    (line) => `${after.name}, ${line}`,
+  const fields = inObject(after.name, changedFields(...withoutMovedSettings(old, now), hidden));
+
+  // The command writes user.yaml, so it changes with the first key of `config`, and with the last.
+  const [hadFile, hasFile] = [old, now].map(
+    ({ environment }) => "USER_YAML" in fieldsOf(environment),
+  );
+  return fields.map((field) =>
+    field.path[0] === "command" && hadFile !== hasFile ? { ...field, isSideEffect: true } : field,
   );
 }
 

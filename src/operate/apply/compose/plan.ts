@@ -6,7 +6,7 @@ import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { isMilvus } from "../../doctor/collect/survey.ts";
 import type { Network } from "../../running/docker/objects.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { type Installed, objectChange, type Refusal } from "../installer.ts";
 import type { Step } from "../steps/step.ts";
 import { describeTakeOver } from "./checkouts.ts";
@@ -136,24 +136,29 @@ function findStopped({ services, containers, replaced, running }: Comparison): r
 function describeServices(
   { built }: Project,
   { services, running, replaced, forecast }: Comparison,
-): readonly string[] {
+): readonly FieldChange[] {
   const emitted = readServices(built.view.files[0]?.documents[0]?.value);
   const installed = running?.view === undefined ? [] : listServices(running.view);
 
   return services.flatMap((service) => {
     const { name } = service;
     const before = installed.find((other) => other.name === name);
-    if (before === undefined) return `${name}: new`;
+    if (before === undefined) return objectEffect(name, "new", "+");
 
     const lines = describeDifferences(before, service, fieldsOf(emitted[name]));
-    if (replaced.includes(name)) return lines.length > 0 ? lines : `${name}: gets a new container`;
+    if (replaced.includes(name))
+      return lines.length > 0 ? lines : objectEffect(name, "gets a new container");
     return forecast?.restarted.includes(name)
-      ? [...lines, `${name}: may restart with what it depends on`]
+      ? [...lines, objectEffect(name, "may restart with what it depends on")]
       : lines;
   });
 }
 
-function describeNetworks({ services, inventory, networkChanges }: Comparison): readonly string[] {
+function describeNetworks({
+  services,
+  inventory,
+  networkChanges,
+}: Comparison): readonly FieldChange[] {
   const wanted = services
     .flatMap(({ networks }) => networks)
     .filter(({ isExternal }) => !isExternal);
@@ -163,10 +168,10 @@ function describeNetworks({ services, inventory, networkChanges }: Comparison): 
   const changed = networkChanges.flatMap(({ network: { name }, before, after }) => {
     const lines = changedFields({ internal: false, ...before }, { internal: false, ...after });
     return lines.length > 0
-      ? lines.map((line) => `Network ${name}, ${line}`)
-      : `Network ${name}: created anew`;
+      ? inObject(`Network ${name}`, lines)
+      : objectEffect(`Network ${name}`, "created anew");
   });
-  return [...added.map((name) => `Network ${name}: created`), ...changed];
+  return [...added.map((name) => objectEffect(`Network ${name}`, "created", "+")), ...changed];
 }
 
 /** Whether a container of Milvus with another image than that of the files has ever started. */

@@ -16,13 +16,7 @@ export function stopContainers(
   return [
     containers.filter((container) => !isStore(container)),
     containers.filter(isStore),
-  ].flatMap((stage) =>
-    runOnIds(
-      project,
-      ["stop"],
-      stage.map(({ raw }) => raw.Id),
-    ),
-  );
+  ].flatMap((stage) => runOnIds(project, ["stop"], stage.map(identify)));
 }
 
 /** Returns the steps that stop and remove containers. */
@@ -40,12 +34,10 @@ function removeDependentsFirst(
   const needed = containers.filter((container) =>
     containers.some((other) => requires(other, container)),
   );
-  const ids = containers
-    .filter((container) => !needed.includes(container))
-    .map(({ raw }) => raw.Id);
-  return ids.length === 0
+  const free = containers.filter((container) => !needed.includes(container)).map(identify);
+  return free.length === 0
     ? []
-    : [...runOnIds(project, ["rm"], ids), ...removeDependentsFirst(project, needed)];
+    : [...runOnIds(project, ["rm"], free), ...removeDependentsFirst(project, needed)];
 }
 
 function requires(dependent: EngineContainer, { raw }: EngineContainer): boolean {
@@ -69,21 +61,24 @@ export function addDependents(
 
 /** Returns the step that removes networks. The engine refuses one on which a container runs. */
 export function removeNetworks(project: Project, networks: readonly Network[]): readonly Step[] {
-  return runOnIds(
-    project,
-    ["network", "rm"],
-    networks.map(({ id }) => id),
-  );
+  return runOnIds(project, ["network", "rm"], networks);
+}
+
+type Identity = Pick<Network, "id" | "name">;
+
+function identify({ raw, name }: EngineContainer): Identity {
+  return { id: raw.Id, name };
 }
 
 function runOnIds(
   { engine }: Project,
   verb: readonly string[],
-  ids: readonly string[],
+  objects: readonly Identity[],
 ): readonly Step[] {
-  const shortIds = ids.map((id) => id.slice(0, idLength));
+  const ids = objects.map(({ id }) => id.slice(0, idLength));
+  const names = objects.map(({ name }) => name);
   const command = [engine.program, ...verb];
-  return ids.length === 0 ? [] : [{ action: "run-on-ids", command, ids: shortIds }];
+  return ids.length === 0 ? [] : [{ action: "run-on-ids", command, ids, names }];
 }
 
 /** Returns the step that gives services new containers, although Compose sees no reason. */

@@ -25,6 +25,7 @@ const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` a
 /** Returns a `Run` that prints its steps and its progress, and the doctor's finding if it stalls. */
 export function createRun(session: Session): Run {
   const { installer, environment, output } = session;
+  const startedAt = environment.machine.now();
   const shownHints = new Set(needlessHints);
 
   // Many faults of a start pass by themselves, such as a pod that waits for a new node. So the wait goes on.
@@ -47,7 +48,7 @@ export function createRun(session: Session): Run {
 
   return new Run(installer, environment, {
     onStep: (text) => output.print(`+ ${text}\n`),
-    onProgress: (progress) => output.progress(progress),
+    onProgress: (progress) => output.progress(progress, environment.machine.now() - startedAt),
     onStall,
   });
 }

@@ -13,6 +13,7 @@ import type { Plan } from "../plan.ts";
 import type { Summary } from "../record/format.ts";
 import type { Survey } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
+import { concernsData, isFromEdit } from "../wording/warnings.ts";
 import type { Session } from "./session.ts";
 
 /** Returns the build without the refusals that rest on earlier output. */
@@ -81,9 +82,20 @@ export function warnOfEarlierOutput(session: Session, plan: Plan): readonly stri
 }
 
 /** Prints the warnings of the build. The changes from earlier output are left out, as the plan replaces them. */
-export async function reportBuild({ builder, planned }: Session, build: BuildPlan): Promise<void> {
+export async function reportBuild(
+  { builder, planned, request }: Session,
+  build: BuildPlan,
+): Promise<void> {
   const ofGuard = build.folders
     .flatMap((folder) => folder.diagnostics)
     .filter(({ code }) => !Object.hasOwn(changeCodes, code) && code !== "unused-allow");
-  await builder.printWarnings([...planned.diagnostics, ...ofGuard], build.warnings);
+  const all = [...planned.diagnostics, ...ofGuard];
+
+  // A rollback undoes an edit, and so brings back only what the user has seen.
+  const isUndo = request.procedure === "--rollback";
+  const inFull = all.filter(
+    (diagnostic) => concernsData(diagnostic) || (!isUndo && isFromEdit(diagnostic, planned.plan)),
+  );
+  const brief = all.filter((diagnostic) => !inFull.includes(diagnostic));
+  await builder.printWarnings(inFull, brief, build.warnings);
 }

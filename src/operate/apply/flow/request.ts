@@ -35,7 +35,8 @@ export interface Printer {
   error(text: string): void;
   refusals(refusals: readonly Refusal[]): void;
   failure(failure: Failure): void;
-  progress(progress: Progress): Promise<void>;
+  /** `seconds` is how long the wait has lasted. */
+  progress(progress: Progress, seconds: number): Promise<void>;
   /** Shows a line until the next one comes, on a terminal only. */
   activity(line: string): void;
   clearProgress(): void;
@@ -44,7 +45,11 @@ export interface Printer {
 /** The work that a run shares with `milvusc build`. */
 export interface Builder {
   writeFiles(): void;
-  printWarnings(diagnostics: readonly Diagnostic[], warnings: readonly string[]): Promise<void>;
+  printWarnings(
+    inFull: readonly Diagnostic[],
+    brief: readonly Diagnostic[],
+    warnings: readonly string[],
+  ): Promise<void>;
 }
 
 /** The work that a run shares with `milvusc doctor`. */

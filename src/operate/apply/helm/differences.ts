@@ -8,7 +8,7 @@ import {
   type KubeObject,
   titleOf,
 } from "../../running/kubernetes/objects.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { objectChange } from "../installer.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
 
@@ -43,16 +43,16 @@ export function hasOtherTemplates(old: readonly KubeObject[], now: readonly Kube
 export function describeObjects(
   old: readonly KubeObject[],
   now: readonly KubeObject[],
-): readonly string[] {
+): readonly FieldChange[] {
   return selectChanged(old, now).flatMap((object) => {
     const [title, earlier] = [titleOf(object), findSame(old, object)];
-    if (earlier === undefined) return `${title}: new`;
+    if (earlier === undefined) return objectEffect(title, "new", "+");
 
     const isRelabelled = changedPaths(earlier, object).every(
       ([top, key]) => top === "metadata" && key === "labels",
     );
-    if (isRelabelled) return changedFields(earlier, object).map((line) => `${title}, ${line}`);
-    return `${title}: ${summarizeFields(earlier, object)}`;
+    if (isRelabelled) return inObject(title, changedFields(earlier, object));
+    return { ...objectEffect(title, summarizeFields(earlier, object)), isSideEffect: true };
   });
 }
 

@@ -11,7 +11,7 @@ import {
   titleOf,
 } from "../../running/kubernetes/objects.ts";
 import { hasSameRules, normalizeRules } from "../../running/kubernetes/policies.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange, inObject } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { describeRestart, replacesPods } from "./differences.ts";
@@ -20,7 +20,7 @@ import { markRelease } from "./leftovers.ts";
 
 export interface Drift {
   readonly changes: readonly Change[];
-  readonly fields: readonly string[];
+  readonly fields: readonly FieldChange[];
   /** Why the server has not answered for some objects. */
   readonly unchecked: readonly string[];
 }
@@ -47,7 +47,7 @@ export async function readDrift(
   const changes = recorded
     .filter((object) => !present.includes(object))
     .map((object) => objectChange(titleOf(object), "is missing, and is created again"));
-  const fields: string[] = [];
+  const fields: FieldChange[] = [];
 
   for (const object of present) {
     const [current, answer] = [findSame(live, object), findSame(dryRun.objects, object)];
@@ -66,7 +66,7 @@ export async function readDrift(
       ? changedFields({ spec: normalizeRules(current) }, { spec: normalizeRules(object) })
       : changedFields(old, now, hidden);
     changes.push(describeDrift(old, now, release?.latest.status === "deployed"));
-    fields.push(...lines.map((line) => `${titleOf(object)}, ${line}`));
+    fields.push(...inObject(titleOf(object), lines));
   }
 
   const reasons = dryRun.errors.map(({ title, message }) =>

@@ -8,13 +8,14 @@ import {
 import { compareValues, type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
+import { changedFields, type FieldChange, inObject } from "../fields.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
 import { describeRestart } from "./differences.ts";
 
 export interface PatchPlan {
   readonly patches: readonly Patch[];
   readonly changes: readonly Change[];
-  readonly fields: readonly string[];
+  readonly fields: readonly FieldChange[];
 }
 
 const graceKey = "terminationGracePeriodSeconds";
@@ -52,11 +53,11 @@ export function planPatches(
     ),
     fields: effects
       .filter(({ patch }) => patch.subject === "stop timeout")
-      .map(({ current, patch }) => {
+      .flatMap(({ current, patch }) => {
         const [from, to] = [current, patch.fields].map(
           (side) => readPod(side)[graceKey] ?? chartSeconds,
         );
-        return `${titleOf(current)}, ${graceKey}: ${from} becomes ${to}`;
+        return inObject(titleOf(current), changedFields({ [graceKey]: from }, { [graceKey]: to }));
       }),
   };
 }

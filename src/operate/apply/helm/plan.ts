@@ -12,7 +12,7 @@ import { applyFile } from "../../../compiler/emit/steps.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange } from "../fields.ts";
 import type { Built, Installed, Refusal } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
@@ -204,7 +204,7 @@ async function describeDrift(
   { namespace, seen, beside }: Situation,
   drift: Drift,
   rendered: readonly KubeObject[] | undefined,
-): Promise<readonly string[]> {
+): Promise<readonly FieldChange[]> {
   const { release } = seen;
   if (release === undefined || rendered === undefined || drift.fields.length === 0)
     return drift.fields;
@@ -282,12 +282,12 @@ async function planSteps(
 function describeUpgrade(
   { layout, values, seen: { release } }: Situation,
   { rendering, drift }: Decision,
-): readonly string[] {
+): readonly FieldChange[] {
   if (release === undefined || rendering === undefined) return [];
 
   const [old, now] = [release.base.chart, `milvus-${layout.chart.version}`];
   return [
-    ...(old === now ? [] : [`the chart: ${old} becomes ${now}`]),
+    ...changedFields({ "the chart": old }, { "the chart": now }),
     ...changedFields(release.values, rendering.values, values.passwords),
     ...drift.fields,
     ...describeObjects(release.objects, rendering.objects ?? []),

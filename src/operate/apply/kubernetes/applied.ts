@@ -12,7 +12,7 @@ import {
   titleOf,
 } from "../../running/kubernetes/objects.ts";
 import { printObjects } from "../../running/kubernetes/reader.ts";
-import { changedFields } from "../fields.ts";
+import { changedFields, type FieldChange, inObject, objectEffect } from "../fields.ts";
 import { objectChange, type Refusal } from "../installer.ts";
 import { NamespaceRecords } from "../record/kubernetes.ts";
 import { isDeleted } from "../record/records.ts";
@@ -47,7 +47,7 @@ export interface Applied {
   readonly hasOrphanedPods: boolean;
   /** A change for each missing object that `before` has all the same, and one for new marks. */
   readonly changes: readonly Change[];
-  readonly fields: readonly string[];
+  readonly fields: readonly FieldChange[];
   readonly removed: readonly KubeObject[];
   readonly kept: readonly string[];
   readonly unchecked: readonly string[];
@@ -122,9 +122,7 @@ export async function readApplied(
       ...describeMarks(updates),
     ],
     fields: [
-      ...created
-        .filter((object) => updates.length > 0 && !before.includes(object))
-        .map((object) => `${titleOf(object)}: new`),
+      ...(updates.length > 0 ? created.flatMap((object) => describeNew(object, passwords)) : []),
       ...describeUpdates([...updates, ...orphaned], passwords),
     ],
     removed: [...leftovers.closed, ...leftovers.lifted, ...leftovers.last],
@@ -177,12 +175,19 @@ function describeCreation(object: KubeObject): Change {
   return objectChange(titleOf(object), object.kind === "Job" ? "runs" : "new");
 }
 
+/** The first key of `config` comes in a new ConfigMap. */
+function describeNew(object: KubeObject, passwords: unknown): readonly FieldChange[] {
+  const settings = object.kind === "ConfigMap" ? object.data?.["user.yaml"] : undefined;
+  const keys = settings ? changedFields({}, { data: { "user.yaml": settings } }, passwords) : [];
+  return [objectEffect(titleOf(object), "new", "+"), ...inObject(titleOf(object), keys)];
+}
+
 function describeMarks(updates: readonly Update[]): readonly Change[] {
   if (!updates.some(({ outcome }) => outcome === "mark")) return [];
   return [{ ...objectChange("annotations", "updated in place"), why: "No container is replaced." }];
 }
 
-function describeUpdates(updates: readonly Update[], passwords: unknown): readonly string[] {
+function describeUpdates(updates: readonly Update[], passwords: unknown): readonly FieldChange[] {
   const lines = updates
     .filter(({ outcome }) => outcome === "changed")
     .flatMap(({ wanted, sides, step }) => {
@@ -190,19 +195,24 @@ function describeUpdates(updates: readonly Update[], passwords: unknown): readon
         wanted.kind === "Secret"
           ? { ...sides[0], ...sides[1], data: { ...sides[0].data, ...sides[1].data } }
           : passwords;
-      const fields = changedFields(...sides, hidden).map((line) => `${titleOf(wanted)}, ${line}`);
+      const fields = inObject(titleOf(wanted), changedFields(...sides, hidden));
       if (step === "keep-replicas")
-        return [`${titleOf(wanted)}: keeps its replicas until the autoscaler acts`, ...fields];
+        return [
+          objectEffect(titleOf(wanted), "keeps its replicas until the autoscaler acts"),
+          ...fields,
+        ];
       if (step === "await-deletion")
-        return [`${titleOf(wanted)}: is being deleted, and is created again`, ...fields];
-      return fields.length > 0 ? fields : [`${titleOf(wanted)}: changes`];
+        return [objectEffect(titleOf(wanted), "is being deleted, and is created again"), ...fields];
+      return fields.length > 0 ? fields : [objectEffect(titleOf(wanted), "changes")];
     });
 
   const marked = updates
     .filter(({ outcome }) => outcome === "mark")
     .map(({ live }) => titleOf(live));
   const marking = `only the annotations of milvusc and kubectl change on ${marked.join(", ")}`;
-  return marked.length === 0 ? lines : [...lines, marking];
+  return marked.length === 0
+    ? lines
+    : [...lines, { path: [], sign: "~", effect: marking, detail: marking }];
 }
 
 function describeUnanswered({ errors }: DryRun): readonly string[] {

@@ -17,6 +17,7 @@ const pollSeconds = 3;
 /** What kubectl and Compose print for each object. A terminal shows these lines only while they are new. */
 const routineLine =
   /^\S+\/\S+ (?:unchanged|configured|created)$|^ ?Container \S+ +\w+ ?$|^Waiting for /;
+const stepLine = /(?<=^\[\d+:\d+\] Step )\d+ of \d+/;
 
 /** Returns the script of a job that runs in the current folder. */
 export function renderJob(job: UpgradeJob): string {
@@ -65,6 +66,16 @@ export async function runScript(
 async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): Promise<unknown> {
   const { output, environment } = cluster;
   let error: unknown;
+  let lastStep: string | undefined;
+  // A script repeats its step with the time. A terminal shows that in place, and a log needs the sign of life.
+  const printLine = (line: string): void => {
+    const [step] = stepLine.exec(line) ?? [];
+    const isRepeated =
+      step !== undefined && step === lastStep && output.style.columns !== undefined;
+    lastStep = step ?? lastStep;
+    if (isRepeated || routineLine.test(line)) output.activity(line);
+    else output.print(`${line}\n`);
+  };
 
   for (let reading = script.readLine(); ; ) {
     const isWatching = tasks.isStarting && error === undefined;
@@ -79,8 +90,7 @@ async function converse(cluster: Cluster, script: RunningScript, tasks: Tasks): 
       else if (task !== undefined) {
         if (error === undefined) await tasks.run(task);
         script.writeLine(error === undefined ? "ok" : "failed");
-      } else if (routineLine.test(line)) output.activity(line);
-      else output.print(`${line}\n`);
+      } else printLine(line);
     } catch (thrown) {
       error = thrown;
       if (task === undefined) script.stop();

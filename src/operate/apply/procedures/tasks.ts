@@ -67,10 +67,11 @@ export class Tasks {
   /** Shows the progress. Throws a `Failure` at the time limit. */
   async watchStart(): Promise<void> {
     const { request, environment, installer, output } = this.#cluster;
-    // A request can fail because the script replaces an object at that moment.
-    await catchFailure(installer.progress().then((progress) => output.progress(progress)));
-
     const { machine, seconds } = environment;
+    const waited = machine.now() - (this.#startedAt ?? machine.now());
+    // A request can fail because the script replaces an object at that moment.
+    await catchFailure(installer.progress().then((progress) => output.progress(progress, waited)));
+
     const hasLimit = !this.#procedure.isRolling || request.hasOwnTimeout;
     const isLate = this.#startedAt !== undefined && machine.now() > this.#startedAt + seconds;
     if (hasLimit && isLate) throw new Failure(`Milvus is not ready after ${seconds} seconds`);

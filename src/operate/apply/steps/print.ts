@@ -30,7 +30,7 @@ export function printStep(step: Step, context?: string): string {
     case "replace-pod":
       return print(["kubectl", "--namespace", step.pod.namespace, "delete", "pod", step.pod.name]);
     case "run-on-ids":
-      return print([...step.command, ...step.ids]);
+      return print([...step.command, ...step.names]);
     case "repair":
     case "start-services":
       return print(step.command);

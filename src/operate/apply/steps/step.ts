@@ -57,7 +57,12 @@ type KubernetesStep =
 
 type EngineStep =
   /** Stops or removes containers or networks. An ID is never used twice, and one that is gone is no error. */
-  | { readonly action: "run-on-ids"; readonly command: Command; readonly ids: readonly string[] }
+  | {
+      readonly action: "run-on-ids";
+      readonly command: Command;
+      readonly ids: readonly string[];
+      readonly names: readonly string[];
+    }
   /** `compose up`. It waits for the containers itself. */
   | { readonly action: "start-services"; readonly command: Command; readonly cwd: string };
 

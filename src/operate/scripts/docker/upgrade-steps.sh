@@ -71,6 +71,7 @@ upgrade_project() {
 
 # install_version FROM TO [SERVICE...]
 install_version() {
+  count_other_steps 3 0
   case $copy_state in changed*) ;; *) check_next_step "$1" "$2" ;; esac
   enter_step "2 of 3: write the files"
   set_state "changed $2"

@@ -9,6 +9,7 @@ find_own_services() {
 }
 
 make_copy() {
+  count_other_steps 0 3
   show_step "1 of 3: checks"
   case $copy_state in changed* | restoring) abort "The upgrade has begun, so its copy is not replaced." ;; esac
   is_run_by_apply || check_old_files

@@ -59,10 +59,20 @@ on_end() {
 
 # show_step TEXT, such as "2 of 5: stop Milvus".
 show_step() {
-  echo "$1" >"$work/step"
+  number_step "$1" >"$work/step"
   : >"$work/amount"
   show_progress
 }
+
+# count_other_steps EARLIER LATER: `milvusc apply` runs all parts of an upgrade at once, so their steps get one count.
+count_other_steps() { [ -z "${MILVUSC_APPLY:-}" ] || echo "$1 $2" >"$work/other-steps"; }
+
+number_step() (
+  [ -e "$work/other-steps" ] || { echo "$1" && exit; }
+  read -r earlier later <"$work/other-steps"
+  count=${1%%:*}
+  echo "$((${count%% *} + earlier)) of $((${count##* } + earlier + later)):${1#*:}"
+)
 
 # note_amount TEXT: what the next lines of progress add to the step, such as "20 of 300 MiB".
 note_amount() { echo "${1:+, $1}" >"$work/amount"; }

@@ -123,7 +123,8 @@ const reducedResources = defineChange({
           const resource = clauses[0]?.startsWith("CPU") ? "cpu" : "memory";
           const rank = isInterrupted(change, comparison) ? "outage" : "restart";
           const causes = causesOf(change.name, [resource]);
-          return [{ object, message: clauses.join(", "), rank, causes, at: now.at }];
+          const consequence = "gets less than before";
+          return [{ object, message: clauses.join(", "), consequence, rank, causes, at: now.at }];
         });
       }),
     ),

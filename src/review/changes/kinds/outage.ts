@@ -67,6 +67,7 @@ export function describeReplacement({ name, replaced, what, after }: ComponentCh
     object: namesOf(replaced),
     objects: replaced.map(({ name }) => name),
     message: what.length === 0 ? "replaced" : `${shown.join(", ")}${more} changed`,
+    consequence: "restarted",
     causes: causesOf(name, what),
     at: after[0]?.at,
   };

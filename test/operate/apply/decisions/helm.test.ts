@@ -127,7 +127,13 @@ describe("a patch", () => {
       planPatches([], rendered, [patched("mixcoord"), patched("querynode", "policy")]),
     ).toMatchObject({
       patches: [{ deployments: ["mixcoord"], fields: graceFields(30) }],
-      fields: ["Deployment mixcoord, terminationGracePeriodSeconds: 300 becomes 30"],
+      fields: [
+        {
+          object: "Deployment mixcoord",
+          path: ["terminationGracePeriodSeconds"],
+          detail: "300 -> 30",
+        },
+      ],
       changes: [{ rank: "outage" }],
     });
   });

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isSame } from "../../../../src/compiler/read/fields.ts";
-import { changedFields, foldVersionLabels } from "../../../../src/operate/apply/fields.ts";
+import { changedFields, printField } from "../../../../src/operate/apply/fields.ts";
 
 const mount = (mountPath: string, subPath: string) => ({ name: "files", mountPath, subPath });
 const variable = (name: string, value: string) => ({ name, value });
@@ -47,13 +47,15 @@ test.each<[string, unknown, unknown, string]>([
   ],
   ["a key of a file", { "u.yaml": "a: 1" }, { "u.yaml": "a: 2" }, "x.u.yaml.a: 1 becomes 2"],
 ])("%s is one line", (_, before, after, line) => {
-  expect(changedFields({ x: before }, { x: after })).toEqual([line]);
+  expect(changedFields({ x: before }, { x: after }).map(printField)).toEqual([line]);
 });
 
 test("the rules of a network policy take one line", () => {
   const policy = (...egress: unknown[]) => ({ spec: { egress } });
   const narrow = { to: [{ ipBlock: { cidr: "10.0.0.0/8" } }], ports: [{ port: 8080 }] };
-  expect(changedFields(policy(narrow), policy({}))).toEqual(["spec.egress: the rules change"]);
+  expect(changedFields(policy(narrow), policy({})).map(printField)).toEqual([
+    "spec.egress: the rules change",
+  ]);
 });
 
 test("two trees have a line exactly if they differ", () => {
@@ -86,20 +88,14 @@ test("no password is shown, also of a repeated variable or in a section that rep
     { plain: "hunter2-b" },
   );
   expect(lines).toHaveLength(3);
-  expect(lines.join("\n")).not.toContain("hunter2");
+  expect(JSON.stringify(lines)).not.toContain("hunter2");
 });
 
-test("version labels take one line, which names the objects", () => {
+test("a version label counts only where nothing else changes, and then as a side effect", () => {
   const metadata = (version: string) => ({ labels: { "app.kubernetes.io/version": version } });
-  const compare = (title: string, image: string) =>
-    changedFields(
-      { metadata: metadata("1"), image: "m:1" },
-      { metadata: metadata("2"), image },
-    ).map((line) => `${title}, ${line}`);
+  const compare = (image: string) =>
+    changedFields({ metadata: metadata("1"), image: "m:1" }, { metadata: metadata("2"), image });
 
-  const lines = [compare("Service a", "m:1"), compare("Job b", "m:2"), compare("Service c", "m:1")];
-  expect(foldVersionLabels(lines.flat())).toEqual([
-    "Job b, image: m:1 becomes m:2",
-    "only the version label changes: Service a, Service c",
-  ]);
+  expect(compare("m:1")).toMatchObject([{ isSideEffect: true }]);
+  expect(compare("m:2")).toMatchObject([{ path: ["image"], isSideEffect: false }]);
 });

@@ -62,7 +62,8 @@ show_step() {
 
 progress_line() {
   elapsed=$(($(date +%s) - began)) amount=${total:+, $((total / 1024 + 1)) MiB}
-  [ -z "$total" ] || [ ! -d "$partial" ] || amount=", $(du -sm "$partial" | cut -f 1) of${amount#,}"
+  case $1 in *" the data"*) ;; *) amount= ;; esac
+  [ -z "$amount" ] || [ ! -d "$partial" ] || amount=", $(du -sm "$partial" | cut -f 1) of${amount#,}"
   printf '[%d:%02d] Step %s%s\n' $((elapsed / 60)) $((elapsed % 60)) "$1" "$amount"
 }
 

@@ -4,12 +4,13 @@ import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
 import { type KubeObject, titleOf } from "../../../running/kubernetes/objects.ts";
+import { type FieldChange, objectEffect } from "../../fields.ts";
 import { commandStep, identify, type Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
 import { deletionSteps } from "../removal.ts";
 
-export interface Remnants
-  extends Record<"fields" | "removed" | "kept" | "unchecked", readonly string[]> {
+export interface Remnants extends Record<"removed" | "kept" | "unchecked", readonly string[]> {
+  readonly fields: readonly FieldChange[];
   /** They follow the new resource. */
   readonly steps: readonly Step[];
   isSettled(change: Change): boolean;
@@ -62,7 +63,7 @@ export async function planRemnants(
   const afterOperator = identify(live, namespace.name);
   return {
     fields: edits.flatMap(({ kind, names, what }) =>
-      names.map((name) => `${kind} ${name}: loses ${what}`),
+      names.map((name) => objectEffect(`${kind} ${name}`, `loses ${what}`)),
     ),
     removed: prunes ? ingresses.map(titleOf) : [],
     kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: --no-prune`),

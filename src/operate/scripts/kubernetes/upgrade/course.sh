@@ -69,6 +69,7 @@ need_current_copy() {
 
 # begin_version VERSION: always stops Milvus, because somebody may have started it since the previous step.
 begin_version() {
+  count_other_steps 3 0
   step_mark changed
   write_new_files "$1"
   show_step "1 of 2: stop Milvus"
@@ -153,6 +154,7 @@ rebuild_old_files() {
 has_begun_rolling() { [ -n "$unfinished" ] || grep -qs begun "$folder/rolling"; }
 
 begin_backup() {
+  count_other_steps 0 1
   ! has_begun_rolling || fail "The upgrade has begun. Go on with the next step."
   is_run_by_apply || check_drift . .
   : >"$folder/rolling"
@@ -164,6 +166,7 @@ note_backup() { echo saved >"$folder/rolling"; }
 
 # begin_rolling VERSION: from here on, two versions may be running, so the cluster stays locked for other jobs.
 begin_rolling() {
+  count_other_steps 1 0
   if ! has_begun_rolling; then
     [ -s "$folder/rolling" ] || fail "Make the backup first."
     is_run_by_apply || check_drift "$folder" "$folder"

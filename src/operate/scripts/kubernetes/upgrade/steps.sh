@@ -83,6 +83,7 @@ step_stop() {
 }
 
 step_copy() {
+  count_other_steps 0 2
   show_step "1 of 3: check"
   # A trial snapshot makes the real one quicker, so a plan takes it again, however long ago `check` has run.
   [ -z "${MILVUSC_RUN:-}" ] || rm -f "$folder/checked"
