@@ -152,7 +152,12 @@ export function explainNewDefaults(
   return {
     changes: changes.map((change) =>
       restartCodes.includes(change.code) && unedited.includes(change.object)
-        ? { ...change, message: `${change.message} with the update of milvusc`, causes: [] }
+        ? {
+            ...change,
+            message: `${change.message} with the update of milvusc`,
+            consequence: "restarted with the update of milvusc",
+            causes: [],
+          }
         : change,
     ),
     warnings: arrivals.map(({ since, components, text }) => {

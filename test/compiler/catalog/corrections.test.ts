@@ -114,7 +114,7 @@ describe.each(targets)("apply on %s", (target) => {
     expect(said.match(/the update to milvusc 0.14.0 restarts standalone once/g), said).toHaveLength(
       3,
     );
-    expect(said).toContain("changed with the update of milvusc");
+    expect(said).toContain("restarted with the update of milvusc");
 
     const advice = said.match(/(?<=old value, write `)[^`]+/g).join("\n");
     world.edit(withStatements(advice.replace(/variables.*/, "roles { $& }")));

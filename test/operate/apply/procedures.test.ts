@@ -219,7 +219,7 @@ test("`upgrade --to` after the edit leads to a plan of apply", async () => {
   expect([exit, said]).toEqual([0, expect.stringContaining("upgrade from Milvus 2.3.5 to 2.4.23")]);
 
   // The setting only goes from a variable into user.yaml.
-  expect(said).not.toMatch(/warn becomes|becomes warn|entrypoint:|USER_YAML:/);
+  expect(said).not.toMatch(/: warn$|entrypoint|USER_YAML/m);
 });
 
 test("an old tag does not hide a ready copy", async () => {

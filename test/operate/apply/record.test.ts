@@ -331,7 +331,9 @@ test.each([
     for (const name of ["etcd", "minio"])
       world.kubernetes.patch(`StatefulSet ${name}`, { spec: { replicas } });
     expect(await verdict(world.copy(), program("k8s", other))).toMatch(/data-left-behind/);
-    expect((await succeed(world)).output).toContain(`etcd, spec.replicas: ${replicas} becomes`);
+    expect((await succeed(world)).output).toMatch(
+      new RegExp(`~ StatefulSet etcd.*\n +~ replicas: ${replicas} ->`),
+    );
   },
 );
 

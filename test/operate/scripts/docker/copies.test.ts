@@ -21,6 +21,12 @@ function asApply(command) {
     wait $!`;
 }
 
+test("`apply` counts the steps of an upgrade once", () => {
+  const { output } = machine(plan).run(asApply("sh upgrade.sh copy upgrade"));
+  const steps = new Set(output.match(/(?<=Step )\d of \d/g));
+  expect([...steps]).toEqual([1, 2, 3, 4, 5, 6].map((step) => `${step} of 6`));
+});
+
 describe.each([
   ["a saved script", (steps) => `sh upgrade.sh ${steps}`],
   ["apply", (steps) => asApply(`sh upgrade.sh ${steps}`)],
