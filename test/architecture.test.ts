@@ -15,6 +15,8 @@ interface Allowed {
 
 const base = ["src/base/text", "src/base/diagnostics", "src/compiler/model"];
 const podFields = "grammar/pod-fields.ts";
+const keywordTypes = ["grammar/entry.ts", "grammar/vocabulary.ts"];
+const corrections = "src/compiler/catalog/milvus/corrections.ts";
 const reading = [
   ...base,
   "src/compiler/survival/members.ts",
@@ -34,7 +36,7 @@ const modules: Readonly<Record<string, Allowed>> = {
     packages: ["chevrotain"],
   },
   "src/compiler/model": {
-    modules: ["src/base/text", "src/base/diagnostics"],
+    modules: ["src/base/text", "src/base/diagnostics", ...keywordTypes],
     packages: ["zod/mini"],
   },
   "src/compiler/catalog": { modules: ["src/base/text", "src/compiler/model"] },
@@ -104,6 +106,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/survival/members.ts",
       "src/compiler/read",
       podFields,
+      corrections,
+      ...keywordTypes,
     ],
     packages: ["ejs"],
   },
@@ -127,6 +131,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/review/changes",
       podFields,
+      corrections,
       "src/compiler/emit/scripts",
       "src/operate/platforms/index.ts",
     ],

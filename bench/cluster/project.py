@@ -15,8 +15,8 @@ def read_compose_file(file: Path) -> dict:
 
 
 def edits_for_queue(queue: str) -> dict[str, str]:
-    """Returns the edits that give the starter another queue, or Woodpecker with Milvus' own interval."""
-    return {"storage woodpecker": f"storage {queue}", r"^  config \{ woodpecker\..*\n": ""}
+    """Returns the edits that give the starter another queue."""
+    return {"storage woodpecker": f"storage {queue}"}
 
 
 class Project:

@@ -7,9 +7,11 @@ from project import ADDRESS, Project, edits_for_queue
 from rounds import Figures, compare, create_parser
 
 EDITS = {
-    "woodpecker": edits_for_queue("woodpecker"),
+    "woodpecker": {"^>": "  config { woodpecker.logstore.segmentSyncPolicy.maxInterval 200ms }\n>"},
     "init": {},
-    "local": edits_for_queue("woodpecker") | {"etcd, minio$": "etcd, local"},
+    # Only the version, the port and the output folder remain.
+    "one-line": {r"^  (storage|config|healthcheck) .*\n": ""},
+    "local": {"etcd, minio$": "etcd, local"},
     "rocksmq": edits_for_queue("rocksmq"),
     "kafka": edits_for_queue("kafka"),
     "pulsar": edits_for_queue("pulsar"),

@@ -113,7 +113,7 @@ function storeLines(mode: Mode, target: string): string {
 
   return `  // Choose the stores and their replicas before the first start: a later change must move the data.
 ${queueLines(mode, target, spread)}
-  // etcd stores metadata, and MinIO stores data.
+  // MinIO stores data, and etcd stores metadata.
   storage ${etcd} { ${metadata.join("; ")} }
   storage ${minio} ${target === "operator" ? siloBlock(objects) : `{ ${objects.join("; ")} }`}`;
 }

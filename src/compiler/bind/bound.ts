@@ -41,7 +41,7 @@ export interface BoundValue {
   readonly span: Span;
 }
 
-/** A keyword, and for a repeatable statement what tells it from the others: `milvus`, `target:helm`, `dependency:queue`. */
+/** A keyword, and for a repeatable statement what tells it from the others: `milvus`, `target:helm`. */
 type Key = Keyword | `${Keyword | "dependency"}:${string}`;
 
 export interface Bound extends Statement {

@@ -54,7 +54,7 @@ export function overlay(
   const pinsUsualStore = image !== undefined && isDefaultImage(planned.image);
   if (!isUsual && !pinsUsualStore && planned.capabilities !== undefined)
     record("capabilities", image);
-  // Milvus reads several spellings of a variable as one key, and an empty or corrected default must not hide any of them.
+  // Milvus reads several spellings of a variable as one key, and a default of ours must not hide any of them.
   const keyOf = (variable: string) => keyOfVariable(variable, context.milvusVersion);
   const replaces = (written: string, one: Variable) =>
     written === one.name ||

@@ -51,8 +51,8 @@ const newDefaults: readonly NewDefault[] = [
     since: "0.14.0",
     text: `${metadataSwitch} is listed as unset, because the operator never removes a variable. No value changes.`,
     labels: [metadataSwitch],
-    reaches: (component, { after }, { deployment }) =>
-      after.target === "operator" &&
+    reaches: (component, _, { deployment }) =>
+      mentions(component.after, "unset") &&
       gains(component, metadataSwitch) &&
       deployment.components.every(({ variables }) =>
         variables.every(({ name }) => name !== metadataSwitch),

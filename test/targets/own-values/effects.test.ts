@@ -28,6 +28,11 @@ const lostKeys = [
     /\.env\.(?:ETCD_ENDPOINTS|MINIO_(?:ADDRESS|ROOT_PATH|BUCKET_NAME|REGION)|PULSAR_ADDRESS|KAFKA_(?:BROKER_LIST|SECURITY_PROTOCOL|SASL_MECHANISMS)|MSGCHANNEL_\w+)$/,
     "they repeat fields of the resource",
   ],
+  [
+    /storage |«standby-of/,
+    /segmentSyncPolicy.maxInterval$|METADATA_DISABLED$/i,
+    "corrected defaults are an opinion",
+  ],
   [/«eu-west-1/, /\.region$/, "only `region` writes the region"],
   [
     /mixcoord «x2/,

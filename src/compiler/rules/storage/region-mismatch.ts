@@ -39,7 +39,9 @@ export const regionMismatch = defineRule({
           at: ["externals", name],
           params: { host },
           severity: "warning",
-          why: "Milvus' C++ client does not look up the region of a bucket. It assumes that of its EC2 machine or us-east-1, and Milvus panics if that is wrong.",
+          why:
+            "Milvus' C++ client does not look up the region of a bucket. " +
+            "It assumes that of its EC2 machine or us-east-1, and Milvus panics if that is wrong.",
           help: "Use the endpoint of the bucket's region, such as s3.us-east-1.amazonaws.com, and set that region.",
         });
 
