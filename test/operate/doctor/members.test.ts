@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { examine, metrics } from "./cluster.ts";
+import { inspected } from "./support.ts";
 
 const pending = { state: "created", answer: undefined, startedAt: undefined };
 const starting = { health: "starting", answer: { isGood: false, text: "HTTP status 503" } };
@@ -55,3 +56,28 @@ test("a whole store and a first start are not reported", async () => {
   expect(await findings([{}, {}, {}, {}])).toEqual([expect.stringContaining("unwritable-log")]);
   expect(await findings([pending, {}, {}, {}], { milvus: pending })).toEqual([]);
 });
+
+test.each([
+  ["minio/minio", "minio", true],
+  ["pgsty/silo", "minio", true],
+  ["minio/minio", "local", false],
+])(
+  "on Docker, four members of %s with Woodpecker's storage %s are a risk: %s",
+  async (image, type, isRisk) => {
+    const command = ["server", "http://minio-{0...3}:9000/data"];
+    const members = [0, 1, 2, 3].map((index) => inspected(`minio-${index}`, image, { command }));
+    for (const member of members)
+      member.NetworkSettings.Networks.work_default.Aliases.push("minio");
+
+    const change = (containers) => {
+      const indexOf = (service) => containers.findIndex(({ Name }) => Name.includes(service));
+      containers[indexOf("standalone")].Config.Env.push(
+        "MQ_TYPE=woodpecker",
+        `WOODPECKER_STORAGE_TYPE=${type}`,
+      );
+      containers.splice(indexOf("minio"), 1, ...members);
+    };
+    const { diagnostics } = await examine({ change });
+    expect(diagnostics.some(({ code }) => code === "unsafe-woodpecker-store")).toBe(isRisk);
+  },
+);

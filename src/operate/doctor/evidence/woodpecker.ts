@@ -1,12 +1,13 @@
 /** Whether Woodpecker keeps its log in an object store whose members must not leave in turn. */
 import { groupBy } from "../../../base/text/lists.ts";
+import { hasLogInObjects } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { settingIn } from "../settings.ts";
 import { type Member, milvusOf, type System, storeOf } from "../system.ts";
 
 /** Returns the members of the object store that holds the log. Empty if the log is elsewhere, or on a single server. */
 export function unsafeLogMembersOf(system: System): readonly Member[] {
   const store = storeOf(system.running ?? system.file, "objects");
-  if (store?.placement === "external" || !hasLogInObjects(system)) return [];
+  if (store?.placement === "external" || !writesLogToObjects(system)) return [];
 
   const servers = system.members.filter(({ role }) => role === "objects");
   const stores = groupBy(servers, ({ pod, service }) => (pod ? service : "containers"));
@@ -20,15 +21,19 @@ export function unsafeLogMembersOf(system: System): readonly Member[] {
 }
 
 /** Milvus' metrics name the queue in use, which may differ from that of the files. */
-function hasLogInObjects(system: System): boolean {
+function writesLogToObjects(system: System): boolean {
   const view = system.running ?? system.file;
   const roles = milvusOf(system);
   const setting = (key: string): string | undefined =>
     roles.map((role) => settingIn(role, view, key)).find(Boolean);
 
+  const written = storeOf(view, "queue");
   const queue =
     roles.map(({ channels }) => channels?.queue).find(Boolean) ??
-    storeOf(view, "queue")?.product ??
+    written?.product ??
     setting("mq.type");
-  return queue === "woodpecker" && setting("woodpecker.storage.type") !== "local";
+  if (queue !== "woodpecker") return false;
+  return written?.product === queue
+    ? hasLogInObjects([written])
+    : setting("woodpecker.storage.type") !== "local";
 }
