@@ -8,18 +8,23 @@ import type { Yaml } from "../../src/compiler/emit/artifact.ts";
 import { globalValues } from "../../src/compiler/emit/charts/images.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import { stopBeforeStart } from "../../src/compiler/emit/charts/stores.ts";
+import { ownClaimAnnotations } from "../../src/compiler/emit/charts/workload.ts";
 import type { Component } from "../../src/compiler/model/schema.ts";
 
 /**
  * Returns the values that only the operator's object store gets. In `global`, MinIO's chart takes the names of pull
  * secrets, and Silo's takes objects. Both read `imagePullSecrets` alike, but indent a second item wrongly.
  */
-export function objectStoreValues({ image, count }: Component, layout: Installation): Yaml {
+export function objectStoreValues(component: Component, layout: Installation): Yaml {
+  const { image, count } = component;
   const global = globalValues(layout);
   if (!isSiloImage(image)) return { global };
 
   const imagePullSecrets = layout.options.pullSecrets.map((name) => ({ name }));
+  // Only MinIO's chart has this by default. The PVCs of several members come from a template, and Helm leaves those.
+  const hasOwnClaim = count === 1 && ownClaimAnnotations(component, layout) !== undefined;
   return {
+    persistence: hasOwnClaim ? { annotations: { "helm.sh/resource-policy": "keep" } } : undefined,
     ...(imagePullSecrets.length === 1 ? { imagePullSecrets } : { global }),
     [siloStrategy]: count > 1 ? undefined : stopBeforeStart,
   };

@@ -281,6 +281,7 @@ test("Silo's image gets values that both charts read", () => {
   const { values } = spec.dependencies.storage.inCluster;
   expect(values.global).toBeUndefined();
   expect(values).toMatchObject({
+    persistence: { annotations: { "helm.sh/resource-policy": "keep" } },
     imagePullSecrets: [{ name: "login" }],
     DeploymentUpdate: { maxSurge: 0, maxUnavailable: 1 },
     deploymentUpdate: { maxSurge: 0, maxUnavailable: 1 },

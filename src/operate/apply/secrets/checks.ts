@@ -61,7 +61,7 @@ export function refuseShortLogins({ components }: Deployment, lookUp: Lookup): r
     );
 }
 
-/** Returns a refusal if a generated secret has a public password. The operator's MinIO leaves such a Secret. */
+/** Returns a refusal if a generated secret has a public password. Helm's own Secret of MinIO has one. */
 export function refusePublicLogins(deployment: Deployment, lookUp: Lookup): readonly Refusal[] {
   return deployment.components.flatMap((store): readonly Refusal[] => {
     const key = secretKeyOf(loginIn(store, store.login)?.password.value);

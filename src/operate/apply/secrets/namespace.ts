@@ -1,12 +1,21 @@
 /** The Secrets of a cluster. They have no owner's mark, so neither pruning nor `destroy` takes them. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { siloKeys } from "../../../compiler/catalog/charts/silo.ts";
+import { objectKeys } from "../../../compiler/catalog/charts/traps.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
 import { findSame, type KubeObject } from "../../running/kubernetes/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Built } from "../installer.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
-import type { Lookup, SecretKey, SecretStore } from "./store.ts";
+import { isPublicPassword } from "../record/passwords.ts";
+import { type Lookup, listGeneratedKeys, type SecretKey, type SecretStore } from "./store.ts";
+
+/** The keys of user and password in MinIO's chart, and in Silo's. */
+const storeLogins: readonly (readonly string[])[] = [
+  siloKeys.map(({ original }) => original),
+  siloKeys.map(({ key }) => key),
+];
 
 export class NamespaceSecrets implements SecretStore {
   readonly recovery =
@@ -37,7 +46,7 @@ export class NamespaceSecrets implements SecretStore {
       const object = findSame([...this.#applied, ...objects], secretNamed(secret));
       return {
         title: `the key ${key} of the Secret ${secret}`,
-        value: valueIn(object, key),
+        value: this.#valueIn(object, key),
         isUnreadable: object === undefined && forbidden.length > 0,
       };
     };
@@ -49,7 +58,7 @@ export class NamespaceSecrets implements SecretStore {
 
   async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
     const live = await this.#find(secret);
-    if (Object.keys(values).some((key) => valueIn(live, key) !== undefined))
+    if (Object.keys(values).some((key) => this.#valueIn(live, key) !== undefined))
       throw changedSincePlan(secret);
 
     await this.#write(secret, live, values);
@@ -62,7 +71,7 @@ export class NamespaceSecrets implements SecretStore {
   ): Promise<void> {
     const live = await this.#find(secret);
     const copies = pairs.map(({ key, original }) => {
-      const value = valueIn(live, key) ?? valueIn(live, original);
+      const value = this.#valueIn(live, key) ?? valueIn(live, original);
       if (value === undefined) throw changedSincePlan(secret);
       return [key, value];
     });
@@ -72,6 +81,20 @@ export class NamespaceSecrets implements SecretStore {
   printReading({ secret, key }: SecretKey): string {
     const template = `go-template={{index .data "${key}" | base64decode | println}}`;
     return this.#namespace.advice(this.#namespace.kubectl("get", "secret", secret, "-o", template));
+  }
+
+  /** The operator's store leaves its public login in a Secret. If that is to be generated, it counts as absent. */
+  #valueIn(secret: KubeObject | undefined, key: string): string | undefined {
+    if (this.#built.view.target !== "operator") return valueIn(secret, key);
+
+    const login = storeLogins.find((keys) => keys.includes(key));
+    const isGenerated = listGeneratedKeys(this.#built.resolved.deployment).some(
+      (generated) =>
+        generated.secret === secret?.metadata.name && generated.key === objectKeys.password,
+    );
+
+    const isOfChart = login?.every((part) => isPublicPassword(valueIn(secret, part)));
+    return isGenerated && isOfChart ? undefined : valueIn(secret, key);
   }
 
   async #find(name: string): Promise<KubeObject | undefined> {

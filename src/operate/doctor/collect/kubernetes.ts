@@ -26,7 +26,7 @@ import { describeUnreadyNode, locatePod, readVolumes, selectMovableClaims } from
 import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
-import { routesOf, serviceAt } from "./services.ts";
+import { routesOf, serviceAt, writtenFirst } from "./services.ts";
 import { limits, type Session, timeOf } from "./session.ts";
 
 /** The context and namespace that kubectl uses by itself. This reads only its configuration. */
@@ -105,7 +105,8 @@ export async function observeKubernetes(
       why: `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
     });
   const living = (allPods ?? []).filter(({ metadata }) => !metadata.deletionTimestamp);
-  const routes = services && allPods && routesOf(services, pods, living, namespace);
+  const routes =
+    services && allPods && routesOf(writtenFirst(services, view), pods, living, namespace);
   const objects: Objects = {
     workloads: workloads.map(({ kind = "", metadata, spec, status }) => ({
       kind,

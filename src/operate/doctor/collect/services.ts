@@ -2,6 +2,7 @@
 
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { hostOf } from "../../../compiler/read/cluster/stores.ts";
+import type { View } from "../../../compiler/read/view.ts";
 import type { Pod, Service } from "../../running/kubernetes/kinds.ts";
 import type { Container, Route, StoreProbe } from "../observations.ts";
 import { identityOf, isDialled, servesClients } from "../system.ts";
@@ -133,4 +134,14 @@ function targetIn(pod: Pod, { port, targetPort = port }: ServicePort): number | 
   if (typeof targetPort !== "string") return targetPort;
   const declared = pod.spec?.containers?.flatMap(({ ports = [] }) => ports);
   return declared?.find(({ name }) => name === targetPort)?.containerPort;
+}
+
+/** Returns the Services with those of the files first. Beside the operator's own, they have the exposed port. */
+export function writtenFirst(
+  services: readonly Service[],
+  view: View | undefined,
+): readonly Service[] {
+  const isWritten = ({ metadata }: Service): boolean =>
+    view?.others[`Service ${metadata.name}`] !== undefined;
+  return [...services.filter(isWritten), ...services.filter((service) => !isWritten(service))];
 }

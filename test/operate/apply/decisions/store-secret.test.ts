@@ -58,6 +58,22 @@ test.each([
   },
 );
 
+test.each([
+  ["1.3.8", login],
+  ["1.3.13", copies],
+])(
+  "a generated login replaces that of the chart at once, under operator %s",
+  async (version, keys) => {
+    const data = Object.fromEntries(Object.keys(keys).map((key) => [key, btoa("minioadmin")]));
+    const world = createWorld("generated secret", version, data);
+    const { exit, said } = await world.apply();
+
+    expect(exit, said).toBe(0);
+    expect(Object.values(secretIn(world).data)).not.toContain(btoa("minioadmin"));
+    expect(secretIn(world).data.rootPassword).toBe(secretIn(world).data.secretkey);
+  },
+);
+
 test("Helm keeps a Secret that the chart has made", async () => {
   const annotations = { "meta.helm.sh/release-name": "shop-minio" };
   const world = createWorld("secret", "1.3.8", login, { annotations });
