@@ -12,6 +12,7 @@ import {
   readStamp,
   type Stamp,
 } from "../../../compiler/emit/stamp.ts";
+import { checkServicesName } from "../../../compiler/model/service-names.ts";
 import type { TargetEntry } from "../platform.ts";
 import { baseName, type Snapshot, sourcesOf, treesOf, type YamlFolder } from "./snapshot.ts";
 
@@ -31,6 +32,11 @@ function isOriginal(file: FolderFile): boolean {
   const stamp = stampOf(file);
   if (stamp === undefined) return false;
   return isWrittenAt(stamp, file.path) || (stamp.path ?? "").endsWith(`/${file.path}`);
+}
+
+/** Without the compose.yaml that extends it, this file deploys nothing. */
+function isDataCheck(file: FolderFile): boolean {
+  return baseName(file.path) === checkServicesName && stampOf(file) !== undefined;
 }
 
 function snapshotOf(
@@ -63,7 +69,9 @@ function emittedDeployments(
     const entry = baseFolder.entries.find(
       ({ name }) => name === stampOf(group[0] as FolderFile)?.target,
     );
-    return entry === undefined ? [] : snapshotOf(group, entry, baseFolder);
+    return entry === undefined || group.every(isDataCheck)
+      ? []
+      : snapshotOf(group, entry, baseFolder);
   });
 }
 
@@ -82,7 +90,10 @@ export const snapshotsIn = once(async (baseFolder: YamlFolder): Promise<readonly
   const originals = isExplicitFileList ? [] : originalsIn(baseFolder);
   const emitted = originals.length > 0 ? originals : emittedDeployments(baseFolder, files);
   if (emitted.length > 0) return emitted;
-  const groups = groupBy(files, subfolderOf);
+  const groups = groupBy(
+    files.filter((file) => !isDataCheck(file)),
+    subfolderOf,
+  );
   const top = await handWrittenDeployments(groups.get("") ?? [], baseFolder);
   if (top.length > 0) return top;
   return (
@@ -196,9 +207,16 @@ async function replacedBy(
   const files = [...new Set([...overwritten, ...listed, ...here.filter(isOriginal)])];
   const hidden =
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
-  const found = files.length > 0 ? files : hidden.slice(0, 1);
+  const found = files.every(isDataCheck) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  const snapshot = snapshotOf(found, entry, baseFolder);
+  // A deleted data-check.yaml had only commands, which place no data. So the new one can stand in for it.
+  const lacksCheck =
+    withName(here, checkServicesName).length === 0 &&
+    found.some((file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`));
+  const standIns = sourcesOf(output).filter(
+    ({ name }) => lacksCheck && baseName(name) === checkServicesName,
+  );
+  const snapshot = { ...snapshotOf(found, entry, baseFolder), files: [...found, ...standIns] };
   // A file without a stamp may be too short to show its format, so it is read in the format of its replacement. An
   // empty file is not, because a failed `build … > FILE` leaves one.
   const takesFormat =
