@@ -3,7 +3,8 @@ import { withoutMonitor } from "../../base/host/git-command.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
-import { dataPlacesOf, dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
+import { dataSettingsOf, within } from "../../compiler/model/target-settings.ts";
+import { backedPlacesOf } from "../../compiler/model/volume-options.ts";
 import { findLine, patternOf, withPatterns } from "../../compiler/project/gitignore.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
 import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";
@@ -41,7 +42,7 @@ function listDataFolders(deployment: Deployment): readonly string[] {
       ...(deployment.logFiles ? [within(source, "log-files")] : []),
     ]);
 
-  return [...dataPlacesOf(deployment).flatMap(({ source }) => source ?? []), ...ofHelpers]
+  return [...backedPlacesOf(deployment).flatMap(({ source }) => source ?? []), ...ofHelpers]
     .filter(({ kind }) => kind === "folder")
     .flatMap(({ base, rest }) => {
       const start = typeof base === "string" ? base : base.default;

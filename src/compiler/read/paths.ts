@@ -1,5 +1,5 @@
 /** Paths in containers and on hosts, in one spelling each. */
-import type { Mount } from "./view.ts";
+import type { Disk, Mount } from "./view.ts";
 
 /** Without `.`, `..`, double and final slashes. A relative path starts with `.` or `..`. */
 export function normalPath(path: string): string {
@@ -14,6 +14,11 @@ export function normalPath(path: string): string {
 
 export function isWithin(path: string, folder: string): boolean {
   return `${path}/`.startsWith(`${folder}/`);
+}
+
+/** Returns the place that holds the files of a disk or mount. For a volume that is bound to a folder, that folder. */
+export function placeOf<Place extends Disk | Mount>(place: Place): Place {
+  return place.folder === undefined ? place : { ...place, kind: "folder", source: place.folder };
 }
 
 export interface Mounted {

@@ -169,7 +169,7 @@ export interface Store {
   readonly at?: Span | undefined;
 }
 
-/** A folder in which a store keeps data. Two are the same place if `kind`, `source` and `below` are. */
+/** A folder in which a store keeps data. `isSameDisk` says whether two are one place. */
 export interface Disk {
   readonly workload: string;
   /** The folder in the container. */
@@ -182,16 +182,19 @@ export interface Disk {
   readonly below: string;
   /** Driver and device of a volume that the files create. If both sides have one and it differs, so does the place. */
   readonly backing?: string | undefined;
+  /** The data is on that device: it outlives the volume, and a volume of another name can have it too. */
+  readonly hasDevice?: boolean | undefined;
+  /** The device, if it is a folder of the host. Ask `placeOf`. */
+  readonly folder?: Value | undefined;
 }
 
-export interface Mount {
+export interface Mount extends Pick<Disk, "backing" | "hasDevice" | "folder"> {
   /** In the container, without a final slash. */
   readonly path: string;
   /** `folder` is any path of the host. `file` is a config, ConfigMap or Secret. `none` is temporary or anonymous. */
   readonly kind: Disk["kind"] | "file";
   /** A volume's full name (`shop_etcd`), a normalized path (`./volumes/etcd`), or a claim without its ordinal. */
   readonly source: Value;
-  readonly backing?: Disk["backing"];
   readonly subPath?: string | undefined;
   readonly isReadOnly?: boolean | undefined;
   /** The SELinux label of a folder: `z` or `Z`. */

@@ -11,7 +11,12 @@ export const downgradeCodes = ["older-milvus", "older-patch"];
 export const seriesCodes = ["skipped-version", "skipped-merge", "other-milvus-line"];
 
 /** These ask for care at another time or on another host, and for no step of this run. */
-const adviceCodes = ["unprotected-claims", "variable-place", "changed-profiles"];
+const adviceCodes = [
+  "unprotected-claims",
+  "variable-place",
+  "changed-profiles",
+  "redeclared-volume",
+];
 
 /** Only the user can take the step of these changes, and says so with `allow manual-step`. */
 export const confirmableCodes = [

@@ -18,6 +18,8 @@ export interface Step {
   readonly script?: MoveScript;
   /** Whether `milvusc apply --move` can run that script. */
   readonly worksWithApply?: boolean;
+  /** It names an edit of the program, after which a script can make the move. */
+  readonly isEdit?: boolean;
   /** How long the step takes, and what clients notice. */
   readonly effect?: string;
   /** What remains to be done by hand. */

@@ -8,6 +8,7 @@ import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
 import { parseQuantity } from "../../compiler/model/quantity.ts";
 import { withRegistry } from "../../compiler/model/registry.ts";
+import { placeOf } from "../../compiler/read/paths.ts";
 import { currentText, joined, known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
   type Disk,
@@ -130,9 +131,16 @@ export function isDiskOff({ disks }: Store): boolean {
   return disks.length > 0 && disks.every(({ kind }) => kind === "none");
 }
 
+/** Returns whether two disks are one place, by their folder, or else their device, or else their name. */
 export function isSameDisk(one: Disk, other: Disk): boolean {
   const pathOf = ({ source, below }: Disk) => joined([source, below === "" ? "" : `/${below}`]);
-  // The backing (driver and device) of an external volume is unknown, and then counts as the same.
+  const [first, second] = [placeOf(one), placeOf(other)];
+  if (first.kind === "folder" && second.kind === "folder")
+    return isSameResolved(pathOf(first), pathOf(second));
+  if (one.hasDevice && other.hasDevice)
+    return one.backing === other.backing && one.below === other.below;
+
+  // The backing of an external volume is unknown, and then counts as the same.
   const isSameBacking =
     one.backing === undefined || other.backing === undefined || one.backing === other.backing;
   return one.kind === other.kind && isSameBacking && isSameResolved(pathOf(one), pathOf(other));

@@ -1,8 +1,18 @@
 /** Docker and Compose in memory. A failure is thrown as the text that Docker prints. */
 import { createHash } from "node:crypto";
+import { posix } from "node:path";
 import { parse } from "yaml";
 
-const hashOf = (value) => createHash("sha256").update(JSON.stringify(value)).digest("hex");
+const sortKeys = (_, value) =>
+  value?.constructor === Object
+    ? Object.fromEntries(
+        Object.keys(value)
+          .sort()
+          .map((key) => [key, value[key]]),
+      )
+    : value;
+const hashOf = (value) =>
+  createHash("sha256").update(JSON.stringify(value, sortKeys)).digest("hex");
 const compose = (labels) =>
   Object.fromEntries(
     Object.entries(labels).map(([key, value]) => [`com.docker.compose.${key}`, value]),
@@ -16,6 +26,10 @@ export class Docker {
   containers = [];
   /** The labels of each volume, by its name. */
   volumes = new Map();
+  /** `Driver` and `Options` of the volumes that Compose has created. */
+  drivers = new Map();
+  /** The folders of the host into which a container has written. */
+  folders = new Set();
   count = 0;
   /** The project of the next `up`, and the folder of its Compose file. */
   project = "shop";
@@ -119,7 +133,9 @@ export class Docker {
     if (verb === "create") this.volumes.set(words.at(-1), Object.fromEntries(labels));
     if (verb === "rm") for (const name of names) this.volumes.delete(name);
     if (verb === "inspect")
-      return JSON.stringify(names.map((Name) => ({ Name, Labels: this.volumes.get(Name) })));
+      return JSON.stringify(
+        names.map((Name) => ({ Name, Labels: this.volumes.get(Name), ...this.drivers.get(Name) })),
+      );
     return [...this.volumes.keys()].join("\n");
   }
 
@@ -136,15 +152,44 @@ export class Docker {
   #load(text, variables) {
     const values =
       parse((this.world.read("deploy", ".env") ?? "").replace(/^(\w+)=/gm, "$1: ")) ?? {};
-    const filled = text.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
-      name ? (variables?.[name] ?? values[name] ?? "") : "$",
-    );
-    const file = parse(filled, { merge: true });
+    const fill = (written) =>
+      written.replace(/\$\$|\$\{(\w+)[^}]*\}/g, (_, name) =>
+        name ? (variables?.[name] ?? values[name] ?? "") : "$",
+      );
+    const file = parse(fill(text), { merge: true });
+    for (const [name, { extends: link, ...own }] of Object.entries(file.services)) {
+      if (link === undefined) continue;
+      const base = parse(fill(this.world.read("deploy", link.file)), { merge: true }).services[
+        link.service
+      ];
+      file.services[name] = { ...base, ...own };
+      if (base.environment)
+        file.services[name].environment = { ...base.environment, ...own.environment };
+      if (base.volumes) file.services[name].volumes = [...base.volumes, ...(own.volumes ?? [])];
+    }
 
     const nameOf = (key) => file.volumes?.[key]?.name ?? `${this.project}_${key}`;
+    for (const [key, volume] of Object.entries(file.volumes ?? {}))
+      if (!this.volumes.has(nameOf(key)))
+        this.drivers.set(nameOf(key), {
+          Driver: volume?.driver ?? "local",
+          Options: this.#resolveDevice(volume?.driver_opts),
+        });
+
+    const resolve = (source) =>
+      /^[./]/.test(source) ? posix.resolve(this.folder, source) : nameOf(source);
+    const shorten = (volume) => (volume.source ? `${volume.source}:${volume.target}` : volume);
     for (const service of Object.values(file.services))
-      service.volumes &&= service.volumes.map((volume) => volume.replace(/^[^:]+/, nameOf));
+      service.volumes &&= service.volumes.map((volume) =>
+        shorten(volume).replace(/^[^:]+/, resolve),
+      );
     return file;
+  }
+
+  #resolveDevice(options) {
+    return options?.o === "bind"
+      ? { ...options, device: posix.resolve(this.folder, options.device) }
+      : options;
   }
 
   #up(container, name, service, isForced) {
@@ -167,8 +212,11 @@ export class Docker {
       labels,
     } = service;
     const [, amount = 0, unit] = /(\d+)([mg])/.exec(deploy?.resources?.limits?.memory ?? "") ?? [];
-    for (const volume of volumes)
-      this.volumes.set(volume.split(":")[0], compose({ project: this.project }));
+    for (const [source] of volumes.map((volume) => volume.split(":"))) {
+      if (!source.startsWith("/")) this.volumes.set(source, compose({ project: this.project }));
+      const folder = this.drivers.get(source)?.Options?.device ?? source;
+      if (folder.startsWith("/")) this.folders.add(folder);
+    }
     const bindings = ports.map((port) => port.split(":").reverse());
     this.add(
       container,
@@ -199,8 +247,9 @@ export class Docker {
         Mounts: volumes
           .map((volume) => volume.split(":"))
           .map(([source, Destination]) => ({
-            Type: "volume",
-            Name: source,
+            ...(source.startsWith("/")
+              ? { Type: "bind", Source: source }
+              : { Type: "volume", Name: source }),
             Destination,
             RW: true,
           })),

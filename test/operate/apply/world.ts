@@ -157,7 +157,11 @@ export class World {
       temporaryFolder: () => "/tmp/run",
       realPath: (path) => path,
       statusOf: (path) =>
-        this.host.kindOf(path) === "nothing" && !path.startsWith("/other") ? null : {},
+        this.host.kindOf(path) === "nothing" &&
+        !path.startsWith("/other") &&
+        !this.docker.folders.has(path)
+          ? null
+          : {},
       ...Object.fromEntries(
         ["flags", "pageSize", "listeners", "spaceAt", "hasFiles", "filledSince"].map((fact) => [
           fact,

@@ -32,13 +32,16 @@ export function disksAt({ name, mounts, node }: Workload, folder: Value): readon
     const found = mountOf(mounts, path);
     if (found === undefined || !isLasting(found.mount))
       return { workload: name, path, kind: "none", source: known("", found?.mount.at), below: "" };
+    const { kind, source, backing, hasDevice, folder: bound } = found.mount;
     return {
       workload: name,
       path,
-      kind: found.mount.kind,
-      source: found.mount.source,
+      kind,
+      source,
       below: found.below,
-      backing: found.mount.backing,
+      backing,
+      hasDevice,
+      folder: bound,
     };
   });
 }

@@ -5,6 +5,7 @@
 
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isLasting } from "../../read/cluster/disks.ts";
+import { placeOf } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import {
   type Disk,
@@ -57,7 +58,7 @@ export const unmountedData = defineFileRule({
 });
 
 function reportTemporaryFolders({ report }: Context, stores: readonly Store[]): void {
-  const disks = stores.flatMap((store) => store.disks);
+  const disks = stores.flatMap((store) => store.disks.map(placeOf));
   for (const { workload: name, kind, source } of uniqueBy(disks, ({ workload }) => workload)) {
     const folder = currentText(source);
     if (kind !== "folder" || !source.at || !/^\/(?:tmp|dev\/shm)\//.test(folder)) continue;

@@ -20,12 +20,13 @@ export const ephemeralData = defineRule({
     right: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk 100Gi } >`,
   },
   check({ deployment, report }) {
-    for (const { group, component, what } of lossesOf(deployment)) {
+    for (const { group, component, what, inMemory } of lossesOf(deployment)) {
       report("lost", {
         at: ["components", group, "volumes"],
         component,
         params: { component: group, what },
         fixes: [remove("`disk off`")],
+        ...inMemory,
       });
     }
   },

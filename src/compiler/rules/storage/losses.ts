@@ -1,14 +1,18 @@
-/** Finds data that is lost when a container is replaced, because the program says `disk off`. */
+/** Finds data that is lost when a container is replaced, because the program says `disk off` or has a tmpfs. */
 import type { DependencyKind } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
 import type { Deployment } from "../../model/schema.ts";
+import { backedPlacesOf } from "../../model/volume-options.ts";
 import { milvusComponents } from "../queries.ts";
+import type { RulePlace } from "../rule.ts";
 
 export interface Loss {
   readonly component: string;
   /** The name of the component or product with `disk off`. */
   readonly group: string;
   readonly what: string;
+  /** How a finding differs if the cause is a volume of the type tmpfs. */
+  readonly inMemory: Pick<RulePlace, "at" | "severity" | "help" | "fixes"> | undefined;
 }
 
 const contents: Readonly<Record<DependencyKind, string>> = {
@@ -28,18 +32,32 @@ export function lossesOf(deployment: Deployment): readonly Loss[] {
   const losses = new Map<string, Loss>();
   for (const { name, group, product, volumes } of deployment.components) {
     const what = contentOf(product);
-    if (what !== undefined && volumes.some((volume) => !volume.persistent) && !losses.has(group))
-      losses.set(group, { component: name, group, what });
+    const inMemory = findTmpfs(deployment, name);
+    const isLost = inMemory !== undefined || volumes.some((volume) => !volume.persistent);
+    if (what !== undefined && isLost && !losses.has(group))
+      losses.set(group, { component: name, group, what, inMemory });
   }
   const stored = deployment.dependencies
     .filter(({ product }) => productOf(product)?.inside === "disk")
     .map(({ kind }) => contents[kind]);
   for (const { name, group, role, volumes } of milvusComponents(deployment)) {
-    if (role !== "standalone" || volumes.some((volume) => volume.persistent)) continue;
-    if (stored.length > 0)
-      losses.set(group, { component: name, group, what: stored.join(", and ") });
+    const inMemory = findTmpfs(deployment, name);
+    const isLost = inMemory !== undefined || !volumes.some((volume) => volume.persistent);
+    if (role === "standalone" && isLost && stored.length > 0)
+      losses.set(group, { component: name, group, what: stored.join(", and "), inMemory });
   }
   return [...losses.values()];
+}
+
+/** It is never an error, because milvusc 0.13 built such programs. */
+function findTmpfs(deployment: Deployment, name: string): Loss["inMemory"] {
+  const at = backedPlacesOf(deployment).find(
+    ({ component, backing }) => component.name === name && backing?.kind === "memory",
+  )?.backing?.path;
+
+  const help =
+    "A tmpfs is emptied when its container stops. Use a volume with another `key`, without these options.";
+  return at && { at, severity: "warning", help, fixes: [] };
 }
 
 /** Components that store data, with or without a disk. */

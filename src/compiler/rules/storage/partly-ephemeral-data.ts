@@ -23,12 +23,13 @@ export const partlyEphemeralData = defineRule({
     const groups = lost.map(({ group }) => group);
     const kept = statefulGroups(deployment).filter((group) => !groups.includes(group));
     if (kept.length === 0) return;
-    for (const { group, component } of lost) {
+    for (const { group, component, inMemory } of lost) {
       report("half", {
         at: ["components", group, "volumes"],
         component,
         params: { lost: group, kept: listed(kept) },
         fixes: [remove("`disk off`")],
+        ...inMemory,
       });
     }
   },

@@ -2,7 +2,9 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { compareDockerHosts, isDockerConflictCertain } from "../../model/placement.ts";
-import { dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
+import { type DataSource, dataPlacesOf, dataSettingsOf } from "../../model/target-settings.ts";
+import { backedPlacesOf } from "../../model/volume-options.ts";
+import { placeOf } from "../../read/paths.ts";
 import { currentText } from "../../read/value.ts";
 import { defineWorkspaceRule, message } from "../rule.ts";
 
@@ -13,8 +15,10 @@ interface DataLocation {
   readonly product: string;
   /** The component, or one of its members. */
   readonly shown: string;
-  /** The IR path of the `data` statement. */
+  /** The IR path of the setting. */
   readonly path: IrPath;
+  /** It comes from `volume-options`. milvusc 0.13 built such programs, so they only get a warning. */
+  readonly isDevice?: true;
   readonly written: string;
   readonly place: string;
   /** The place on the machine, if it does not depend on the output folder. For a variable, that is its default. */
@@ -67,7 +71,7 @@ export const sharedDataFolder = defineWorkspaceRule({
           earlier.product !== stored.product &&
           one.deployment.allowances.some(({ code }) => code === "shared-data-folder");
         report("same", {
-          ...(mayShare && { severity: "warning" }),
+          ...((mayShare || stored.isDevice || earlier.isDevice) && { severity: "warning" }),
           ...(certain === undefined && { severity: "warning", help: uncertainHelp }),
           at: stored.path,
           in: one,
@@ -87,10 +91,14 @@ export const sharedDataFolder = defineWorkspaceRule({
     },
     check({ stores, report }) {
       const disks = stores.flatMap((store) =>
-        store.disks.filter(({ kind, source }) => kind !== "none" && source.kind !== "unknown"),
+        store.disks
+          .map(placeOf)
+          .filter(({ kind, source }) => kind !== "none" && source.kind !== "unknown"),
       );
-      const places = groupBy(disks, ({ source, below }) =>
-        [currentText(source), below].filter(Boolean).join("/"),
+      const places = groupBy(disks, ({ source, below, kind, hasDevice, backing }) =>
+        [kind === "volume" && hasDevice ? backing : currentText(source), below]
+          .filter(Boolean)
+          .join("/"),
       );
       for (const [place, all] of places) {
         const [one, other] = uniqueBy(all, ({ workload }) => workload);
@@ -129,9 +137,10 @@ function mayMeet({ deployment: one }: Resolved, { deployment: other }: Resolved)
   return one !== other && compareDockerHosts(one, other) !== "apart";
 }
 
-/** The place of each component, or of each member after `each`, in the order of the settings. */
+/** The place of each volume that a setting names, in the order of the settings. */
 function placesOf(one: Resolved): readonly DataLocation[] {
-  return dataSettingsOf(one.deployment).flatMap((setting) => {
+  const places = backedPlacesOf(one.deployment);
+  const ofData = dataSettingsOf(one.deployment).flatMap((setting) => {
     const { path, isEach, components, sources } = setting;
     const own = dataPlacesOf(one.deployment).filter((place) => place.setting === setting);
     const locations = own.flatMap(({ component, name, key, source }): DataLocation[] => {
@@ -141,18 +150,41 @@ function placesOf(one: Resolved): readonly DataLocation[] {
 
       const given = isEach ? source : sources[0];
       if (given === undefined) return [];
-      const { base } = given;
-      const rest = (typeof base === "string" ? "" : (base.suffix ?? "")) + given.rest;
-      const written = typeof base === "string" ? base : `$${base.variable}${rest}`;
       const below = isEach || components.length === 1 ? "" : `/${component.name}`;
-      const standard = typeof base === "string" ? base : base.default && base.default + rest;
-      const isOutside = standard && !/^\.(?:\/|$)/.test(standard);
-      const outside = isOutside ? standard.replace(/\/$/, "") + below : undefined;
-      // The value of a whole variable varies by machine. Folders below one variable can still be compared.
-      const isOpen = typeof base !== "string" && rest === "";
-      const place = isOpen ? `$${name}` : written.replace(/\/$/, "") + below;
-      return [{ ...owner, shown: isEach ? name : component.name, written, place, outside }];
+      return [{ ...owner, shown: isEach ? name : component.name, ...locate(given, name, below) }];
     });
     return uniqueBy(locations, ({ shown }) => shown);
   });
+
+  const ofDevices = places.flatMap(({ component, name, source, backing }): DataLocation[] => {
+    if (backing === undefined || backing.kind === "memory") return [];
+
+    const owner = {
+      one,
+      component: component.name,
+      product: component.product,
+      path: backing.path,
+    };
+    const device = source?.kind === "folder" ? source : { base: backing.text, rest: "" };
+    return [{ ...owner, shown: name, isDevice: true, ...locate(device, name, "") }];
+  });
+  return [...ofData, ...ofDevices];
+}
+
+function locate(
+  source: Omit<DataSource, "kind">,
+  name: string,
+  below: string,
+): Pick<DataLocation, "written" | "place" | "outside"> {
+  const { base } = source;
+  const rest = (typeof base === "string" ? "" : (base.suffix ?? "")) + source.rest;
+  const written = typeof base === "string" ? base : `$${base.variable}${rest}`;
+
+  const standard = typeof base === "string" ? base : base.default && base.default + rest;
+  const isOutside = standard && !/^\.(?:\/|$)/.test(standard);
+  const outside = isOutside ? standard.replace(/\/$/, "") + below : undefined;
+
+  // The value of a whole variable varies by machine. Folders below one variable can still be compared.
+  const isOpen = typeof base !== "string" && rest === "";
+  return { written, place: isOpen ? `$${name}` : written.replace(/\/$/, "") + below, outside };
 }

@@ -2,7 +2,7 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { hasFeature, lineOf } from "../../catalog/version.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { dataPlacesOf } from "../../model/target-settings.ts";
+import { backedPlacesOf } from "../../model/volume-options.ts";
 import { keyPath, keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -24,7 +24,7 @@ function asFolder(path: string): string {
 
 /** The component in whose data folder `folder` lies. backup.sh asks the engine about folders that variables name. */
 function holderOf(deployment: Deployment, folder: string): string | undefined {
-  return dataPlacesOf(deployment).find(
+  return backedPlacesOf(deployment).find(
     ({ source }) =>
       source?.kind === "folder" &&
       typeof source.base === "string" &&
@@ -67,12 +67,13 @@ export const unsupportedBackup = defineRule({
           why,
           help: "Write `to s3 ENDPOINT { bucket BUCKET }`, which reads the collections through Milvus.",
         });
-      for (const { group } of lossesOf(deployment))
+      for (const { group, inMemory } of lossesOf(deployment))
         report("ephemeral", {
           at: ["components", group, "volumes"],
           params: { component: group },
           why,
           help: "Remove `disk off`.",
+          ...inMemory,
         });
       const component = holderOf(deployment, deployment.folderBackup.folder);
       if (component !== undefined)

@@ -20,6 +20,7 @@ import {
   nameServices,
   type Project,
 } from "./project.ts";
+import { boundFolderOf } from "./volumes.ts";
 
 function isFromHere(container: EngineContainer, project: Project): boolean {
   const { built, engine, paths, main } = project;
@@ -106,12 +107,18 @@ export function refuseUnfinishedRename(
 /** Returns a refusal if a Milvus or a store outside the project writes where our stores would. */
 export function refuseDataInUse(
   project: Project,
-  { containers, outsiders }: Inventory,
+  { containers, outsiders, volumes }: Inventory,
 ): readonly Refusal[] {
+  const listBound = (name: string): readonly string[] =>
+    volumes
+      .flatMap((volume) => (volume.Name === name && boundFolderOf(volume)) || [])
+      .map((folder) => resolveFolder(project, folder));
   const listWritten = ({ mounts }: EngineContainer): readonly string[] =>
     mounts
       .filter(({ kind, isReadOnly }) => kind !== "none" && !isReadOnly)
-      .map(({ kind, source }) => (kind === "folder" ? resolveFolder(project, source) : source));
+      .flatMap(({ kind, source }) =>
+        kind === "folder" ? resolveFolder(project, source) : [source, ...listBound(source)],
+      );
   const taken = containers.flatMap(listWritten);
   // A cluster that has the data already is not blocked by its stopped predecessor, or by a folder further up.
   const isRival = (other: EngineContainer, source: string): boolean =>

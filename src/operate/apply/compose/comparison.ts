@@ -109,7 +109,7 @@ export async function compareProject(
   const parts = [...containers, ...orphans.filter(hasComposeName).filter(isPart)].filter(
     (part) => !(predecessors.includes(part) && hasSuccessor(part, containers)),
   );
-  const document = writeRunningFile(project, view, parts, inventory.networks);
+  const document = writeRunningFile(project, view, parts, inventory);
   const actual = (await readRunning(project, document)).view;
   const leftovers = sortLeftovers(orphans, {
     prunes: project.engine.tools.environment.prunes,

@@ -2,7 +2,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { textAt } from "../../../compiler/read/node.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
+import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { absolutePath } from "../../doctor/running.ts";
@@ -28,6 +28,7 @@ import {
 } from "./project.ts";
 import { writeRunningFile } from "./running-file.ts";
 import { removeContainers, removeNetworks } from "./steps.ts";
+import { boundFolderOf } from "./volumes.ts";
 
 /** Returns what `destroy` removes, and what it leaves. */
 export async function planDestruction(project: Project, recorded: OwnData): Promise<Destruction> {
@@ -50,7 +51,7 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
   const networks = sortLeftoverNetworks(name, inventory, ours, application, true);
   const { view: running } = await readRunning(
     project,
-    writeRunningFile(project, built.view, ours, inventory.networks),
+    writeRunningFile(project, built.view, ours, inventory),
   );
   const volumes = findVolumes(project, inventory, ours, recorded).filter((volume) =>
     volumeNames.includes(volume),
@@ -157,12 +158,16 @@ function findFolders(
 ): readonly string[] {
   const stored = (running?.stores ?? [])
     .filter(({ placement }) => placement !== "external")
-    .flatMap(({ disks }) => disks)
+    .flatMap(({ disks }) => disks.map(placeOf))
     .flatMap(({ kind, source }) => (kind === "folder" && resolvedOf(source)) || []);
   const records = ours
     .flatMap(({ mounts }) => mounts)
     .filter(({ kind, path }) => kind === "folder" && path === "/data-check-names");
-  const needed = [files.folder, ...listForeignMounts(inventory, ours)];
+  const foreign = listForeignMounts(inventory, ours);
+  const bound = inventory.volumes
+    .filter(({ Name }) => foreign.includes(Name))
+    .flatMap((volume) => boundFolderOf(volume) ?? []);
+  const needed = [files.folder, ...foreign, ...bound];
 
   const all = new Set([
     ...stored.map((path) => absolutePath(path, files.folder)),

@@ -38,6 +38,7 @@ import {
 } from "./project.ts";
 import { withRenewal } from "./renewal.ts";
 import { tryOnEngine } from "./trials.ts";
+import { refuseDivergedVolumes } from "./volumes.ts";
 import { readWanted } from "./wanted.ts";
 
 const noFindings: Findings = { refusals: [], warnings: [], unchecked: [] };
@@ -110,6 +111,7 @@ export class Compose implements Installer {
         : [refuseUnfinishedRename, refuseOtherProject, refuseDataInUse].flatMap((refuse) =>
             refuse(project, inventory),
           );
+    refusals.push(...refuseDivergedVolumes(project, inventory));
     if (refusals.length > 0) return { ...installed, notes: [], refusals };
     return {
       ...installed,

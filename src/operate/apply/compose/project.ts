@@ -22,6 +22,7 @@ import {
   labelOf,
   listImageIds,
   type Network,
+  type Volume,
 } from "../../running/docker/objects.ts";
 import { type Command, commandText, type Environment } from "../../running/tools.ts";
 import type { Built } from "../installer.ts";
@@ -63,6 +64,8 @@ export interface Inventory {
   /** All other containers. */
   readonly outsiders: readonly EngineContainer[];
   readonly networks: readonly Network[];
+  /** Those that a container mounts, or that the files give to a store. */
+  readonly volumes: readonly Volume[];
 }
 
 /** Returns the project of a build, on the engine that has it. */
@@ -101,9 +104,13 @@ export async function openProject(
   };
 }
 
-/** Returns the containers and networks of the project's engine. */
-export async function takeInventory({ engine, name }: Project): Promise<Inventory> {
-  const [all, networks] = await Promise.all([engine.containers(), engine.networks()]);
+/** Returns the containers, networks and volumes of the project's engine. */
+export async function takeInventory({ engine, name, built }: Project): Promise<Inventory> {
+  const [all, networks, volumeNames] = await Promise.all([
+    engine.containers(),
+    engine.networks(),
+    engine.volumeNames(),
+  ]);
   const own = all.filter((raw) => labelOf(raw, "project") === name && !isOneOff(raw));
   // Only its image tells which variables a container has from the file.
   const images = await engine.images(listImageIds(own));
@@ -113,7 +120,14 @@ export async function takeInventory({ engine, name }: Project): Promise<Inventor
     return { ...containerOf(raw, image && (image.Config ?? {})), raw };
   });
   containers.sort((first, second) => compareText(first.name, second.name));
+
+  const mounted = containers.flatMap(({ mounts }) => mounts).map(({ source }) => source);
+  const written = built.view.stores
+    .flatMap(({ disks }) => disks)
+    .map(({ source }) => currentText(source));
+  const isUsed = (volume: string): boolean => mounted.includes(volume) || written.includes(volume);
   return {
+    volumes: await engine.volumes(volumeNames.filter(isUsed)),
     containers: containers.filter(({ raw }) => own.includes(raw)),
     outsiders: containers.filter(({ raw }) => !own.includes(raw)),
     networks: networks.toSorted((first, second) => compareText(first.name, second.name)),

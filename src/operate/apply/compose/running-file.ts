@@ -16,11 +16,13 @@ import { Failure } from "../../running/tools.ts";
 import {
   type EngineContainer,
   finalName,
+  type Inventory,
   listServices,
   type Project,
   readServices,
 } from "./project.ts";
 import { readContainerName } from "./renames.ts";
+import { declareVolumes } from "./volumes.ts";
 
 const settingsPath = "/milvus/configs/user.yaml";
 const settingsName = configName(settingsPath);
@@ -31,7 +33,7 @@ export function writeRunningFile(
   project: Project,
   view: View,
   containers: readonly EngineContainer[],
-  existing: readonly Network[],
+  inventory: Inventory,
 ): Fields {
   const { files, name } = project;
   const running = runningView({ containers: [...containers], files }, view, givenOf(files, name));
@@ -40,7 +42,7 @@ export function writeRunningFile(
   const document = fieldsOf(running.root.value);
   const services = { ...readServices(document) };
   const configs = { ...fieldsOf(document.configs) };
-  const { keys, networks } = declareNetworks(view, containers, existing);
+  const { keys, networks } = declareNetworks(view, containers, inventory.networks);
   for (const container of containers) {
     const workload = listServices(view).find((service) => service.name === container.service);
     const service = withUngenerated(fieldsOf(services[container.service]), container, workload);
@@ -57,7 +59,13 @@ export function writeRunningFile(
   for (const service of absent)
     if (!project.emitted.includes(service.name) || hasLostContainer(service, view, containers))
       services[service.name] = fieldsOf(service.node?.value);
-  return { ...document, services, configs, networks };
+  return {
+    ...document,
+    services,
+    configs,
+    networks,
+    volumes: declareVolumes(project, running, inventory),
+  };
 }
 
 /** Whether a service without a container counts as installed. A lost store would otherwise count as external. */

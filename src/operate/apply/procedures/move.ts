@@ -218,7 +218,7 @@ function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
   const reason = "no script can make this change";
   const backup = "Move the collections with a backup: see `milvusc explain moving-data`.";
   return toRefuse({
-    code: "unscripted-move",
+    code: isStep(move) && move.isEdit ? "data-left-behind" : "unscripted-move",
     reason: isStep(move) ? reason : `${reason}, because ${move.reason}`,
     remedy: isStep(move) ? [move.title, ...move.commands.map((line) => `  ${line}`)] : [backup],
   });

@@ -25,9 +25,10 @@ import {
   parseRecord,
   printRecord,
   requireRecord,
+  type Summary,
 } from "./format.ts";
 import { Checkouts } from "./namesakes.ts";
-import { listDisks, type Records, type Survey, withoutOutdated } from "./records.ts";
+import { listDisks, listPlaces, type Records, type Survey, withoutOutdated } from "./records.ts";
 import { findIgnoredProject, refuseRename, selectVolumes } from "./renames.ts";
 import { summarizeView } from "./summary.ts";
 
@@ -60,7 +61,8 @@ export class ProjectRecords implements Records {
     const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
     const holder = volume && this.#describe(volume);
     const record =
-      holder && this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder));
+      holder &&
+      this.#withDevices(this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder)));
     const owner = record?.checkout && { ...record.checkout, cluster: record.cluster.name };
     const isForeign = volume !== undefined && !this.#isOwn(volume);
     const moved = moves.flatMap((move) => this.#readLocation(move) ?? []);
@@ -75,7 +77,7 @@ export class ProjectRecords implements Records {
       taken: records
         .filter((other) => !this.#isOwn(other))
         .flatMap(({ Labels }) => parseRecord(Labels?.[contentLabel]) ?? [])
-        .flatMap(({ cluster }) => listDisks(cluster).map(({ source }) => source)),
+        .flatMap(({ cluster }) => listPlaces(cluster).map(({ source }) => source)),
       named: selectVolumes(names, name),
       isReady: roles.some(
         ({ state, health = "healthy" }) => state === "running" && health === "healthy",
@@ -85,9 +87,13 @@ export class ProjectRecords implements Records {
         source: "container",
         title: `the container ${container.name}`,
       })),
-      find: ({ kind, source }) => {
-        const exists = kind === "folder" ? this.#hasFiles(source) : names.includes(source);
-        return exists === undefined ? undefined : exists ? [{ name: source }] : [];
+      find: (disk) => {
+        const exists = this.#hasData(disk, names);
+        return exists === undefined
+          ? undefined
+          : exists
+            ? [{ name: disk.folder ?? disk.source }]
+            : [];
       },
       resolveFolder: (path) => resolveFolder(this.#project, path),
       checkout: {
@@ -165,14 +171,13 @@ export class ProjectRecords implements Records {
     const record = parseRecord(Labels?.[contentLabel]);
     const own = listOwnSources(this.#project);
     return (
-      record !== undefined && listDisks(record.cluster).some(({ source }) => own.includes(source))
+      record !== undefined && listPlaces(record.cluster).some(({ source }) => own.includes(source))
     );
   }
 
   /** Returns the records that have data in one of these volumes, or in a folder. */
   #selectFilled(records: readonly Volume[], volumes: readonly string[]): readonly DataRecord[] {
-    const exists = ({ kind, source }: DiskSummary): boolean =>
-      kind === "folder" ? this.#hasFiles(source) !== false : volumes.includes(source);
+    const exists = (disk: DiskSummary): boolean => this.#hasData(disk, volumes) !== false;
     return records
       .flatMap(({ Labels }) => parseRecord(Labels?.[contentLabel]) ?? [])
       .filter((record) => listDisks(this.#followRename(record).cluster).some(exists));
@@ -193,11 +198,33 @@ export class ProjectRecords implements Records {
     return location?.startsWith("/") ? resolveFolder(this.#project, location) : location;
   }
 
+  /** Undefined if that cannot be seen from here. The data on a device outlives its volume. */
+  #hasData(
+    { kind, source, folder, hasDevice }: Parameters<Survey["find"]>[0],
+    volumes: readonly string[],
+  ): boolean | undefined {
+    if (kind === "folder") return this.#hasFiles(source);
+
+    const inFolder = folder === undefined ? undefined : this.#hasFiles(folder);
+    return inFolder ?? (volumes.includes(source) || (hasDevice ? undefined : false));
+  }
+
   /** A store may keep other users from listing its folder. */
   #hasFiles(path: string): boolean | undefined {
     const { machine } = this.#project.engine.tools.environment;
     if (!sharesFiles(this.#project) || path.startsWith("~")) return undefined;
     return machine.statusOf(path) !== null && machine.hasFiles(path) !== false;
+  }
+
+  /** A record of 0.13 has only check digits of a volume's device. If they fit, the program tells that device. */
+  #withDevices(record: DataRecord): DataRecord {
+    const wanted = listDisks(summarizeProject(this.#project)).filter(({ hasDevice }) => hasDevice);
+    return mapDisks(record, (disk) => {
+      const same = wanted.find(
+        ({ source, backing }) => source === disk.source && backing === disk.backing,
+      );
+      return same && !disk.hasDevice ? { ...disk, hasDevice: true, folder: same.folder } : disk;
+    });
   }
 
   /** A checkout may have been renamed with its data folders inside. */
@@ -212,19 +239,31 @@ export class ProjectRecords implements Records {
       const isRenamed = isWithin(path, former) && !this.#hasFiles(path) && this.#hasFiles(renamed);
       return isRenamed ? renamed : path;
     };
-    const stores = record.cluster.stores.map((store) => ({
-      ...store,
-      disks: store.disks.map((disk) => ({ ...disk, source: follow(disk.source) })),
+    return mapDisks(record, (disk) => ({
+      ...disk,
+      source: follow(disk.source),
+      folder: disk.folder && follow(disk.folder),
     }));
-    return { ...record, cluster: { ...record.cluster, stores } };
   }
+}
+
+function mapDisks(record: DataRecord, change: (disk: DiskSummary) => DiskSummary): DataRecord {
+  const stores = record.cluster.stores.map((store) => ({
+    ...store,
+    disks: store.disks.map(change),
+  }));
+  return { ...record, cluster: { ...record.cluster, stores } };
+}
+
+function summarizeProject(project: Project): Summary {
+  return summarizeView(project.built.view, (path) => resolveFolder(project, path));
 }
 
 /** Returns the volumes and folders of the program's own stores. An external store may serve several clusters. */
 export function listOwnSources(project: Project): readonly string[] {
-  const { stores } = summarizeView(project.built.view, (path) => resolveFolder(project, path));
+  const { stores } = summarizeProject(project);
   const own = stores.filter(({ placement }) => placement !== "external");
-  return listDisks({ stores: own }).map(({ source }) => source);
+  return listPlaces({ stores: own }).map(({ source }) => source);
 }
 
 /** Returns the absolute path of a folder, in the same spelling before and after the engine has created it. */

@@ -18,6 +18,9 @@ const disk = z.object({
   source: z.string(),
   below: z.string(),
   backing: optionalText,
+  hasDevice: z.optional(z.boolean()),
+  /** The absolute path to which a volume is bound. */
+  folder: optionalText,
   isExternal: z.optional(z.boolean()),
 });
 

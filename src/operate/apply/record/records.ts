@@ -30,7 +30,9 @@ export interface Survey {
   /** The tags of Milvus' image that containers have, and that the labels of other objects name. */
   readonly tags: readonly ImageTag[];
   /** Returns what exists of a disk. Undefined if that cannot be seen from here. */
-  find(disk: Pick<DiskSummary, "kind" | "source">): readonly Location[] | undefined;
+  find(
+    disk: Pick<DiskSummary, "kind" | "source" | "folder" | "hasDevice">,
+  ): readonly Location[] | undefined;
   /** Returns the absolute path of a folder in the files, without links. */
   resolveFolder(path: string): string;
   /** On Compose, where nothing but a name keeps two clusters apart. */
@@ -69,6 +71,16 @@ export function withoutOutdated(
 /** Returns the disks that outlast their containers. */
 export function listDisks({ stores }: Pick<Summary, "stores">): readonly DiskSummary[] {
   return stores.flatMap(({ disks }) => disks).filter(({ kind }) => kind !== "none");
+}
+
+/** Returns each volume, folder and PVC by itself. A volume that is bound to a folder gives both. */
+export function listPlaces(
+  cluster: Pick<Summary, "stores">,
+): readonly Pick<DiskSummary, "kind" | "source" | "isExternal">[] {
+  return listDisks(cluster).flatMap(({ kind, source, folder, isExternal }) => [
+    { kind, source, isExternal },
+    ...(folder === undefined ? [] : [{ kind: "folder" as const, source: folder, isExternal }]),
+  ]);
 }
 
 /** Returns whether the data of these stores is known to be gone. An external etcd may still have the collections. */

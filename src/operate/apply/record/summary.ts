@@ -91,9 +91,10 @@ function summarizeStore(
     addresses: addresses.map((address) => currentText(address).replace(/^.*@/, "")),
     names: mapValues(names, currentText),
     identity: identity && currentText(identity),
-    disks: disks.map(({ source, backing, ...disk }) => ({
+    disks: disks.map(({ source, backing, folder, ...disk }) => ({
       ...disk,
       source: disk.kind === "folder" ? resolveFolder(currentText(source)) : currentText(source),
+      folder: folder && resolveFolder(currentText(folder)),
       // The options of a network volume may have a password.
       backing: backing && checkDigits(backing),
       isExternal: placement === "external" || external.includes(source.text) || undefined,
@@ -206,7 +207,11 @@ function toStore({ addresses, names, identity, disks, ...store }: StoreSummary):
     addresses: addresses.map((address) => known(address)),
     names: mapValues(names, known),
     identity: toValue(identity),
-    disks: disks.map((disk) => ({ ...disk, source: known(disk.source) })),
+    disks: disks.map((disk) => ({
+      ...disk,
+      source: known(disk.source),
+      folder: toValue(disk.folder),
+    })),
     unread: [],
   };
 }

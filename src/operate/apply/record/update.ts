@@ -5,7 +5,7 @@ import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import type { OwnData } from "../installer.ts";
 import { type DataRecord, type DiskSummary, recordFormat, type Summary } from "./format.ts";
-import { listDisks, type Survey } from "./records.ts";
+import { listDisks, listPlaces, type Survey } from "./records.ts";
 
 type Owned = DataRecord["owned"];
 
@@ -40,7 +40,7 @@ export function advanceRecord(
 
 /** The volumes and folders that the files create. A PVC needs the proof of `sortClaims`. */
 function listOwned(cluster: Summary, survey: Survey): Owned {
-  const own = listDisks(cluster).filter(({ kind, isExternal }) => kind !== "claim" && !isExternal);
+  const own = listPlaces(cluster).filter(({ kind, isExternal }) => kind !== "claim" && !isExternal);
   return listLocations(own, survey);
 }
 
@@ -73,7 +73,10 @@ export function keepExisting({ record, isForeign, moved, taken = [], find }: Sur
   };
 }
 
-function listLocations(disks: readonly DiskSummary[], survey: Survey): Owned {
+function listLocations(
+  disks: readonly Pick<DiskSummary, "kind" | "source">[],
+  survey: Survey,
+): Owned {
   const select = (wanted: DiskSummary["kind"]) =>
     disks.filter(({ kind }) => kind === wanted).flatMap((disk) => survey.find(disk) ?? []);
 

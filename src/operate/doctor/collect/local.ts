@@ -1,7 +1,7 @@
 /** What only the engine's own machine can tell: its folders, its disks, and whether a published port answers. */
 
 import type { Machine } from "../../../base/host/machine.ts";
-import { isWithin } from "../../../compiler/read/paths.ts";
+import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { Inspected } from "../../running/docker/objects.ts";
@@ -100,7 +100,7 @@ export function factsOf(
     return facts;
   }
   const ports = publishedBy(view, members);
-  const mounts = view?.workloads.flatMap((one) => one.mounts) ?? [];
+  const mounts = view?.workloads.flatMap((one) => one.mounts.map(placeOf)) ?? [];
   const mounted = members
     .flatMap((one) => one.mounts)
     .filter((one) => one.kind === "folder" && holdsData(one))
@@ -109,7 +109,7 @@ export function factsOf(
     .filter(({ kind, path, isReadOnly }) => kind === "folder" && !isReadOnly && holdsData({ path }))
     .map(({ source }) => absolutePath(currentText(source), files?.folder ?? ""));
   const inner = (actual?.stores ?? [])
-    .flatMap(({ kind, disks }) => (kind === "queue" ? [] : disks))
+    .flatMap(({ kind, disks }) => (kind === "queue" ? [] : disks.map(placeOf)))
     .filter(({ kind, below }) => kind === "folder" && below !== "")
     .map(
       ({ source, below }) => `${absolutePath(currentText(source), files?.folder ?? "")}/${below}`,

@@ -2,6 +2,7 @@
 
 import { once } from "../../../base/text/once.ts";
 import { isLikeMinio } from "../../../compiler/catalog/products.ts";
+import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { checksData } from "../../../review/changes/pair.ts";
@@ -43,10 +44,11 @@ export const missingFoldersOf = once((system: System): readonly MissingFolder[] 
   };
   const stores = (running?.mode ? running : file)?.stores ?? [];
   const hasObjects = stores.some(
-    ({ kind, disks }) => kind === "objects" && disks.some((one) => folderOf(one)?.hasFiles),
+    ({ kind, disks }) =>
+      kind === "objects" && disks.some((one) => folderOf(placeOf(one))?.hasFiles),
   );
   return stores.flatMap((store) => {
-    const missing = store.disks.flatMap((disk) => {
+    const missing = store.disks.map(placeOf).flatMap((disk) => {
       const folder = folderOf(disk);
       if (folder === undefined) return [];
       const own = members.filter(({ service }) => service === disk.workload);
@@ -66,8 +68,8 @@ export const missingFoldersOf = once((system: System): readonly MissingFolder[] 
 
 /** The volume of etcd, if it is gone with its container, while the object store has its own. */
 export function missingVolumeOf({ file, machine, members }: System): Disk | undefined {
-  const exists = ({ kind, source }: Disk): boolean | undefined =>
-    kind === "volume" ? machine?.volumes?.[currentText(source)] : undefined;
+  const exists = ({ kind, source, hasDevice }: Disk): boolean | undefined =>
+    kind === "volume" && !hasDevice ? machine?.volumes?.[currentText(source)] : undefined;
   const { disks = [] } = storeOf(file, "metadata") ?? {};
   const isGone = (disk: Disk): boolean =>
     exists(disk) === false && !members.some(({ service }) => service === disk.workload);

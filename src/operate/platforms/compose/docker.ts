@@ -4,7 +4,7 @@ import { shellWord } from "../../../base/text/shell.ts";
 import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { get } from "../../../compiler/read/node.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 
 /** Without `--remove-orphans`: an application from another file may run in the same project. */
@@ -75,6 +75,9 @@ export interface Mounted {
   readonly path: string;
   /** The source as the file has it, to compare two files. Commands ask Docker for the real one. */
   readonly source: string;
+  /** What holds the files: a folder, a device, or else the volume itself. */
+  readonly place: string;
+  readonly mount: Mount;
   /** Unique in its file. It names the store's folder in the copy of an upgrade, so it does not follow a rename. */
   readonly key: string;
 }
@@ -87,13 +90,15 @@ export function mountsOf({ workloads }: View): readonly Mounted[] {
       workload.mounts
         .filter(({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly)
         .filter(({ path }) => !isRecord(path))
-        .map(({ path, source }, index) => ({
+        .map((mount, index) => ({
           workload,
-          path,
-          source: source.text,
+          mount,
+          path: mount.path,
+          source: mount.source.text,
+          place: mount.folder?.text ?? ((mount.hasDevice && mount.backing) || mount.source.text),
           key: (
             (hasOwnName(workload) ? nameInProgram(workload) : workload.name) +
-            (index === 0 ? "" : path)
+            (index === 0 ? "" : mount.path)
           ).replace(/\W/g, "_"),
         })),
     );

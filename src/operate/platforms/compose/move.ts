@@ -1,8 +1,11 @@
 /** Decides what a change of a Compose project must copy, and whether one run of commands can do that. */
 
-import { listed } from "../../../base/text/lists.ts";
+import { groupBy, listed } from "../../../base/text/lists.ts";
 import { shellWord } from "../../../base/text/shell.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
+import { currentText } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
+import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
 import type { ClusterView, Comparison } from "../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../review/changes/platform.ts";
 import { inSteps } from "../../../review/changes/procedures/procedure.ts";
@@ -33,7 +36,7 @@ export function move(comparison: Comparison, rebuild: Rebuild): Step | Procedure
 
   const moves = movesOf(comparison);
   if ("reason" in moves) return moves;
-  const steps = detour(comparison, moves);
+  const steps = refuseOnePlace(comparison, moves) ?? detour(comparison, moves);
   if (steps !== undefined) return steps;
   return {
     title,
@@ -55,7 +58,7 @@ function writeAndRun({ files, options, out }: Rebuild): Commands {
 
 function summaryOf({ before, after }: Comparison, { files, members }: Moves): readonly string[] {
   const names = (all: Members) => all.map(({ workload }) => workload.name).join(", ");
-  const place = ({ folder }: ClusterView, { source }: Mounted) =>
+  const place = ({ folder }: ClusterView, { place: source }: Mounted) =>
     source.startsWith("./") ? `./${folder}${source.slice(2)}` : source;
   const copies = [
     ...members.map(({ product, from, to }) => `${product}: from ${names(from)} to ${names(to)}`),
@@ -113,6 +116,63 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
   return { files, members };
 }
 
+/** Returns the edit that works, if both ends of a copy are one volume, or one folder under two names. */
+function refuseOnePlace({ after }: Comparison, { files }: Moves): Step | undefined {
+  const rebound = files.filter(({ from, to }) => {
+    const [old, now] = [from.mount.backing, to.mount.backing];
+    return from.source === to.source && old !== undefined && now !== undefined && old !== now;
+  });
+  if (rebound.length > 0)
+    return adviseNewKeys(
+      after,
+      rebound.map(({ to }) => to),
+    );
+
+  const renamed = files.find(
+    ({ from, to }) => from.source !== to.source && from.place === to.place,
+  );
+  return (
+    renamed &&
+    inSteps(
+      `The old and the new location of ${renamed.to.workload.name} are both ${renamed.to.place}.`,
+      [
+        `Move the other data, while ${renamed.to.workload.name} keeps ${renamed.from.source}.`,
+        "Make the remaining change, which moves no data.",
+      ],
+    )
+  );
+}
+
+function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
+  const declarations = declarationsOf(view);
+  const keyOf = ({ mount }: Mounted) => declarations.get(currentText(mount.source))?.key;
+  const isRebound = ({ source }: Mounted) => rebound.some((other) => other.source === source);
+  const newKeyOf = (volume: Mounted) => `"${keyOf(volume)}${isRebound(volume) ? "-new" : ""}"`;
+
+  // `data` takes one key for each volume of a component.
+  const settings = [...groupBy(mountsOf(view), ({ workload }) => workload.component)]
+    .filter(([, volumes]) => volumes.some(isRebound))
+    .map(([component, volumes]) => {
+      const ofData = volumes.filter((volume) => keyOf(volume)?.startsWith("log-files") === false);
+      return `# Write \`data ${component} key ${ofData.map(newKeyOf).join(" ")}\` in \`target compose\`.`;
+    });
+  const renames = rebound
+    .filter(({ mount }) => mount.backing !== "local")
+    .map(
+      (volume) =>
+        `# Change \`volume-options "${keyOf(volume)}"\` to \`volume-options ${newKeyOf(volume)}\`.`,
+    );
+  const folders = rebound
+    .filter(({ mount }) => mount.folder)
+    .map(({ place }) => `# Create the folder ${place}, which Docker does not do for a volume.`);
+
+  return {
+    isEdit: true,
+    title: "A volume cannot be copied onto itself, so the new one needs another key:",
+    commands: [...settings, ...renames, ...folders, "# Then run this command again."],
+  };
+}
+
 /** The steps for a change that cannot be made at once. */
 function detour(comparison: Comparison, { files, members }: Moves): Step | undefined {
   const grown = members.find(({ from, to }) => from.length > 1 && to.length > 1);
@@ -132,8 +192,7 @@ function detour(comparison: Comparison, { files, members }: Moves): Step | undef
     ...files.flatMap(({ from, to }) => (from.source === to.source ? [] : to)),
     ...members.flatMap(({ to }) => to),
   ];
-  const isInside = (one: Mounted, other: Mounted) =>
-    `${one.source}/`.startsWith(`${other.source}/`);
+  const isInside = (one: Mounted, other: Mounted) => isWithin(one.place, other.place);
   const used = mountsOf(comparison.before);
   const taken = destinations.find((to) =>
     used.some((one) => isInside(to, one) || isInside(one, to)),

@@ -1,6 +1,7 @@
 /** The commands that add a cluster to the project of an application, or remove one whose file is gone. */
 
 import { pathWord, shellWord, toolText } from "../../../base/text/shell.ts";
+import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { quoted } from "../../../compiler/syntax/tokens.ts";
@@ -40,7 +41,7 @@ export const remove: Platform["remove"] = (view, { isShared, others, rebuild }) 
   const volumes = free(sourcesOf(view.workloads, "volume"), "volume");
   // Other folders may hold backups, or files of the user.
   const data = [
-    ...view.stores.flatMap(({ disks }) => disks),
+    ...view.stores.flatMap(({ disks }) => disks.map(placeOf)),
     ...view.workloads.flatMap(({ mounts }) => mounts).filter(({ path }) => isRecord(path)),
   ].flatMap(({ kind, source }) => (kind === "folder" && resolvedOf(source)) || []);
   const folders = free(data, "folder").map((one) =>

@@ -149,6 +149,8 @@ export function listImageIds(containers: readonly Inspected[]): string[] {
 
 export const Volume = z.object({
   Name: z.string(),
+  Driver: z.optional(z.string()),
+  Options: z.nullish(z.record(z.string(), z.string())),
   Labels: z.nullish(z.record(z.string(), z.string())),
 });
 export type Volume = z.infer<typeof Volume>;

@@ -5,6 +5,7 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { compareDockerHosts } from "../../../compiler/model/placement.ts";
+import { placeOf } from "../../../compiler/read/paths.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
@@ -55,7 +56,7 @@ export async function sharedDisks(
 ): Promise<readonly string[]> {
   const disksOf = async (one: Snapshot) =>
     ((await sideOf(one)).value?.stores ?? [])
-      .flatMap(({ disks }) => disks)
+      .flatMap(({ disks }) => disks.map(placeOf))
       .filter(({ kind, source }) => (kind === "folder" || kind === "volume") && resolvedOf(source));
   const own = await disksOf(after);
   for (const other of own.length === 0 ? [] : all.slice(0, all.indexOf(after))) {

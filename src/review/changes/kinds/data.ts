@@ -154,6 +154,11 @@ const movedQueue = defineChange({
     }),
 });
 
+const reboundVolume = {
+  why: "Docker cannot change a volume. Compose keeps the old one, or offers to delete it with its data.",
+  help: "Declare the new volume under another key, and move the data there.",
+};
+
 const movedVolume = defineChange({
   code: "moved-volume",
   rank: "data",
@@ -184,6 +189,7 @@ const movedVolume = defineChange({
           object: `data of ${disk.workload}`,
           message: `the ${disk.kind} ${shownValue(disk.source, now?.source)}${below} ${fate}`,
           causes: [
+            ...(isRebound ? [["targets", after.target, "volume-options:"] as const] : []),
             ["targets", after.target, `data:${product}`],
             ["targets", after.target, "data:"],
             ["components", product, "volumes"],
@@ -191,6 +197,7 @@ const movedVolume = defineChange({
           ],
           at: now?.source.at ?? store.after.at,
           ...(isUpgrade ? { helpForProgram } : {}),
+          ...(isRebound && reboundVolume),
           store: product,
         };
       }),

@@ -2,6 +2,7 @@
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
+import { redeclaredVolume } from "./compose-volumes.ts";
 import { describeReplacement, isInterrupted } from "./outage.ts";
 
 const droppedReplicas = defineChange({
@@ -93,4 +94,4 @@ const unsafeStoreRestart = defineChange({
   },
 });
 
-export const manualSteps = [droppedReplicas, changedPatch, unsafeStoreRestart];
+export const manualSteps = [redeclaredVolume, droppedReplicas, changedPatch, unsafeStoreRestart];

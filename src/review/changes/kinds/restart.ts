@@ -9,6 +9,8 @@ import { itemsAt, textAt } from "../../../compiler/read/node.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
+import { findRedeclared } from "./compose-volumes.ts";
+import { unusedDisks } from "./data.ts";
 import { goneObjects } from "./deletions.ts";
 import {
   describeReplacement,
@@ -113,6 +115,8 @@ const updatedInPlace = defineChange({
     if (isOtherInstallation) return [];
     const names = new Set([...Object.keys(before.others), ...Object.keys(after.others)]);
     for (const name of goneObjects(comparison)) names.delete(name);
+    const ofStores = [...findRedeclared(comparison), ...comparison.kept.flatMap(unusedDisks)];
+    if (ofStores.length > 0) names.delete("volumes");
     const isObject = (name: string) =>
       "kind" in fieldsOf(before.others[name] ?? after.others[name]);
     // When a component changes, its Service, policies and volumes change too, and need no message of their own.

@@ -9,6 +9,7 @@
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { index } from "../../../base/host/git-history.ts";
 import type { Files, Host } from "../../../base/host/host.ts";
+import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { snapshotsIn } from "../../changes/files/folder.ts";
@@ -152,7 +153,7 @@ async function hasDataBeside(request: BuildRequest, earlier: EarlierFiles): Prom
   const snapshot = await readEmitted(request, earlier);
   const stores = (snapshot && (await sideOf(snapshot)).value?.stores) ?? [];
   return stores
-    .flatMap(({ disks }) => disks)
+    .flatMap(({ disks }) => disks.map(placeOf))
     .map(({ source }) => currentText(source))
     .filter((path) => path.startsWith("."))
     .some((path) => host.kindOf(host.paths.join(earlier.folder, path)) !== "nothing");

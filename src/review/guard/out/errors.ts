@@ -6,7 +6,8 @@
 import type { Host } from "../../../base/host/host.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
-import { dataPlacesOf, projectOf } from "../../../compiler/model/target-settings.ts";
+import { projectOf } from "../../../compiler/model/target-settings.ts";
+import { backedPlacesOf } from "../../../compiler/model/volume-options.ts";
 import { destinationsOf, outLine, placeText } from "../destinations.ts";
 import {
   type EmittedFiles,
@@ -67,7 +68,7 @@ function blocksFor(
 /** The relative data folders, and the environment variables with which `.env` may name a location. */
 function dataPathsFromOut({ deployment }: Resolved): readonly string[] {
   const project = projectOf(deployment);
-  const paths = dataPlacesOf(deployment).flatMap(({ source }) => {
+  const paths = backedPlacesOf(deployment).flatMap(({ source }) => {
     if (source === undefined) return [];
     const { base, rest } = source;
     if (typeof base !== "string") return rest === "" ? base.variable : [base.variable, rest];

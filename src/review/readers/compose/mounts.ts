@@ -1,5 +1,6 @@
 /** What a Compose service mounts, and the configuration files that arrive that way. */
 
+import { backingOf } from "../../../compiler/model/volume-options.ts";
 import { interpolate, splitAtColons } from "../../../compiler/project/variables.ts";
 import type { Layer } from "../../../compiler/read/cluster/settings.ts";
 import { layerOfFile, layerOfText } from "../../../compiler/read/cluster/settings-files.ts";
@@ -91,18 +92,18 @@ function volumeMount(node: YamlNode, project: Project): Mount {
     };
   const { name, isExternal } = declared(project, "volumes", key);
   const volume = get(project.root, "volumes", key);
-  if (textAt(volume, "driver_opts", "type") === "tmpfs")
-    return { ...common, kind: "none", source: known("") };
-  const option = (one: string) => currentText(valueAt(project, volume, "driver_opts", one));
-  const server = /addr=[^,]*/.exec(option("o"))?.[0];
-  const folder =
-    (project.given.folder ?? "") + baseOf(project, get(volume, "driver_opts", "device"));
-  const device = bindsFolder(volume)
-    ? hostPath(known(option("device")), folder).text
-    : option("device");
-  const backing = isExternal
-    ? undefined
-    : [textAt(volume, "driver") ?? "local", server, device].filter(Boolean).join(" ");
+  const option = (name: string) => valueAt(project, volume, "driver_opts", name);
+  const device = { ...(option("device") ?? known("")), at: node.at };
+  const base = (project.given.folder ?? "") + baseOf(project, get(volume, "driver_opts", "device"));
+  const backing = backingOf(textAt(volume, "driver"), {
+    type: currentText(option("type")),
+    o: currentText(option("o")),
+    device: bindsFolder(volume)
+      ? hostPath(known(currentText(device)), base).text
+      : currentText(device),
+  });
+  if (backing.kind === "memory") return { ...common, kind: "none", source: known("") };
+
   const subPath = valueAt(project, node, "volume", "subpath")?.text;
   return {
     ...common,
@@ -110,7 +111,9 @@ function volumeMount(node: YamlNode, project: Project): Mount {
     source: { ...name, at: node.at },
     isExternal,
     subPath,
-    backing,
+    backing: isExternal ? undefined : backing.text,
+    ...(backing.kind !== "own" && { hasDevice: true }),
+    ...(backing.kind === "folder" && { folder: hostPath(device, base) }),
   };
 }
 
