@@ -19,6 +19,12 @@ const codes = knownCodes();
 /** Formats that support all programs. Helm and the operator support fewer. */
 const checked = ["compose", "k8s"];
 
+/** The files that `values` names in whole.ts. */
+const ownValues = {
+  "./helm.yaml": "metrics: { serviceMonitor: { interval: 45s } }\n",
+  "./operator.yaml": "spec: { components: { metricLabels: { team: search } } }\n",
+};
+
 const compiled = new Map<string, Checked>();
 
 /** Compiles each text only once, because property tests with the same seed use the same programs. */
@@ -30,7 +36,7 @@ export function compileProgram(text: string): Checked {
 
 /** For tests that compare two runs, and for long texts, whose results should not stay in memory. */
 export function compileAnew(text: string): Checked {
-  return compileWith({}, text);
+  return compileWith(ownValues, text);
 }
 
 /** `files` has the text of each file that the program may name. */

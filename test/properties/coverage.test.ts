@@ -1,6 +1,7 @@
 /** The smallest sample that a property gets has both modes, each queue and each statement, whatever the seed. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { targetBlocks } from "../../grammar/blocks.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { dependencyOf } from "../../src/compiler/model/queries.ts";
 import { compileProgram, errorsOf } from "../generator/compiled.ts";
@@ -9,7 +10,8 @@ import { oneCluster, program } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
 import { turnCount } from "../generator/turns.ts";
-import { statementWords, wordsIn } from "../support/words.ts";
+import { wholeCluster } from "../generator/whole.ts";
+import { statementWords, wordsIn, wordsOfTarget } from "../support/words.ts";
 
 const smallest = (arbitrary) => fc.sample(arbitrary, { ...runs(1), numRuns: turnCount });
 const queues = products.filter(({ kind }) => kind === "queue").map(({ name }) => name);
@@ -44,6 +46,15 @@ test("two clusters share an external store by its address, with their own channe
   const texts = smallest(program.map(printProgram));
   const sharing = texts.filter((text) => count(text, 'external etcd "10.0.0.5:2379"') > 1);
   expect(sharing.join("")).toMatch(/\.chanNamePrefix\.cluster "of-prod"/);
+});
+
+test("a larger sample has each setting of each target", patience, () => {
+  const texts = fc.sample(wholeCluster.map(printProgram), { ...runs(1), numRuns: 400 });
+  const words = new Set(texts.flatMap((text) => wordsIn(text)));
+  const missing = Object.keys(targetBlocks)
+    .flatMap(wordsOfTarget)
+    .filter((word) => !words.has(word));
+  expect(missing).toEqual([]);
 });
 
 test("a larger sample sets the prefix of channels by its former key too", () => {

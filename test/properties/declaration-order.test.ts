@@ -5,6 +5,7 @@ import { compileProgram, outputOf } from "../generator/compiled.ts";
 import { oneCluster, program } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { type Entry, type Program, printProgram } from "../generator/tree.ts";
+import { wholeProgram } from "../generator/whole.ts";
 
 /** Blocks in which the order of settings matters, so it is not changed. */
 const ordered = ["variables", "target"];
@@ -35,7 +36,7 @@ function reordered({ clusters }: Program, chosen: readonly number[]): Program {
 
 test("the order of statements does not change the IR", patience, () => {
   fc.assert(
-    fc.property(program, keys, (written, chosen) => {
+    fc.property(wholeProgram, keys, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       const other = compileProgram(printProgram(reordered(written, chosen)));
       expect(other.workspace).toEqual(plain.workspace);

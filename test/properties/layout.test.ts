@@ -3,13 +3,14 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compileProgram, outputOf } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
-import { oneCluster, program } from "../generator/program.ts";
+import { oneCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
+import { wholeProgram } from "../generator/whole.ts";
 
 test("the layout of a program changes neither the IR nor the diagnostics", patience, () => {
   fc.assert(
-    fc.property(program, layout, (written, chosen) => {
+    fc.property(wholeProgram, layout, (written, chosen) => {
       const plain = compileProgram(printProgram(written));
       const laidOut = compileProgram(layOut(written, chosen));
       expect(laidOut.workspace).toEqual(plain.workspace);

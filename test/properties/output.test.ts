@@ -3,11 +3,11 @@ import fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { compileAnew, compileProgram, outputOf } from "../generator/compiled.ts";
-import { oneCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
+import { someStarters, wholeCluster } from "../generator/whole.ts";
 
-const text = oneCluster.map(printProgram);
+const text = wholeCluster.map(printProgram);
 const { TZ, LANG } = process.env;
 
 afterEach(() => {
@@ -37,7 +37,7 @@ test(
           expect(values(old), path).toEqual(values(current));
         }
       }),
-      runs(12),
+      runs(12, ...someStarters(0).map(printProgram)),
     );
   },
 );

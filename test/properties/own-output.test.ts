@@ -4,9 +4,10 @@ import { expect, test } from "vitest";
 import { check } from "../../src/index.ts";
 import { targets } from "../../targets/all.ts";
 import { compileProgram, emitted, isAccepted, isSupported } from "../generator/compiled.ts";
-import { oneCluster, withStandby } from "../generator/program.ts";
+import { withStandby } from "../generator/program.ts";
 import { runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
+import { someStarters, wholeCluster } from "../generator/whole.ts";
 
 /** The errors in the output of each target that supports the program. */
 async function errorsInOutput(text: string): Promise<string[]> {
@@ -23,7 +24,7 @@ async function errorsInOutput(text: string): Promise<string[]> {
 }
 
 test("generated programs", { timeout: 900_000 }, async () => {
-  const texts = fc.sample(oneCluster.map(printProgram), runs(6));
+  const texts = fc.sample(wholeCluster, runs(6)).concat(someStarters(3)).map(printProgram);
   const valid = texts.filter((text) => isAccepted(compileProgram(text)));
   expect(valid.length).toBeGreaterThan(texts.length / 2);
   for (const text of valid) expect.soft(await errorsInOutput(text), text).toEqual([]);

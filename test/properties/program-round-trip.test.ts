@@ -5,10 +5,13 @@ import { parse } from "../../src/compiler/syntax/parse.ts";
 import { print } from "../../src/compiler/syntax/print.ts";
 import { compileProgram } from "../generator/compiled.ts";
 import { layOut, layout } from "../generator/layout.ts";
-import { program } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
+import { printProgram } from "../generator/tree.ts";
+import { someStarters, wholeProgram } from "../generator/whole.ts";
 
-const anyLayout = fc.tuple(program, layout).map(([written, chosen]) => layOut(written, chosen));
+const anyLayout = fc
+  .tuple(wholeProgram, layout)
+  .map(([written, chosen]) => layOut(written, chosen));
 
 test(
   "a formatted program resolves to the same IR, and formatting it again changes nothing",
@@ -22,7 +25,7 @@ test(
         expect(compileProgram(formatted).workspace).toEqual(compileProgram(text).workspace);
         expect(print(parse({ name: "main.mvs", text: formatted }).value)).toBe(formatted);
       }),
-      runs(20),
+      runs(20, ...someStarters(1).map(printProgram)),
     );
   },
 );

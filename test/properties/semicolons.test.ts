@@ -9,9 +9,9 @@ import type * as ast from "../../src/compiler/syntax/ast.ts";
 import { parse } from "../../src/compiler/syntax/parse.ts";
 import { print } from "../../src/compiler/syntax/print.ts";
 import { compileProgram, outputOf } from "../generator/compiled.ts";
-import { oneCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
+import { someStarters, wholeCluster } from "../generator/whole.ts";
 import { compileFixture } from "../support/fixture.ts";
 
 /** With a `;` after each statement and setting, also after and before blocks. */
@@ -45,11 +45,11 @@ test.each(readdirSync(fixtures))("%s means the same with `;` at line ends", (nam
 
 test("the output of a program is the same with and without `;` at line ends", patience, () => {
   fc.assert(
-    fc.property(oneCluster, (written) => {
+    fc.property(wholeCluster, (written) => {
       const ended = printProgram(written);
       const plain = ended.replaceAll(";\n", "\n");
       expect(outputOf(compileProgram(plain))).toEqual(outputOf(compileProgram(ended)));
     }),
-    runs(10),
+    runs(10, ...someStarters(7)),
   );
 });
