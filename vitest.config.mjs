@@ -45,6 +45,7 @@ const slow = [
   "targets/passes/property",
   "targets/vocabulary/walk",
   "targets/{backup,charts,data-check,groups,retention,standby*}",
+  "twins/*",
   "workflows",
 ].map((name) => `${name}.test.ts`);
 
