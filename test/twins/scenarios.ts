@@ -8,6 +8,7 @@ import { changeKinds } from "../../src/review/changes/compare.ts";
 import { casesOf } from "../compiler/rules/cases.ts";
 import { down } from "../operate/apply/refusals/example.ts";
 import { program, World } from "../operate/apply/world.ts";
+import { examine, listing, summary } from "../operate/doctor/cluster.ts";
 import { savedNames, savedText } from "../operate/doctor/support.ts";
 import { rankedEdits } from "../review/changes/ranked-edits.ts";
 import { milvuscOn } from "../support/command-line.ts";
@@ -150,6 +151,19 @@ const ofDoctor = savedNames.map((name) => ({
     ),
 }));
 
+/** Saved observations do not show what the doctor would have looked at. */
+const ofLostObjects = {
+  title: "doctor missing-objects, collected anew",
+  inputs: [{ text: "milvusdb/minio:latest" }],
+  run: async ({ text }) => {
+    const change = ([, store]) => {
+      store.Config.Image = text;
+      store.Config.Labels["com.docker.compose.service"] = "objects";
+    };
+    return [summary(await examine({ change, answers: { "/insert_log": listing() } }))];
+  },
+};
+
 const installed = new Map();
 
 /** Applies a program, lets something happen, and plans the next program in a checkout without earlier output. */
@@ -208,5 +222,6 @@ export const scenarios: readonly Scenario[] = [
   ofFiles,
   ofStarters,
   ofDoctor,
+  ofLostObjects,
   lives,
 ].flat();
