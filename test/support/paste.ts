@@ -5,7 +5,7 @@ import { bodyEntries } from "../../src/compiler/bind/bind.ts";
 import { clusterAt } from "../../src/compiler/syntax/find.ts";
 
 const placeholders = {
-  PORT: "19999",
+  PORT: "30999",
   CIDR: "192.0.2.0/24",
   ENDPOINT: '"dumps.example.com:443"',
   FOLDER: '"./dumps"',
