@@ -173,6 +173,8 @@ const noChart = "the folder has no chart of this version";
 
 type Count = { readonly meta: { cases?: number } };
 
+const withLogClaim = "cluster a standalone < milvus 2.6.27; log-files { claim shared; keep 3 } >";
+
 const right = { problems: [], queues: 1, errors: [], images: [], differences: [] };
 
 withOracle("helm", findHelms, (helms) => {
@@ -182,9 +184,10 @@ withOracle("helm", findHelms, (helms) => {
       (one) => [`${fixture}/${one.deployment.name}`, one] as const,
     ),
   );
-  const fromPrograms = Object.entries(programs).map(
-    ([name, text]) => [name, compileProgram(text).resolved.at(-1) as Resolved] as const,
-  );
+  const fromPrograms = Object.entries({
+    ...programs,
+    "an existing claim for logs": withLogClaim,
+  }).map(([name, text]) => [name, compileProgram(text).resolved.at(-1) as Resolved] as const);
 
   describe("the chart renders what the IR contains", () => {
     // With `defaults chart`, the chart chooses images and sizes. charts/own-values.test.ts judges those programs.

@@ -37,10 +37,7 @@ function render(one: Resolved, target: Target, tool: Helm) {
 }
 
 function judged(one: Resolved, target: Target, objects: readonly Tree[]) {
-  // A long list of objects is in the help.
-  const warnings = target
-    .supports(one)
-    .map(({ message, help }) => message + (help?.match(/^Left out: [^.]*/) ?? ""));
+  const warnings = target.supports(one).map(({ message }) => message);
   return violations({ objects, deployment: one.deployment, target: target.name, warnings });
 }
 

@@ -189,7 +189,7 @@ function* metadata({ workloads, named, options, isWarned }: World) {
     for (const [what, found] of Object.entries<Tree>({ pod: workload, ...(!isHelper && others) }))
       for (const field of ["annotations", "labels"] as const)
         for (const [key, value] of metadataOf(owner, options, what, field) ?? [])
-          if (found?.[field]?.[key] !== value && !isWarned(key, what, owner.name))
+          if (found?.[field]?.[key] !== value && !isWarned(key, what, owner.group))
             yield `the ${what} of ${name} lacks ${key}`;
   }
 }
