@@ -1,6 +1,7 @@
 /** `allow unmounted-data` means the same for `--fix-yaml` and for `diff`. */
 import { expect, test } from "vitest";
 import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { diff as diffOfApi } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const main = "compose.yaml";
@@ -58,3 +59,12 @@ test.each(["volumes:", "volumes: [./other:/data]"])(
     expect((await diff(allow() + yamlOf({}), allow() + yamlOf({ minio }))).exit).toBe(1);
   },
 );
+
+test("the API reads the comment too", async () => {
+  const side = (...minio) => [{ name: main, text: allow() + yamlOf({ minio }) }];
+  const { differences } = await diffOfApi(side("volumes:"), side("volumes:", "cpus: 2"));
+  expect(differences[0].changes[0]).toMatchObject({
+    code: "recreated-store",
+    allowed: "starts empty",
+  });
+});

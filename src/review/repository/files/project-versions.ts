@@ -4,12 +4,12 @@
  */
 
 import type { Files } from "../../../base/host/host.ts";
-import { disposalCode, findDisposal, isFor } from "../../../compiler/read/allow.ts";
+import { disposalCode, isFor } from "../../../compiler/read/allow.ts";
 import { type Acceptance, allowCodeOf } from "../../changes/allow.ts";
 import type { Difference } from "../../changes/difference.ts";
+import { withDisposals } from "../../changes/disposal.ts";
 import { type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
 import type { Change } from "../../changes/kind.ts";
-import { recreatedStore } from "../../changes/kinds/data.ts";
 import { takesAllow } from "../../changes/refusal.ts";
 import type { ProjectAllow } from "../../lint/project.ts";
 import { Projects, type ProjectsView } from "./projects.ts";
@@ -104,31 +104,13 @@ export class ProjectFiles {
       const allows = all.filter(({ isUsedUp }) => !isUsedUp);
       const view = after && allows.length > 0 ? (await sideOf(after)).value : undefined;
       const allow = allows.find((entry) => isFor(entry, change.store, view));
-      const allowed = allow?.reason ?? (await this.#findDisposalReason(change, difference));
-      changes.push(allowed ? { ...change, allowed } : change);
+      changes.push(allow ? { ...change, allowed: allow.reason } : change);
     }
-    return { ...difference, changes };
-  }
 
-  /** Returns the reason of an `allow unmounted-data` for each container that loses data. It is never used up. */
-  async #findDisposalReason(
-    change: Change,
-    { before, after }: Difference,
-  ): Promise<string | undefined> {
-    if (change.code !== recreatedStore.code || !before || !after) return undefined;
-    // There the finding is an error, which no `allow` accepts.
-    if (this.current.defaultsOf(pathOf(after)).environment === "production") return undefined;
-
-    const [old, now] = [(await sideOf(before)).value, (await sideOf(after)).value];
-    if (old === undefined || now === undefined) return undefined;
-
-    const kind = now.stores.find(({ product }) => product === change.store)?.kind;
-    const disks = old.stores.find((store) => store.kind === kind)?.disks ?? [];
-    const ofProject = this.current.allowsFor(pathOf(after), disposalCode);
-    const allows = [...old.workloads, ...old.neighbours]
-      .filter(({ name }) => disks.some((disk) => disk.workload === name && disk.kind === "none"))
-      .map((workload) => findDisposal(now, workload, ofProject));
-    return allows.includes(undefined) ? undefined : allows[0]?.reason;
+    // In production, data without a volume is an error, which no `allow` accepts.
+    const [accepted, path] = [{ ...difference, changes }, pathOf(latest)];
+    if (this.current.defaultsOf(path).environment === "production") return accepted;
+    return await withDisposals(accepted, this.current.allowsFor(path, disposalCode));
   }
 
   /**
