@@ -7,7 +7,7 @@ const crowded = `name: shop
 networks: {backend: {}}
 volumes: {minio: {}}
 services:
-  minio: {image: "minio/minio:1", volumes: ["minio:/data"], networks: [backend]}
+  minio: {image: "example/minio:1", volumes: ["minio:/data"], networks: [backend]}
   proxy: {image: "nginx:1"}
   web:
     image: shop:1

@@ -48,7 +48,7 @@ test.each([
   ],
   [
     "the application's own MinIO",
-    "minio: {image: quay.io/minio/minio:latest, command: server /data, ports: [9000:9000]}",
+    "minio: {image: milvusdb/minio:latest, command: server /data, ports: [9000:9000]}",
   ],
   [
     "a client on the host's network",

@@ -110,7 +110,7 @@ test.each([
   ["careful manifests", manifests],
   [
     "careless neighbours",
-    overridden("a: { image: minio/minio, ports: [80:80] }, b: { image: b, ports: [80:80] }"),
+    overridden("a: { image: milvusdb/minio, ports: [80:80] }, b: { image: b, ports: [80:80] }"),
   ],
   [
     "a port of a profile that is off",
