@@ -163,7 +163,7 @@ export function withComposeVariables(folder: YamlFolder, host: Host): YamlFolder
   return { ...folder, loadAbove: load };
 }
 
-/** Returns emitted files with the project, the `.env` and the changes of the application that includes them, if there is one. */
+/** Returns emitted files with the project, the `.env` and the changes of an application that includes them. */
 export async function withOwner(call: Call, deployment: Deployment): Promise<Deployment> {
   const { host } = call;
   const { main, target, builtFrom } = deployment.files;

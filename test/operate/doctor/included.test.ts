@@ -89,3 +89,11 @@ test("a remedy starts the containers through the application", async () => {
   const [{ command }] = apply({ files, file: view, platform: { tool: "docker" } }, "etcd");
   expect(command).toBe("docker compose up -d etcd");
 });
+
+test("a broken override file is reported, and not left out", async () => {
+  const { files } = await observe(override("./ssd:/etcd"));
+  files.loaded["../compose.override.yaml"] = { name: "compose.override.yaml", text: "services: [" };
+
+  const { value, diagnostics } = await readFileView(files, givenOf(files, undefined));
+  expect([value, diagnostics[0].code]).toEqual([undefined, "invalid-yaml"]);
+});

@@ -3,6 +3,7 @@
  * the form of an override file beside the included one, so no user of a view needs to know the difference.
  */
 
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
 import { type Environment, readVariables } from "../../../compiler/project/variables.ts";
 import {
@@ -22,6 +23,7 @@ import { bindsFolder } from "./mounts.ts";
 import { type Scope, valueAt } from "./project.ts";
 
 interface Amendments {
+  readonly diagnostics: readonly Diagnostic[];
   readonly documents: readonly YamlNode[];
   readonly scopes: readonly (readonly [SourceFile, Scope])[];
 }
@@ -36,7 +38,8 @@ export function readAmendments(own: YamlNode, variables: Environment, given: Giv
     return file && "name" in file ? [file] : [];
   };
   const [main] = includer === undefined ? [] : open(includer);
-  if (includer === undefined || main === undefined) return { documents: [], scopes: [] };
+  if (includer === undefined || main === undefined)
+    return { diagnostics: [], documents: [], scopes: [] };
 
   const fromHere = (path: string): string =>
     path.startsWith("/") ? path : normalPath(folderOf(includer) + path);
@@ -62,6 +65,7 @@ export function readAmendments(own: YamlNode, variables: Environment, given: Giv
   };
   const documents = selectParts(expandFiles(roots, files), own);
   return {
+    diagnostics: sources.flatMap((source) => parse(source).diagnostics),
     documents: documents.map((document) => rebase(document, "", scopeOf)),
     scopes: documents.map((document) => [document.at.source, { ...scopeOf(document), base: "" }]),
   };

@@ -125,7 +125,11 @@ function readProject(passed: readonly YamlFile[], given: Given): Result<View | u
   const own = mergeFiles(expandFiles([mapNode([], spanOf(main, 0, 0)), ...documents], opened));
   const amendments = readAmendments(own, environment, given);
   const root = mergeFiles([own, ...amendments.documents]);
-  const diagnostics = [...log.diagnostics, ...checkShape(root, composeShape)];
+  const diagnostics = [
+    ...log.diagnostics,
+    ...amendments.diagnostics,
+    ...checkShape(root, composeShape),
+  ];
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
 
   const project = projectOf(
