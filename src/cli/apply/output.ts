@@ -13,6 +13,8 @@ import { styleOf } from "../compiler.ts";
 
 const mostNames = 4;
 const longestLogLine = 300;
+/** Docker answers many commands with the ID of a container. */
+const emptyOrId = /^(?:[\da-f]{12,})?$/;
 
 export class Output implements Printer {
   readonly style: PrettyStyle;
@@ -70,11 +72,10 @@ export class Output implements Printer {
     const names = waiting.slice(0, mostNames).join(", ") + more;
     const status = `${ready.length} of ${ready.length + waiting.length} ready, waiting for ${names}`;
     const minutes = Math.floor(seconds / 60);
-    const clock = ` (${minutes}:${String(Math.floor(seconds % 60)).padStart(2, "0")})`;
 
-    const { isTerminal, columns = 80 } = this.#host.errors;
-    if (isTerminal) this.activity(status.slice(0, columns - 1 - clock.length) + clock);
-    else if (`${minutes} ${status}` !== this.#status) this.error(`${status}${clock}\n`);
+    if (this.#host.errors.isTerminal) this.activity(status, seconds);
+    else if (`${minutes} ${status}` !== this.#status)
+      this.error(`${status}${printClock(seconds)}\n`);
     this.#status = `${minutes} ${status}`;
 
     for (const cause of causes) await this.#showCause(cause);
@@ -97,11 +98,12 @@ export class Output implements Printer {
   }
 
   /** Shows a line until the next one comes, on a terminal only. */
-  activity(line: string): void {
+  activity(line: string, seconds?: number): void {
     const { isTerminal, columns = 80 } = this.#host.errors;
-    if (!isTerminal || line.trim() === "") return;
+    if (!isTerminal || emptyOrId.test(line.trim())) return;
     const shown = printable(this.hide(line.trim()), this.style.ascii);
-    this.#host.showProgress(shown.slice(0, columns - 1));
+    const clock = seconds === undefined ? "" : printClock(seconds);
+    this.#host.showProgress(shown.slice(0, columns - 1 - clock.length) + clock);
     this.#isProgressShown = true;
   }
 
@@ -109,6 +111,10 @@ export class Output implements Printer {
     if (this.#isProgressShown) this.#host.showProgress("");
     this.#isProgressShown = false;
   }
+}
+
+function printClock(seconds: number): string {
+  return ` (${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")})`;
 }
 
 async function readLog(cause: Cause): Promise<readonly string[]> {

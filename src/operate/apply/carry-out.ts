@@ -9,6 +9,8 @@ import type { Step } from "./steps/step.ts";
 export interface Listener {
   onStep(text: string): void;
   onProgress(progress: Progress): Promise<void>;
+  /** A step goes on, and no workload waits. Only a terminal shows that. */
+  readonly onTick?: (() => void) | undefined;
   /** Nothing has become ready for a while. */
   onStall(): Promise<void>;
 }
@@ -76,7 +78,7 @@ export class Run {
     this.#listener.onStep(printStep(step));
     this.#installer.forgetProgress?.();
 
-    if (step.action === "start-services") await this.#watch(step);
+    if (step.action === "start-services" || this.#listener.onTick) await this.#watch(step);
     else await executeStep(this.#installer.tools, step);
   }
 
@@ -92,7 +94,10 @@ export class Run {
     try {
       while (!isOver) {
         await Promise.race([end, this.#environment.machine.wait(pollSeconds)]);
-        const progress = isOver ? undefined : await this.#glance();
+        if (isOver) break;
+
+        const progress = step.action === "start-services" ? await this.#glance() : undefined;
+        if (!progress?.waiting.length) this.#listener.onTick?.();
         if (progress === undefined) continue;
         await this.#listener.onProgress(progress);
         stopIfHopeless(progress);

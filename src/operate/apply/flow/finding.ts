@@ -26,6 +26,8 @@ const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` a
 export function createRun(session: Session): Run {
   const { installer, environment, output } = session;
   const startedAt = environment.machine.now();
+  const elapsed = (): number => environment.machine.now() - startedAt;
+  const isTerminal = output.style.columns !== undefined;
   const shownHints = new Set(needlessHints);
 
   // Many faults of a start pass by themselves, such as a pod that waits for a new node. So the wait goes on.
@@ -48,7 +50,8 @@ export function createRun(session: Session): Run {
 
   return new Run(installer, environment, {
     onStep: (text) => output.print(`+ ${text}\n`),
-    onProgress: (progress) => output.progress(progress, environment.machine.now() - startedAt),
+    onProgress: (progress) => output.progress(progress, elapsed()),
+    onTick: isTerminal ? () => output.activity("still running", elapsed()) : undefined,
     onStall,
   });
 }

@@ -7,13 +7,14 @@ import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
 import { isSameResolved } from "../../../review/changes/stores.ts";
+import { concernsData } from "../../../review/guard/data-warnings.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
 import { absolutePath } from "../../doctor/running.ts";
 import type { Plan } from "../plan.ts";
 import type { Summary } from "../record/format.ts";
 import type { Survey } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
-import { concernsData, isFromEdit } from "../wording/warnings.ts";
+import { isFromEdit } from "../wording/warnings.ts";
 import type { Session } from "./session.ts";
 
 /** Returns the build without the refusals that rest on earlier output. */

@@ -38,7 +38,7 @@ export interface Printer {
   /** `seconds` is how long the wait has lasted. */
   progress(progress: Progress, seconds: number): Promise<void>;
   /** Shows a line until the next one comes, on a terminal only. */
-  activity(line: string): void;
+  activity(line: string, seconds?: number): void;
   clearProgress(): void;
 }
 

@@ -35,7 +35,7 @@ const statementsByKey: ReadonlyMap<string | undefined, string> = new Map([
   [rootPasswordKey, "password of root"],
 ]);
 
-/** Returns the fields of one object, for this version of Milvus. A value that the files have in several places stands once. */
+/** Returns the fields of one object. A value that the files have in several places stands once. */
 export function wordFields(
   fields: readonly FieldChange[],
   version: string,

@@ -6,24 +6,7 @@ import { type PrettyStyle, paint } from "../../../base/diagnostics/render/style.
 import { withoutSecrets } from "../../../base/diagnostics/secrets/diagnostic.ts";
 import { rangeOf } from "../../../base/text/lines.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
-import { rules } from "../../../compiler/rules/index.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
-
-/** Warnings about data whose rules are neither in the category `storage` nor marked with a harm. */
-const furtherDataCodes = [
-  "misplaced-data",
-  "unrestorable-backup",
-  "value-left-behind",
-  "ignored-project",
-];
-
-export function concernsData({ code, severity, harm }: Diagnostic): boolean {
-  const rule = rules.find((candidate) => candidate.code === code);
-  const ofRule = rule && "harm" in rule.yaml ? rule.yaml.harm : undefined;
-  const isAboutData =
-    (harm ?? ofRule) === "data" || rule?.category === "storage" || furtherDataCodes.includes(code);
-  return isAboutData && severity !== "note";
-}
 
 /**
  * Returns whether a warning is about what was edited since the earlier output: its line causes a change, or it has a

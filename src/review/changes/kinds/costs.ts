@@ -123,7 +123,7 @@ const reducedResources = defineChange({
           const resource = clauses[0]?.startsWith("CPU") ? "cpu" : "memory";
           const rank = isInterrupted(change, comparison) ? "outage" : "restart";
           const causes = causesOf(change.name, [resource]);
-          const consequence = "gets less than before";
+          const consequence = "fewer resources than before";
           return [{ object, message: clauses.join(", "), consequence, rank, causes, at: now.at }];
         });
       }),
