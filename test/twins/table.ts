@@ -61,7 +61,7 @@ function withImage(image): Form {
       return { ...input, text: input.text.replace(images, image) };
 
     const hasStore =
-      /(?:storage|external) [^\n>]*\b(?:minio|s3|gcs|azure|local|seaweedfs|rustfs)\b/.test(
+      /(?:storage|external) (?:[^;\n{}]|\{[^}]*\})*\b(?:minio|s3|gcs|azure|local|seaweedfs|rustfs)\b/.test(
         input.text,
       );
     const text = (hasStore ? input.text : input.text.replace("<", "< storage minio;")).replace(

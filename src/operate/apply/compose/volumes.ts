@@ -51,9 +51,7 @@ export function declareVolumes(project: Project, running: View, inventory: Inven
     const isFormer = !written.has(name) && options?.device !== undefined;
     if (key === undefined || !(isFormer || diverged.includes(volume))) continue;
 
-    const path = boundFolderOf(volume) ?? options?.device;
-    const output = `${project.files.folder}/`;
-    const device = path?.startsWith(output) ? `./${path.slice(output.length)}` : path;
+    const device = boundFolderOf(volume) ?? options?.device;
     volumes[key] = { name, driver, ...(device && { driver_opts: { ...options, device } }) };
   }
   return volumes;

@@ -5,6 +5,7 @@
 
 import { groupBy } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
 import {
   isFormat1,
   isFromSource,
@@ -13,6 +14,7 @@ import {
   type Stamp,
 } from "../../../compiler/emit/stamp.ts";
 import { checkServicesName } from "../../../compiler/model/service-names.ts";
+import { entriesAt, get } from "../../../compiler/read/node.ts";
 import type { TargetEntry } from "../platform.ts";
 import { baseName, type Snapshot, sourcesOf, treesOf, type YamlFolder } from "./snapshot.ts";
 
@@ -209,13 +211,11 @@ async function replacedBy(
     folder === output.folder ? (mainFiles ?? []).flatMap((name) => withName(here, name)) : [];
   const found = files.every(isDataCheck) ? hidden.slice(0, 1) : files;
   if (found.length === 0) return [];
-  // A deleted data-check.yaml had only commands, which place no data. So the new one can stand in for it.
+  // A deleted data-check.yaml had only commands, which place no data. So the new ones can stand in for it.
   const lacksCheck =
     withName(here, checkServicesName).length === 0 &&
     found.some((file) => stampOf(file) && file.text.includes(`file: ${checkServicesName}`));
-  const standIns = sourcesOf(output).filter(
-    ({ name }) => lacksCheck && baseName(name) === checkServicesName,
-  );
+  const standIns = lacksCheck ? [await commandsOf(output)] : [];
   const snapshot = { ...snapshotOf(found, entry, baseFolder), files: [...found, ...standIns] };
   // A file without a stamp may be too short to show its format, so it is read in the format of its replacement. An
   // empty file is not, because a failed `build … > FILE` leaves one.
@@ -224,6 +224,19 @@ async function replacedBy(
   return [
     takesFormat ? { ...snapshot, counterpart: (await treesOf(output.files)).value } : snapshot,
   ];
+}
+
+/** Returns a data-check.yaml with the commands of these files. */
+async function commandsOf({ files }: Snapshot): Promise<SourceFile> {
+  const [main] = (await treesOf(files)).value;
+  const services = entriesAt(main?.documents[0], "services").map(([name, service]) => [
+    name,
+    { command: get(service, "command")?.value },
+  ]);
+  return {
+    name: checkServicesName,
+    text: JSON.stringify({ services: Object.fromEntries(services) }),
+  };
 }
 
 export interface BuiltPrograms {

@@ -18,7 +18,7 @@ import { applicationAbove, type OuterApplication } from "../../../compiler/proje
 import type { FileFacts, FoundDeployment, Reading } from "../../../compiler/read/find/found.ts";
 import { hasNameOfMilvus } from "../../../compiler/read/find/signs.ts";
 import { fileOf, readContext, type YamlFile } from "../../../compiler/read/node.ts";
-import { resolvedOf } from "../../../compiler/read/value.ts";
+import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Given, Store, Unread, View, Workload } from "../../../compiler/read/view.ts";
 import type { ClusterView, MissingEnv } from "../pair.ts";
 import type { TargetEntry } from "../platform.ts";
@@ -341,14 +341,15 @@ function withRelativeMounts(workload: Workload, path: string | undefined): Workl
 function withRelativeFolders(store: Store, path: string | undefined): Store {
   const relative = (text: string) =>
     path !== undefined && text.startsWith(`${path}/`) ? `.${text.slice(path.length)}` : text;
-  const disks = store.disks.map((disk) => {
-    const { source } = disk;
-    if (source.kind !== "symbolic")
-      return { ...disk, source: { ...source, text: relative(source.text) } };
-    return {
-      ...disk,
-      source: { ...source, resolved: source.resolved && relative(source.resolved) },
-    };
-  });
+  const respell = (value: Value): Value =>
+    value.kind === "symbolic"
+      ? { ...value, resolved: value.resolved && relative(value.resolved) }
+      : { ...value, text: relative(value.text) };
+
+  const disks = store.disks.map((disk) => ({
+    ...disk,
+    source: respell(disk.source),
+    folder: disk.folder && respell(disk.folder),
+  }));
   return { ...store, disks };
 }
