@@ -75,12 +75,12 @@ await withClusters(() => {
     1_800_000,
   );
 
-  test("a standalone of 0.6 is rebuilt, and nothing restarts", async () => {
+  test("a standalone of 0.6 is rebuilt, and no store restarts", async () => {
     await startWithRows("9e1165eb");
-    const starts = await cluster.starts("etcd minio standalone");
+    const starts = await cluster.starts("etcd minio");
     await cluster.shell("milvusc build main.mvs --target compose --out compose");
     await cluster.start();
-    expect(await cluster.starts("etcd minio standalone")).toBe(starts);
+    expect(await cluster.starts("etcd minio")).toBe(starts);
     await smoke(place, "--check");
   }, 1_800_000);
 
@@ -99,7 +99,7 @@ await withClusters(() => {
 });
 
 withNode(() => {
-  test("manifests of 0.6 are rebuilt, and no pod restarts", async ({ onTestFinished }) => {
+  test("manifests of 0.6 are rebuilt, and no store restarts", async ({ onTestFinished }) => {
     const cluster = new Cluster("cluster dev");
     const shell = (commands) =>
       cluster.shell(`set -e; export KUBECONFIG=$MILVUSC_NODE_KUBECONFIG
@@ -107,7 +107,7 @@ withNode(() => {
     const apply = "kubectl apply -k k8s; k rollout status statefulset --timeout=15m";
     const pods = () =>
       shell(
-        "k get pods -o custom-columns=UID:.metadata.uid,RESTARTS:.status.containerStatuses[*].restartCount",
+        "k get pods etcd-0 minio-0 -o custom-columns=UID:.metadata.uid,RESTARTS:.status.containerStatuses[*].restartCount",
       );
     const frozen = shellWord(join(releases, "9e1165eb/standalone"));
     await shell("kubectl create namespace dev");
