@@ -5,7 +5,7 @@
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { listed } from "../../base/text/lists.ts";
-import { type Span, textOfSpan } from "../../base/text/source.ts";
+import { textOfSpan } from "../../base/text/source.ts";
 import { clusterAt, type Located, locate } from "../syntax/find.ts";
 import { documentOf } from "../syntax/parse.ts";
 import { bind, bindCluster } from "./bind.ts";
@@ -32,9 +32,15 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
     const isProgram = !/\.(?:ya?ml|json)$/.test(primary.source.name);
     if (help === undefined || !isProgram || saysReplace.test(help)) return diagnostic;
 
+    const mentioned = new Set<Bound>();
     const completed = help.replace(advisedStatement, (words, statement: string) => {
-      const names = listReplaced(statement, primary, bindOnce).map(nameStatement);
-      return names.length === 0 ? words : `${words} (replaces your ${listed([...new Set(names)])})`;
+      const replaced = listReplaced(statement, diagnostic, bindOnce).filter(
+        (bound) => !mentioned.has(bound),
+      );
+      for (const bound of replaced) mentioned.add(bound);
+      return replaced.length === 0
+        ? words
+        : `${words} (replaces your ${listed(replaced.map(nameStatement))})`;
     });
     return completed === help ? diagnostic : { ...diagnostic, help: completed };
   });
@@ -42,14 +48,16 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
 
 function listReplaced(
   statement: string,
-  place: Span,
+  { primary, help = "" }: Diagnostic,
   bindText: typeof bindAdvice,
 ): readonly Bound[] {
-  const cluster = clusterAt(place);
+  const cluster = clusterAt(primary);
   if (cluster === undefined) return [];
 
-  // A setting belongs into the innermost block around the diagnostic that takes it.
-  const heads = listHeads(locate(place));
+  // A setting belongs into the innermost block around the diagnostic that takes it, unless the help names another.
+  const around = listHeads(locate(primary));
+  const [, block = ""] = /the block of `([\w-]+)/.exec(help) ?? [];
+  const heads = around.some((head) => head.startsWith(block)) ? around : [];
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
   const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);
   return advice ? findReplaced(bind(cluster).value, advice) : [];

@@ -17,6 +17,11 @@ async function graph(text: string, ...options: string[]): Promise<string> {
   return (await milvusc(["graph", "a.mvs", ...options], { files: { "a.mvs": text } })).output;
 }
 
+async function internalNetworks(text: string): Promise<string[]> {
+  const [{ networks }] = JSON.parse(await graph(text, "--format", "json")).clusters;
+  return networks.filter(({ internal }) => internal).map(({ name }) => name);
+}
+
 describe("a limit of Compose", () => {
   const torn = (rest: string) =>
     cluster(
@@ -65,14 +70,14 @@ describe("a written `internal`", () => {
     expect(await problems(closed(rest))).toEqual([
       expect.stringMatching(/^warning unsupported-by-/),
     ]);
-    expect(await graph(closed(rest))).not.toContain("(internal");
+    expect(await internalNetworks(closed(rest))).toEqual([]);
   });
 
   test.each(["", "target operator { }", "monitor { label a b }; target k8s { }"])(
     "holds with `%s`",
     async (rest) => {
       expect(await problems(closed(rest))).toEqual([]);
-      expect(await graph(closed(rest))).toContain("back (internal");
+      expect(await internalNetworks(closed(rest))).toEqual(["back"]);
     },
   );
 
