@@ -3,6 +3,7 @@
 import { textOfSpan } from "../../src/base/text/source.ts";
 import { bodyEntries } from "../../src/compiler/bind/bind.ts";
 import { clusterAt } from "../../src/compiler/syntax/find.ts";
+import { documentOf } from "../../src/compiler/syntax/parse.ts";
 
 const placeholders = {
   PORT: "30999",
@@ -41,9 +42,13 @@ export function statementsOf(help = "") {
 const insertAt = ({ source }, start, text) => ({ span: { source, start, end: start }, text });
 
 /** Returns the edit that adds a statement to the end of the diagnostic's cluster, and a setting in one more block. */
-export function paste(statement, { primary }) {
+export function paste(statement, { primary, help }) {
   const [name] = statement.split(/[ ;]/);
-  const cluster = clusterAt(primary);
+  const [, block] = /the block of `([\w-]+)/.exec(help) ?? [];
+  const isNamed = (entry) => entry.name.text === block;
+  const cluster =
+    documentOf(primary.source).clusters.find(({ entries }) => entries.some(isNamed)) ??
+    clusterAt(primary);
   const append = (text) => insertAt(primary, cluster.span.end - 1, `\n${text}\n`);
   if (name in bodyEntries && !statement.startsWith("tls on")) return append(statement);
 
@@ -53,7 +58,7 @@ export function paste(statement, { primary }) {
   };
   const isAround = ({ span }) => span.start <= primary.start && primary.end <= span.end;
   const owners = cluster.entries.filter(takesIt);
-  const owner = owners.find(isAround) ?? owners[0];
+  const owner = owners.find(isNamed) ?? owners.find(isAround) ?? owners[0];
   if (owner === undefined) return append(`target k8s { ${statement} }`);
 
   const { values = [] } = owner.items.find(isAround) ?? owner.items[0] ?? {};
