@@ -24,10 +24,10 @@ import {
   isBuiltInNamespace,
   passwordsSecretOf,
 } from "../../src/compiler/emit/kubernetes/requirements.ts";
+import { minReadySecondsOf } from "../../src/compiler/emit/kubernetes/scaling.ts";
 import { type GitOpsTool, gitOpsOf, wrapperFiles } from "../../src/compiler/model/gitops.ts";
 import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
 import { splitRegistry } from "../../src/compiler/model/registry.ts";
-import { restartPause } from "../../src/compiler/survival/members.ts";
 import { patchesOf, valuesFile } from "./header.ts";
 import { streamingSection } from "./names.ts";
 import { withRepeatedLogin } from "./stores.ts";
@@ -239,7 +239,7 @@ function pausePatches(layout: Installation): readonly Yaml[] {
   if (hasChartDefaults(layout.deployment, layout.target)) return [];
 
   return slotsOf(layout, "objects", "brokers").flatMap(({ component, slot }) => {
-    const seconds = restartPause(component.product, component.count);
+    const seconds = minReadySecondsOf(component);
     if (seconds === undefined) return [];
     return {
       target: { kind: "StatefulSet", name: subchartName(slot.section, layout) },

@@ -16,7 +16,8 @@ export function withMissingPause(
   if (change.code !== "rolling-restart") return change;
 
   const isImported = resolved !== undefined && hasChartDefaults(resolved.deployment, target);
-  const hasPatch = target === "helm" && gitOpsToolIn(view.files) !== undefined && !isImported;
+  const hasPatch =
+    view.chart !== undefined && gitOpsToolIn(view.files) !== undefined && !isImported;
   const needsPause = view.workloads.some(
     ({ name, product = "", count, isInstalled }) =>
       isInstalled && change.objects?.includes(name) && restartPause(product, count),

@@ -23,7 +23,7 @@ const messages = {
   spread: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
   place: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
   taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
-  zones: message`the goal assumes that the hosts span ${"zones"} zones, because only "spread zone" separates the pods of ${"names"}`,
+  zones: message`the goal assumes hosts in ${"zones"} zones, as only "spread zone" separates the pods of ${"names"}`,
   copies: message`the goal assumes that no client asks for one loaded copy, which Milvus ${"names"} would obey`,
   groups: message`the goal is not judged for the size of the collections in ${"names"}`,
   range: message`without a "workload", the goal is judged only for the smallest number of ${"names"}`,

@@ -41,7 +41,9 @@ export function adviseStorage(
   );
   if (keepsMembers)
     return {
-      help: `Write ${statement}${replaces}. Members that have started stay where their volumes are, so check their nodes.`,
+      help:
+        `Write ${statement}${replaces}. ` +
+        "Members that have started stay where their volumes are, so check their nodes.",
     };
 
   const reason =

@@ -92,7 +92,9 @@ export const singleMember = defineRule({
   yaml: {
     via: "program",
     needs: ["settings"],
-    help: "Use a managed service, or several replicas. An object store with replicas needs Kafka or Pulsar as the queue.",
+    help:
+      "Use a managed service, or several replicas. " +
+      "An object store with replicas needs Kafka or Pulsar as the queue.",
     examples: {
       wrong: values("etcd: { replicaCount: 1 }"),
       right: values("etcd: { replicaCount: 3 }"),

@@ -255,7 +255,8 @@ const changedStoreLogin = defineChange({
     target: "helm",
     before: "distributed < milvus 2.6.27; storage pulsar, minio(4) >",
     after:
-      'distributed < milvus 2.6.27; storage pulsar, minio(4) { credentials { access-key "ops"; secret-key "password2" } } >',
+      "distributed < milvus 2.6.27; " +
+      'storage pulsar, minio(4) { credentials { access-key "ops"; secret-key "password2" } } >',
   },
   find: ({ kept, isOtherInstallation, before, after }) =>
     kept.flatMap((store) => {
