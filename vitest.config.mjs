@@ -18,6 +18,7 @@ const slow = [
   "compiler/faults/faults",
   "compiler/networks/reach",
   "compiler/read/{emitted,layout}",
+  "compiler/rules/pasted",
   "compiler/rules/{advice,alone,installers,output}",
   "compiler/survival/goal",
   "compiler/syntax/limits",

@@ -177,7 +177,11 @@ withOracle("site", findBrowser, (command) => {
       const page = await open(onTestFinished);
       const menu = page.getByRole("button", { name: "mobile navigation" });
       if (await menu.isVisible()) await menu.click();
-      await page.getByRole("link", { name: "Playground" }).filter({ visible: true }).click();
+      await page
+        .getByRole("link", { name: "Playground" })
+        .filter({ visible: true })
+        .first()
+        .click();
       await page.locator("#text", { hasText: "services:" }).waitFor();
       await page.getByRole("link", { name: "Manual" }).click();
       await page.locator("main").getByRole("link", { name: "Reference" }).click();

@@ -18,9 +18,11 @@ const placeholders = {
 export function statementsOf(help = "") {
   return (
     [
-      ...help.matchAll(
-        /\b(?:write|add|use|set) `([^`]+[ (][^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|\S+\.mvs))/gi,
-      ),
+      ...help
+        .replace(/(?<= \w+)` and `/g, "; ")
+        .matchAll(
+          /\b(?:write|add|use|set) `([^`]+[ (][^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|\S+\.mvs))/gi,
+        ),
     ]
       .map(([, statement]) => statement)
       // These only name a statement or a value, or are commands.

@@ -62,7 +62,7 @@ test("the helps and fixes of all rules and codes", () => {
     count += advice.length;
   }
   expect(count).toBeGreaterThan(75);
-}, 120_000);
+}, 600_000);
 
 /** Returns the program with each invalid statement exchanged for that of its help. */
 function answerGuesses(body, mode) {
