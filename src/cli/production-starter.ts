@@ -37,7 +37,7 @@ function goalLines(mode: Mode, target: string): string {
   // Replicas cover only the loss of another container. See \`milvusc explain high-availability\`.`;
 
   return `  // Writes and searches must go on if one of three nodes is lost. Have all three before the first start.
-  // The cluster also starts on one large node. See \`milvusc explain high-availability\`.
+  // ${target === "k8s" ? "The cluster also starts on one large node. " : ""}See \`milvusc explain high-availability\`.
   survive host
   roles { spread host }`;
 }

@@ -71,7 +71,7 @@ const unsafeStoreRestart = defineChange({
   needsManualStep: true,
   summary: "the members of the object store with Woodpecker's log restart in turn",
   why: "Meanwhile the store can deny objects that it has, and Woodpecker then drops acknowledged rows.",
-  help: "Stop the clients' writes, and flush each collection first: see `milvusc explain drain`.",
+  help: "Stop the cluster first, as `milvusc destroy` does: see `milvusc explain drain`.",
   source: "milvusc explain unsafe-woodpecker-store",
   example: {
     target: "k8s",
