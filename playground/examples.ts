@@ -39,7 +39,7 @@ cluster prod distributed <
 cluster search distributed <
   milvus 2.6.27
   querynode x3 { memory 16Gi }
-  storage pulsar(3), minio(4), etcd(3)
+  storage kafka(3), minio(4), etcd(3)
   target helm {
     namespace search
     storage-class fast

@@ -90,7 +90,7 @@ describe("the search", () => {
         "apiVersion: v2\ndependencies: [{ name: milvus, alias: db, version: 5.0.19, repository: x }]",
       "values.yaml":
         "db: { image: { all: { tag: v2.6.27 } }, pulsarv3: { enabled: false }, woodpecker: { enabled: true },\n" +
-        "  minio: { image: { repository: milvusdb/minio } } }",
+        "  minio: { mode: standalone, image: { repository: milvusdb/minio } } }",
       "values-test.yaml": "db: { cluster: { enabled: false } }",
     };
     expect(await found(files)).toEqual([]);

@@ -41,7 +41,9 @@ describe("a limit of Compose", () => {
   });
 
   test("also holds if the load balancer publishes the store", async () => {
-    const text = torn("storage minio(4); expose minio 127.0.0.1:9000").replace(" internal", "");
+    const text = torn(
+      'storage minio(4); allow unsafe-woodpecker-store "a test"; expose minio 127.0.0.1:9000',
+    ).replace(" internal", "");
     expect(await problems(text, "compose")).toEqual(["error unsupported-by-compose"]);
   });
 

@@ -352,8 +352,12 @@ export const malformedValue = defineFileRule({
     "zilliztech/milvus-helm charts/milvus/templates, #95; zilliztech/milvus-operator pkg/controllers",
   messages,
   examples: {
-    wrong: values('pulsarv3: { enabled: "false" }'),
-    right: values("pulsarv3: { enabled: false }", "woodpecker: { enabled: true }"),
+    wrong: values('pulsarv3: { enabled: "false" }', "minio: { mode: standalone }"),
+    right: values(
+      "pulsarv3: { enabled: false }",
+      "woodpecker: { enabled: true }",
+      "minio: { mode: standalone }",
+    ),
   },
   check(context) {
     reportTraps(traps, context);

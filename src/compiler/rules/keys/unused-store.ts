@@ -20,8 +20,12 @@ export const unusedStore = defineFileRule({
     newer: message`charts from ${"since"} on deploy ${"name"} whatever this section says, but Milvus uses ${"used"}`,
   },
   examples: {
-    wrong: values("woodpecker: { enabled: true }"),
-    right: values("woodpecker: { enabled: true }", "pulsarv3: { enabled: false }"),
+    wrong: values("minio: { mode: standalone }", "woodpecker: { enabled: true }"),
+    right: values(
+      "minio: { mode: standalone }",
+      "woodpecker: { enabled: true }",
+      "pulsarv3: { enabled: false }",
+    ),
   },
   check({ view, servers, roles, hasSettings, report }) {
     if (!hasSettings) return;

@@ -39,6 +39,10 @@ export const unsupportedQueue = defineRule({
     const supported = queuesOf(milvusVersion, mode);
     // Only the product matters here: `unsupported-woodpecker-service` checks the member count.
     if (supported.includes(queue.product)) return;
+
+    // See `unsafe-woodpecker-store`.
+    const hasMembers = dependencyOf(deployment, "objects").members > 1;
+    const advisable = supported.filter((name) => name !== "woodpecker" || !hasMembers);
     report("unsupported", {
       at: ["dependencies", "queue"],
       params: {
@@ -47,7 +51,7 @@ export const unsupportedQueue = defineRule({
         mode,
         supported: listed(supported),
       },
-      fixes: supported.flatMap((name) => rename(name)),
+      fixes: advisable.flatMap((name) => rename(name)),
     });
   },
   yaml: {

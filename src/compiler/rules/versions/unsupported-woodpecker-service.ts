@@ -107,8 +107,13 @@ export const unsupportedWoodpeckerService = defineRule({
         "streaming: { enabled: true, woodpecker: { embedded: false } }",
         "woodpecker: { enabled: true }",
         "pulsarv3: { enabled: false }",
+        "minio: { mode: standalone }",
       ),
-      right: values("woodpecker: { enabled: true }", "pulsarv3: { enabled: false }"),
+      right: values(
+        "woodpecker: { enabled: true }",
+        "pulsarv3: { enabled: false }",
+        "minio: { mode: standalone }",
+      ),
     },
     // An older Milvus has no key for the members' addresses, so the program cannot name them.
     check({ view, version, report }) {
