@@ -14,6 +14,7 @@ import { block, page, table } from "../help.ts";
 /** Returns the tables of `explain --all`. */
 export function codeLists(): string[] {
   const codes = allCodes();
+  const onlyOfDoctor = systemRules.filter((rule) => !codes.some(({ code }) => code === rule.code));
   const groups = [...new Set(codes.map(({ group }) => group))];
   return [
     ...groups.map((group) => {
@@ -27,7 +28,7 @@ export function codeLists(): string[] {
     ),
     block(
       "Diagnostic codes, doctor",
-      table(systemRules.map(({ code, severity, summary }) => [code, String(severity), summary])),
+      table(onlyOfDoctor.map(({ code, severity, summary }) => [code, String(severity), summary])),
     ),
     ...[...groupBy(refusalKinds, ({ group }) => group)].map(([group, kinds]) =>
       block(

@@ -14,7 +14,7 @@ import { resolveSources } from "../../support/compile.ts";
 
 const refusedCodes = [...confirmableCodes, ...downgradeCodes, ...seriesCodes, "fewer-channels"];
 /** These harm only containers and objects that exist. */
-const ofRunning = ["recreated-store", "changed-selector"];
+const ofRunning = ["recreated-store", "changed-selector", "unsafe-store-restart"];
 
 const isGuarded = ({ rank, code }) =>
   (rank === "data" || refusedCodes.includes(code)) && !ofRunning.includes(code);

@@ -173,7 +173,8 @@ describe("leftovers", () => {
     proxy.raw.Dependencies = ["etcd"];
     const going = addDependents([etcd], [proxy, create("minio")]);
     const steps = removeContainers({ engine: new Engine("podman", {}) }, going);
-    expect(steps.map((step) => printStep(step))).toEqual([
+    expect(printStep(steps[0])).toBe("podman stop shop-proxy-1");
+    expect(steps.map(({ command, ids }) => [...command, ...ids].join(" "))).toEqual([
       "podman stop proxy",
       "podman stop etcd",
       "podman rm proxy",
