@@ -76,6 +76,7 @@ async function verify(before, after, procedure = {}, { token, named } = {}) {
     },
     output: {
       print,
+      style: {},
       activity: () => undefined,
       failure: ({ message, details }) => print([message, ...details].join("\n")),
     },

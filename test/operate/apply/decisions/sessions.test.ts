@@ -140,6 +140,6 @@ test("mounts that Docker lists in another order are no change since the plan", a
     Mounts.reverse();
     return "yes";
   });
-  expect(said).toMatch(/volumes\.\/one.*volumes\.\/other/s);
+  expect(said).toMatch(/\/other\/one.*\/other\/other/s);
   expect(exit, said).toBe(0);
 });
