@@ -41,7 +41,7 @@ test.each(["storage pulsar, minio(4), etcd(3); proxy x2", "storage minio(4), etc
     const [{ text }] = await filesOf("compose", body);
     expect(text.match(/restart: unless-stopped|driver: json-file/g)).toHaveLength(2);
     expect(Object.keys(parse(text, { merge: true })).at(-1)).toBe("services");
-    expect(text).toMatch(/^# Script: the data check.*data-check-script file/m);
+    expect(text).toMatch(/^# Script: the data check.*data-check-script extends/m);
   },
 );
 
