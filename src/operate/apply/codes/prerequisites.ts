@@ -55,12 +55,12 @@ export const prerequisiteRefusals = {
   "missing-network": {
     summary: "the Docker network of `join` does not exist",
     why: "Compose does not create an external network.",
-    help: "Start the project that creates it, or correct the name. For another device, use another `key`.",
+    help: "Start the project that creates it, or correct the name.",
   },
   "missing-volume": {
     summary: "a volume does not exist as the program describes it",
     why: "Compose does not create an external volume, and does not change the device of any volume.",
-    help: "Create the volume, or correct the name.",
+    help: "Create the volume, or correct the name. For another device, use another `key`.",
   },
   "missing-crd": {
     summary: "Kubernetes has no CRD for an emitted object",
