@@ -10,6 +10,7 @@ import { apply } from "../../../src/operate/doctor/remedies.ts";
 import { absolutePath } from "../../../src/operate/doctor/running.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { savedNames, savedText } from "./support.ts";
 
 const program = `cluster shop standalone < milvus 2.6.27; target compose { out "milvus"; data etcd "./state" } >`;
 const application = `name: shop
@@ -96,4 +97,22 @@ test("a broken override file is reported, and not left out", async () => {
 
   const { value, diagnostics } = await readFileView(files, givenOf(files, undefined));
   expect([value, diagnostics[0].code]).toEqual([undefined, "invalid-yaml"]);
+});
+
+test("observations of 0.13 that lack the override file show no unapplied change", async () => {
+  const examine = async (seen) => {
+    const host = createMemoryHost({ files: { "seen.json": JSON.stringify(seen) } });
+    const { output, errors } = await milvuscOn(host, ["doctor", "--from=seen.json"]);
+    return output + errors;
+  };
+  const seen = JSON.parse(savedText(savedNames.find((name) => name.includes("unapplied-change"))));
+  expect(await examine(seen)).toContain("[unapplied-change]");
+
+  const gap = {
+    what: "whether the containers are what the files say",
+    why: "the application has an override file, which `milvusc apply --dry-run` reads",
+  };
+  const said = await examine({ ...seen, hasUnreadOverride: true, notLookedAt: [gap] });
+  expect(said).toContain(gap.what);
+  expect(said).not.toContain("[unapplied-change]");
 });

@@ -10,6 +10,9 @@ const effects: Readonly<Record<string, string>> = {
   restart: "applying them restarts containers",
 };
 
+/** Observations of milvusc 0.13 with this reason lack that file. */
+const unreadOverride = "the application has an override file";
+
 export const unappliedChange = defineSystemRule({
   code: "unapplied-change",
   severity: "warning",
@@ -21,6 +24,8 @@ export const unappliedChange = defineSystemRule({
   source: "milvusc explain changes",
   messages: { differs: message`the containers differ from the files, and ${"effect"}` },
   check(system, report) {
+    if (system.notLookedAt.some(({ why }) => why.startsWith(unreadOverride))) return;
+
     const changes = changesOf(system);
     const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));
     const [first] = all;
