@@ -277,6 +277,7 @@ export const bindCodes = defineCodes({
       claim: message`"${"name"}" has no effect: the PVC "${"claim"}" exists already`,
       rootPath: message`"root-path" has no effect: no \`external\` store takes it`,
       keys: message`"keys" has no effect: "credentials" names no Secret`,
+      reference: message`the variable in "${"name"}" has no effect: text in quotes is used as it is`,
     },
     examples: {
       wrong:

@@ -7,6 +7,7 @@ import {
   hasWord,
   textArgument,
 } from "../bind/bound.ts";
+import { readVariable } from "../bind/dictionary/logins.ts";
 import { literalKafkaUser } from "../bind/hints.ts";
 import type {
   Certificate,
@@ -77,6 +78,7 @@ export function credentialsIn(
       requireSetting(context, setting, name);
       return settings.get(name);
     });
+    for (const part of [user, password]) if (part) reportQuotedVariable(context, part);
     return user && password && { user: valueText(user), password: valueText(password) };
   }
   const name = loginSecret(setting, product.name) ?? "";
@@ -99,6 +101,20 @@ export function credentialsIn(
   ]);
   if (isGiven) context.secrets.set(name, { ...(context.secrets.get(name) as Secret), isGiven });
   return { user: secretKey(name, user), password: secretKey(name, password) };
+}
+
+/** Without braces, the text may be the password, which no help may repeat. */
+function reportQuotedVariable({ report }: DeployContext, setting: Bound): void {
+  const text = valueText(setting);
+  const variable = typeof text === "string" && text.startsWith("${") && readVariable([text]);
+  if (!variable) return;
+
+  const { name, words: at } = setting;
+  report("unused-setting", "reference", {
+    at,
+    params: { name },
+    help: `Replace it with \`${name} ${variable}\`.`,
+  });
 }
 
 function markGenerated(setting: Bound): Pick<Keys[number], "isGenerated"> {
