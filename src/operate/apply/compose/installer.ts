@@ -38,7 +38,7 @@ import {
 } from "./project.ts";
 import { withRenewal } from "./renewal.ts";
 import { tryOnEngine } from "./trials.ts";
-import { refuseDivergedVolumes } from "./volumes.ts";
+import { describeRedeclared, refuseDivergedVolumes } from "./volumes.ts";
 import { readWanted } from "./wanted.ts";
 
 const noFindings: Findings = { refusals: [], warnings: [], unchecked: [] };
@@ -115,7 +115,11 @@ export class Compose implements Installer {
     if (refusals.length > 0) return { ...installed, notes: [], refusals };
     return {
       ...installed,
-      notes: [...installed.notes, ...describeShadows(project, inventory, this.#host)],
+      notes: [
+        ...installed.notes,
+        ...describeRedeclared(wanted.view, inventory),
+        ...describeShadows(project, inventory, this.#host),
+      ],
     };
   }
 

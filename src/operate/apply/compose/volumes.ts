@@ -1,6 +1,6 @@
 /** Compares the volumes of the files with those of the engine. Docker never changes a volume that exists. */
 import { backingOf } from "../../../compiler/model/volume-options.ts";
-import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
+import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, View } from "../../../compiler/read/view.ts";
 import { declarationsOf } from "../../../review/changes/kinds/compose-volumes.ts";
@@ -71,4 +71,34 @@ export function refuseDivergedVolumes(project: Project, inventory: Inventory): r
         "Then run `milvusc apply --move`.",
       ],
     }));
+}
+
+/** Returns a note for each volume of a store that exists with other labels or options than the files say. */
+export function describeRedeclared(wanted: View, { volumes }: Inventory): readonly string[] {
+  const declarations = declarationsOf(wanted);
+  const ofStores = wanted.stores.flatMap(({ disks }) => disks).filter(({ backing }) => backing);
+  // A device has several spellings, and `findDiverged` compares it.
+  const comparable = (pairs: unknown): Fields =>
+    Object.fromEntries(
+      Object.entries(fieldsOf(pairs)).filter(
+        ([key]) => !/^(?:device$|com\.docker\.|io\.podman\.)/.test(key),
+      ),
+    );
+
+  const isRedeclared = ({ Name, Labels, Options }: Volume): boolean => {
+    const fields = declarations.get(Name)?.fields;
+    if (fields === undefined || Labels?.[projectLabel] === undefined) return false;
+
+    // A list of labels in an override file is not merged with ours, so only the options are compared then.
+    const labels = Array.isArray(fields.labels) ? Labels : fields.labels;
+    return !isSame([Labels, Options].map(comparable), [labels, fields.driver_opts].map(comparable));
+  };
+  return volumes
+    .filter(({ Name }) => ofStores.some(({ source }) => currentText(source) === Name))
+    .filter(isRedeclared)
+    .map(
+      ({ Name }) =>
+        `The volume ${Name} keeps its old labels and options, because Docker cannot change a volume.\n` +
+        'If Compose asks you "Recreate (data will be lost)?", answer no. See `milvusc explain redeclared-volume`.',
+    );
 }

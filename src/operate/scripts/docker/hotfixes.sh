@@ -37,6 +37,7 @@ refuse_hotfixes() {
 service_settings() (
   probe=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint true "$2" </dev/null 2>"$work/errors") ||
     probe=$(labelled helper)
+  probe=$(id_in "$probe")
   [ -n "$probe" ] || abort "$(cat "$work/errors")" "Docker cannot create a container of $2."
   container_settings "$probe"
   remove_helper "$probe"

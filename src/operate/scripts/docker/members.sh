@@ -74,5 +74,5 @@ start_new_store() (
     *" "*) for name in $1; do member=$(new run -d --no-deps --label "$label" "$name"); done ;;
     *) member=$(echo "services: {$1: {hostname: copy}}" | new -f - run -d --no-deps --label "$label" "$1") ;;
   esac
-  echo "$member"
+  id_in "$member"
 )

@@ -14,7 +14,8 @@ current() (
     export COMPOSE_PROJECT_NAME COMPOSE_FILE=compose.yaml
     for file in "${includer%/*}/.env" .env; do [ ! -e "$file" ] || set -- --env-file "$file" "$@"; done
   fi
-  docker compose "$@"
+  # Compose may offer to delete a volume whose options have changed. Without input, it keeps the volume.
+  case " $* " in *" -f - "*) docker compose "$@" ;; *) docker compose "$@" </dev/null ;; esac
 )
 
 # compose_of_includer FILE ARGUMENT...: while our file is being replaced, Compose gets only the `name` of that project.
@@ -35,6 +36,9 @@ compose_of_includer() (
 
 # read_name FILE...: prints the last line `name:`. A byte order mark may precede it.
 read_name() { grep -hs '^[^ #[:alnum:]]*name:' "$@" | tail -n 1; }
+
+# id_in OUTPUT: before the ID, `run -d` may print its question about a volume whose options have changed.
+id_in() { printf '%s\n' "${1##*[?[:space:]]}"; }
 
 # component_of SERVICE
 component_of() (

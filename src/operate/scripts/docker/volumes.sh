@@ -24,8 +24,7 @@ find_location() (
   case $(component_of "$2") in etcd*) program=etcdctl ;; *) program=true ;; esac
   id=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint "$program" "$2" </dev/null 2>"$work/errors") ||
     abort "$(cat "$work/errors")" "Docker cannot start a container of $2."
-  # Before the ID, Compose may print its question about a volume whose options have changed.
-  id=${id##*[!A-Za-z0-9_.-]}
+  id=$(id_in "$id")
   location=$(mounted_at "$id" "$3")
   remove_helper "$id"
   [ -n "$location" ] || abort "$2 has no volume or folder at $3."

@@ -48,7 +48,7 @@ compose() {
     down*) for name in $chosen; do rm -f "$SERVICES/$project.$name"; done ;;
     *'rm -f /data/is') echo >"$VOLUMES/record" ;;
     run*data-check) check_record ;;
-    run*--entrypoint*) mkdir -p "$VOLUMES/$mounted"; settings "$wanted" "$limit" >"$TMPDIR/probe"; echo "probe:$mounted" ;;
+    run*--entrypoint*) mkdir -p "$VOLUMES/$mounted"; settings "$wanted" "$limit" >"$TMPDIR/probe"; echo "Recreate (data will be lost)?probe:$mounted" ;;
     exec*) cp "$VOLUMES/$mounted/rows" "$VOLUMES/snapshot" ;;
     run*etcdutl*) [ ! -e "$VOLUMES/$mounted/rows" ] && cp "$VOLUMES/snapshot" "$VOLUMES/$mounted/rows" ;;
     'run -d'*) : >"$VOLUMES/$mounted.started" ;;
