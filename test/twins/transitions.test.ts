@@ -1,4 +1,5 @@
 /** Edits from one form to its twin, and the advice that leads there. */
+import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { down } from "../operate/apply/refusals/example.ts";
 import { program, World } from "../operate/apply/world.ts";
@@ -90,3 +91,50 @@ test("a record of 0.13 holds after its bound volume is deleted", async () => {
   world.clone(program("compose", "", { block, version: "2.5.27" }));
   expect((await world.apply()).said).toContain("code: older-milvus");
 });
+
+test("apply says that a volume keeps its labels", async () => {
+  const world = new World(compose(""));
+  await world.apply();
+  world.clone(compose('volume-options minio { label "backup" "daily" }'));
+  expect((await world.apply()).said).toContain("shop_minio keeps its old labels");
+
+  world.docker.volumes.get("shop_minio").backup = "daily";
+  expect((await world.apply()).said).not.toContain("keeps its old labels");
+});
+
+test.each([
+  ["up -d", ""],
+  ["-f - run minio", "y\n"],
+])("a script passes only a file to the input of `compose %s`", (words, passed) => {
+  const script = `. src/operate/scripts/docker/project.sh
+    find_includer() { false; }; docker() { cat; }; echo y | current ${words}`;
+  expect(execFileSync("sh", ["-c", script], { encoding: "utf8" })).toBe(passed);
+});
+
+const included = (block, override) => ({
+  "cluster.mvs": `cluster shop standalone < milvus 2.6.27; target compose { out "milvus"; project shop; ${block} } >`,
+  "compose.yaml": "name: shop\ninclude: [milvus/compose.yaml]",
+  "compose.override.yaml": override,
+});
+const etcdMount = (mount) => `services: { etcd: { volumes: ["${mount}"] } }`;
+const device = (key) =>
+  `volumes: { ${key}: { driver_opts: { type: none, o: bind, device: /${key} } } }`;
+
+test.each([
+  [etcdMount("./ssd:/etcd"), "", "etcd"],
+  [device("next"), "", "minio"],
+  [etcdMount("./ssd:/etcd"), 'data etcd "../ssd";', undefined],
+  [etcdMount("./logs:/etcd-logs"), "", undefined],
+  [device("etcd"), "", undefined],
+])(
+  "a move beside an application's `%s` works or is refused %s",
+  async (override, block, refused) => {
+    const built = await milvusc(["build"], { files: included(block, override) });
+    const { files, errors } = await milvusc(["build", "--script=move.sh"], {
+      files: { ...built.files, ...included(`${block} data minio key "next"`, override) },
+    });
+
+    expect(/files place the data of (\w+)/.exec(errors)?.[1]).toBe(refused);
+    expect(files["move.sh"]?.match(/^ *plan_copy /gm).length).toBe(refused ? undefined : 3);
+  },
+);

@@ -16,6 +16,8 @@ export interface ClusterView extends View {
   readonly companions?: readonly string[];
   /** The Compose file that includes this deployment, and so names its project. */
   readonly includer?: string | undefined;
+  /** Reads the deployment without what the including application lays over it. Scripts run it in that form. */
+  readonly alone?: (() => View | undefined) | undefined;
   /** The files come from a program that has `project` in `target compose`. */
   readonly hasWrittenProject?: boolean | undefined;
   /** Reads the Compose projects in the folders around the files. */

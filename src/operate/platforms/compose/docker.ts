@@ -4,7 +4,9 @@ import { shellWord } from "../../../base/text/shell.ts";
 import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { nameInProgram } from "../../../compiler/read/groups.ts";
 import { get } from "../../../compiler/read/node.ts";
+import { isWithin } from "../../../compiler/read/paths.ts";
 import type { Mount, View, Workload } from "../../../compiler/read/view.ts";
+import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { Commands } from "../../../review/changes/shell.ts";
 
 /** Without `--remove-orphans`: an application from another file may run in the same project. */
@@ -83,13 +85,25 @@ export interface Mounted {
 }
 
 /** Leaves out helpers, which only mount what belongs to others, and anonymous volumes, which hold caches. */
-export function mountsOf({ workloads }: View): readonly Mounted[] {
+export function mountsOf({
+  workloads,
+  stores,
+  alone,
+}: View & Pick<ClusterView, "alone">): readonly Mounted[] {
+  // An including application may add mounts that hold no data, such as a folder for logs.
+  const emitted = alone?.()?.workloads ?? workloads;
+  const isOurs = (name: string, path: string): boolean =>
+    emitted.some((own) => own.name === name && own.mounts.some((mount) => mount.path === path)) ||
+    stores
+      .flatMap(({ disks }) => disks)
+      .some((disk) => disk.workload === name && isWithin(disk.path, path));
+
   return workloads
     .filter((one) => one.isTask !== true && !isDataCheck(one))
     .flatMap((workload) =>
       workload.mounts
         .filter(({ kind, isReadOnly }) => (kind === "volume" || kind === "folder") && !isReadOnly)
-        .filter(({ path }) => !isRecord(path))
+        .filter(({ path }) => !isRecord(path) && isOurs(workload.name, path))
         .map((mount, index) => ({
           workload,
           mount,

@@ -186,6 +186,15 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
       ? (await import("../../../compiler/read/read.ts")).readFiles(reader, files, all)
       : reader.read(files, all),
   );
+  const readAlone = (): View | undefined => {
+    const own = reader.read(files, { ...all, includedBy: undefined }).value;
+    return (
+      own && {
+        ...own,
+        stores: own.stores.map((store) => withRelativeFolders(store, baseFolder?.path)),
+      }
+    );
+  };
   const companions = (reader.companions ?? []).filter((name) =>
     baseFolder?.has(snapshot.folder + name),
   );
@@ -203,6 +212,7 @@ export const sideOf = once(async (snapshot: Snapshot): Promise<SnapshotView> => 
           folder,
           companions,
           includer: includer?.name ?? baseFolder?.includer,
+          alone: includer && readAlone,
           hasWrittenProject:
             resolved && settingsNamed(resolved.deployment, "compose", "project").length > 0,
           projects: await projectsNear(snapshot, view),

@@ -14,6 +14,7 @@ import type { Platform, ProcedureObstacle } from "../platform.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
 import { isResized, isSameResolved, shownStore } from "../stores.ts";
+import { findOutsideEdit } from "./outside.ts";
 import { queueSwitch } from "./queue-switch.ts";
 
 /** One procedure covers all stores, because Milvus must not start until all data has moved. */
@@ -63,7 +64,7 @@ export function moveFor(
 
   const staysInPlace = before.target === after.target && before.folder === after.folder;
   const worksWithApply = move.script !== undefined && staysInPlace && canApply(after);
-  return editsBeforeCopy(comparison) ?? { ...move, worksWithApply };
+  return editsBeforeCopy(comparison) ?? findOutsideEdit(comparison) ?? { ...move, worksWithApply };
 }
 
 export function isStep(move: Step | ProcedureObstacle): move is Step {
