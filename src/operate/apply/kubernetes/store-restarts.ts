@@ -84,12 +84,14 @@ function findOutage(restart: Restart): readonly Change[] {
     return [];
 
   const names = listed(unready);
+  const condition = `while ${names} ${unready.length === 1 ? "is" : "are"} not ready`;
   return [
     {
       ...change,
       code: "replaced-together",
       rank: "outage",
-      message: `${change.message}, while ${names} ${unready.length === 1 ? "is" : "are"} not ready`,
+      message: `${change.message}, ${condition}`,
+      consequence: `restarted ${condition}`,
       why: `Writes need ${members.length - spare} of ${members.length} members, and stop while another restarts.`,
       help: `First repair ${names}: see \`milvusc doctor\`. If this edit is the repair, apply it without --fail-on.`,
     },

@@ -90,6 +90,7 @@ const unsafeStoreRestart = defineChange({
       .map((change) => ({
         ...describeReplacement(change),
         message: "its members restart in turn under Woodpecker's log",
+        consequence: "restarted in turn under Woodpecker's log",
       }));
   },
 });

@@ -2,8 +2,10 @@
 import { expect, test } from "vitest";
 import { program, World } from "../world.ts";
 
-const stores = (target, store, memory) =>
-  program(target, `storage ${store} { memory ${memory} }`, { block: "network-policies off" });
+const stores = (target, store, memory, queue = "rocksmq") =>
+  program(target, `storage ${queue}, ${store} { memory ${memory} }`, {
+    block: "network-policies off",
+  });
 
 const installations = new Map();
 
@@ -73,4 +75,17 @@ test("the MinIO of a chart gets its pause before it restarts", async () => {
   const { exit, said } = await planRestart("operator", "minio", "rrrr");
   expect(exit, said).toBe(0);
   expect(said).toMatch(/patch statefulset shop-minio .*"minReadySeconds":30.*\n.*kubectl apply/);
+});
+
+test("a store with Woodpecker's log restarts only after the cluster has stopped", async () => {
+  const world = new World(stores("k8s", "minio(4)", "4Gi", "woodpecker"));
+  await world.apply();
+  world.edit(stores("k8s", "minio(4)", "6Gi", "woodpecker"));
+  expect(await world.apply()).toMatchObject({
+    exit: 1,
+    said: expect.stringContaining("unsafe-store-restart"),
+  });
+
+  await world.destroy();
+  expect((await world.apply()).exit).toBe(0);
 });
