@@ -67,7 +67,12 @@ function switchesForOtherMode({ view, scope }: Found): string {
   if (view.mode === "standalone") return "`cluster.enabled: true`";
   const pulsar = view.workloads.find(({ product }) => product === "pulsar");
   const isUnused = pulsar && scope.value("standalone", "messageQueue")?.text !== "pulsar";
-  return `\`cluster.enabled: false\`${isUnused ? ` and \`${pulsar.name}.enabled: false\`` : ""}`;
+  if (!isUnused) return "`cluster.enabled: false`";
+
+  // From 2.6 on, a standalone has Woodpecker: see `unsafe-woodpecker-store`.
+  const hasMembers = (storeOf(view, "objects")?.members ?? 0) > 1;
+  const singleStore = hasMembers ? ", `minio.mode: standalone`" : "";
+  return `\`cluster.enabled: false\`${singleStore} and \`${pulsar.name}.enabled: false\``;
 }
 
 export const inValues: readonly Trap[] = [

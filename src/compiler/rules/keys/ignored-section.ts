@@ -28,6 +28,7 @@ export const ignoredSection = defineFileRule({
     wrong: values("standalone: { resources: { limits: { memory: 8Gi } } }"),
     right: values(
       "cluster: { enabled: false }",
+      "minio: { mode: standalone }",
       "pulsarv3: { enabled: false }",
       "standalone: { resources: { limits: { memory: 8Gi } } }",
     ),

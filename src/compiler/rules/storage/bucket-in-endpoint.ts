@@ -53,7 +53,7 @@ export const bucketInEndpoint = defineRule({
         minio: [],
         standalone: [
           "depends_on: { etcd: { condition: service_healthy } }",
-          "MINIO_ADDRESS: vectors.s3.amazonaws.com:443",
+          "MINIO_ADDRESS: vectors.s3.eu-central-1.amazonaws.com:443",
           "MINIO_BUCKET_NAME: vectors",
           'MINIO_USE_SSL: "true"',
         ],
@@ -62,7 +62,7 @@ export const bucketInEndpoint = defineRule({
         minio: [],
         standalone: [
           "depends_on: { etcd: { condition: service_healthy } }",
-          "MINIO_ADDRESS: s3.amazonaws.com:443",
+          "MINIO_ADDRESS: s3.eu-central-1.amazonaws.com:443",
           "MINIO_BUCKET_NAME: vectors",
           'MINIO_USE_SSL: "true"',
         ],
