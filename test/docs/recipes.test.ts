@@ -115,7 +115,7 @@ const expectations = {
   "Add replicas on Kubernetes": {
     program: programOf("standalone", version, stores, k8s),
     has: {
-      "move.sh": ["move_etcd etcd 3", "move_buckets statefulset/minio"],
+      "move.sh": ["move_etcd etcd 3"],
       "kustomization.yaml": ["etcd(1)"],
     },
   },

@@ -29,8 +29,10 @@ withNode(() => {
 
   test("more replicas, and back", hours(1), async () => {
     const mover = new Mover("replicas");
+    mover.words.set("etcd(3), minio", "etcd(3), minio(4)");
     await mover.startOnNode();
     await mover.follow(...replicas);
+    mover.words.delete("etcd(3), minio");
     await mover.hasMoved();
     const members = `${mover.kubectl} exec etcd-0 -- etcdctl member list | grep -c started`;
     expect([await mover.shell(members), (await mover.pvcs()).length]).toEqual(["3\n", 8]);
@@ -43,7 +45,7 @@ withNode(() => {
 
   test("more replicas of the chart's MinIO, and back", hours(1), async () => {
     const mover = new Mover("chart-replicas", "helm");
-    mover.words.set("etcd(3), minio(4)", "etcd, minio(4)");
+    mover.words.set("etcd(3), minio", "etcd, minio(4)");
     await mover.startOnNode();
     // Statistics prove no object.
     const mc = (command) =>

@@ -116,7 +116,7 @@ test.each(targets)(
       runs.map(({ exit }) => exit),
       runs[0].said,
     ).toEqual([0, 0, 0, 0, 0]);
-    expect(runs[1].said).toContain("MILVUS_AUTH: changes (not shown)");
+    expect(runs[1].said).toContain("MILVUS_AUTH: (not shown)");
     expect(runs.map(({ said }) => said).join("")).not.toContain(marker);
   },
 );
@@ -127,6 +127,6 @@ test("apply hides a key that only its section shows to be secret", async () => {
   world.helm.hotfix({ proxy: { tls: { key: marker } } });
 
   const { said } = await world.apply(["--dry-run"]);
-  expect(said).toContain("proxy.tls.key: changes (not shown)");
+  expect(said).toContain("proxy.tls.key: (not shown)");
   expect(said).not.toContain(marker);
 });

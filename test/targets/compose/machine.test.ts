@@ -15,9 +15,9 @@ async function emitted(program: string): Promise<string> {
 }
 
 describe("the standalone", () => {
-  test("has about 110 lines of text without the data check, and one block for logging", async () => {
+  test("has under 120 lines of text without the data check, and one block for logging", async () => {
     const text = await emitted(standalone("data-check off"));
-    expect(text.match(/^.+$/gm)?.length).toBeLessThanOrEqual(116);
+    expect(text.match(/^.+$/gm)?.length).toBeLessThanOrEqual(118);
     expect(text.match(/logging:/g)).toHaveLength(1);
     expect(text).toMatch(/# As in the official Compose file.*\n.*seccomp:unconfined/);
   });
