@@ -62,7 +62,7 @@ export const topologyFaults: readonly Fault[] = [
   {
     name: "two members of the object store",
     code: "invalid-erasure-set",
-    follows: moreNames,
+    follows: { ...moreNames, "unsafe-woodpecker-store": "no number of members suits Woodpecker" },
     inject: (subject) =>
       dependencyOf(subject, "objects")?.product === "minio"
         ? counted(subject, "objects", 2)

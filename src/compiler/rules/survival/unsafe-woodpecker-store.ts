@@ -2,6 +2,7 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../catalog/products.ts";
 import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { hasFeature } from "../../catalog/version.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
@@ -31,10 +32,11 @@ export const unsafeWoodpeckerStore = defineRule({
     const store = findUnsafeLogStore(deployment.dependencies);
     if (store === undefined) return;
 
-    // `invalid-erasure-set` reports a store that cannot start.
+    // `invalid-erasure-set` and `unsupported-queue` report a cluster that cannot start.
     const { product, members } = store;
     const { milvusVersion: version, mode } = deployment;
     if (!productOf(product)?.supports({ version, mode, count: members })) return;
+    if (!hasFeature(version, "woodpecker")) return;
 
     // If an `external` queue has an error, Woodpecker only stands in for it.
     const queueWords = written(["dependencies", "queue"]);

@@ -333,6 +333,7 @@ const stalledSearches = defineChange({
       .map((change) => ({
         ...describeReplacement(change),
         message: "searches stall while it is replaced",
+        consequence: "searches stall",
       })),
 });
 

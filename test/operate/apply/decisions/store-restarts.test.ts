@@ -86,6 +86,6 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
     said: expect.stringContaining("unsafe-store-restart"),
   });
 
-  await world.destroy();
+  await world.destroy(["--yes"]);
   expect((await world.apply()).exit).toBe(0);
 });
