@@ -184,7 +184,7 @@ withOracle("site", findBrowser, (command) => {
         .click();
       await page.locator("#text", { hasText: "services:" }).waitFor();
       await page.getByRole("link", { name: "Manual" }).click();
-      await page.locator("main").getByRole("link", { name: "Reference" }).click();
+      await page.locator("main").getByRole("link", { name: "Manual" }).click();
       await page.locator("main").getByRole("link", { name: "Commands" }).click();
       await expect.poll(() => page.title(), { timeout: 60_000 }).toBe("Commands | milvusc");
     });
