@@ -38,6 +38,7 @@ function goalLines(mode: Mode, target: string): string {
 
   return `  // Writes and searches must go on if one of three nodes is lost. Have all three before the first start.
   // ${target === "k8s" ? "The cluster also starts on one large node. " : ""}See \`milvusc explain high-availability\`.
+  // Heal MinIO after a node was down, or the next lost disks can lose rows. See \`milvusc explain drain\`.
   survive host
   roles { spread host }`;
 }
@@ -91,6 +92,12 @@ ${mode === "distributed" && !isCompose ? targetBlock.replace(/\n {2}\}$/, taintL
 `;
 }
 
+/** This syncs all disks of the host, which is too much for a standalone: its Woodpecker uploads every 30 ms. */
+const syncedObjects = [
+  "// MinIO otherwise answers before it syncs, and a power cut loses the last flush.",
+  'variables { MINIO_FS_OSYNC "on" }',
+];
+
 function storeLines(mode: Mode, target: string): string {
   const isSpread = mode === "distributed" && target !== "compose";
   // Of four members, one of three nodes would hold two, and writes need three.
@@ -115,7 +122,13 @@ function storeLines(mode: Mode, target: string): string {
 ${queueLines(mode, target, spread)}
   // MinIO stores data, and etcd stores metadata.
   storage ${etcd} { ${metadata.join("; ")} }
-  storage ${minio} ${target === "operator" ? siloBlock(objects) : `{ ${objects.join("; ")} }`}`;
+  storage ${minio} ${objectsBlock(mode, target, objects)}`;
+}
+
+function objectsBlock(mode: Mode, target: string, settings: readonly string[]): string {
+  const lines = mode === "distributed" ? [...settings, ...syncedObjects] : settings;
+  if (target === "operator") return siloBlock(lines);
+  return mode === "distributed" ? printBlock(lines) : `{ ${lines.join("; ")} }`;
 }
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
@@ -124,13 +137,18 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
 
   const queue = replicatedQueueFor([target]);
   const settings = ["cpu 1", "memory 4Gi", ...spread];
+  const statement = `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
+  storage ${queue}`;
+  if (queue !== "kafka(3)") return `${statement} { ${settings.join("; ")} }`;
+
   const synced = [
     ...settings,
     "// Kafka otherwise answers before it syncs, and a power cut loses the last rows.",
     'variables { KAFKA_LOG_FLUSH_INTERVAL_MESSAGES "1" }',
   ];
-  return `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
-  storage ${queue} ${queue === "kafka(3)" ? printBlock(synced) : `{ ${settings.join("; ")} }`}`;
+  return `${statement} ${printBlock(synced)}
+  // Writes wait 15 seconds for a silent member of Kafka, and not 60.
+  config { kafka.producer.socket.timeout.ms 15000 }`;
 }
 
 /** Returns the block of `storage minio` for the operator. Silo's image runs under its old and new releases. */

@@ -79,7 +79,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
   test("its hints compile", async () => {
     const text = starter(mode, target, "work", "production")
       .replaceAll(/^ {2}\/\/ (?=[a-z])/gm, "  ")
-      .replace(/^ {2}storage minio[^}]*\}/m, "");
+      .replace(/^ {2}storage minio(?:.*\}$|[\s\S]*?^ {2}\})/m, "");
     const { exit, errors } = await check(text);
     expect(exit, errors).toBe(0);
   });

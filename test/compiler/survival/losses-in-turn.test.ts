@@ -47,6 +47,11 @@ describe("Woodpecker's log", () => {
       await milvuscOn(host, ["init", "distributed", "--as", "production", "--target", target]);
       const { exit, output, errors } = await milvuscOn(host, ["check", "--strict"]);
       expect(exit, output + errors).toBe(0);
+
+      // The segments that leave the log must survive a power cut too.
+      const { files } = await milvuscOn(host, ["build"]);
+      const emitted = Object.entries(files).filter(([path]) => path.endsWith(".yaml"));
+      expect(emitted.join("\n")).toMatch(/MINIO_FS_OSYNC(?:\n +value)?: "on"/);
     },
   );
 
