@@ -24,7 +24,6 @@ export const confirmableCodes = [
   "ambiguous-store",
   "added-members",
   "pinned-version",
-  "unsafe-store-restart",
 ];
 
 /** `apply` takes the step of these changes itself. */

@@ -86,6 +86,14 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
     said: expect.stringContaining("unsafe-store-restart"),
   });
 
+  world.edit(
+    stores("k8s", "minio(4)", "6Gi", "woodpecker").replace("<", '< allow manual-step "planned";'),
+  );
+  expect(await world.apply()).toMatchObject({
+    exit: 1,
+    said: expect.stringContaining("unsafe-store-restart"),
+  });
+
   await world.destroy(["--yes"]);
   expect((await world.apply()).exit).toBe(0);
 });
