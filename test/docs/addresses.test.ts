@@ -54,3 +54,8 @@ test("the page on compatibility leads to the steps for an update", async () => {
   );
   expect((await milvusc(["explain", "changelog"])).output).toContain("### Updating from 0.9\n");
 });
+
+test("`explain drain`, which the warnings name, prints the procedure", async () => {
+  const { output } = await milvusc(["explain", "drain"]);
+  expect(output).toMatch(/^## Node maintenance\n.*mc admin heal.*milvusc destroy/s);
+});

@@ -23,6 +23,11 @@ const pagesOfStatements: Readonly<Record<string, string>> = {
   "target operator": "operator",
 };
 
+/** Sections that messages name by a word. */
+const namedSections: Readonly<Record<string, Successor>> = {
+  drain: { page: "kubernetes", heading: "Node maintenance" },
+};
+
 /** The text of each page, by its name. */
 export const manual = pages;
 
@@ -60,7 +65,7 @@ export function pageText(word: string): string | undefined {
   const name = /^(?:docs\/(?:[a-z]+\/)?)?(.*)\.md$/.exec(word)?.[1] ?? word;
   if (name === "changelog") return forTerminal(changelog);
 
-  const successor = own(formerPages, name);
+  const successor = own(formerPages, name) ?? own(namedSections, name);
   if (successor !== undefined) return successorText(name, successor);
 
   const text = own(pages, name);

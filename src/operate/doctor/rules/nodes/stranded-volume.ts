@@ -7,12 +7,14 @@ import { defineSystemRule, message } from "../../rule.ts";
 import { isStore, type Member, type System } from "../../system.ts";
 import { eventOf } from "../kubernetes/queries.ts";
 import {
+  beforeNextDrain,
   type Claim,
   canStartEmpty,
   claimsOf,
   recipe,
   renewalSteps,
   replicasOf,
+  unreadyHelp,
 } from "./volumes.ts";
 
 /** The scheduler's words, which depend on its version. */
@@ -21,8 +23,8 @@ const affinityConflict = /volume node affinity conflict|PersistentVolume's node 
 const helps = {
   unknown: `Look where the volumes are, and bring a node back there. If the disks are gone, follow ${recipe}.`,
   zonal: "Add or bring back a node in that zone. Keep the PVCs: their volumes still have the data.",
-  cordoned: "Uncordon the node when its maintenance is over, and drain no other until then.",
-  unready: `Bring the node back, and drain no other until then. If it is gone for good, follow ${recipe}.`,
+  cordoned: `Uncordon the node when its maintenance is over. ${beforeNextDrain}`,
+  unready: unreadyHelp,
   irreplaceable:
     "Keep the PVCs: the doctor sees no other whole copy of their data. Bring back the disks or the other " +
     "members, or restore a backup of all stores.",

@@ -5,7 +5,7 @@ import type { UnreadyNode } from "../../placement.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import type { System } from "../../system.ts";
-import { recipe, replicasOf } from "./volumes.ts";
+import { replicasOf, unreadyHelp } from "./volumes.ts";
 
 export const unreadyNode = defineSystemRule({
   code: "unready-node",
@@ -14,7 +14,7 @@ export const unreadyNode = defineSystemRule({
   summary: "a node with pods of the cluster is not ready",
   symptoms: ["`NotReady`", "pods stay `Terminating`"],
   why: "Kubernetes replaces the pods of a Deployment after five minutes. Those of a StatefulSet wait for the node.",
-  help: `Bring the node back, and drain no other until then. If it is gone for good, follow ${recipe}.`,
+  help: unreadyHelp,
   source: "kubernetes.io/docs/concepts/architecture/nodes",
   messages: { unready: message`the node ${"node"} is not ready, and has ${"pods"} of the cluster` },
   check(system, report) {
