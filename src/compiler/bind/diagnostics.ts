@@ -196,6 +196,7 @@ export const bindCodes = defineCodes({
     background: "The statement would have no effect, for example a port would not be published.",
     messages: {
       unknown: message`this cluster has no component "${"name"}"`,
+      assumption: message`a goal has no assumption "${"name"}"`,
       endpoint: message`"${"component"}" has no endpoint "${"name"}", only ${"known"}`,
       none: message`"${"component"}" has no endpoint to expose`,
       rest: message`"${"component"}" has no separate port for REST`,

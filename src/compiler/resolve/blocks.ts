@@ -16,7 +16,7 @@ import { assumptions } from "../model/assumptions.ts";
 import { allowancePath, allowedCodePath } from "../model/origins.ts";
 import type { Allowance, Component, Deployment, TargetSetting } from "../model/schema.ts";
 import { type DeployContext, requireSetting } from "./context.ts";
-import { memberNames } from "./networks.ts";
+import { findComponents, memberNames } from "./networks.ts";
 import { valueText } from "./secrets.ts";
 
 /** The settings of each `target` block, with product names and `all` expanded to component names. */
@@ -104,11 +104,10 @@ export function allowances(
         return [];
       }
       const named = valuesOf(bound, "component");
-      const isAssumption = ({ text }: BoundValue): boolean =>
-        code.text === "assumed-survival" && assumptions.some((name) => name === text);
-      const members = named.every(isAssumption)
-        ? named.map(({ text }) => text)
-        : memberNames(context, components, named);
+      const members =
+        code.text === "assumed-survival"
+          ? named.flatMap((value) => assumptionNames(context, components, value))
+          : memberNames(context, components, named);
       const reason = textArgument(bound, "reason") ?? "";
       // An `allow` without components applies to the whole cluster. So does an `allow` with only unknown components, so
       // that the warning it was meant to silence does not distract from the `unknown-component` error.
@@ -123,6 +122,26 @@ export function allowances(
     .sort(
       (a, b) => compareText(a.code, b.code) || compareText(a.component ?? "", b.component ?? ""),
     );
+}
+
+/** Released programs may name a component in place of an assumption. */
+function assumptionNames(
+  context: DeployContext,
+  components: readonly Component[],
+  value: BoundValue,
+): string[] {
+  const { text: name, span } = value;
+  if (assumptions.some((assumption) => assumption === name)) return [name];
+
+  const named = findComponents(components, name);
+  if (named.length === 0)
+    context.report("unknown-component", "assumption", {
+      at: span,
+      params: { name },
+      fixes: nearestFix(span, suggest(name, assumptions)),
+      help: `Use one of: ${assumptions.join(", ")}.`,
+    });
+  return named.map((component) => component.name);
 }
 
 function reportUnknownCode(
