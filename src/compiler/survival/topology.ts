@@ -5,8 +5,9 @@ import { keyValues } from "../catalog/keys/values.ts";
 import { groupKeys } from "../catalog/milvus/groups.ts";
 import { productOf } from "../catalog/products.ts";
 import { copySizeOf, diskOfNode, memoryOfNode, searchersOf } from "../catalog/sizing/copies.ts";
+import { hasLogInObjects } from "../catalog/stores/woodpecker-log.ts";
 import { lineOf } from "../catalog/version.ts";
-import { dependencyOf, isMilvus } from "../model/queries.ts";
+import { isMilvus } from "../model/queries.ts";
 import type { Component, Deployment } from "../model/schema.ts";
 import { settingsNamed, topologyKeys, wordsOf } from "../model/target-settings.ts";
 
@@ -106,8 +107,7 @@ function servicesOf(deployment: Deployment, { product, role }: Part): readonly S
   if (product !== "milvus") {
     const kind = productOf(product)?.kind;
     // A search waits for the time ticks in the log, and Woodpecker keeps its log in the object store.
-    const hasLogInObjects = dependencyOf(deployment, "queue").product === "woodpecker";
-    if (kind === "objects" && !hasLogInObjects) return ["writes"];
+    if (kind === "objects" && !hasLogInObjects(deployment.dependencies)) return ["writes"];
     return kind === "console" ? [] : both;
   }
 
