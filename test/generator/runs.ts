@@ -32,6 +32,13 @@ export function drawFrom<Case>(cases: readonly Case[], share: number): Case[] {
   return fc.sample(subsets, { seed, numRuns: 1, unbiased: true })[0];
 }
 
+/** Deals all cases into `count` hands, in an order that the seed draws. */
+export function deal<Case>(cases: readonly Case[], count: number): Case[][] {
+  const orders = fc.shuffledSubarray([...cases], { minLength: cases.length });
+  const [order] = fc.sample(orders, { seed, numRuns: 1, unbiased: true });
+  return Array.from({ length: count }, (_, hand) => order.filter((_, at) => at % count === hand));
+}
+
 /** For oracles, which start a program for each case: CI draws one case in `count`, and `.ci/oracles` runs all. */
 export function sampleOf<Case>(cases: readonly Case[], count: number): Case[] {
   return drawFrom(cases, isSample ? 1 / count : 1);

@@ -113,11 +113,10 @@ test("build refuses exactly when diff reports data that nothing accepts", {
   timeout: patience,
 }, async () => {
   const outcomes = { refused: 0, accepted: 0, safe: 0 };
-  for (const [index, { files, target, build, found, name }] of pairs.entries()) {
+  for (const { files, target, build, found, name } of pairs) {
     const isRisked = found.changes.some(({ rank, allowed }) => rank === "data" && !allowed);
     const host = createMemoryHost({ files });
-    const ofPrograms =
-      index % 4 === 0 ? await diffOn(host, "old.mvs", "c.mvs", "--target", target) : found;
+    const ofPrograms = await diffOn(host, "old.mvs", "c.mvs", "--target", target);
     const ran = await milvuscOn(host, [...build, "--force"]);
     expect([found.exit, ofPrograms.exit, ran.exit], name).toEqual(Array(3).fill(isRisked ? 1 : 0));
     if (isRisked) expect(ran.files, name).toEqual(files);

@@ -125,10 +125,7 @@ describe.each(cases)("%s", (fixture, texts) => {
       return found.map(({ severity, code, harm }) => `${severity} ${code} ${harm}`).sort();
     }));
 
-  // The fixtures differ from each other in a line or two, so a few edits of each reach all kinds of services.
-  const edits = editsOf(documents).filter(
-    (_, index) => fixture === "two query nodes" || (index + fixture.length) % 5 === 0,
-  );
+  const edits = editsOf(documents);
   test.skipIf(edits.length === 0)("diff", () =>
     expectAlike(async (change) => {
       const ranks = [];

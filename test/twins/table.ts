@@ -17,8 +17,6 @@ export interface Twin {
   readonly name: string;
   /** Selects scenarios by their titles. Those in which both forms give the same input are left out too. */
   readonly scenarios: RegExp;
-  /** Those of them that a plain run takes. */
-  readonly usual: RegExp;
   readonly plain: Form;
   readonly twin: Form;
 }
@@ -180,56 +178,48 @@ const lives = /^(?:build starter|life)/;
 export const twins: readonly Twin[] = [
   {
     name: "Silo as an image",
-    usual: /^check yaml .*"minio":"|^doctor (?:full|missing-o|unwritable)|ERASURE|moved-|destroy$/,
     scenarios: /minio|^doctor|^life|^\w+ (?:file|starter)/i,
     plain: withImage(minioImage),
     twin: withImage(siloImage),
   },
   {
     name: "Silo as a product",
-    usual: /^check (?:example|yaml invalid-command)|careful|moved-/,
     scenarios: /minio|^life|^\w+ (?:file|starter)/i,
     plain: withImage(minioImage),
     twin: asSilo,
   },
   {
     name: "a volume that is bound to a folder",
-    usual: /shared-data|backup|unmounted|moved-volume|getting-started|^life/,
     scenarios: /data |-data|(?<!redeclared-)volume\b(?!-)|^life|^\w+ file/,
     plain: form({ program: inFolders, compose: () => {} }),
     twin: form({ program: inBoundVolumes, compose: bindVolumes }),
   },
   {
     name: "a tmpfs volume",
-    usual: /^check|recreated/,
     scenarios: /disk off|^\w+ file (?:careful|getting-started)/,
     plain: form({ compose: withEtcdVolumes([]) }),
     twin: form({ program: inMemory, compose: withEtcdVolumes(["memory:/etcd"]) }),
   },
   ...["extends", "file"].map((place) => ({
     name: `data-check-script ${place}`,
-    usual: /for development|nothing changes/,
     scenarios: /^(?:build starter|life|build moved-)/,
     plain: withScript("inline"),
     twin: withScript(place),
   })),
   {
     name: "include",
-    usual: /getting-started/,
     scenarios: projects,
     plain: oneFile,
     twin: form({ compose: include }),
   },
   {
     name: "an override file",
-    usual: /getting-started/,
     scenarios: projects,
     plain: oneFile,
     twin: form({ compose: (file) => ({ "compose.override.yaml": splitMounts(file) }) }),
   },
   {
     name: "COMPOSE_FILE",
-    usual: /getting-started/,
     scenarios: projects,
     plain: oneFile,
     twin: form({
@@ -241,7 +231,6 @@ export const twins: readonly Twin[] = [
   },
   {
     name: "the program's only target",
-    usual: /^check example [\w-]*(?:port|host|survival)/,
     scenarios: /^(?:check example|diff edit)/,
     plain: (input) => (hasTarget(input) ? input : { ...input, target: "k8s" }),
     twin: (input) =>
@@ -251,7 +240,6 @@ export const twins: readonly Twin[] = [
   },
   {
     name: "the names and paths of an import",
-    usual: /for development|destroy$/,
     scenarios: lives,
     plain: unchanged,
     twin: withSetting(

@@ -2,12 +2,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
+import { drawFrom } from "../../generator/runs.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const marker = "Canary7Q";
 const fixtures = join(import.meta.dirname, "../../../fixtures");
-/** The lines take turns at the ways to plant. With EVERY=1, no line is left out. */
-const step = process.env.EVERY ? 1 : 11;
+/** The seed draws the lines, which take turns at the ways to plant. With EVERY=1, no line is left out. */
+const share = process.env.EVERY ? 1 : 1 / 11;
 
 const values = [
   `"https://user:${marker}@host.example.com:9000"`,
@@ -89,8 +90,8 @@ test.each(folders)("%s", { timeout: 600_000 }, async (folder) => {
     text.split("\n").map((_, at, lines) => ({ path, at, lines })),
   );
   const leaks = [];
-  for (const [turn, { path, at, lines }] of places.entries()) {
-    if ((turn + folder.length) % step !== 0 || /^\s*(?:#|\/\/|$)/.test(lines[at])) continue;
+  for (const [turn, { path, at, lines }] of drawFrom([...places.entries()], share)) {
+    if (/^\s*(?:#|\/\/|$)/.test(lines[at])) continue;
     const planted = (path.endsWith(".mvs") ? plantedInProgram : plantedInYaml)(lines[at], turn);
     const files = {
       ...Object.fromEntries(sides),

@@ -7,6 +7,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
 import { run } from "../../../src/cli/run.ts";
 import { build, diff } from "../../../src/index.ts";
+import { deal } from "../../generator/runs.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { createRepository } from "../../support/repository.ts";
@@ -98,8 +99,8 @@ describe("an edit that puts data at risk is refused, or the build says that it t
       changes.some((one) => one.rank === "data" && !one.allowed),
     );
   };
-  // The ways take turns at the edits. With EVERY=1, each way gets all of them.
-  const step = process.env.EVERY ? 1 : ways.length;
+  // Each edit goes to one way. With EVERY=1, each way gets all of them.
+  const hands = deal(risky, ways.length);
 
   test.each(ways.map((way, index) => ({ ...way, index })))(
     "$name",
@@ -112,7 +113,7 @@ describe("an edit that puts data at risk is refused, or the build says that it t
           after: shop(grown).replace(/ *target.*/, ""),
           target: "compose",
         },
-        ...risky.filter((_, at) => at % step === index % step),
+        ...(process.env.EVERY ? risky : hands[index]),
       ];
       for (const edit of own) {
         if (!(await isAtRisk(edit))) continue;
@@ -190,8 +191,8 @@ describe.each(["compose", "k8s", "helm", "operator"])(
       const { shell, write, milvusc, top } = await built(shop("", { target }));
       shell("commit");
       const names = readdirSync(join(top, "deploy"));
-      for (const [at, name] of names.entries())
-        for (const loss of process.env.EVERY ? losses : [losses[at % losses.length]]) {
+      for (const name of names)
+        for (const loss of losses) {
           shell(`git reset -q --hard; ${loss} deploy/${name}`);
           for (const [body, exit] of [
             [grown, "1"],
