@@ -34,6 +34,8 @@ NODE_EVENTS = ["drains", "losses", "blackout"]
 POD_EVENTS = [f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS]
 EVENTS = [*NODE_EVENTS, *POD_EVENTS, "load", "restart:etcd", "restart:minio"]
 RECOVERY_SECONDS = 600
+# A member of MinIO is ready before the others know its new address. Until then, they can deny objects that exist.
+RECONNECT_SECONDS = 75
 
 
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
@@ -242,15 +244,26 @@ def measure(event: str, options: argparse.Namespace, namespace: Namespace, data:
             return {"passed": False, "error": str(error)}
 
 
-def compare_rows(options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
+def read_keys(options: argparse.Namespace, namespace: Namespace, data: Data) -> set[int]:
     with connect(options, 120) as client:
         stored = retry(lambda: data.read_stored_keys(client, namespace), pause=5)
         if data.searched:
             stored &= retry(lambda: client.keys(data.written), pause=5)
+    return stored
+
+
+def compare_rows(options: argparse.Namespace, namespace: Namespace, data: Data) -> dict:
+    stored = read_keys(options, namespace, data)
+    unreadable = data.acknowledged - stored
+    if unreadable:
+        time.sleep(RECONNECT_SECONDS)
+        stored = read_keys(options, namespace, data)
+
     return {
         "passed": data.acknowledged <= stored,
         "acknowledged": len(data.acknowledged),
         "lost": len(data.acknowledged - stored),
+        "unreadable at first": len(unreadable & stored),
         "stored despite an error": len(stored - data.acknowledged),
     }
 

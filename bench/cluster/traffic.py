@@ -4,7 +4,7 @@ import io
 import itertools
 import threading
 import time
-from collections import Counter
+from collections import Counter, defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
@@ -16,6 +16,7 @@ from pods import Namespace
 
 TIMEOUT_SECONDS = 5
 SEARCHED_ROWS = 200
+KEY_FIELD, VECTOR_FIELD = 100, 101
 
 # Prints each object that matches a pattern as a line: its path, and its bytes in base64. The chart has the older names.
 PRINT_OBJECTS = """
@@ -57,25 +58,31 @@ class Data:
             raise Failure("the result is incomplete")
 
     def read_stored_keys(self, client: Client, namespace: Namespace) -> set[int]:
-        """Returns the keys in the segments' files. A count would not do: stored rows of failed inserts hide a loss."""
+        """Returns the keys of segments with vectors. A count would not do: stored rows of failed inserts hide a loss."""
         client.flush(self.written)
         segments = client.call("GetPersistentSegmentInfo", collectionName=self.written).infos
         if not segments:
             return set()
 
-        # 100 is the ID of the first field.
-        pattern = f"*/insert_log/{segments[0].collectionID}/*/100/*"
-        objects = namespace.run_in(namespace.pods("minio")[0], "sh", "-ec", PRINT_OBJECTS, "sh", pattern)
+        keys, vectors = (read_field(namespace, segments[0].collectionID, field) for field in (KEY_FIELD, VECTOR_FIELD))
+        whole = [info.segmentID for info in segments if len(vectors[info.segmentID]) >= len(keys[info.segmentID])]
+        return {key for segment in whole for key in keys[segment]}
 
-        keys = set()
-        for line in objects.decode().splitlines():
-            path, _, content = line.partition(" ")
-            if content and any(f"/{segment.segmentID}/100/" in path for segment in segments):
-                # A binlog is a header, followed by Parquet.
-                binlog = base64.b64decode(content)
-                table = pyarrow.parquet.read_table(io.BytesIO(binlog[binlog.index(b"PAR1") :]))
-                keys.update(table.column(0).to_pylist())
-        return keys
+
+def read_field(namespace: Namespace, collection: int, field: int) -> defaultdict[int, list]:
+    """Returns the values in a field's readable files, by the ID of their segment."""
+    pattern = f"*/insert_log/{collection}/*/{field}/*"
+    objects = namespace.run_in(namespace.pods("minio")[0], "sh", "-ec", PRINT_OBJECTS, "sh", pattern)
+
+    values = defaultdict(list)
+    for line in objects.decode().splitlines():
+        path, _, content = line.partition(" ")
+        if content:
+            # A binlog is a header, followed by Parquet.
+            binlog = base64.b64decode(content)
+            table = pyarrow.parquet.read_table(io.BytesIO(binlog[binlog.index(b"PAR1") :]))
+            values[int(path.split("/")[-3])] += table.column(0).to_pylist()
+    return values
 
 
 @dataclass(frozen=True)
