@@ -5,6 +5,7 @@ import { uniqueBy } from "../../base/text/lists.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { addressOf } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
+import { healingGaps } from "./evidence/healing.ts";
 import { checksOf } from "./evidence/health.ts";
 import { comparisonGaps } from "./evidence/missing.ts";
 import { placementGaps } from "./evidence/spread.ts";
@@ -62,7 +63,13 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     diagnostics,
     ...(ranOutOfTime(seen) && { ranOutOfTime: true }),
     notLookedAt: uniqueBy(
-      [...seen.notLookedAt, ...unread, ...comparisonGaps(system), ...placementGaps(system)],
+      [
+        ...seen.notLookedAt,
+        ...unread,
+        ...comparisonGaps(system),
+        ...placementGaps(system),
+        ...healingGaps(system),
+      ],
       ({ what, why }) => what + why,
     ),
   };

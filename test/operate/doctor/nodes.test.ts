@@ -1,5 +1,6 @@
 /** Nodes that are off, drained or replaced, and pods that crowd on one. */
 import { describe, expect, test } from "vitest";
+import { clock } from "./milvus.ts";
 import { affinityTo, createCluster, createNode, zoneKey } from "./nodes.ts";
 
 const commandsOf = ({ commands }) =>
@@ -9,7 +10,30 @@ const retain = `-p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' &&`;
 test("an even cluster has no finding, and its goal is judged", async () => {
   const { codes, notLookedAt } = await (await createCluster()).examine();
   expect(codes).toEqual([]);
-  expect(notLookedAt.filter(({ what }) => what.includes("survive"))).toEqual([]);
+  expect(notLookedAt.filter(({ what }) => /survive|healed/.test(what))).toEqual([]);
+});
+
+test.each([
+  ["a drain", { state: { running: { startedAt: new Date((clock - 600) * 1000).toISOString() } } }],
+  ["a reboot", { restartCount: 1 }],
+])("after %s, the doctor says that MinIO may need healing", async (_, status) => {
+  const cluster = await createCluster();
+  Object.assign(cluster.named("pods", "minio-4").status.containerStatuses[0], status);
+
+  expect((await cluster.examine()).notLookedAt).toContainEqual({
+    what: "whether the object store is healed since the start of minio-4",
+    why: expect.stringContaining("milvusc explain drain"),
+  });
+});
+
+test("timeouts of a working etcd lead to a restart of Milvus", async () => {
+  const line = '{"level":"warn","msg":"retrying of unary invoker failed","target":"etcd-0:2379"}';
+  const repeated = [line, line, line].join(`\n${new Date((clock - 4) * 1000).toISOString()} `);
+  const { findings } = await (await createCluster()).examine({ logs: { "proxy-0": repeated } });
+
+  expect(findings("unreachable-store")).toMatchObject([
+    { help: expect.stringContaining("Restart Milvus") },
+  ]);
 });
 
 describe("a node that is off", () => {

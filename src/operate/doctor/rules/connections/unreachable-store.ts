@@ -81,6 +81,11 @@ function findingOfRoute(route: BrokenRoute, system: System) {
 /** A busy store gives these too, so they say nothing about its address. */
 const timeoutTexts = ["i/o timeout", "retrying of unary invoker failed"];
 
+/** The client that reads the configuration from etcd has no keepalive (pkg/config/etcd_source.go @2.6.11). */
+const lostNodeHelp =
+  "If a node was replaced, Milvus still waits on connections to it: " +
+  'follow "Restart Milvus" in `milvusc explain stopping`.';
+
 /** Returns the finding for a store that is late, while nothing shows that its address is wrong. */
 function findingOfDelay(
   system: System,
@@ -88,12 +93,15 @@ function findingOfDelay(
   kind: Store["kind"],
   seen: readonly string[],
 ) {
-  const [server] = serversOf(system, kind);
+  const [server, peer] = serversOf(system, kind);
   const filter = isKubernetes(system) ? "NetworkPolicy" : "firewall";
+  const help = `Check whether the store lacks CPU or waits for its disk, and that no ${filter} drops the packets.`;
+  const mayHaveLostNode = kind === "metadata" && peer?.pod !== undefined;
+
   return {
     at: serviceSpanOf(server ?? milvus),
     seen,
-    help: `Check whether the store lacks CPU or waits for its disk, and that no ${filter} drops the packets.`,
+    help: mayHaveLostNode ? `${help} ${lostNodeHelp}` : help,
     commands: server ? [logs(system, server)] : [],
     effect: "none" as const,
     params: { who: nameOf(milvus), store: kindNames[kind] },
