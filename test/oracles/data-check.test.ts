@@ -782,6 +782,24 @@ function troubles() {
     },
   );
 
+  test.for([
+    ["kafka", 412, /^starts data check: not checked: members of the object store are away/],
+    ["kafka", 200, /not started: .* lacks segments/],
+    ["woodpecker", 412, /not started: .* lacks segments/],
+  ])(
+    "files are denied beside %s, and the store's health is %s",
+    async ([queue, status, verdict], { cluster, expect }) => {
+      cluster.program = `standalone < milvus 2.6.27; storage ${queue}, minio(4) >`;
+      await cluster.used();
+      await cluster.restore({ objects: {} });
+      const before = await cluster.copy();
+
+      const health = `[[ $* == */minio/health/* ]] || exec $real "$@"; printf ' HTTP ${status}'`;
+      expect(await cluster.up(wrapped(cluster, ["curl"], health))).toMatch(verdict);
+      expect(await cluster.copy()).toEqual(before);
+    },
+  );
+
   test("a refused login starts Milvus, and no password is in a log or a command", async ({
     cluster,
     expect,

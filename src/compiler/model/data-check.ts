@@ -54,6 +54,10 @@ export function storeParts(deployment: Deployment): readonly string[] {
     ...objectParts(deployment),
     ...(hasQueueFolder ? ["queue-folder", queue] : []),
     ...logParts(deployment),
+    // Woodpecker would drop the rows behind a denied block, so its start stays refused.
+    ...(dependencyOf(deployment, "objects").members > 1 && queue !== "woodpecker"
+      ? ["denies-objects"]
+      : []),
     // With `disk off` for both, empty stores are what the program asks for.
     ...(lasts(deployment, "metadata") || lasts(deployment, "objects") ? ["lasting"] : []),
     ...(deployment.components.filter(isMilvus).length > 1 ? ["roles"] : []),

@@ -160,8 +160,19 @@ read_segments() {
     segments=foreign
   elif [ "$etcd" = filled ] && lacks_segments; then
     segments=missing
+#if denies-objects
+    [[ $marks == etcd-only ]] && has_bucket && lacks_members &&
+      not_checked "members of the object store are away, so it may deny files that it has"
+#end
   fi
 }
+#if denies-objects
+# 412 means that the store cannot spare another member.
+lacks_members() {
+  ask --noproxy '*' "$address/minio/health/cluster?maintenance=true" || waiting_for "the object store"
+  [[ $answer == *'HTTP 412' ]]
+}
+#end
 knows_a_collection() { # of the five newest and the five oldest
   for id in $({ echo "$collections" | head -n 5; echo "$collections" | tail -n 5; } | sort -ru); do
     etcd_has "$meta"datacoord-meta/s/"$id"/ && return
