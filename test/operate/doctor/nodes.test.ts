@@ -21,7 +21,7 @@ test.each([
   Object.assign(cluster.named("pods", "minio-4").status.containerStatuses[0], status);
 
   expect((await cluster.examine()).notLookedAt).toContainEqual({
-    what: "whether the object store is healed since the start of minio-4",
+    what: "whether the object store is healed since a member was away",
     why: expect.stringContaining("milvusc explain drain"),
   });
 });

@@ -1,7 +1,6 @@
 /** A ready member of MinIO can lack what was written while it was away. Only a scan of all objects would tell. */
 import type { Gap } from "../observations.ts";
 import type { System } from "../system.ts";
-import { namesOf } from "./evidence.ts";
 
 /** Members that start within this time count as started together. */
 const togetherSeconds = 20;
@@ -12,14 +11,14 @@ export function healingGaps({ goal, members }: System): readonly Gap[] {
   if (goal === undefined || servers.length < 2) return [];
 
   const firstStart = Math.min(...servers.map(({ startedAt = 0 }) => startedAt));
-  const returned = servers.filter(
+  const wasAway = servers.some(
     ({ restarts, startedAt = 0 }) => restarts > 0 || startedAt > firstStart + togetherSeconds,
   );
-  if (returned.length === 0) return [];
+  if (!wasAway) return [];
 
   return [
     {
-      what: `whether the object store is healed since the start of ${namesOf(returned)}`,
+      what: "whether the object store is healed since a member was away",
       why: "until it is, lost disks can lose rows. See `milvusc explain drain`",
     },
   ];
