@@ -48,7 +48,11 @@ withOracle("helm", findHelms, ([tool]) => {
   }
 
   test("over written and generated programs", async () => {
-    const generated = fc.sample(oneCluster, runs(120)).map((program) => printProgram(program));
+    // With one version of the chart, few programs render, so a sample is not smaller.
+    const { seed, numRuns } = runs(120);
+    const generated = fc
+      .sample(oneCluster, { seed, numRuns: Math.max(120, numRuns) })
+      .map((program) => printProgram(program));
     let count = 0;
     for (const text of [...Object.values(programs), ...generated]) {
       const findings = await addedFindings(text);
