@@ -96,16 +96,20 @@ export function findEarlier(
 }
 
 /**
- * If an emitted kustomization lists a deleted or emptied file, finds the Git revision that still has it. Without that
- * file, the store that it deploys would seem external.
+ * If the main file, or one that it lists, is deleted or emptied, finds the Git revision that still has it. Without a
+ * listed file, the store that it deploys would seem external.
  */
 export function completedFromGit(host: Host, old: Snapshot | undefined): EarlierFiles | undefined {
   const [main] = old?.files ?? [];
   if (!old?.stamp || !main || !("name" in main)) return undefined;
   const folder = host.paths.dirname(main.name);
-  const missing = [...main.text.matchAll(/^ {2}- ([\w.-]+\.yaml)\r?$/gm)]
-    .map(([, name = ""]) => host.paths.join(folder, name))
-    .find((path) => (contentOf(host, path) ?? "").trim() === "");
+  const resources = [...main.text.matchAll(/^ {2}- ([\w.-]+\.yaml)\r?$/gm)].map(([, name = ""]) =>
+    host.paths.join(folder, name),
+  );
+  const missing =
+    main.text.trim() === ""
+      ? main.name
+      : resources.find((path) => (contentOf(host, path) ?? "").trim() === "");
   const history = missing === undefined ? undefined : openHistory(host, missing);
   if (missing === undefined || history === undefined) return undefined;
   const path = realFolder(host, missing);
