@@ -84,7 +84,7 @@ const timeoutTexts = ["i/o timeout", "retrying of unary invoker failed"];
 /** The client that reads the configuration from etcd has no keepalive (pkg/config/etcd_source.go @2.6.11). */
 const lostNodeHelp =
   "If a node was replaced, Milvus still waits on connections to it: " +
-  'follow "Restart Milvus" in `milvusc explain stopping`.';
+  'heal MinIO, and then follow "Restart Milvus" in `milvusc explain stopping`.';
 
 /** Returns the finding for a store that is late, while nothing shows that its address is wrong. */
 function findingOfDelay(
