@@ -106,7 +106,7 @@ export function allowances(
       const named = valuesOf(bound, "component");
       const members =
         code.text === "assumed-survival"
-          ? named.flatMap((value) => assumptionNames(context, components, value))
+          ? [...new Set(named.flatMap((value) => assumptionNames(context, components, value)))]
           : memberNames(context, components, named);
       const reason = textArgument(bound, "reason") ?? "";
       // An `allow` without components applies to the whole cluster. So does an `allow` with only unknown components, so
