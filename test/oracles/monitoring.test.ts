@@ -61,22 +61,14 @@ const findPromtool = () =>
   isThere("promtool") ? { oracle: "promtool" } : { reason: "no promtool in the PATH" };
 
 withOracle("promtool", findPromtool, (promtool) => {
-  const { stdout, stderr } = run(promtool, ["--version"]);
-  const installed = Number(/version (\d+)/.exec(stdout + stderr)?.[1]);
-  // Compose files have Prometheus 3, and Debian has 2.
-  const leastMajorOf = (files) =>
-    files["prometheus.yml"].includes("fallback_scrape_protocol") ? 3 : 2;
-
-  const title = "settings and rules in Compose files that need Prometheus %i";
-  test.for([2, 3])(title, { timeout: 600_000 }, (major, { task, skip }) => {
-    skip(installed < major, `needs promtool ${major}`);
-    const all = composed().filter((files) => leastMajorOf(files) === major);
+  test("settings and rules in Compose files", ({ task }) => {
+    const all = composed();
     for (const { "prometheus.yml": settings = "", "alerts.yml": rules = "" } of all) {
       const texts = { "prometheus.yml": settings, "alerts.yml": rules };
       expectAccepted(promtool, ["check", "config", "prometheus.yml"], texts);
     }
     task.meta.cases = all.length;
-  });
+  }, 600_000);
 
   test("rules in manifests", ({ task }) => {
     const rules = documentsFor(k8s).filter(({ kind }) => kind === "PrometheusRule");
