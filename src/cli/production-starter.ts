@@ -147,7 +147,7 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
     'variables { KAFKA_LOG_FLUSH_INTERVAL_MESSAGES "1" }',
   ];
   return `${statement} ${printBlock(synced)}
-  // Writes wait 15 seconds for a silent member of Kafka, and not 60.
+  // A request to a silent member of Kafka times out after 15 seconds, and not after 60.
   config { kafka.producer.socket.timeout.ms 15000 }`;
 }
 
