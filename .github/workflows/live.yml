@@ -95,6 +95,7 @@ jobs:
       MILVUSC_GOALS: 20
       MILVUSC_PAIRS: 8
       MILVUSC_HELM_CHART: /tmp/upstream/milvus
+      MILVUSC_OLDER_CHARTS: /tmp/upstream/older
       MILVUSC_OPERATOR_CRD: /tmp/upstream/operator/config/crd/bases/milvus.io_milvuses.yaml
       MILVUSC_SILO_CHART: /tmp/upstream/silo/helm/silo
       MILVUSC_CRDS: /tmp/upstream/definitions
@@ -108,12 +109,19 @@ jobs:
       - uses: fluxcd/flux2/action@v2.7.0
       - name: Install the editors and Prometheus' tools
         run: |
-          sudo apt-get update && sudo apt-get install --no-install-recommends prometheus prometheus-alertmanager
+          sudo apt-get update && sudo apt-get install --no-install-recommends prometheus-alertmanager
           micromamba create --yes --channel conda-forge --prefix /tmp/editors code-server nvim
-          sudo ln -s /tmp/editors/bin/{code-server,nvim} /usr/local/bin/
+          mkdir /tmp/prometheus && cd /tmp/prometheus && go mod init tools
+          go get -tool github.com/prometheus/prometheus/cmd/promtool@v0.313.4
+          go build -tags remove_all_sd github.com/prometheus/prometheus/cmd/promtool
+          sudo ln -s /tmp/editors/bin/{code-server,nvim} /tmp/prometheus/promtool /usr/local/bin/
       - name: Get the charts and the definitions
         run: |
-          mkdir -p "$MILVUSC_CRDS" && cd /tmp/upstream
+          mkdir -p "$MILVUSC_CRDS" "$MILVUSC_OLDER_CHARTS" && cd /tmp/upstream
+          for version in 4.0.34 4.1.28 4.1.36 4.2.20 4.2.57 4.2.58 5.0.4; do
+            helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version "$version" --untar
+            mv milvus "$MILVUSC_OLDER_CHARTS/$version"
+          done
           helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar
           git clone --depth 1 --branch v1.3.8 https://github.com/zilliztech/milvus-operator operator
           git clone --depth 1 https://github.com/pgsty/silo

@@ -56,7 +56,7 @@ function expectAccepted(tool: string, args: readonly string[], texts: Record<str
   expect(status, stdout + stderr).toBe(0);
 }
 
-/** Part of Debian's package `prometheus`. */
+/** Of Prometheus 3, as in the emitted image. Release 2 rejects `fallback_scrape_protocol`. */
 const findPromtool = () =>
   isThere("promtool") ? { oracle: "promtool" } : { reason: "no promtool in the PATH" };
 
