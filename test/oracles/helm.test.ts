@@ -1,7 +1,7 @@
 /** Helm, with the official chart: lints and renders the values, and compares the result with the IR. */
 
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, parseDocument, stringify } from "yaml";
@@ -9,7 +9,7 @@ import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
 import { imagesOf } from "../../src/compiler/emit/emitted.ts";
 import { asDeployed } from "../../src/compiler/emit/kubernetes/layout.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
-import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
+import { hasChartDefaults, hasParentChart } from "../../src/compiler/model/own-values.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
 import { helm } from "../../targets/helm/target.ts";
 import { compileProgram, emitted, isSupported } from "../generator/compiled.ts";
@@ -23,7 +23,7 @@ import { differences, shown } from "../targets/equivalence/graph.ts";
 import { programs } from "../targets/helm/programs.ts";
 import { hasRegistry } from "./charts/properties.ts";
 import { findHelms, type Helm, objectsIn, placeOf, template } from "./charts/render.ts";
-import { run, withOracle } from "./support.ts";
+import { oracleFolder, run, withOracle } from "./support.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures/valid");
 
@@ -44,10 +44,24 @@ interface Rendered {
 
 type Change = (values: Tree) => void;
 
+/** Returns a chart that has only this subchart, for programs with `parent`. */
+function createParentOf(chart: string): string {
+  const folder = oracleFolder("parents", basename(chart));
+  cpSync(chart, join(folder, "charts/milvus"), { recursive: true });
+  mkdirSync(join(folder, "templates"), { recursive: true });
+
+  const dependencies = [{ name: "milvus", version: "*" }];
+  const metadata = { apiVersion: "v2", name: "shop", version: "1.0.0", dependencies };
+  writeFileSync(join(folder, "Chart.yaml"), stringify(metadata));
+  return folder;
+}
+
 function render(one: Resolved, tool: Helm, change?: Change): Rendered | undefined {
   const [values = "", beside = ""] = emitted(one, helm).map(({ text }) => text);
-  const { release, namespace, chart } = placeOf(values, tool);
-  if (chart === undefined) return undefined;
+  const { release, namespace, chart: official } = placeOf(values, tool);
+  if (official === undefined) return undefined;
+
+  const chart = hasParentChart(one.deployment, helm.name) ? createParentOf(official) : official;
   const input = change === undefined ? values : changed(values, change);
   const lint = run(tool.program, ["lint", chart, "-f", "-", "--kube-version=1.34.0"], { input });
   const { objects, warnings } = template(tool, release, namespace, chart, input);
