@@ -32,7 +32,10 @@ const program = (head: string, body = "", block = "") =>
     external s3 "s3.test:16673" { bucket data; credentials secret login }
     target operator { namespace ${namespace}; place all { node-label "no-such" "node" }; ${block} } >`);
 
-const textsOf = (one: ReturnType<typeof program>) => emitted(one, operator).map(({ text }) => text);
+const textsOf = (one: ReturnType<typeof program>) =>
+  emitted(one, operator)
+    .filter(({ path }) => path.endsWith(".yaml"))
+    .map(({ text }) => text);
 
 withOracle("operator-controller", find, ({ start, kubectl, stop }) => {
   const work = mkdtempSync(join(oracleFolder("controller"), "run-"));
@@ -77,7 +80,7 @@ withOracle("operator-controller", find, ({ start, kubectl, stop }) => {
     ];
     launch(
       manager,
-      [...quiet, `--watch-namespace=${namespace}`, "--tool-image=tools"],
+      [...quiet, `--watch-namespace=${namespace}`, "--tool-image=127.0.0.1:5000/tools"],
       dirname(manager),
     );
   }, 120_000);
