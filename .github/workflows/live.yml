@@ -113,8 +113,8 @@ jobs:
           micromamba create --yes --channel conda-forge --prefix /tmp/editors code-server nvim
           mkdir /tmp/prometheus && cd /tmp/prometheus && go mod init tools
           go get -tool github.com/prometheus/prometheus/cmd/promtool@v0.313.4
-          go build -tags remove_all_sd github.com/prometheus/prometheus/cmd/promtool
-          sudo ln -s /tmp/editors/bin/{code-server,nvim} /tmp/prometheus/promtool /usr/local/bin/
+          go build -tags remove_all_sd,enable_dns_sd github.com/prometheus/prometheus/cmd/promtool
+          echo "PATH=$PATH:/tmp/editors/bin:/tmp/prometheus" >>"$GITHUB_ENV"
       - name: Get the charts and the definitions
         run: |
           mkdir -p "$MILVUSC_CRDS" "$MILVUSC_OLDER_CHARTS" && cd /tmp/upstream
