@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { keysOf, normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
 import { keyValues } from "../../../src/compiler/catalog/keys/values.ts";
 import { storedData, storedValues } from "../../../src/compiler/model/data-line.ts";
-import { diff } from "../../../src/index.ts";
+import { build, check, diff } from "../../../src/index.ts";
 import { compileProgram } from "../../generator/compiled.ts";
 
 const renamed = [...keysOf("2.6").values()].filter(({ replacedBy }) => replacedBy !== undefined);
@@ -36,6 +36,7 @@ test.each([
   ["2.4.11", both, "old", "overrides its new name", "/by-dev"],
   ["2.4.9", both, "by-dev", "has no effect", "/by-dev"],
   ["2.6.27", `${now}.cluster own; ${old}.cluster old`, "own", "has no effect", "/own"],
+  ["2.6.27", `${now}.cluster own; ${old}.cluster own`, "own", "has no effect", "/own"],
   ["2.6.27", `${old}.cluster old`, "old", "is now called", "/old"],
   ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "is now called", "/by-dev"],
 ])("Milvus %s with %s uses the channels %s", (version, keys, prefix, message, recorded) => {
@@ -71,3 +72,16 @@ test("an upgrade after which Milvus reads the old name again moves the channels"
   const { differences } = await diff(before, after);
   expect(differences[0].changes[0].code).toBe("moved-queue");
 });
+
+test.each(["2.3.5", "2.4.0", "2.4.23"])(
+  "`check` accepts both names in our output for Milvus %s",
+  async (version) => {
+    const text = `cluster a standalone < milvus ${version}; external kafka "kafka:9092" { root-path own } >`;
+    const { files } = await build([{ name: "a.mvs", text }], { targets: ["helm"] });
+    const values = files[0].text.replace(/^#.*\n/gm, "");
+    expect(values).toContain("COMMON_CHANNAMEPREFIX_CLUSTER");
+
+    const findings = await check([{ name: "values.yaml", text: values }]);
+    expect(findings.map(({ code }) => code)).not.toContain("deprecated-config-key");
+  },
+);

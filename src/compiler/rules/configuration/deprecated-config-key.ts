@@ -1,7 +1,7 @@
 import { normalizeKey } from "../../catalog/configuration.ts";
 import { isDataKey, valuesByKey } from "../../catalog/data-names.ts";
 import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
-import { lineName } from "../../catalog/version.ts";
+import { hasFeature, lineName } from "../../catalog/version.ts";
 import { remove, rename, safeIfPinned } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { isCopiedKey } from "../view-queries.ts";
@@ -31,6 +31,10 @@ export const deprecatedConfigKey = defineRule({
       const current = newNameOf(version, key);
       if (current === undefined) continue;
       const own = valuesByKey(deployment).get(normalizeKey(current));
+      // Before 2.5, milvusc itself gives the channel prefix under both names.
+      const hasBothNames = key.endsWith(".cluster") && !hasFeature(version, "channelSection");
+      if (hasBothNames && own === String(value)) continue;
+
       const found = {
         at: ["configuration", key] as const,
         params: { key, current, line: lineName(version) },
