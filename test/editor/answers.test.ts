@@ -110,6 +110,7 @@ const questions: readonly (readonly [name: string, question: Question, programs:
       wrap("‸\n  mixcoord x2\n  storage etcd(3), minio(4), woodpecker"),
       wrap("querynode ‸"),
       wrap("workload { vectors 50M; dim 768 }\n  querynode ‸"),
+      wrap("environment production; workload { vectors 50M; dim 768 }\n  querynode ‸"),
       wrap("workload { dim ‸ }"),
       wrap("expose ‸"),
       wrap("expose client ‸"),
