@@ -15,6 +15,9 @@ const root = join(import.meta.dirname, "../../..");
 /** Long enough for a busy machine. */
 const patience = { timeout: 60_000, interval: 500 };
 
+/** Without a gallery, code-server looks for no updates of extensions. */
+const env = { ...process.env, EXTENSIONS_GALLERY: "{}" };
+
 const findEditor = () =>
   isThere("code-server") ? findBrowser() : { reason: "code-server is not installed" };
 
@@ -34,7 +37,7 @@ withOracle("vscode", findEditor, (command) => {
     mkdirSync(work);
     writeFileSync(program, "wrong");
     const extension = ["--install-extension", join(root, built.stdout.trim())];
-    const installed = run("code-server", [...options, ...extension]);
+    const installed = run("code-server", [...options, ...extension], { env });
     expect(installed.status, lastLines(installed)).toBe(0);
     const address = await startServer();
     browser = await startBrowser(command);
@@ -53,7 +56,8 @@ withOracle("vscode", findEditor, (command) => {
 
   afterAll(async () => {
     await browser?.close();
-    server?.kill();
+    // conda-forge's program is a shell script, whose child must end too.
+    if (server?.pid) process.kill(-server.pid);
     rmSync(folder, { recursive: true, force: true });
   });
 
@@ -62,7 +66,7 @@ withOracle("vscode", findEditor, (command) => {
     const address = ["--bind-addr", "127.0.0.1:0", "--auth", "none"];
     // Otherwise VS Code asks whether it may start extensions in this folder.
     const quiet = ["--disable-workspace-trust", "--disable-telemetry", "--disable-update-check"];
-    server = spawn("code-server", [...options, ...address, ...quiet]);
+    server = spawn("code-server", [...options, ...address, ...quiet], { env, detached: true });
     return new Promise((resolve, reject) => {
       let output = "";
       server.stdout?.on("data", (data) => {
@@ -108,7 +112,7 @@ withOracle("vscode", findEditor, (command) => {
     await line("environment", "production");
     await line("storage", "etcd(3)");
     await page.keyboard.type(", ");
-    await choose("woodpecker");
+    await choose("pulsar(3)");
     await page.keyboard.type(", ");
     await choose("minio(4)");
     await page.keyboard.type(" ");
@@ -121,19 +125,28 @@ withOracle("vscode", findEditor, (command) => {
     await line("proxy", "x2");
     await line("mixcoord", "x2");
     await line("streamingnode", "x2");
-    await line("querynode", "x6");
+    await line("querynode", "x7");
     await line("datanode", "x2");
     await line("authorization", "on");
     await page.keyboard.type(" ");
     await choose("{ }", "root", "secret", '"a-root"');
     const problems = async () => check([{ name: "main.mvs", text: await saved() }]);
-    await expect.poll(problems, patience).toEqual([]);
+    // The default etcd has known bugs.
+    const note = { code: "known-data-loss", severity: "note" };
+    await expect.poll(problems, patience).toMatchObject([note]);
   }, 180_000);
 
   test("a problem is marked, and its fix can be applied", async () => {
     await write("cluster a standalone < milvus v2.6.27 >");
     await page.locator(".squiggly-error").first().waitFor();
-    await page.keyboard.press("F8");
+
+    // The first mark may still be that of a half-written text.
+    const nextProblem = async () => {
+      await page.keyboard.press("F8");
+      return (await page.locator(".marker-widget").allInnerTexts()).join();
+    };
+    await expect.poll(nextProblem, patience).toContain('write the version without "v"');
+
     await page.keyboard.press("Control+.");
     await page.getByText("write 2.6.27").waitFor();
     await page.keyboard.press("Enter");
@@ -148,6 +161,7 @@ withOracle("vscode", findEditor, (command) => {
     await panel.getByLabel("Format of the files").selectOption("k8s");
     await panel.getByText("kind: Kustomization").waitFor();
     await panel.locator("[data-component=etcd]").click();
-    await page.getByText("Ln 1, Col 63 (4 selected)").waitFor();
+    const selection = () => page.getByText(/^Ln \d+, Col/).innerText();
+    await expect.poll(selection, patience).toBe("Ln 1, Col 63 (4 selected)");
   }, 180_000);
 });
