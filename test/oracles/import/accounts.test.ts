@@ -43,7 +43,7 @@ function judgeAll(samples, judge) {
   for (const sample of samples)
     test(sample.name, async ({ skip }) => {
       if (await judge(sample)) judged += 1;
-      else skip();
+      else skip("`import` or the judge refuses the sample");
     });
   test("most files are compared", () => expect(judged).toBeGreaterThan(samples.length / 3));
 }
