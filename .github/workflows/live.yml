@@ -95,8 +95,8 @@ jobs:
       MILVUSC_GOALS: 20
       MILVUSC_PAIRS: 8
       MILVUSC_HELM_CHART: /tmp/upstream/milvus
-      MILVUSC_OLDER_CHARTS: /tmp/upstream/older
-      MILVUSC_OPERATOR_CRD: /tmp/upstream/operator/config/crd/bases/milvus.io_milvuses.yaml
+      MILVUSC_OTHER_CHARTS: /tmp/upstream/versions
+      MILVUSC_OPERATOR_CRD: /tmp/upstream/later-fields.yaml:/tmp/upstream/operator/config/crd/bases/milvus.io_milvuses.yaml
       MILVUSC_SILO_CHART: /tmp/upstream/silo/helm/silo
       MILVUSC_CRDS: /tmp/upstream/definitions
       MILVUSC_SKIP: argo-cd,milvus-backup,operator-controller
@@ -117,13 +117,16 @@ jobs:
           echo "PATH=$PATH:/tmp/editors/bin:/tmp/prometheus" >>"$GITHUB_ENV"
       - name: Get the charts and the definitions
         run: |
-          mkdir -p "$MILVUSC_CRDS" "$MILVUSC_OLDER_CHARTS" && cd /tmp/upstream
-          for version in 4.0.34 4.1.28 4.1.36 4.2.20 4.2.57 4.2.58 5.0.4; do
+          mkdir -p "$MILVUSC_CRDS" "$MILVUSC_OTHER_CHARTS" && cd /tmp/upstream
+          for version in 4.0.34 4.1.28 4.1.36 4.2.20 4.2.57 4.2.58 5.0.4 5.0.33; do
             helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version "$version" --untar
-            mv milvus "$MILVUSC_OLDER_CHARTS/$version"
+            mv milvus "$MILVUSC_OTHER_CHARTS/$version"
           done
           helm pull milvus --repo https://zilliztech.github.io/milvus-helm/ --version 5.0.19 --untar
           git clone --depth 1 --branch v1.3.8 https://github.com/zilliztech/milvus-operator operator
+          # The table of the operator's fields comes from this commit of zilliztech/milvus-operator#512.
+          git -C operator fetch --depth 1 origin dd5ceeb4cb60d0be20bcad0c6c6cc1baad4ef358
+          git -C operator show FETCH_HEAD:config/crd/bases/milvus.io_milvuses.yaml >later-fields.yaml
           git clone --depth 1 https://github.com/pgsty/silo
           curl -fsSL --output-dir "$MILVUSC_CRDS" --remote-name-all \
             https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.2.1/standard-install.yaml \

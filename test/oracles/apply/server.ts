@@ -25,8 +25,8 @@ export class Server {
     const [line] = await once(this.#proxy.stdout, "data");
     this.address = `http://${/127\.0\.0\.1:\d+/.exec(line)[0]}`;
 
-    const { MILVUSC_OPERATOR_CRD } = process.env;
-    if (MILVUSC_OPERATOR_CRD) kubectl(["create", "-f", MILVUSC_OPERATOR_CRD]);
+    const definition = process.env.MILVUSC_OPERATOR_CRD?.split(":").at(-1);
+    if (definition) kubectl(["create", "-f", definition]);
     for (const kind of customKinds)
       await this.request(
         "POST",

@@ -1,6 +1,6 @@
 /**
  * Renders what Helm and the operator would install. `MILVUSC_HELM_CHART` is the folder of the chart, and
- * `MILVUSC_OLDER_CHARTS` has a folder for each further version. `MILVUSC_HELM` lists Helm programs, separated by colons.
+ * `MILVUSC_OTHER_CHARTS` has a folder for each further version. `MILVUSC_HELM` lists Helm programs, separated by colons.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,10 +16,10 @@ export interface Helm {
 }
 
 export function findHelms(): Availability<readonly Helm[]> {
-  const { MILVUSC_HELM_CHART: folder = "", MILVUSC_OLDER_CHARTS: parent } = process.env;
-  const olderFolders = parent ? readdirSync(parent).map((name) => join(parent, name)) : [];
+  const { MILVUSC_HELM_CHART: folder = "", MILVUSC_OTHER_CHARTS: parent } = process.env;
+  const otherFolders = parent ? readdirSync(parent).map((name) => join(parent, name)) : [];
   const charts = new Map<string, string>();
-  for (const one of [folder, ...olderFolders]) {
+  for (const one of [folder, ...otherFolders]) {
     const file = join(one, "Chart.yaml");
     if (existsSync(file)) charts.set(String(parse(readFileSync(file, "utf8")).version), one);
   }
