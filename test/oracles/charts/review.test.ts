@@ -18,8 +18,6 @@ const accepted = [
   /^undefined-reference: .* PersistentVolumeClaim "shared"/,
   // Kafka's ZooKeeper has the chart's size. A limit would restart it.
   /^missing-memory-limit: StatefulSet \S+-zookeeper /,
-  // So have Pulsar's proxy and recovery process, as docs/deploy/helm.md says.
-  /^missing-memory-limit: StatefulSet \S+-pulsar(?:v3)?-(?:proxy|recovery) /,
 ];
 
 withOracle("helm", findHelms, ([tool]) => {
