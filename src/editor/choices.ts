@@ -52,10 +52,10 @@ export function choicesFor(
     case "replicas": {
       // If the workload needs more than two replicas, suggest that number first.
       const role = deployment?.components.find(({ name }) => name === written?.name.text);
-      const counts = role !== undefined && role.count > 2 ? [role.count] : [];
+      const needed = role !== undefined && role.count > 2 ? [`x${role.count}`] : [];
       // In production, the data must still fit after the loss of one query node.
       const needsSpare = role?.name === "querynode" && deployment?.environment === "production";
-      const needed = counts.map((count) => `x${needsSpare ? count + 1 : count}`);
+      if (needsSpare && needed.length > 0) needed.unshift(`x${role.count + 1}`);
       const range = autoscalingRoles.includes(written?.name.text ?? "") ? ["x2..8"] : [];
       return plain([...needed, "x2", ...range]);
     }

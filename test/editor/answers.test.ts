@@ -111,6 +111,7 @@ const questions: readonly (readonly [name: string, question: Question, programs:
       wrap("querynode ‸"),
       wrap("workload { vectors 50M; dim 768 }\n  querynode ‸"),
       wrap("environment production; workload { vectors 50M; dim 768 }\n  querynode ‸"),
+      wrap("environment production\n  querynode x4‸"),
       wrap("workload { dim ‸ }"),
       wrap("expose ‸"),
       wrap("expose client ‸"),
