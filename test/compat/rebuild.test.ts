@@ -106,7 +106,7 @@ const ofLastRelease = [
     ),
   {
     name: "starter",
-    files: frozenFiles(lastRelease, "starter-0.13"),
+    files: frozenFiles(lastRelease, "starter-0.14"),
     target: "k8s",
     source: "cluster.mvs",
     out: "deploy",
