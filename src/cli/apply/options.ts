@@ -43,7 +43,11 @@ export function checkOptions(call: Call): number {
   if (call.has("out") && !call.has("target")) throw new UsageError("--out needs --target NAME");
   if (call.operands.includes("-")) throw new UsageError("this command cannot read standard input");
 
-  const text = call.value("timeout") ?? "20m";
+  return parseTimeout(call.value("timeout") ?? "20m");
+}
+
+/** Returns the seconds that a value of `--timeout` stands for. */
+export function parseTimeout(text: string): number {
   const seconds = parseDuration(text);
   if (!seconds || seconds > weekSeconds)
     throw new UsageError(

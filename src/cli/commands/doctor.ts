@@ -1,8 +1,10 @@
 /** `milvusc doctor`: tells why a cluster does not start, and whether what runs is what its files say. */
 
+import { printable } from "../../base/diagnostics/render/cells.ts";
 import { createMachine } from "../../base/host/machine.ts";
 import { analyse, subjectOf } from "../../operate/doctor/analyse.ts";
 import type { Diagnosis } from "../../operate/doctor/diagnosis.ts";
+import { findObjection } from "../../operate/doctor/evidence/gate.ts";
 import {
   type Observations,
   parseObservations,
@@ -10,6 +12,7 @@ import {
 } from "../../operate/doctor/observations.ts";
 import { headline, renderReport, renderReportJson } from "../../operate/doctor/report.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
+import { parseTimeout } from "../apply/options.ts";
 import {
   type Call,
   type Command,
@@ -23,7 +26,16 @@ import { observe } from "../doctor/observe.ts";
 import { writeAll } from "../write.ts";
 
 /** The options that need a running system. */
-const liveOptions = ["engine", "project", "namespace", "release", "context", "write", "token-env"];
+const liveOptions = [
+  "engine",
+  "project",
+  "namespace",
+  "release",
+  "context",
+  "write",
+  "token-env",
+  "timeout",
+];
 
 export const doctor: Command = {
   name: "doctor",
@@ -35,7 +47,8 @@ export const doctor: Command = {
       "Podman, it also compares the containers with the files. It says that Milvus is ready only if Milvus has " +
       "answered the requests of a client. Without --write, it only reads.",
     "Without an argument, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
-      "1 if it does, and 2 if there is nothing to look at, or if --write could not try its steps.",
+      "1 if it does, and 2 if there is nothing to look at, or if --write could not try its steps. " +
+      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster, and has no warning.",
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },
   options: [
@@ -70,6 +83,8 @@ export const doctor: Command = {
       value: "NAME",
       summary: "log in to Milvus with the USER:PASSWORD in this environment variable",
     },
+    { name: "strict", summary: "exit with code 0 only for a ready cluster without warnings" },
+    { name: "timeout", value: "TIME", summary: "how long the doctor may look (default: 24s)" },
     {
       name: "save",
       value: "FILE",
@@ -87,6 +102,7 @@ export const doctor: Command = {
   ],
   examples: {
     "look at the deployment of this folder": "milvusc doctor",
+    "decide whether the next node may be drained": "milvusc doctor --strict --timeout 5m",
     "also try a write, with credentials": "milvusc doctor --write --token-env MILVUS_TOKEN",
     "look at a namespace, whichever installer was used": "milvusc doctor --namespace search",
     "keep what was seen, to send it to somebody": "milvusc doctor --save observations.json",
@@ -100,6 +116,8 @@ async function examine(call: Call): Promise<number> {
   const isJson = call.value("format") === "json";
   const style = styleOf(host, host.output);
   const [from, save] = [call.value("from"), call.value("save")];
+  const timeout = call.value("timeout");
+  const seconds = timeout === undefined ? undefined : parseTimeout(timeout);
   const before = save === undefined ? undefined : contentOf(host, save);
   if (before && !before.includes('"observationsVersion"'))
     throw new UsageError(
@@ -121,6 +139,7 @@ async function examine(call: Call): Promise<number> {
       ? await observe(call, createMachine(host.variable("PATH") ?? ""), {
           onSubject,
           onProgress,
+          seconds,
         }).finally(clear)
       : saved(call, from);
   if (from !== undefined) onSubject(subjectOf(seen));
@@ -128,7 +147,14 @@ async function examine(call: Call): Promise<number> {
   host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
   if (save !== undefined)
     writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
-  return exitCodeOf(diagnosis);
+
+  const exitCode = exitCodeOf(diagnosis);
+  if (exitCode !== exitCodes.success || !call.has("strict")) return exitCode;
+
+  const objection = findObjection(diagnosis, seen);
+  if (objection === undefined) return exitCode;
+  host.writeError(`--strict fails, because ${printable(objection, style.ascii)}.\n`);
+  return exitCodes.errors;
 }
 
 function exitCodeOf({ status, checks }: Diagnosis): number {

@@ -47,6 +47,8 @@ export interface Listener {
   /** Set by `apply`, which has let the user log in already. */
   readonly isLoggedIn?: boolean;
   readonly logs?: LogChoice;
+  /** The doctor's own `--timeout`. That of `apply` has another meaning. */
+  readonly seconds?: number | undefined;
 }
 
 /** What was collected, and the view of the deployment's files. */
@@ -83,7 +85,7 @@ async function collect(call: Call, machine: Machine, listener: Listener): Promis
   const token = tokenOf(call);
   const deployments = await findDeployments(call, call.operands);
   const all = await Promise.all(deployments.map((deployment) => withOwner(call, deployment)));
-  const open = createSessions(machine, listener.onProgress);
+  const open = createSessions(machine, listener.onProgress, listener.seconds);
   const onEngine = all.filter(({ files }) => files.target === "compose");
   const isEngineNamed = call.has("engine") || call.has("project");
   const isClusterNamed = call.has("namespace") || call.has("release");

@@ -99,7 +99,8 @@ function writeHint({ checks }: Diagnosis): string {
   return "No write was tried. `milvusc doctor --write` tries one, in a scratch collection.\n";
 }
 
-const lateText = "The doctor ran out of time, and may have missed a fault. Run it again.";
+const lateText =
+  "The doctor ran out of time, and may have missed a fault. Give it more: `milvusc doctor --timeout 5m`.";
 
 function verdict(diagnosis: Diagnosis, ownCaveat?: string): string {
   const { status, diagnostics, notLookedAt, ranOutOfTime } = diagnosis;

@@ -5,7 +5,7 @@ import { parsed, type Schema, usualBytes, whyOf } from "../../running/output.ts"
 import type { Gap } from "../observations.ts";
 import { filled, type Values } from "./commands.ts";
 
-/** After `allSeconds`, the report has what was seen so far. */
+/** After `allSeconds`, the report has what was seen so far. A longer `--timeout` stretches each time in proportion. */
 export const limits = {
   commandSeconds: 10,
   allSeconds: 24,
@@ -46,8 +46,10 @@ export interface Session {
 export function createSessions(
   machine: Machine,
   onProgress: (done: number, all: number) => void,
+  allSeconds: number = limits.allSeconds,
 ): (program: string, options: readonly string[]) => Session {
-  let deadline = machine.now() + limits.allSeconds;
+  const stretch = Math.max(1, allSeconds / limits.allSeconds);
+  let deadline = machine.now() + allSeconds;
   const waiting: (() => void)[] = [];
   let isLate = false;
   let [asked, done] = [0, 0];
@@ -60,7 +62,8 @@ export function createSessions(
         await new Promise<void>((resume) =>
           isUrgent || own.input !== undefined ? waiting.unshift(resume) : waiting.push(resume),
         );
-      const seconds = Math.min(own.seconds ?? limits.commandSeconds, deadline - machine.now());
+      const ownSeconds = (own.seconds ?? limits.commandSeconds) * stretch;
+      const seconds = Math.min(ownSeconds, deadline - machine.now());
       const words = [...options, ...filled(command, values)];
       const ended: Ended =
         seconds > 0
@@ -99,7 +102,7 @@ export function createSessions(
       return result?.data;
     };
     const extend = (seconds: number): void => {
-      deadline = machine.now() + seconds;
+      deadline = machine.now() + seconds * stretch;
     };
     return {
       machine,

@@ -1,0 +1,50 @@
+/** Decides whether `doctor --strict` passes. Scripts ask it before they take the next node away. */
+
+import { counted, listed } from "../../../base/text/lists.ts";
+import type { Diagnosis } from "../diagnosis.ts";
+import type { Observations } from "../observations.ts";
+
+const unreadyStates: Readonly<Record<Exclude<Diagnosis["status"], "ready">, string>> = {
+  failing: "the cluster has a fault",
+  running: "the doctor could not confirm that Milvus works",
+  starting: "the cluster is still starting",
+  stopped: "the cluster is stopped",
+  absent: "the cluster has not been started",
+  unseen: "the containers could not be looked at",
+};
+
+/** Only these lists show that a pod is missing. */
+const workloadLists = ["deployments", "statefulsets"];
+
+/** Returns why the cluster does not pass, as a clause, or undefined if it passes. */
+export function findObjection(diagnosis: Diagnosis, seen: Observations): string | undefined {
+  const { status, diagnostics, ranOutOfTime } = diagnosis;
+  if (ranOutOfTime) return "the doctor ran out of time";
+  if (status !== "ready") return unreadyStates[status];
+
+  const warnings = diagnostics.filter(({ severity }) => severity === "warning");
+  if (warnings.length > 0)
+    return `the doctor warns of ${listed([...new Set(warnings.map(({ code }) => code))])}`;
+
+  return describeMissingPods(seen);
+}
+
+/** Milvus also works while a member of a store is being deleted, or does not yet pass its probe. */
+function describeMissingPods({
+  objects,
+  containers = [],
+  notLookedAt,
+}: Observations): string | undefined {
+  const gap = notLookedAt.find(({ what }) => workloadLists.includes(what));
+  if (gap) return `the ${gap.what} could not be listed`;
+
+  for (const { name, wanted, ready } of objects?.workloads ?? []) {
+    // The status of a workload still counts a pod that is being deleted.
+    const pods = new Set(
+      containers.filter(({ service }) => service === name).map((pod) => pod.name),
+    );
+    const count = Math.min(ready, pods.size);
+    if (count < wanted) return `${name} has ${count} of ${counted(wanted, "pod")} ready`;
+  }
+  return undefined;
+}
