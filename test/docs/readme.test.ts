@@ -57,14 +57,27 @@ test.each(statements)("the table's `%s` compiles", async (statement) => {
   else expect(codes).toEqual([]);
 });
 
-test("the output of check", async () => {
-  let real = page;
-  const blocks = [...page.matchAll(/```console\n\$ (.*?)\n.*?```/gs)];
-  for (const [block, command] of blocks) {
-    const { output } = await terminal.paste(`cd ${terminal.home}; ${command}`);
-    real = real.replace(block, () => `\`\`\`console\n$ ${command}\n${output}\`\`\``);
+test("the edit that would lose data is refused, and each output is shown up to its first empty line", async () => {
+  const sessions = blocksIn("console");
+  expect(sessions).toHaveLength(1);
+
+  const successes = [];
+  let real = "";
+  for (const [line, command] of sessions[0].matchAll(/^\$ (.*)/gm)) {
+    const { isGood, output } = await terminal.paste(`cd ${terminal.home}; ${command}`);
+    successes.push(isGood);
+    real += `${line}\n${output.split("\n\n")[0]}\n…\n`;
   }
-  expect(blocks).toHaveLength(1);
-  if (process.env.UPDATE) writeFileSync("README.md", real);
-  else expect(page).toBe(real);
+
+  expect(successes).toEqual([true, false]);
+  expect(readFileSync(`${terminal.home}/dev/compose.yaml`, "utf8")).not.toContain("etcd-2");
+
+  const updated = page.replace(sessions[0], () => real);
+  if (process.env.UPDATE) writeFileSync("README.md", updated);
+  else expect(page).toBe(updated);
+});
+
+test("a misspelt key is reported", async () => {
+  const text = "cluster a standalone < milvus 2.6.27; config { log.levle warn } >";
+  expect(await check([{ name: "a.mvs", text }])).toMatchObject([{ code: "invalid-config" }]);
 });
