@@ -69,6 +69,24 @@ export const corrections: readonly Correction[] = [
     gain: "stores without Amazon's checksums accept indexes",
     appliesTo: (context) => isAtLeast(context.milvusVersion, "3.0.0") && isUnknownS3(context),
   },
+  {
+    ...forKey("grpc.client.keepAliveTimeout"),
+    value: "5000",
+    oldValue: "20000",
+    since: "0.15.0",
+    gain: "a role gives up on a silent peer after 15 seconds, and not after 30",
+    appliesTo: ({ mode }) => mode === "distributed",
+  },
+  {
+    // Milvus finds the keys of Kafka's client by their prefix, so the variable keeps its dots.
+    key: "kafka.producer.socket.timeout.ms",
+    variable: "kafka.producer.socket.timeout.ms",
+    value: "15000",
+    oldValue: "60000",
+    since: "0.15.0",
+    gain: "writes leave a silent member of Kafka after 15 seconds, and not after 60",
+    appliesTo: ({ queue }) => queue.product.name === "kafka" && queue.count > 1,
+  },
 ];
 
 export function correctedVariables(context: ClusterContext): readonly Variable[] {
