@@ -86,6 +86,11 @@ export const statements = {
           "On Compose, run `milvusc apply`. On Kubernetes, restart all pods of the object store at once, and " +
             'then Milvus. The commands are under "Change a Secret" in `milvusc explain passwords`.',
         ]),
+        sync: entry(
+          "write to disk before answering, so that a power cut loses no acknowledged row. `off` leaves the store as its image has it",
+          "on | off",
+          { default: "on for Kafka, Pulsar and SeaweedFS, and off for the other stores" },
+        ),
         "journal-disk": entry(
           "Pulsar with several replicas: disk that each bookie has for its journal, in addition to `disk`",
           "AMOUNT:quantity",

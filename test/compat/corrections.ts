@@ -7,11 +7,17 @@ export const corrections = [
   { field: /walBalancer.operationTimeout/i, word: "operationTimeout" },
   { field: /AWS_EC2_METADATA_DISABLED/, word: "AWS_EC2_METADATA_DISABLED" },
   { field: /AWS_REQUEST_CHECKSUM_CALCULATION/, word: "AWS_REQUEST_CHECKSUM_CALCULATION" },
+  { field: /grpc.client.keepAliveTimeout/i, word: "keepAliveTimeout" },
+  { field: /kafka.producer.socket.timeout.ms/, word: "socket.timeout.ms" },
   {
     field: /^(?:Deployment |Milvus |helm).*topologySpreadConstraints\.0\.matchLabelKeys/,
     word: "matchLabelKeys",
   },
   { field: /^StatefulSet (?:minio|silo)\..*Probe\.(?:httpGet|tcpSocket)/, word: "liveness probe" },
+  { field: /log_?Flush_?Interval_?Messages/i, word: "Kafka syncs" },
+  { field: /journalSyncData/, word: "Pulsar syncs" },
+  { field: /zookeeper.configData.PULSAR_GC/, word: "ZooKeeper syncs" },
+  { field: /seaweedfs\..*(?:healthcheck\.test|cap_add|Probe\.exec)/, word: "chattr" },
   // The pause between the members of a store restarts nothing.
   { field: /^HelmRelease .*\.patches\.2\./ },
 ];

@@ -88,6 +88,8 @@ export interface SelectedDependency {
   readonly clusterName?: string | undefined;
   readonly journalBytes?: number | undefined;
   readonly zookeeperBytes?: number | undefined;
+  /** Whether it has `sync on`, as written or by default. */
+  readonly syncs?: boolean | undefined;
   /** User and password, for products that have them. */
   readonly credentials?: Credentials | undefined;
 }

@@ -41,6 +41,7 @@ function rowsOf({ clusters, shape, configuration }: Comparison): readonly Row[] 
         lossText(summary, unit),
       ),
     ),
+    row("If the power fails", describePowerCut),
     row("Open ports", ({ ports }) => (ports.length === 0 ? "none" : ports.map(portText))),
     ...(["metadata", "objects", "queue"] as const).map((kind) =>
       row(dependencyTitles[kind], ({ dependencies }) =>
@@ -83,6 +84,17 @@ function lossText({ losses, machines, dependencies }: Summary, unit: Unit): stri
     ...external.map(({ product }) => `external ${product} not judged`),
   ];
   return verdictText(loss, unit) + (remarks.length > 0 ? ` (${remarks.join("; ")})` : "");
+}
+
+function describePowerCut({ unsynced, withoutDisk, dependencies }: Summary): Cell {
+  const lines = [
+    ...withoutDisk.map((product) => `${product} has no disk`),
+    ...unsynced.map(({ product, loss }) => `${product} can lose ${loss}`),
+    ...dependencies
+      .filter(({ placement }) => placement === "external")
+      .map(({ product }) => `external ${product} not judged`),
+  ];
+  return lines.length > 0 ? lines : ["each store syncs before it answers"];
 }
 
 function verdictText({ irreplaceable, together, searches, isSurvived }: Loss, unit: Unit): string {

@@ -7,6 +7,7 @@ import { defaultShape, type Shape, vectorsThatFit } from "../catalog/sizing/capa
 import { indexKindOf } from "../catalog/sizing/indexes.ts";
 import type { Dependency, Deployment, Publication } from "../model/schema.ts";
 import { type ClusterSize, sizeOf } from "../model/size.ts";
+import { listStoresWithoutDisk, listUnsyncedStores } from "../survival/power-cut.ts";
 import { type Loss, lossOf, type Unit } from "./losses.ts";
 
 export interface Summary {
@@ -21,6 +22,10 @@ export interface Summary {
   /** Docker Compose runs everything on one machine. */
   readonly machines: "one" | "several";
   readonly losses: Readonly<Record<Unit, Loss>>;
+  /** The stores that can lose an acknowledged write in a power cut. External ones are not judged. */
+  readonly unsynced: readonly { readonly product: string; readonly loss: string | undefined }[];
+  /** The stores with `disk off`. */
+  readonly withoutDisk: readonly string[];
   readonly ports: readonly Publication[];
   readonly dependencies: readonly (Dependency & { readonly version?: string })[];
 }
@@ -73,6 +78,11 @@ function summaryOf(side: Side, shape: Shape): Summary {
       machine: lossOf(deployment, target, "machine"),
       zone: lossOf(deployment, target, "zone"),
     },
+    unsynced: listUnsyncedStores(deployment, target).map(({ store, durability }) => ({
+      product: store.product,
+      loss: durability.loss,
+    })),
+    withoutDisk: listStoresWithoutDisk(deployment),
     ports: publications,
     dependencies: dependencies.map((dependency) => {
       const deployed = deployment.components.find(({ product }) => product === dependency.product);

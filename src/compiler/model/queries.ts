@@ -16,6 +16,15 @@ import type {
   Variable,
 } from "./schema.ts";
 
+/** Returns the value if it is visible in the source: a literal, or the default of an environment variable. */
+export function literalOf(text: Template | undefined): string | undefined {
+  if (text === undefined || typeof text === "string") return text;
+  const [part] = text;
+  if (text.length !== 1 || part === undefined) return undefined;
+  if (typeof part === "string") return part;
+  return part.kind === "environment" ? part.default || undefined : undefined;
+}
+
 export const componentsByName = once(
   ({ components }: Deployment): ReadonlyMap<string, Component> =>
     new Map(components.map((component) => [component.name, component])),

@@ -37,6 +37,8 @@ export const Dependency = z.strictObject({
   members: z.int().check(z.nonnegative()),
   /** The variables of Milvus that contain the user and password for this dependency. */
   login: z.optional(LoginVariables),
+  /** It has `sync on`, as written or by default. Its variables or the target can still keep it from syncing. */
+  syncs: z.optional(z.literal(true)),
 });
 
 const OtherNames = z.array(z.strictObject({ kind: DependencyKind, value: Template }));

@@ -13,6 +13,7 @@ import {
   componentsByName,
   isLoopback,
   isMilvus,
+  literalOf,
   loginIn,
   networksOf,
   partsOf,
@@ -99,15 +100,6 @@ export function inGroup(group: string | undefined, statement: string): string {
 /** The component to name in a diagnostic about a deployed dependency. */
 export function firstComponent(deployment: Deployment, dependency: Dependency): string {
   return componentsOf(deployment, dependency)[0]?.name ?? dependency.product;
-}
-
-/** Returns the value if it is visible in the source: a literal, or the default of an environment variable. */
-export function literalOf(text: Template | undefined): string | undefined {
-  if (text === undefined || typeof text === "string") return text;
-  const [part] = text;
-  if (text.length !== 1 || part === undefined) return undefined;
-  if (typeof part === "string") return part;
-  return part.kind === "environment" ? part.default || undefined : undefined;
 }
 
 const variablesOf = once(

@@ -11,7 +11,8 @@ import {
 } from "../../compiler/catalog/milvus/corrections.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { settingOf } from "../../compiler/read/view.ts";
+import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
+import { settingOf, storeOf, type View } from "../../compiler/read/view.ts";
 import { type ComponentChange, namesOf } from "./components.ts";
 import type { Change } from "./kind.ts";
 import type { Comparison } from "./pair.ts";
@@ -58,7 +59,75 @@ const newDefaults: readonly NewDefault[] = [
         variables.every(({ name }) => name !== metadataSwitch),
       ),
   },
+  describeStoreVariable({
+    since: "0.15.0",
+    variable: "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES",
+    otherLabels: ["logFlushIntervalMessages"],
+    text: describeSync("Kafka syncs each message", "kafka"),
+  }),
+  describeStoreVariable({
+    since: "0.15.0",
+    variable: "PULSAR_PREFIX_journalSyncData",
+    text: describeSync("Pulsar syncs its journal", "pulsar"),
+  }),
+  {
+    since: "0.15.0",
+    text: describeSync("the chart's ZooKeeper syncs its log", "pulsar"),
+    labels: ["PULSAR_GC"],
+    reaches: (component, _, { deployment }) =>
+      gains(component, "PULSAR_GC") &&
+      deployment.components.every(({ variables }) =>
+        variables.every(({ name }) => name !== "PULSAR_GC"),
+      ) &&
+      component.after.some(({ values }) =>
+        values?.value("zookeeper", "configData", "PULSAR_GC")?.text.endsWith("forceSync=yes"),
+      ),
+  },
+  {
+    since: "0.15.0",
+    text: describeSync("SeaweedFS' folder gets `chattr +S`", "seaweedfs"),
+    labels: ["health check", "cap_add"],
+    reaches: (component, { before, after }) =>
+      component.name === "seaweedfs" &&
+      !hasSyncedObjects(before, component.before) &&
+      hasSyncedObjects(after, component.after),
+  },
 ];
+
+function describeSync(change: string, product: string): string {
+  return `${change}, to keep rows in a power cut. To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`;
+}
+
+function hasSyncedObjects(view: View, servers: ComponentChange["before"]): boolean {
+  const store = storeOf(view, "objects");
+  return store !== undefined && servers.some((server) => syncsFolders(store, server));
+}
+
+interface StoreVariable extends Pick<NewDefault, "since" | "text"> {
+  readonly variable: string;
+  /** The names that the variable has in the values of a chart. */
+  readonly otherLabels?: readonly string[];
+}
+
+/** Returns the row for a variable that a store did not have before. */
+function describeStoreVariable(row: StoreVariable): NewDefault {
+  const { since, text, variable, otherLabels = [] } = row;
+  const labels = [variable, ...otherLabels];
+
+  const isDefault = ({ deployment, origins }: Resolved): boolean =>
+    deployment.components.some(
+      ({ name, variables }) =>
+        variables.some((candidate) => candidate.name === variable) &&
+        origins.get(["components", name, "variables", variable])?.kind !== "written",
+    );
+  return {
+    since,
+    text,
+    labels,
+    reaches: (component, _, program) =>
+      labels.some((label) => gains(component, label)) && isDefault(program),
+  };
+}
 
 function describeCorrection(correction: Correction): NewDefault {
   const { variable, key, value, oldValue, since, gain } = correction;

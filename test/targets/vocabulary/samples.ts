@@ -144,6 +144,7 @@ const others: Readonly<Record<string, string>> = {
     ]),
   ),
   storage: "storage etcd«(3)»",
+  "storage sync": "storage minio { «sync on» }",
   "storage journal-disk": "storage pulsar(3) { «journal-disk 77Gi» }",
   "storage zookeeper-disk": "storage pulsar(3) { «zookeeper-disk 77Gi» }",
   "storage cluster-name": "storage kafka(3) { «cluster-name old» }",

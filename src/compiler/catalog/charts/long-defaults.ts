@@ -3,6 +3,17 @@
  * same in charts 4.0 to 5.0 (zilliztech/milvus-helm charts/milvus/values.yaml, and that of its MinIO chart).
  */
 
+/** `PULSAR_GC` of ZooKeeper in the older Pulsar chart, without its last option, `-Dzookeeper.forceSync=no`. */
+export const zookeeperOptions: readonly string[] = [
+  "-Dcom.sun.management.jmxremote",
+  "-Djute.maxbuffer=10485760",
+  "-XX:+ParallelRefProcEnabled",
+  "-XX:+UnlockExperimentalVMOptions",
+  "-XX:+DoEscapeAnalysis",
+  "-XX:+DisableExplicitGC",
+  "-XX:+PerfDisableSharedMem",
+];
+
 /** By product, the `extraEnvVars` of a store. A written list replaces the whole list. */
 export const storeVariables: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   etcd: {

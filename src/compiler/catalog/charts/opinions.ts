@@ -17,6 +17,7 @@ export const tuningVariables: Readonly<Record<string, readonly string[]>> = {
     "KAFKA_CFG_MESSAGE_MAX_BYTES",
     "KAFKA_CFG_REPLICA_FETCH_MAX_BYTES",
     "KAFKA_CFG_NUM_PARTITIONS",
+    "KAFKA_CFG_LOG_FLUSH_INTERVAL_MESSAGES",
     "KAFKA_CFG_GROUP_INITIAL_REBALANCE_DELAY_MS",
     // Milvus uses no transactions, and the chart's 1 works with any number of brokers.
     "KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR",
@@ -25,6 +26,7 @@ export const tuningVariables: Readonly<Record<string, readonly string[]>> = {
   messages: [
     "nettyMaxFrameSizeBytes",
     "maxMessageSize",
+    "PULSAR_GC",
     "dbStorage_writeCacheMaxSizeMb",
     "dbStorage_readAheadCacheMaxSizeMb",
     "dbStorage_rocksDB_blockCacheSize",

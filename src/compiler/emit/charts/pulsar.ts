@@ -1,8 +1,9 @@
 /** Values for the Pulsar charts, which always run ZooKeeper, bookies, brokers and a proxy as separate pods. */
 
+import { zookeeperOptions } from "../../catalog/charts/long-defaults.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import { formatBytes } from "../../model/quantity.ts";
-import { totalBytes } from "../../model/queries.ts";
+import { dependencyOf, totalBytes } from "../../model/queries.ts";
 import type { Component } from "../../model/schema.ts";
 import { topologyKeys } from "../../model/target-settings.ts";
 import { nonEmpty, type Yaml } from "../artifact.ts";
@@ -101,7 +102,7 @@ function process(name: PulsarProcess, placed: Pulsar, layout: Installation): Yam
     securityContext: layout.options.assignedIds ? false : undefined,
     volumes: pulsarVolumes(name, placed, layout),
     restartPodsOnConfigMapChange: true,
-    configData: pulsarSettings(name, placed),
+    configData: pulsarSettings(name, placed, layout),
   };
 }
 
@@ -160,12 +161,19 @@ const quorums = [
 ];
 
 /** Settings for Pulsar's configuration files, without addresses, which the chart sets. */
-function pulsarSettings(part: PulsarPart, placed: Pulsar): Yaml {
+function pulsarSettings(part: PulsarPart, placed: Pulsar, layout: Installation): Yaml {
   const { component, slot } = placed;
   const isWhole = slot.parts.length > 1;
   const own = new Map<string, Yaml>();
+
+  const isOlderZookeeper = part === "zookeeper" && layout.pulsar === pulsarSections[0];
+  if (isOlderZookeeper && dependencyOf(layout.deployment, "queue").syncs)
+    own.set("PULSAR_GC", [...zookeeperOptions, "-Dzookeeper.forceSync=yes"].join(" "));
+
   for (const { name, value } of passedVariables(placed)) {
     const key = isWhole ? name.replace(/^PULSAR_PREFIX_/, "") : name;
+    // The chart's bookies sync by themselves.
+    if (isWhole && key === "journalSyncData" && value === "true") continue;
     if (!isWhole || concerns(part, key)) own.set(key, knownText(value));
   }
   if (part === "broker")
@@ -176,7 +184,7 @@ function pulsarSettings(part: PulsarPart, placed: Pulsar): Yaml {
 
 /** Whether a setting of standalone Pulsar applies to this process of the chart. */
 function concerns(part: PulsarPart, key: string): boolean {
-  const isFrame = key.startsWith("netty");
+  const isOfBookie = key.startsWith("netty") || key === "journalSyncData";
   if (key === "PULSAR_MEM") return true;
-  return part === "bookkeeper" ? isFrame : part === "broker" && !isFrame;
+  return part === "bookkeeper" ? isOfBookie : part === "broker" && !isOfBookie;
 }

@@ -1,8 +1,10 @@
 /** `storage` and `external`: which stores Milvus uses, and how it reaches them. */
 
 import { productOf } from "../../../compiler/catalog/products.ts";
+import { durabilityOf } from "../../../compiler/catalog/stores/durability.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import { serverCredential } from "../../../compiler/read/cluster/object-servers.ts";
+import { syncsFolders } from "../../../compiler/read/cluster/sync.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
@@ -28,11 +30,20 @@ export function storeStatement(draft: Draft, store: Store): Statement {
   const at = server?.countAt ?? server?.at ?? store.at;
   return statement(`storage ${store.product}${members}`, at, [
     hasLogin && credentials(draft, store, login),
+    hasSyncedFolders(draft.view, store) && statement("sync on", at),
     store.product === "pulsar" &&
       store.members > 1 &&
       draft.view.place.project !== undefined &&
       fixedSetting(draft, "cluster-name", store.identity),
   ]);
+}
+
+/** The other stores sync by default, or by a variable that is carried over. */
+function hasSyncedFolders({ workloads }: View, store: Store): boolean {
+  if (store.placement !== "inside" || durabilityOf(store.product)?.sync !== "off") return false;
+  return workloads.some(
+    (server) => store.workloads.includes(server.name) && syncsFolders(store, server),
+  );
 }
 
 function external(draft: Draft, store: Store): Statement {

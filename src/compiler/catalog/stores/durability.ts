@@ -1,0 +1,221 @@
+/**
+ * When each store has an acknowledged write on disk, and what makes it so. The defaults, `unsynced-store`, `compare`,
+ * the doctor and the manual's table read this. bench/README.md has the measured losses and prices.
+ */
+
+/** A variable that decides whether a store syncs before it answers. */
+export interface SyncSwitch {
+  /** milvusc writes the first name. The others are those of other images and of the charts. */
+  readonly names: readonly [string, ...string[]];
+  readonly value: string;
+  /** All values with which the store syncs. */
+  readonly harmless: RegExp;
+  /** Which servers lose writes without the variable. `standalone` is a Pulsar in one process. */
+  readonly neededBy: "all" | "standalone" | "none";
+}
+
+export interface Durability {
+  /** Completes "By itself, the store has a write on disk". */
+  readonly onDisk: string;
+  /** Completes "a power cut can lose". Missing if another store, or a provider, keeps the data. */
+  readonly loss?: string;
+  readonly switches?: readonly SyncSwitch[];
+  /** The data folders of a store that has no switch. With `chattr +S`, the kernel syncs each write below them. */
+  readonly folders?: readonly string[];
+  /** The key of milvus.yaml that moves those folders. */
+  readonly folderKey?: string;
+  /** The default of the setting `sync`. Missing if the store does not have that setting. */
+  readonly sync?: "on" | "off";
+  /** What a user should know before `sync on`. */
+  readonly caveat?: string;
+  /** The option of ext4 and XFS that has the same effect. */
+  readonly mountOption?: "sync" | "dirsync";
+  readonly source: string;
+}
+
+const whenKernelWrites = "when the kernel writes it, up to 30 seconds later";
+const recentRows = "the rows of the last 30 seconds";
+const recentFiles = "the files of the last 30 seconds, and block their collections";
+
+const etcd: Durability = {
+  onDisk: "before it answers",
+  source: "etcd-io/etcd server/wal/wal.go",
+};
+
+const minio: Durability = {
+  onDisk: "up to 30 seconds later: it syncs the file, but not its name",
+  loss: "the last object, and block its collection",
+  switches: [{ names: ["MINIO_FS_OSYNC"], value: "on", harmless: /^on$/, neededBy: "all" }],
+  sync: "off",
+  caveat: "Each upload then syncs all disks of the host, which is slow beside a busy neighbour.",
+  mountOption: "dirsync",
+  source: "minio/minio cmd/xl-storage.go, RenameData @RELEASE.2024-12-18",
+};
+
+const cloudStore: Durability = {
+  onDisk: "as its provider promises",
+  source: "not checked",
+};
+
+const insideMilvus = {
+  onDisk: whenKernelWrites,
+  sync: "off",
+  caveat: "Bulk loads then take longer.",
+  mountOption: "sync",
+} as const satisfies Partial<Durability>;
+
+function pulsarSwitch(key: string, value: string, neededBy: SyncSwitch["neededBy"]): SyncSwitch {
+  const harmless = /^(?:true|yes)$/i;
+  return { names: [`PULSAR_PREFIX_${key}`, key], value, harmless, neededBy };
+}
+
+export const durabilities: Readonly<Record<string, Durability>> = {
+  etcd: {
+    ...etcd,
+    loss: "the metadata of the last 30 seconds",
+    switches: [
+      {
+        names: ["ETCD_UNSAFE_NO_FSYNC"],
+        value: "false",
+        harmless: /^(?:0|f|false|)$/i,
+        neededBy: "none",
+      },
+    ],
+  },
+  "embedded-etcd": etcd,
+  minio,
+  silo: minio,
+  rustfs: {
+    onDisk: `in a new bucket, ${whenKernelWrites}`,
+    loss: recentFiles,
+    switches: [
+      {
+        names: ["RUSTFS_NEW_BUCKET_DURABILITY_MODE"],
+        value: "strict",
+        harmless: /^(?:strict|inherit)$/i,
+        neededBy: "all",
+      },
+      {
+        names: ["RUSTFS_DURABILITY_MODE"],
+        value: "strict",
+        harmless: /^strict$/i,
+        neededBy: "none",
+      },
+      { names: ["RUSTFS_DRIVE_SYNC_ENABLE"], value: "true", harmless: /^true$/i, neededBy: "none" },
+    ],
+    sync: "off",
+    caveat: "A bucket that exists keeps its mode until you change it through RustFS' admin API.",
+    source: "rustfs/rustfs docs/operations/durability-modes.md at 20d1266496ba",
+  },
+  seaweedfs: {
+    onDisk: whenKernelWrites,
+    loss: recentFiles,
+    folders: ["/data"],
+    sync: "on",
+    mountOption: "sync",
+    source: "seaweedfs/seaweedfs weed/s3api, weed/filer/leveldb2 @4.44",
+  },
+  local: {
+    ...insideMilvus,
+    loss: recentFiles,
+    folders: ["/var/lib/milvus/data"],
+    folderKey: "localStorage.path",
+    source: "milvus-io/milvus internal/storage/local_chunk_manager.go",
+  },
+  s3: cloudStore,
+  gcs: cloudStore,
+  azure: cloudStore,
+  rocksmq: {
+    ...insideMilvus,
+    loss: recentRows,
+    folders: ["/var/lib/milvus/rdb_data", "/var/lib/milvus/rdb_data_meta_kv"],
+    source: "milvus-io/milvus pkg/mq/mqimpl/rocksmq/server/rocksmq_impl.go",
+  },
+  natsmq: {
+    ...insideMilvus,
+    loss: recentRows,
+    folders: ["/var/lib/milvus/nats"],
+    source: "the default `sync_interval` of NATS JetStream is two minutes",
+  },
+  pulsar: {
+    onDisk: "before a bookie answers, but in a single process only after the answer",
+    loss: "the last rows",
+    switches: [
+      pulsarSwitch("journalSyncData", "true", "standalone"),
+      pulsarSwitch("journalWriteData", "true", "none"),
+      pulsarSwitch("forceSync", "yes", "none"),
+    ],
+    sync: "on",
+    source: "apache/pulsar conf/standalone.conf, conf/bookkeeper.conf, conf/zookeeper.conf",
+  },
+  kafka: {
+    onDisk: whenKernelWrites,
+    loss: recentRows,
+    switches: [
+      {
+        names: ["KAFKA_LOG_FLUSH_INTERVAL_MESSAGES", "KAFKA_CFG_LOG_FLUSH_INTERVAL_MESSAGES"],
+        value: "1",
+        harmless: /^1$/,
+        neededBy: "all",
+      },
+    ],
+    sync: "on",
+    source: "Kafka's broker setting log.flush.interval.messages",
+  },
+  woodpecker: {
+    onDisk: "when the object store has it on disk",
+    source: "zilliztech/woodpecker server/storage @2823159",
+  },
+};
+
+export function durabilityOf(product: string | undefined): Durability | undefined {
+  return product && Object.hasOwn(durabilities, product) ? durabilities[product] : undefined;
+}
+
+/** One server of a store, in a program, in a YAML file or in a running container. */
+export interface StoreServer {
+  readonly product: string;
+  /** Whether it is a Pulsar in one process. */
+  readonly isStandalone: boolean;
+  /** Returns undefined for a variable that is not set. */
+  readonly readVariable: (name: string) => string | undefined;
+}
+
+export function listNeededSwitches(product: string, isStandalone: boolean): readonly SyncSwitch[] {
+  return (durabilityOf(product)?.switches ?? []).filter(
+    ({ neededBy }) => neededBy === "all" || (neededBy === "standalone" && isStandalone),
+  );
+}
+
+export interface WrongSwitch extends SyncSwitch {
+  /** The name under which it has another value. Missing if it is not set. */
+  readonly writtenName?: string;
+}
+
+/** Returns the first switch that lets a server answer before it syncs. */
+export function findWrongSwitch(server: StoreServer): WrongSwitch | undefined {
+  const { product, isStandalone, readVariable } = server;
+
+  for (const syncSwitch of durabilityOf(product)?.switches ?? []) {
+    const writtenName = syncSwitch.names.find((name) => {
+      const value = readVariable(name);
+      return value !== undefined && !syncSwitch.harmless.test(value);
+    });
+    if (writtenName !== undefined) return { ...syncSwitch, writtenName };
+  }
+
+  return listNeededSwitches(product, isStandalone).find(({ names }) =>
+    names.every((name) => readVariable(name) === undefined),
+  );
+}
+
+/** Returns the command that makes the kernel sync each write below the folders, which are words of a shell. */
+export function printFolderSync(folders: readonly string[]): string {
+  return `chattr -R +S ${folders.join(" ")}`;
+}
+
+/** Returns the paths that a script gives to `chattr +S`. */
+export function listSyncedFolders(script: string): readonly string[] {
+  const commands = script.matchAll(/^[^#\n]*?\bchattr (?:-\w+ )*\+\w*S\w* ([^;&|\n]+)/gm);
+  return [...commands].flatMap(([, words = ""]) => words.match(/(?<![^\s'"])\/[^\s'"]*/g) ?? []);
+}

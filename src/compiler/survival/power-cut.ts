@@ -1,0 +1,81 @@
+/** Which stores of a program can lose an acknowledged write if all their hosts lose power. */
+
+import { productOf } from "../catalog/products.ts";
+import {
+  type Durability,
+  durabilityOf,
+  findWrongSwitch,
+  type WrongSwitch,
+} from "../catalog/stores/durability.ts";
+import { literalOf } from "../model/queries.ts";
+import type { Component, Dependency, Deployment } from "../model/schema.ts";
+
+export interface UnsyncedStore {
+  readonly store: Dependency;
+  readonly durability: Durability;
+  readonly server: Component;
+  readonly wrongSwitch?: WrongSwitch;
+  /** A clause that says why `sync on` cannot work on this target. */
+  readonly obstacle?: string | undefined;
+}
+
+/** External stores are not judged, and one without a disk loses everything anyway. */
+export function listUnsyncedStores(deployment: Deployment, target: string): UnsyncedStore[] {
+  return deployment.dependencies.flatMap((store) =>
+    listServersWithDisk(store, deployment)
+      .flatMap((server) => judgeServer(store, server, target) ?? [])
+      .slice(0, 1),
+  );
+}
+
+export function listStoresWithoutDisk(deployment: Deployment): readonly string[] {
+  return deployment.dependencies
+    .filter(
+      ({ placement, product }) => placement === "deployed" || productOf(product)?.inside === "disk",
+    )
+    .filter((store) => listServersWithDisk(store, deployment).length === 0)
+    .map(({ product }) => product);
+}
+
+function listServersWithDisk(store: Dependency, { components }: Deployment): readonly Component[] {
+  const group = store.placement === "inside" ? "standalone" : store.product;
+  return components.filter(
+    (component) =>
+      component.group === group && component.volumes.some(({ persistent }) => persistent),
+  );
+}
+
+function judgeServer(
+  store: Dependency,
+  server: Component,
+  target: string,
+): UnsyncedStore | undefined {
+  const durability = durabilityOf(store.product);
+  if (durability === undefined) return undefined;
+
+  if (durability.folders !== undefined) {
+    const obstacle = findObstacle(store, target);
+    return store.syncs && !obstacle ? undefined : { store, durability, server, obstacle };
+  }
+
+  const wrongSwitch = findWrongSwitch({
+    product: store.product,
+    // The charts run even a single Pulsar with a bookie of its own.
+    isStandalone: server.role === "standalone" && !hasChart(target),
+    readVariable(name) {
+      const variable = server.variables.find((candidate) => candidate.name === name);
+      return variable && (literalOf(variable.value) ?? "unknown");
+    },
+  });
+  return wrongSwitch && { store, durability, server, wrongSwitch };
+}
+
+function findObstacle({ placement }: Dependency, target: string): string | undefined {
+  if (placement === "inside")
+    return hasChart(target) ? "the installer decides the command of Milvus" : undefined;
+  return target === "compose" ? undefined : "only root may change the top folder of a PVC";
+}
+
+function hasChart(target: string): boolean {
+  return target === "helm" || target === "operator";
+}
