@@ -1,7 +1,9 @@
 /** Types and accessors for bound statements, whose names have been looked up and whose values have been parsed. */
+
 import { type Entries, type Entry, type Form, own, type Spelt } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
 import type { Span } from "../../base/text/source.ts";
+import type { ParentCount } from "../model/origins.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Surroundings } from "./dictionary/question.ts";
 
@@ -47,6 +49,10 @@ type Key = Keyword | `${Keyword | "dependency"}:${string}`;
 export interface Bound extends Statement {
   /** Two entries with the same key in one body are merged. */
   readonly key: string;
+  /** The other statements of the same body that were merged into this one. */
+  readonly repeats?: Bound[];
+  /** Of a store without a number, whose parent has several members. */
+  readonly droppedCount?: ParentCount;
 }
 
 /** A statement or setting with its evaluated values. */

@@ -1,6 +1,8 @@
 /** Decides which statements repeat or override each other, and merges a cluster with its parent. */
+
 import { groupRoles, nameInGroup } from "../catalog/milvus/groups.ts";
 import { exposableEndpoints, productOf } from "../catalog/products.ts";
+import type { ParentCount } from "../model/origins.ts";
 import {
   argumentOf,
   type Body,
@@ -141,8 +143,18 @@ function inheritOne(parent: Bound, child: Bound): Bound {
       ? child.args.has("endpoints")
       : child.form.length > 0 || hasWord(parent, "off");
   const settings = inherit(inheritedSettings(parent, child), child.settings);
-  if (writesArguments) return { ...child, settings };
+  const droppedCount = findDroppedCount(parent, child);
+  if (writesArguments) return { ...child, settings, ...(droppedCount && { droppedCount }) };
   return { ...child, form: parent.form, args: parent.args, settings };
+}
+
+/** Running clusters rely on `storage etcd { … }` having one member in a child, so `dropped-members` only warns. */
+function findDroppedCount(parent: Bound, child: Bound): ParentCount | undefined {
+  const countIn = (store: Bound) => kindOf("product", argumentOf(store, "product"))?.members;
+  if (countIn(child) !== undefined) return undefined;
+
+  const count = countIn(parent);
+  return count !== undefined && count > 1 ? { count, span: parent.words } : parent.droppedCount;
 }
 
 /** A backup to a folder has no use for the parent's settings of milvus-backup and of its object store. */

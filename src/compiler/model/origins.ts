@@ -68,10 +68,16 @@ export function allowedCodePath({ code, component = "" }: Omit<Allowance, "reaso
   return ["allowances", code, component, "code"];
 }
 
+/** The number of members that a parent gives a store. */
+export interface ParentCount {
+  readonly count: number;
+  readonly span: Span;
+}
+
 export type Origin =
   | { readonly kind: "written"; readonly span: Span }
   /** A default of the catalogue. */
-  | { readonly kind: "default"; readonly source: string }
+  | { readonly kind: "default"; readonly source: string; readonly droppedCount?: ParentCount }
   /** Calculated from other values. */
   | { readonly kind: "derived"; readonly from: readonly IrPath[]; readonly because: string };
 

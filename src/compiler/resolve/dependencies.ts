@@ -91,7 +91,13 @@ function deployedDependency(
     members === undefined ? undefined : at,
     oneMember,
   );
-  const { settings } = bound;
+  const { settings, droppedCount } = bound;
+  if (droppedCount)
+    record.set(["dependencies", kind, "members"], {
+      kind: "default",
+      source: oneMember,
+      droppedCount,
+    });
   record.written(["components", name, "identity"], settings.get("cluster-name")?.words);
   for (const disk of ["disk", "journal-disk", "zookeeper-disk"])
     record.written(

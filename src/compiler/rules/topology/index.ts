@@ -1,3 +1,4 @@
+export { droppedMembers } from "./dropped-members.ts";
 export { emptyDefaultGroup } from "./empty-default-group.ts";
 export { emptyGroup } from "./empty-group.ts";
 export { evenQuorum } from "./even-quorum.ts";

@@ -8,7 +8,8 @@ import {
 } from "../../catalog/stores/store-releases.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
-import { write } from "../fixes.ts";
+import { edit, withSettings, write } from "../fixes.ts";
+import { statementOf } from "../queries.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 
@@ -100,7 +101,7 @@ export const knownDataLoss = defineRule({
     wrong: 'storage seaweedfs { image "chrislusf/seaweedfs:4.18" }',
     right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
   },
-  check({ deployment, environment, targets, written, report }) {
+  check({ deployment, environment, targets, written, place, report }) {
     for (const { name, product, image, count } of deployment.components) {
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
@@ -116,11 +117,16 @@ export const knownDataLoss = defineRule({
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
 
+      const statement = statementOf(deployment, product);
       const setting = `image "${known.fixedImage}"`;
       const help = isWritten
         ? known.finding.help
-        : `Make a backup, and write \`storage ${product} { ${setting} }\`.`;
-      report(product, { ...known.finding, help, at, fixes: [write(setting)] });
+        : `Make a backup, and write \`${statement} { ${setting} }\`.`;
+      const addImage = edit(`write \`${statement} { ${setting} }\``, (cluster) =>
+        withSettings(cluster, [{ statement, words: written(["components", name]), setting }]),
+      );
+      const fixes = isWritten ? [write(setting)] : addImage(place([]));
+      report(product, { ...known.finding, help, at, fixes });
     }
   },
   yaml: {

@@ -1,0 +1,50 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import type { Origins, ParentCount } from "../../model/origins.ts";
+import type { Dependency } from "../../model/schema.ts";
+import { write } from "../fixes.ts";
+import { firstComponent } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+
+const example = (store: string): string =>
+  "cluster base < milvus 2.6.27; storage etcd(3) >\n" +
+  `cluster a distributed extends base < storage ${store} { disk 20Gi } >`;
+
+export const droppedMembers = defineRule({
+  code: "dropped-members",
+  severity: "warning",
+  summary: "a child names a store without its parent's number of replicas, and so gets only one",
+  why: "A store without a number has one replica, also in a child. If that replica fails, no other takes over.",
+  help: "Write the number in the child too.",
+  dataWarning: dataWarnings.otherMembers,
+  source: "`milvusc explain environments`",
+  messages: { dropped: message`${"product"} has 1 replica here, but ${"count"} in the parent` },
+  examples: { wrong: example("etcd"), right: example("etcd(3)") },
+  check({ deployment, origins, report }) {
+    for (const dependency of deployment.dependencies) {
+      const { kind, product, members } = dependency;
+      const parent = findDroppedCount(origins, kind);
+      // Without a number, Woodpecker runs inside Milvus. There is no other way to write that.
+      if (parent === undefined || members !== 1) continue;
+
+      const [single, inherited] = [`${product}(1)`, `${product}(${parent.count})`];
+      report("dropped", {
+        at: ["dependencies", kind],
+        component: firstComponent(deployment, dependency),
+        params: { product, count: parent.count },
+        see: [{ at: parent.span, message: "the parent's number" }],
+        help: `If one replica is intended or already runs, write \`${single}\`. Otherwise, write \`${inherited}\`.`,
+        fixes: [write(inherited), write(single)],
+      });
+    }
+  },
+  yaml: { via: "never", reason: "It is about `extends`." },
+});
+
+/** Returns the parent's number of members, if the cluster names the store without a number. */
+export function findDroppedCount(
+  origins: Origins,
+  kind: Dependency["kind"],
+): ParentCount | undefined {
+  const origin = origins.get(["dependencies", kind, "members"]);
+  return origin?.kind === "default" ? origin.droppedCount : undefined;
+}
