@@ -1,4 +1,5 @@
 /** Runs the rules, adds diagnostics about unsupported settings, and removes all diagnostics that `allow` accepts. */
+
 import { createReport, defineCodes, message, writeFix } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import {
@@ -13,6 +14,7 @@ import type { Span } from "../../base/text/source.ts";
 import { allowancePath, allowedCodePath, type Resolved } from "../model/origins.ts";
 import { kubernetesTargets } from "../model/queries.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
+import { checkWithDefaults } from "./configuration/variable-defaults.ts";
 import { remove } from "./fixes.ts";
 import type { Finding, Rule, TargetsOf } from "./rule.ts";
 
@@ -82,12 +84,14 @@ export function runRules(
   const single = rules.filter(({ compares }) => !compares);
   const comparing = rules.filter(({ compares }) => compares);
   const options = { checkAs, targetsOf };
+  const checkCluster = (cluster: Resolved) =>
+    single.flatMap((rule) => rule.run([cluster], options));
   // Run all rules on one deployment before moving to the next, so that its data stays in the CPU cache.
   const byRules = [
     ...resolved.flatMap((cluster) => {
       const known = findingsOf([rules, cluster], () => new Map());
       const key = [checkAs, ...targetsOf(cluster.deployment)].join();
-      const findings = known.get(key) ?? single.flatMap((rule) => rule.run([cluster], options));
+      const findings = known.get(key) ?? checkWithDefaults(cluster, checkCluster);
       known.set(key, findings);
       return findings;
     }),

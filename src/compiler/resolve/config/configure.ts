@@ -97,6 +97,9 @@ export function configure(
       reportManagedKey(context, decided, bound, key.name, textOfValue(value), current);
       continue;
     }
+    // `shadowed-config-key` reports a key of a file that a variable overrides.
+    if (decided !== undefined && variableFor(key.name, variables) === undefined)
+      reportAccessKey(context, decided, { key, value, span });
     record.written(["configuration", key.name], span);
     values.delete(key.name);
     values.set(key.name, value);
@@ -166,6 +169,31 @@ function reportManagedKey(
     ...(owner && { see: [{ span: owner.words, message: "set here" }] }),
     help,
     fixes: [unsafeFix("remove the key", ...removal(words, componentNames))],
+  });
+}
+
+/** The managed keys that decide how clients connect, with the values that hold without a statement. */
+const accessDefaults: ReadonlyMap<string, string> = new Map([
+  ["common.security.authorizationEnabled", "false"],
+  ["common.security.tlsMode", "0"],
+  ["proxy.port", "19530"],
+]);
+
+/** Warns of such a key in a file. Milvus reads it there, and clusters that run rely on that. */
+function reportAccessKey(
+  { report }: DeployContext,
+  { help }: ManagedKey,
+  { key, value, span }: WrittenKey,
+): void {
+  const [written, assumed] = [textOfValue(value), accessDefaults.get(key.name)];
+  if (assumed === undefined || value === null || written.toLowerCase() === assumed) return;
+
+  report("invalid-config", "decided", {
+    at: span,
+    severity: "warning",
+    params: { key: key.name, written: `"${written}"`, decided: `assumes "${assumed}"` },
+    why: "Milvus uses the value of the file, but the generated clients, the checks and the printed addresses do not.",
+    help,
   });
 }
 
