@@ -176,7 +176,11 @@ function names(analysis: Analysis, place: Place): Suggestion[] {
   const deployment = resolvedAt(analysis, { cluster })?.deployment;
   if (scope.open !== undefined)
     return scope.open.keyword === "configuration" ? keys(deployment) : [];
-  const siblings = [...place.siblings, ...statementsAfter(analysis, place)];
+  const siblings = [
+    ...place.siblings,
+    ...statementsAfter(analysis, place),
+    ...settingsOfRepeats(analysis, place),
+  ];
   const written = new Set(siblings.map(({ name }) => name.text));
   const roles: readonly string[] =
     deployment === undefined ? roleNames : lineOf(deployment.milvusVersion).roles[deployment.mode];
@@ -206,6 +210,26 @@ function statementsAfter(analysis: Analysis, place: Place): ast.Entry[] {
   if (levels.length !== 1) return [];
   const whole = wholeCluster(analysis, place);
   return whole?.entries.filter(({ name }) => name.span.start > text.span.start) ?? [];
+}
+
+/** Returns the settings in the other blocks of the statement around the cursor, with which its block is merged. */
+function settingsOfRepeats(analysis: Analysis, place: Place): readonly ast.Entry[] {
+  const owners = place.levels.slice(0, -1);
+  let entries = wholeCluster(analysis, place)?.entries ?? [];
+  let blocks: readonly ast.Block[] = [];
+
+  for (const { written, entry, item } of owners) {
+    const isNamed =
+      entry?.keyBy !== undefined || ["storage", "external"].includes(written.name.text);
+    blocks = entries
+      .flatMap(({ name, items }) => (name.text === written.name.text ? items : []))
+      .filter(({ values }) => !isNamed || values[0]?.text.text === item?.values[0]?.text.text)
+      .flatMap(({ block }) => block ?? []);
+    entries = blocks.flatMap((block) => block.entries);
+  }
+
+  const ownStart = owners.at(-1)?.item?.block?.span.start;
+  return blocks.flatMap((block) => (block.span.start === ownStart ? [] : block.entries));
 }
 
 /** Appends a space to a name that takes arguments, or `{ }` to a name that needs a block. */

@@ -1,5 +1,6 @@
 /** Inlay hints: show the default and derived values that the program does not spell out. */
 
+import { uniqueBy } from "../base/text/lists.ts";
 import { type Span, spanInFile, spanOf } from "../base/text/source.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
 import type * as ast from "../compiler/syntax/ast.ts";
@@ -37,12 +38,18 @@ function clusterHint({ body }: ast.Cluster, resolved: Resolved): Hint | undefine
   return hintAt({ ...body, end: body.start + 1 }, text, stores, resolved);
 }
 
-/** Shows the default CPU, memory and disk after each role or product that ends a line. */
-function componentHints({ entries }: ast.Cluster, resolved: Resolved): (Hint | undefined)[] {
-  return entries.flatMap(({ name, items, span }) => {
-    if (name.text !== "storage") return hintOf(name.text, span, resolved);
-    return items.map((item) => hintOf(item.values[0]?.text.text, item.span, resolved));
+/** Shows the default CPU, memory and disk after each role or product that ends a line, once for each component. */
+function componentHints({ entries }: ast.Cluster, resolved: Resolved): Hint[] {
+  const statements = entries.flatMap(({ name, items, span }) =>
+    name.text === "storage"
+      ? items.map((item) => ({ name: item.values[0]?.text.text, span: item.span }))
+      : [{ name: name.text, span }],
+  );
+  const hinted = statements.flatMap(({ name, span }) => {
+    const hint = hintOf(name, span, resolved);
+    return hint ? { name, hint } : [];
   });
+  return uniqueBy(hinted, ({ name }) => name).map(({ hint }) => hint);
 }
 
 function hintOf(name: string | undefined, span: Span, resolved: Resolved): Hint | undefined {

@@ -222,3 +222,13 @@ test("only clusters can be renamed, and only to valid names", async () => {
     expect(rename(analysis, 8, "not valid")).toBeUndefined();
   });
 });
+
+test("completion and hints see the other blocks of a repeated statement", async () => {
+  const other = "storage minio { cpu 1 }\n  storage etcd { memory 1Gi }";
+  const answer = await answerTo(completion, wrap(`storage etcd(3) { ‸ }\n  ${other}`));
+  expect(answer).toMatch(/^ +cpu: /m);
+  expect(answer).not.toMatch(/^ +memory: /m);
+
+  const hinted = await answerTo(defaults, wrap("storage etcd(3)\n  storage etcd { cpu 1 }"));
+  expect(hinted.match(/^ +main\.mvs:[34]:/gm)).toHaveLength(1);
+});
