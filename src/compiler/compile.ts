@@ -31,6 +31,7 @@ import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
 import { type FileCache, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
+import { withRepeatsFixed } from "./bind/repeated-fixes.ts";
 import { withReplacements } from "./bind/replacements.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
 import { asAssumedLimit, limitsOf } from "./emit/limits.ts";
@@ -44,6 +45,7 @@ import { deployOnce } from "./resolve/cached.ts";
 import { readConfigFiles } from "./resolve/config/config-files.ts";
 import { withOwnValues } from "./resolve/own-values.ts";
 import { findPairs, joinPairs } from "./resolve/pairs.ts";
+import { withProductionFix } from "./rules/production-patch.ts";
 import type { Finding, Rule } from "./rules/rule.ts";
 import { type MergedFindings, runRules } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
@@ -177,9 +179,9 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
     otherCodes,
   });
 
-  const sorted = withoutRepeats(
-    sortDiagnostics(inFiles(withReplacements(checked)).flatMap(adaptedToIr)),
-  );
+  const patched = plan.checkAs === "production" ? checked.map(withProductionFix) : checked;
+  const advised = withReplacements(patched).map(withRepeatsFixed);
+  const sorted = withoutRepeats(sortDiagnostics(inFiles(advised).flatMap(adaptedToIr)));
   return {
     resolved,
     workspace: { irVersion: 1, deployments: resolved.map(({ deployment }) => deployment) },

@@ -26,6 +26,8 @@ export interface Fix {
   readonly isTentative?: boolean;
   /** What the fix does to a cluster that runs. `--unsafe-fixes` applies such a fix, and prints this. */
   readonly warning?: string;
+  /** Fixes of a later step wait for those of earlier steps, whose result they depend on. The default is 0. */
+  readonly step?: number;
   readonly edits: readonly Edit[];
 }
 

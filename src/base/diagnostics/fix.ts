@@ -29,6 +29,8 @@ export interface Fixed {
 const roundLimit = 10;
 /** Limits how often the whole program is compiled. */
 const checkLimit = 30;
+/** Each step of the unsafe fixes takes at least one round. */
+const unsafeFactor = 4;
 
 export function applyFixes(sources: readonly SourceFile[], plan: FixPlan): Fixed {
   const attempts = fixAttempts(sources, plan);
@@ -48,8 +50,15 @@ export function* fixAttempts(
   let count = 0;
   let round = 0;
   const warnings: string[] = [];
-  let fixes = compatible(diagnostics, current, phase, plan.unsafe);
-  for (let checks = 1; fixes.length > 0 && round < roundLimit && checks < checkLimit; checks += 1) {
+  // The fixes that are still to be tried on `current`, by step.
+  const listSteps = () =>
+    inSteps(diagnostics)
+      .map((step) => compatible(step, current, phase, plan.unsafe))
+      .filter((step) => step.length > 0);
+  let [fixes = [], ...later] = listSteps();
+  const factor = plan.unsafe ? unsafeFactor : 1;
+  const [mostRounds, mostChecks] = [roundLimit * factor, checkLimit * factor];
+  for (let checks = 1; fixes.length > 0 && round < mostRounds && checks < mostChecks; checks += 1) {
     const changed = changeSources(
       current,
       fixes.flatMap(({ edits }) => edits),
@@ -59,15 +68,25 @@ export function* fixAttempts(
     if (errors.length > 0) {
       const causes = causesOf(errors, fixes);
       fixes = fixes.filter((fix) => !causes.has(fix));
+      if (fixes.length === 0) [fixes = [], ...later] = later;
       continue;
     }
     [current, diagnostics] = [changed, found];
     count += fixes.length;
     warnings.push(...fixes.flatMap(({ warning }) => warning ?? []));
     round += 1;
-    fixes = compatible(diagnostics, current, phase, plan.unsafe);
+    [fixes = [], ...later] = listSteps();
   }
-  return { sources: current, diagnostics, count, warnings };
+  return { sources: current, diagnostics, count, warnings: [...new Set(warnings)] };
+}
+
+/** Returns the diagnostics for each step. Those of other steps have no fixes there. */
+function inSteps(diagnostics: readonly Diagnostic[]): readonly (readonly Diagnostic[])[] {
+  const stepOf = ({ fixes }: Diagnostic): number => fixes[0]?.step ?? 0;
+  const steps = [...new Set(diagnostics.map(stepOf))].sort((a, b) => a - b);
+  return steps.map((step) =>
+    diagnostics.map((finding) => (stepOf(finding) === step ? finding : { ...finding, fixes: [] })),
+  );
 }
 
 /** Selects safe fixes within the given files. If two fixes conflict, the earlier one is selected. */

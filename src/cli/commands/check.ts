@@ -1,4 +1,5 @@
 /** `milvusc check`: reports problems and fixes them with `--fix` and `--fix-yaml`. */
+
 import type { Diagnostic, Fix, Harm } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { counted } from "../../base/text/lists.ts";
@@ -13,6 +14,7 @@ import { verdictOf } from "../../review/check/verdict.ts";
 import type { FixedYaml } from "../../review/fix/fix.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
+import { adviseProduction, starterAdvice } from "../check/production.ts";
 import { hasGaps, summaryOf } from "../check/summary.ts";
 import {
   type Call,
@@ -65,7 +67,8 @@ export const check: Command = {
       summary:
         "with --fix-yaml: also change versions and close ports. " +
         "With --fix: also add the replicas that `survive` needs, and each missing `root-path`, " +
-        "which makes a cluster with data start empty",
+        "which makes a cluster with data start empty. " +
+        "With --fix and --as production: also write the stores, logins and sizes that production needs",
     },
     {
       name: "diff",
@@ -114,6 +117,7 @@ export const check: Command = {
     "see the fixes for that file": "milvusc check --fix-yaml --diff docker-compose.yml",
     "fix all programs in this folder": "milvusc check --fix .",
     "check a cluster for production": "milvusc check --as production cluster.mvs",
+    "see the patch that it needs": "milvusc check --as production --fix --unsafe-fixes --diff",
     "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
   run: checkFiles,
@@ -143,12 +147,14 @@ async function checkFiles(typed: Call): Promise<number> {
   let exitCode: number = exitCodes.errors;
   if (unwritten.size > 0) {
     host.writeOutput(renderPatch(host, [...unwritten.values()]));
-    // The programs were checked with their fixes, so these errors are what the patch leaves to the user.
+    // The programs were checked with their fixes, so these findings are what the patch leaves to the user.
+    const isForProduction = fixed === undefined && call.value("as") === "production";
     if (fixed === undefined)
       await report(
         host,
-        outcome.diagnostics.filter(({ severity }) => severity === "error"),
+        outcome.diagnostics.filter(({ severity }) => severity === "error" || isForProduction),
       );
+    if (isForProduction) host.writeError(starterAdvice);
   } else {
     const now = fixed?.files.length ? await runCheck(call, hasNamedPaths, write) : outcome;
     exitCode = await finish(call, now, fixed?.remaining);
@@ -311,6 +317,7 @@ async function finish(
     const [style, summary] = [styleOf(host, host.errors), summaryOf(tally, diagnostics, yamlFixes)];
     host.writeError(renderReport(isPretty ? inFull : [], style, summary, fixStatus, folded));
   }
+  if (isPretty && inFull.length > 0) host.writeError(adviseProduction(call, outcome));
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return hasFailed ? exitCodes.errors : exitCodes.success;
 }

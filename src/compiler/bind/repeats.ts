@@ -28,7 +28,11 @@ export function addStatement(report: BindReport, body: Map<string, Bound>, later
   const settings = new Map(earlier.settings);
   for (const setting of later.settings.values()) addStatement(report, settings, setting);
   const invalid = new Map([...(earlier.settings.invalid ?? []), ...(later.settings.invalid ?? [])]);
-  body.set(later.key, { ...head, settings: bodyOf(settings, invalid) });
+  const other = head === earlier ? later : earlier;
+  // The list grows in place, because a file can repeat a statement on each of its lines.
+  const repeats = head.repeats ?? [];
+  repeats.push(other, ...(other.repeats ?? []));
+  body.set(later.key, { ...head, repeats, settings: bodyOf(settings, invalid) });
 }
 
 /** Returns the statements and settings of `body` for which `additions` has another value. */
@@ -54,7 +58,7 @@ function isSameProduct(earlier: Bound, later: Bound): boolean {
 }
 
 /** `querynode { … }` and `storage etcd { … }` leave the number of replicas to another statement. */
-function omitsArguments(bound: Bound): boolean {
+export function omitsArguments(bound: Bound): boolean {
   if (bound.keyword === "storage")
     return kindOf("product", argumentOf(bound, "product"))?.members === undefined;
   if (bound.keyword === "external") return !bound.args.has("endpoints");

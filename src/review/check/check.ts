@@ -32,6 +32,8 @@ export interface CheckOutcome {
   /** The files of each YAML deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
   readonly checked?: readonly CheckedDeployment[];
+  /** The clusters of the programs. */
+  readonly clusters?: readonly Resolved[];
   readonly tally: Tally;
   readonly fixStatus?: FixStatus | undefined;
 }
@@ -110,6 +112,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     units: outcomes.flatMap(({ units }) => units),
     checked: outcomes.flatMap(({ checked }) => checked),
     tally: { ...tally, programs: programs.length, excluded },
+    clusters: compiled.clusters,
     fixStatus: compiled.fixStatus,
   };
 }

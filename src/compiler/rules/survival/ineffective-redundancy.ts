@@ -3,9 +3,11 @@ import { isKubernetes } from "../../model/queries.ts";
 import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { distributed } from "../examples.ts";
+import { edit } from "../fixes.ts";
 import { lacksMemory } from "../resources/workload-exceeds-memory.ts";
 import { defineRule, message } from "../rule.ts";
-import { remedyFor } from "./remedies.ts";
+import { printStatements, remedyFor } from "./remedies.ts";
+import { editCluster } from "./role-patch.ts";
 import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } from "./wording.ts";
 
 const example = (members: number): string =>
@@ -23,7 +25,7 @@ export const ineffectiveRedundancy = defineRule({
     "milvus-io/milvus internal/querycoordv2/meta/replica_manager_helper.go; minio/minio cmd/erasure.go",
   messages: { part: message`${"effect"} if ${"loss"} is lost: ${"cause"}` },
   examples: { wrong: example(4), right: example(6) },
-  check({ deployment, targets, written, report }) {
+  check({ deployment, targets, written, place, report }) {
     // With a goal, `unmet-survival` decides. A standalone suggests no availability.
     if (deployment.survival || deployment.mode === "standalone") return;
     const target = judgedTargets(targets).find(isKubernetes) ?? "compose";
@@ -56,7 +58,14 @@ export const ineffectiveRedundancy = defineRule({
     )) {
       // `workload-exceeds-memory` reports data that does not even fit all nodes.
       if (lacksMemory(deployment, part)) continue;
-      const { help, dataWarning } = remedyFor(part, { deployment, target, topology, loss });
+      const {
+        help,
+        dataWarning,
+        statements = [],
+      } = remedyFor(part, { deployment, target, topology, loss });
+      const fix = edit(`write \`${printStatements(statements)}\``, (name) =>
+        editCluster(name, deployment.name, statements),
+      );
       report("part", {
         at: pathOfPart(part, deployment, target),
         component: part.name,
@@ -67,6 +76,7 @@ export const ineffectiveRedundancy = defineRule({
         },
         help,
         dataWarning,
+        fixes: statements.length > 0 ? fix(place([])) : [],
       });
     }
   },

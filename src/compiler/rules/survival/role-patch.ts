@@ -106,12 +106,14 @@ export function editCluster(place: Span, name: string, statements: readonly Stat
   return [withoutEqualEnds(span, text)];
 }
 
-function withoutEqualEnds(span: Span, text: string): Edit {
+/** Returns the smallest edit that turns the span into `text`. */
+export function withoutEqualEnds(span: Span, text: string): Edit {
   const old = textOfSpan(span);
   const shortest = Math.min(old.length, text.length);
   let [head, tail] = [0, 0];
-  while (head < shortest && old[head] === text[head]) head += 1;
-  while (head + tail < shortest && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  // The end comes first, so that added lines begin with their line break, and a preview shows only them.
+  while (tail < shortest && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  while (head + tail < shortest && old[head] === text[head]) head += 1;
   return {
     span: spanOf(span.source, span.start + head, span.end - tail),
     text: text.slice(head, text.length - tail),

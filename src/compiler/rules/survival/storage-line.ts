@@ -1,14 +1,16 @@
-/** Writes the one `storage` statement that meets a goal. It can put data at risk, so no fix applies it. */
+/** Writes the one `storage` statement that meets a goal. */
+
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../catalog/products.ts";
-import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { hasLogInObjects } from "../../catalog/stores/woodpecker-log.ts";
 import { dependencyOf } from "../../model/queries.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { clusterAt } from "../../syntax/find.ts";
 import type { Problem, Remedy, StoreChange } from "./remedies.ts";
+import { leaveWoodpecker, productSettings } from "./store-patch.ts";
 
 /** Returns the help for these changes. `name` is the span of the cluster's name. */
 export function adviseStorage(
@@ -56,7 +58,8 @@ export function adviseStorage(
   };
 }
 
-function replaceWoodpecker(
+/** Returns the change of the queue that these changes of the stores call for, if any. */
+export function replaceWoodpecker(
   changes: readonly StoreChange[],
   { deployment, target, loss }: Problem,
 ): readonly StoreChange[] {
@@ -64,9 +67,8 @@ function replaceWoodpecker(
   const members = objects?.count ?? dependencyOf(deployment, "objects").members;
   if (members <= 1 || !hasLogInObjects(deployment.dependencies)) return [];
 
-  const [product = "", count] = replicatedQueueFor([target]).split(/[()]/);
   const spread = loss.unit === "process" ? undefined : loss.unit;
-  return [{ replaces: "woodpecker", product, count: Number(count), spread }];
+  return [{ ...leaveWoodpecker([target]), spread }];
 }
 
 /** The store keeps the settings that the user has written, except those that belong to another product. */
@@ -77,7 +79,7 @@ function printStore(
 ): string {
   const dropped = [
     ...(change?.spread ? ["spread"] : []),
-    ...(change && change.product !== store ? ["image", "variables"] : []),
+    ...(change && change.product !== store ? productSettings : []),
   ];
   const settings = items
     .flatMap(({ block }) => block?.entries ?? [])

@@ -26,7 +26,8 @@ import {
   priceOfForcing,
   withLastValues,
 } from "./role-patch.ts";
-import { adviseStorage } from "./storage-line.ts";
+import { adviseStorage, replaceWoodpecker } from "./storage-line.ts";
+import { fixStores } from "./store-patch.ts";
 import {
   causeText,
   effectText,
@@ -131,7 +132,7 @@ function reportProblem(context: Context, problem: Problem): void {
   }));
   const changes = remaining.flatMap(({ store }) => store ?? []);
 
-  // `tainted-nodes` would restart the stores that are spread already, which no fix may do.
+  // `tainted-nodes` would restart the stores that are spread already, which the fix of the roles must not do.
   const skip: Statement = [[`target ${target}`], ["tainted-nodes", "skip"]];
   const needsSkip = changes.some((store) =>
     isBlockedByTaints({ ...store, group: store.product }, problem),
@@ -157,7 +158,12 @@ function reportProblem(context: Context, problem: Problem): void {
     const { help, dataWarning } = adviseStorage(context.place([]), changes, problem);
     const further = needsSkip && !patchesSkip ? ` Also add \`${printPath(skip)}\`.` : "";
     const ofStores = remaining.flatMap(({ failure, store }) => (store ? failure : []));
-    reportFailures(context, problem, ofStores, { help: help + further, dataWarning });
+    const stores = [...replaceWoodpecker(changes, problem), ...changes];
+    const fixes =
+      context.environment === "production"
+        ? fixStores(context.place([]), context.deployment, stores, further ? [skip] : [])
+        : [];
+    reportFailures(context, problem, ofStores, { help: help + further, dataWarning, fixes });
   }
 
   for (const { failure, help, dataWarning, store } of remaining)

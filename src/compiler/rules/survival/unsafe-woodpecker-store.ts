@@ -1,10 +1,17 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { productOf } from "../../catalog/products.ts";
-import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import {
+  findUnsafeLogStore,
+  hasLogInObjects,
+  replicatedQueueFor,
+} from "../../catalog/stores/woodpecker-log.ts";
 import { hasFeature } from "../../catalog/version.ts";
-import { defineRule, message } from "../rule.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { dependencyOf } from "../queries.ts";
+import { defineRule, type Environment, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
+import { fixStores, leaveWoodpecker } from "./store-patch.ts";
 
 const maintenance = "Stop Milvus before you drain nodes: see `milvusc explain drain`.";
 
@@ -28,7 +35,7 @@ export const unsafeWoodpeckerStore = defineRule({
     wrong: "distributed < storage woodpecker, minio(4) >",
     right: "distributed < storage kafka(3), minio(4) >",
   },
-  check({ deployment, targets, written, report }) {
+  check({ deployment, environment, targets, written, place, report }) {
     const store = findUnsafeLogStore(deployment.dependencies);
     if (store === undefined) return;
 
@@ -50,6 +57,10 @@ export const unsafeWoodpeckerStore = defineRule({
       harm: "data",
       params: { product, members },
       help: `${maintenance} To end the risk, ${edit}, or use a cloud's object store.`,
+      fixes:
+        environment === "production"
+          ? fixStores(place([]), deployment, [leaveWoodpecker(targets)])
+          : [],
     });
   },
   yaml: {
@@ -73,3 +84,21 @@ export const unsafeWoodpeckerStore = defineRule({
     },
   },
 });
+
+/**
+ * Returns whether this rule, `single-member` or `unmet-survival` tells the user to replace Woodpecker. No other rule
+ * may then advise to write it.
+ */
+export function shouldLeaveWoodpecker(deployment: Deployment, environment: Environment): boolean {
+  const { dependencies, allowances, mode, survival } = deployment;
+  const { product, members } = dependencyOf(deployment, "objects");
+  const isAllowed = (code: string) =>
+    allowances.some(
+      ({ code: allowed, component = product }) => allowed === code && component === product,
+    );
+
+  if (!hasLogInObjects(dependencies) || members === 0) return false;
+  if (members > 1) return !isAllowed("unsafe-woodpecker-store");
+  if (mode === "standalone") return false;
+  return survival !== undefined || (environment === "production" && !isAllowed("single-member"));
+}

@@ -1,4 +1,5 @@
 import { isTrue } from "../../catalog/keys/values.ts";
+import { write } from "../fixes.ts";
 import { counted, milvusComponents, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -37,10 +38,11 @@ export const fewChannels = defineRule({
       .reduce((sum, component) => sum + (component.maxCount ?? component.count), 0);
     const at = ["configuration", channelsKey] as const;
     const channels = counted(count, "channel");
+    const fixes = [write(`${channelsKey} ${Math.max(nodes, usualChannels)}`)];
 
-    if (nodes > count) report("nodes", { at, params: { nodes, channels } });
+    if (nodes > count) report("nodes", { at, params: { nodes, channels }, fixes });
     else if (count <= developmentChannels)
-      report("shards", { at, params: { channels, shards: counted(count, "shard") } });
+      report("shards", { at, params: { channels, shards: counted(count, "shard") }, fixes });
   },
   yaml: {
     via: "program",

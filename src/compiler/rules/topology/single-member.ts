@@ -9,7 +9,9 @@ import { addStatements, edit, replaced } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { firstComponent, listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { fixStores, leaveWoodpecker } from "../survival/store-patch.ts";
 import { values } from "../yaml-examples.ts";
+import { findDroppedCount } from "./dropped-members.ts";
 
 export const singleMember = defineRule({
   code: "single-member",
@@ -29,7 +31,7 @@ export const singleMember = defineRule({
     wrong: `${distributed}; storage kafka(3), etcd(1), minio(4) { credentials secret "minio" } >`,
     right: `${distributed}; storage kafka(3), etcd(3), minio(4) { credentials secret "minio" } >`,
   },
-  check({ deployment, origins, targets, report }) {
+  check({ deployment, origins, targets, place, report }) {
     // With a goal, `unmet-survival` decides.
     if (deployment.survival) return;
     const unwritten: Dependency[] = [];
@@ -40,14 +42,23 @@ export const singleMember = defineRule({
       // checked, because by default the queue runs inside Milvus.
       if (deployment.mode === "standalone" && kind !== "queue") continue;
       const at = ["dependencies", kind] as const;
+      const count = findDroppedCount(origins, kind)?.count ?? safeMembers[kind];
+      const canGrow = productOf(product)?.members.most !== 1;
+      const grown = {
+        replaces: product,
+        product: canGrow ? product : "minio",
+        count,
+        spread: undefined,
+      };
       // Several members would put Woodpecker's log at risk.
       if (kind === "objects" && hasLogInObjects(deployment.dependencies)) {
-        const stores = `${replicatedQueueFor(targets)}, minio(${safeMembers.objects})`;
+        const stores = `${replicatedQueueFor(targets)}, ${grown.product}(${count})`;
         report(kind, {
           at,
           component: firstComponent(deployment, dependency),
           params: { product },
           help: `Use a cloud's object store, or replace Woodpecker and ${product} with \`${stores}\`.`,
+          fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets), grown]),
         });
         continue;
       }
@@ -55,17 +66,18 @@ export const singleMember = defineRule({
         unwritten.push(dependency);
         continue;
       }
-      if (productOf(product)?.members.most === 1) {
+      if (!canGrow) {
         const help = "Use a product that can have several replicas, or an `external` service.";
         report(kind, {
           at,
           component: firstComponent(deployment, dependency),
           params: { product },
           help,
+          fixes: kind === "objects" ? fixStores(place([]), deployment, [grown]) : [],
         });
         continue;
       }
-      const more = `${product}(${safeMembers[kind]})`;
+      const more = `${product}(${count})`;
       // If the statement has an error, `words` may be the whole statement, which must not be replaced.
       const replace = edit(`write \`${more}\``, (words) =>
         textOfSpan(words).startsWith(product) ? replaced(words, more) : [],

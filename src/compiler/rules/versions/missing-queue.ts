@@ -5,6 +5,7 @@ import { standalone, withoutStores } from "../examples.ts";
 import { addStatements } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { shouldLeaveWoodpecker } from "../survival/unsafe-woodpecker-store.ts";
 
 export const missingQueue = defineRule({
   code: "missing-queue",
@@ -25,11 +26,12 @@ export const missingQueue = defineRule({
       'credentials secret "minio" } >',
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
-  check({ deployment, origins, report }) {
+  check({ deployment, environment, origins, report }) {
     const queue = dependencyOf(deployment, "queue");
     if (origins.get(["dependencies", "queue"])?.kind !== "default") return;
     // If the Milvus version is unset too, `unpinned-version` covers both version and queue.
     if (origins.get(["milvusVersion"])?.kind === "default") return;
+    if (shouldLeaveWoodpecker(deployment, environment)) return;
     report("open", {
       at: [],
       params: { queue: queue.product },

@@ -1,6 +1,7 @@
 import { addStatements } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { shouldLeaveWoodpecker } from "../survival/unsafe-woodpecker-store.ts";
 import { resource } from "../yaml-examples.ts";
 
 export const unpinnedVersion = defineRule({
@@ -18,11 +19,13 @@ export const unpinnedVersion = defineRule({
     wrong: "cluster a standalone < >",
     right: "milvus 2.6.27",
   },
-  check({ deployment, origins, report }) {
+  check({ deployment, environment, origins, report }) {
     if (origins.get(["milvusVersion"])?.kind !== "default") return;
     const { milvusVersion } = deployment;
     // The default queue depends on the version, so the fix writes both.
-    const isOpen = origins.get(["dependencies", "queue"])?.kind === "default";
+    const isOpen =
+      origins.get(["dependencies", "queue"])?.kind === "default" &&
+      !shouldLeaveWoodpecker(deployment, environment);
     const queue = dependencyOf(deployment, "queue").product;
     const statements = [`milvus ${milvusVersion}`, ...(isOpen ? [`storage ${queue}`] : [])];
     report("open", {

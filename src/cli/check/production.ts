@@ -1,0 +1,27 @@
+/** Names the two ways to a program for production, below the findings that a patch would fix. */
+import { isInProductionPatch } from "../../compiler/rules/production-patch.ts";
+import type { CheckOutcome } from "../../review/check/check.ts";
+import type { Call } from "../command.ts";
+
+export const starterAdvice =
+  "For a new cluster, `milvusc init --as production` writes a complete program.\n";
+
+/** Returns no text unless all clusters are checked for production, because the patch would change each of them. */
+export function adviseProduction(call: Call, { diagnostics, clusters = [] }: CheckOutcome): string {
+  const isProduction = clusters.every(
+    ({ deployment }) => (call.value("as") ?? deployment.environment) === "production",
+  );
+  const hasPatch = diagnostics.some(
+    (finding) => finding.severity !== "note" && isInProductionPatch(finding),
+  );
+  if (clusters.length === 0 || !isProduction || !hasPatch) return "";
+  if (call.operands.includes("-")) return starterAdvice;
+
+  const missing = ["as production", "fix", "unsafe-fixes"].filter(
+    (option) => !call.has(option.replace(/ .*/, "")),
+  );
+  if (missing.length === 0) return starterAdvice;
+
+  const options = [...missing, "diff"].map((option) => `--${option}`).join(" ");
+  return `To see the fixes as one patch, add \`${options}\`.\n${starterAdvice}`;
+}
