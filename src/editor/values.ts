@@ -2,6 +2,7 @@
 
 import { findKey } from "../compiler/catalog/configuration.ts";
 import { withoutGroup } from "../compiler/catalog/milvus/groups.ts";
+import { durabilityOf } from "../compiler/catalog/stores/durability.ts";
 import { lineOf } from "../compiler/catalog/version.ts";
 import { type ComponentValue, type IrPath, publicationPath } from "../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../compiler/model/quantity.ts";
@@ -42,6 +43,15 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       const count = members > 1 ? `(${members})` : "";
       return [`storage.${kind}`, ["dependencies", kind], product + count];
     }),
+    ...deployment.dependencies
+      .filter(({ product, placement }) => placement !== "external" && durabilityOf(product)?.sync)
+      .map(
+        ({ kind, syncs }): Row => [
+          `storage.${kind}.sync`,
+          ["dependencies", kind, "syncs"],
+          syncs ? "on" : "off",
+        ],
+      ),
     ...rootPaths(deployment),
     ...deployment.publications.map(({ component, endpoint, port, address, variable }): Row => {
       const place = address === undefined ? String(port) : `${address}:${port}`;

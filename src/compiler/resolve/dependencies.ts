@@ -31,6 +31,7 @@ import { removal } from "../syntax/remove.ts";
 import { type BoundDependency, type DeployContext, requireSetting } from "./context.ts";
 import { withRootPath } from "./root-path.ts";
 import { addHint, authorityOf, certificateOf, credentialsOf } from "./secrets.ts";
+import { explainMissingSync, readSync } from "./sync.ts";
 
 export function selectDependencies(context: DeployContext): readonly BoundDependency[] {
   reportUnknownProducts(context);
@@ -42,7 +43,8 @@ export function selectDependencies(context: DeployContext): readonly BoundDepend
     if (written && bound) reportUnusedSettings(context, written.product, bound);
     const selected = written ?? byDefault(context, kind, found);
     const credentials = credentialsOf(context, kind, selected, bound);
-    return { kind, bound, selected: { ...selected, credentials } };
+    const syncs = readSync(context, { kind, bound, selected });
+    return { kind, bound, selected: { ...selected, credentials, syncs } };
   });
   const [, objects, queue] = all.map(({ selected }) => selected);
   const limit = queue?.count ? queue.product.passwordLimit : undefined;
@@ -281,6 +283,7 @@ export function toDependency({ kind, selected }: BoundDependency): Dependency {
     placement: external ? "external" : product.inside && count === 0 ? "inside" : "deployed",
     members: count,
     login: credentials && clientLogins[kind],
+    ...(selected.syncs && { syncs: true }),
   };
 }
 
@@ -319,6 +322,7 @@ function helpIfUnused(
       ? login
       : `Use one of: ${own.join(", ")}.`;
   }
+  if (setting === "sync") return explainMissingSync(product.name);
   const written = args.get("product")?.[0]?.value;
   const isCounted = typeof written === "object" && written.kind === "product" && written.members;
   if (product.inside && !isCounted)
