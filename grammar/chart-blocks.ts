@@ -1,4 +1,4 @@
-/** Settings that only Helm and the operator have. They describe an installation that exists already. */
+/** Settings that only Helm and the operator have. Most describe an installation that exists already. */
 import { entry } from "./entry.ts";
 
 const fromDisk = { default: "a share of `disk`" };
@@ -22,6 +22,11 @@ const subcharts = {
         ),
       },
     },
+  ),
+  "pulsar-limits": entry(
+    "memory limits for Pulsar's proxy and recovery pod, which fit the chart's heaps",
+    "on | off",
+    { default: "`off`" },
   ),
   zookeepers: entry("replicas of Pulsar's or Kafka's ZooKeeper", "COUNT:positive", {
     default: "depends on the replicas of Pulsar or Kafka",

@@ -46,8 +46,17 @@ function goalLines(mode: Mode, target: string): string {
 const taintLines = `
 
     // Spread the stores only over the nodes that accept their pods.
-    tainted-nodes skip
-  }`;
+    tainted-nodes skip`;
+
+const pulsarLines = `
+
+    // Limit the memory of the proxy and the recovery pod that Pulsar's chart adds.
+    pulsar-limits on`;
+
+function withStoreSettings(targetBlock: string, target: string): string {
+  const lines = target === "k8s" ? taintLines : taintLines + pulsarLines;
+  return targetBlock.replace(/\n {2}\}$/, `${lines}\n  }`);
+}
 
 /** `targetBlock` is the `target` statement, which all starters share. */
 export function productionStarter(mode: Mode, target: string, targetBlock: string): string {
@@ -79,7 +88,7 @@ ${storeLines(mode, target)}
 
   // ${expose}
 
-${mode === "distributed" && !isCompose ? targetBlock.replace(/\n {2}\}$/, taintLines) : targetBlock}
+${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
 
   // Remove the \`//\` before a statement to use it.
   // TLS for clients, with your certificate:

@@ -63,6 +63,7 @@ const ofCharts: readonly Setting[] = [
   "pull-secret chart-login",
   ["claims { journal 7Gi }", pulsar],
   ["zookeepers 5", pulsar],
+  ["pulsar-limits on", pulsar],
   "defaults milvusc",
 ];
 

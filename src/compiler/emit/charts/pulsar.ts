@@ -80,7 +80,10 @@ function process(name: PulsarProcess, placed: Pulsar, layout: Installation): Yam
   const { nodeSelector, tolerations } = placement(component, layout.options);
   const replicaCount = processCount(name, component, layout);
   const common = { replicaCount, nodeSelector, tolerations, podMonitor: { enabled: false } };
-  if (name === "autorecovery") return common;
+  const limit = helperLimit(name, layout);
+  const limited =
+    limit === undefined ? {} : { resources: { limits: { memory: formatBytes(limit) } } };
+  if (name === "autorecovery") return { ...common, ...limited };
   const replicated = {
     ...common,
     affinity: {
@@ -92,7 +95,7 @@ function process(name: PulsarProcess, placed: Pulsar, layout: Installation): Yam
     pdb: { usePolicy: hasOwnBudgets(layout) && replicaCount > 1 },
   };
   // Pulsar's own default is a public load balancer.
-  if (name === "proxy") return { ...replicated, service: { type: "ClusterIP" } };
+  if (name === "proxy") return { ...replicated, ...limited, service: { type: "ClusterIP" } };
   return {
     ...replicated,
     resources: resources(component, [layout.pulsar, name], layout),
@@ -104,6 +107,19 @@ function process(name: PulsarProcess, placed: Pulsar, layout: Installation): Yam
     restartPodsOnConfigMapChange: true,
     configData: pulsarSettings(name, placed, layout),
   };
+}
+
+/**
+ * Returns the memory limit that `pulsar-limits on` gives a process. The proxy's heap and direct memory are 2.5Gi in the
+ * newer chart, and 4Gi in the older one (zilliztech/milvus-helm values.yaml).
+ */
+export function helperLimit(
+  process: string | undefined,
+  { options, pulsar }: Installation,
+): number | undefined {
+  if (options.choiceOf("pulsar-limits") !== "on") return undefined;
+  if (process === "proxy") return (pulsar === pulsarSections[0] ? 5 : 3) * gibibyte;
+  return process === "autorecovery" ? gibibyte : undefined;
 }
 
 /** Whether the chart's PodDisruptionBudgets work. The older chart uses an API version that Kubernetes 1.25 removed. */

@@ -9,7 +9,7 @@ import { plain } from "../artifact.ts";
 import { quotaLines, type Scaled } from "../quota.ts";
 import type { Installation } from "./installation.ts";
 import { type Pods, planPods } from "./pods.ts";
-import { pulsarValues } from "./pulsar.ts";
+import { helperLimit, pulsarValues } from "./pulsar.ts";
 import { isPulsar, pulsarJobs, pulsarLabels } from "./slots.ts";
 
 export function installationSize(layout: Installation): string {
@@ -77,7 +77,8 @@ function sized(pods: Pods, layout: Installation): Scaled {
   if (component !== undefined) return { ...component, count: count ?? component.count, volumes };
 
   const [cpu, memory] = [usualRange("cpu", pods, layout), usualRange("memory", pods, layout)];
-  return { count: count ?? 1, requirements: { cpu, memory }, volumes };
+  const limit = helperLimit(pods.section?.at(-1), layout) ?? memory.limit;
+  return { count: count ?? 1, requirements: { cpu, memory: { ...memory, limit } }, volumes };
 }
 
 const parsers = { cpu: parseCpu, memory: parseBytes };

@@ -154,6 +154,10 @@ function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): 
         : ["targets", target, "claims", setting];
     dropped("unused", at, { setting, what: isKeeper ? "ZooKeeper" : "Pulsar" }, "Remove it.");
   }
+  const setting = "pulsar-limits";
+  if (layout.options.choiceOf(setting) === "on" && slotsOf(layout, "messages").length === 0)
+    dropped("unused", ["targets", target, setting], { setting, what: "Pulsar" }, "Remove it.");
+
   for (const [name, claim] of claims.existing) {
     const { component, slot } = slots.find((one) => one.component.name === name) ?? {};
     const hasKey = slot?.kind === "role" || slot?.kind === "objects" || slot?.kind === "brokers";

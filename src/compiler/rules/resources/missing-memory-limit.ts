@@ -6,10 +6,12 @@ import { smallestFootprint } from "../../catalog/sizing/footprint.ts";
 import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
+import { keyText, valueEntries } from "../../model/value-keys.ts";
 import { standalone } from "../examples.ts";
 import { type ComponentSetting, edit, withSettings, write } from "../fixes.ts";
 import { formatAmount, listed, sizePath, statementOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { editCluster } from "../survival/role-patch.ts";
 import { lackOf } from "../view-queries.ts";
 
 export const missingMemoryLimit = defineRule({
@@ -22,13 +24,33 @@ export const missingMemoryLimit = defineRule({
   messages: {
     unset: message`\`memory\` is not set for ${"components"}`,
     open: message`${"component"} requests ${"request"} of memory, but has no limit`,
+    helpers: message`target ${"target"} sets no memory limit for Pulsar's ${"pods"}`,
     inFile: message`${"subject"} no memory limit`,
   },
   examples: {
     wrong: `${standalone}; standalone { cpu 2 } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi..16Gi } >`,
   },
-  check({ deployment, origins, written, report }) {
+  check({ deployment, origins, targets, written, report }) {
+    for (const target of targets) {
+      const { pods, hasOwnSizes } = unlimitedHelpers(deployment, target);
+      if (pods.length === 0) continue;
+
+      const fix = edit("write `pulsar-limits on`", (cluster) =>
+        editCluster(cluster, deployment.name, [[[`target ${target}`], ["pulsar-limits", "on"]]]),
+      );
+      report("helpers", {
+        at: [],
+        component: "pulsar",
+        params: { target, pods: listed(pods) },
+        why: "The chart adds these pods, and `memory` does not reach them. They can use up the memory of their node.",
+        help: hasOwnSizes
+          ? "Set their `resources.limits.memory` in your own values, above their heap and direct memory."
+          : `Write \`pulsar-limits on\` in \`target ${target}\`.`,
+        fixes: hasOwnSizes ? [] : [fix],
+      });
+    }
+
     const groups = new Map(deployment.components.map((one) => [one.group, one]));
     const unset: ComponentSetting[] = [];
     for (const component of groups.values()) {
@@ -87,6 +109,29 @@ export const missingMemoryLimit = defineRule({
     },
   },
 });
+
+const helperPods = { proxy: "proxy", autorecovery: "recovery pod" };
+
+/** Returns the pods that Pulsar's chart adds without a limit, and whether own values change the memory of any. */
+function unlimitedHelpers(
+  { components, targets, ownValues }: Deployment,
+  target: string,
+): { readonly pods: readonly string[]; readonly hasOwnSizes: boolean } {
+  const hasChart =
+    ["helm", "operator"].includes(target) && components.some(({ product }) => product === "pulsar");
+  const limits = targets[target]?.findLast(({ name }) => name === "pulsar-limits");
+  if (!hasChart || limits?.arguments.choice === "on") return { pods: [], hasOwnSizes: false };
+
+  const overrides = valueEntries(ownValues?.[target]?.values)
+    .filter(([path, value]) => value !== null && path.some((key) => key.startsWith("pulsar")))
+    .map(([path, value]) => `${keyText(path)}=${value}`)
+    .join("\n");
+  const pods = Object.entries(helperPods)
+    .filter(([key]) => !overrides.includes(`.${key}.resources.limits.memory=`))
+    .filter(([key]) => !overrides.includes(`.components.${key}=false`))
+    .map(([, pod]) => pod);
+  return { pods, hasOwnSizes: /\.(?:proxy|autorecovery)\.\S*(?:memory|_MEM|_GC)=/.test(overrides) };
+}
 
 /** Returns a setting with the statement that it goes into. */
 export function placeSetting(
