@@ -9,6 +9,7 @@ export const corrections = [
   { field: /AWS_REQUEST_CHECKSUM_CALCULATION/, word: "AWS_REQUEST_CHECKSUM_CALCULATION" },
   { field: /grpc.client.keepAliveTimeout/i, word: "keepAliveTimeout" },
   { field: /kafka.producer.socket.timeout.ms/, word: "socket.timeout.ms" },
+  { field: /kafka.consumer.auto.offset.reset/, word: "auto.offset.reset" },
   {
     field: /^(?:Deployment |Milvus |helm).*topologySpreadConstraints\.0\.matchLabelKeys/,
     word: "matchLabelKeys",
@@ -18,6 +19,10 @@ export const corrections = [
   { field: /journalSyncData/, word: "Pulsar syncs" },
   { field: /zookeeper.configData.PULSAR_GC/, word: "ZooKeeper syncs" },
   { field: /seaweedfs\..*(?:healthcheck\.test|cap_add|Probe\.exec)/, word: "chattr" },
+  { field: /log_?Retention_?(?:Hours|Bytes)/i, word: "Kafka deletes" },
+  { field: /defaultRetention(?:TimeInMinutes|SizeInMB)/, word: "Pulsar deletes" },
+  { field: /KAFKA_LOG4J_ROOT_LOGLEVEL/, word: "server.log" },
+  { field: /WEED_MASTER_MAINTENANCE_SCRIPTS/, word: "log of changes" },
   // The pause between the members of a store restarts nothing.
   { field: /^HelmRelease .*\.patches\.2\./ },
 ];

@@ -24,6 +24,7 @@ import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../catalog/mi
 import { waitsFor } from "../catalog/processes.ts";
 import { productOf } from "../catalog/products.ts";
 import { smallestShare } from "../catalog/sizing/copies.ts";
+import { withRetentionBySize } from "../catalog/stores/retention.ts";
 import type { Resolved } from "../model/origins.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Connection, Deployment } from "../model/schema.ts";
@@ -99,7 +100,10 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>
     all.map((one) => finish(context, one, statements.get(one.group), configured));
-  const running = finished(planned);
+  const running = withRetentionBySize(
+    { milvusVersion, components: finished(planned), configuration },
+    record,
+  );
   const backup = backupOf(context, { milvusVersion, components: running, configuration });
   const backups =
     backup === undefined ? [] : [planProduct(context, { ...clusterContext, backup }, "backup")];

@@ -4,11 +4,22 @@
  */
 
 import { listed } from "../../base/text/lists.ts";
+import { environmentName } from "../../compiler/catalog/configuration.ts";
+import { isTrue } from "../../compiler/catalog/keys/values.ts";
 import {
   type Correction,
+  checksumKey,
+  checksumSwitch,
   corrections,
+  deletesSmallBlocks,
   metadataSwitch,
+  syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
+import {
+  findOwnRetention,
+  findQueue,
+  pulsarWeek,
+} from "../../compiler/catalog/stores/retention.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
@@ -92,7 +103,74 @@ const newDefaults: readonly NewDefault[] = [
       !hasSyncedObjects(before, component.before) &&
       hasSyncedObjects(after, component.after),
   },
+  describeRetention("Kafka", 'KAFKA_LOG_RETENTION_HOURS "168"', [
+    "KAFKA_LOG_RETENTION_HOURS",
+    "KAFKA_LOG_RETENTION_BYTES",
+    "logRetentionHours",
+    "logRetentionBytes",
+  ]),
+  describeRetention(
+    "Pulsar",
+    'PULSAR_PREFIX_defaultRetentionTimeInMinutes "10080"',
+    Object.keys(pulsarWeek).flatMap((key) => [key, `PULSAR_PREFIX_${key}`]),
+  ),
+  describeStoreVariable({
+    since: "0.15.0",
+    variable: "KAFKA_LOG4J_ROOT_LOGLEVEL",
+    text: `Kafka writes no server.log, which it never deleted. ${keepWith('KAFKA_LOG4J_ROOT_LOGLEVEL ""', "kafka")}`,
+  }),
+  describeStoreVariable({
+    since: "0.15.0",
+    variable: "WEED_MASTER_MAINTENANCE_SCRIPTS",
+    text: `SeaweedFS purges its log of changes after a day. ${keepWith('WEED_MASTER_MAINTENANCE_SCRIPTS ""', "seaweedfs")}`,
+  }),
+  {
+    since: "0.15.0",
+    text: `${syncIntervalKey} is 200ms again, because Milvus before 2.6.3 keeps each upload for three days. To keep the old value, write \`config { ${syncIntervalKey} 30ms }\`.`,
+    labels: [environmentName(syncIntervalKey), "configuration", "milvusc/config"],
+    reaches: (component, { before, after }, { deployment }) =>
+      !deletesSmallBlocks(deployment.milvusVersion) &&
+      component.after.some(({ product }) => product === "milvus") &&
+      settingOf(before, syncIntervalKey)?.text === "30ms" &&
+      settingOf(after, syncIntervalKey) === undefined,
+  },
+  {
+    since: "0.15.0",
+    text: `${checksumSwitch} is no longer set, because it breaks ${checksumKey}. To keep the old value, write \`variables { ${checksumSwitch} "when_required" }\` in \`roles { }\`.`,
+    labels: [checksumSwitch],
+    reaches: (component, { before }) =>
+      isTrue(settingOf(before, checksumKey)?.text) &&
+      mentions(component.before, checksumSwitch) &&
+      !mentions(component.after, checksumSwitch),
+  },
 ];
+
+function keepWith(variable: string, product: string): string {
+  return `To keep the old behaviour, write \`variables { ${variable} }\` in the block of \`storage ${product}\`.`;
+}
+
+function describeRetention(queue: string, oldValue: string, labels: readonly string[]): NewDefault {
+  const diskSizes = (workloads: ComponentChange["before"]): string =>
+    workloads.flatMap(({ mounts }) => mounts.flatMap(({ size }) => size?.text ?? [])).join();
+
+  return {
+    since: "0.15.0",
+    text: `${queue} deletes messages by size, and no longer after a week, so that a long stop loses no rows. ${keepWith(oldValue, queue.toLowerCase())}`,
+    labels,
+    reaches(component, _, { deployment, origins }) {
+      const deployed = findQueue(deployment);
+      if (deployed === undefined || findOwnRetention(deployed, origins)) return false;
+
+      // A larger disk turns the limit of the age off too.
+      const isSameDisk = diskSizes(component.before) === diskSizes(component.after);
+      return (
+        isSameDisk &&
+        gains(component, "-1") &&
+        labels.some((label) => mentions(component.after, label))
+      );
+    },
+  };
+}
 
 function describeSync(change: string, product: string): string {
   return `${change}, to keep rows in a power cut. To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`;

@@ -101,6 +101,8 @@ function variables(cluster: string, count: number, memoryBytes: number): Variabl
     variable("KAFKA_REPLICA_FETCH_MAX_BYTES", "10485760"),
     variable("KAFKA_NUM_PARTITIONS", "1"),
     variable("KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", "0"),
+    // With this variable, the image logs only to stdout. It never deletes its server.log (KafkaDockerWrapper.scala).
+    variable("KAFKA_LOG4J_ROOT_LOGLEVEL", "INFO"),
     variable("KAFKA_HEAP_OPTS", `-Xms${heap}m -Xmx${heap}m`),
   ];
 }

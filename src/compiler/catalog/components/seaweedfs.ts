@@ -25,7 +25,7 @@ const login = loginVariables(server);
 const filerPort = 8888;
 const metricsPort = 9327;
 /** The default of `-master.garbageThreshold`: up to this share of a volume, deleted objects keep their space. */
-const garbageShare = 0.3;
+export const garbageShare = 0.3;
 
 function command({ monitor }: ClusterContext, image: string): string[] {
   const release = seaweedReleaseOf(image);
@@ -70,6 +70,8 @@ function variables(context: ClusterContext, { requirements }: Sizes, image: stri
     variable(login.user, user),
     variable(login.password, password),
     ...closedGrpcPort,
+    // The filer logs each change for its replicas, and nothing else deletes that log (weed/server/master_server.go).
+    variable("WEED_MASTER_MAINTENANCE_SCRIPTS", "fs.log.purge -daysAgo=1"),
     // The same as `-s3.port.lance=0`, in a form that a release without that flag ignores.
     ...(seaweedReleaseOf(image) ? [] : [variable("WEED_S3_PORT_LANCE", "0")]),
     // Go does not know the limit of its container, and would let garbage grow beyond it.

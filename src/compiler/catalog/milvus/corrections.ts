@@ -6,6 +6,7 @@
 import type { Variable } from "../../model/schema.ts";
 import type { ClusterContext } from "../catalog.ts";
 import { environmentName, normalizeKey } from "../configuration.ts";
+import { isTrue, keyValues } from "../keys/values.ts";
 import { cloudAt } from "../stores/clouds.ts";
 import { unlessConfigured } from "../variables.ts";
 import { hasFeature, isAtLeast } from "../version.ts";
@@ -26,6 +27,8 @@ export interface Correction {
 
 export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
 export const metadataSwitch = "AWS_EC2_METADATA_DISABLED";
+export const checksumSwitch = "AWS_REQUEST_CHECKSUM_CALCULATION";
+export const checksumKey = "minio.ssl.useCRC32C";
 
 const forKey = (key: string) => ({ key, variable: environmentName(key) });
 
@@ -37,8 +40,11 @@ export const corrections: readonly Correction[] = [
     oldValue: "200ms",
     since: "0.14.0",
     gain: "inserts return sooner",
-    appliesTo: ({ queue, objects }) =>
-      queue.product.name === "woodpecker" && queue.count === 0 && objects.count === 1,
+    appliesTo: ({ queue, objects, milvusVersion }) =>
+      queue.product.name === "woodpecker" &&
+      queue.count === 0 &&
+      objects.count === 1 &&
+      deletesSmallBlocks(milvusVersion),
   },
   {
     // Milvus' own default from 2.6.12 on (pkg/util/paramtable/component_param.go).
@@ -62,12 +68,15 @@ export const corrections: readonly Correction[] = [
   },
   {
     // Milvus turns the SDK's trailing checksums off only for the clouds that it knows (milvus-io/milvus#49978).
-    variable: "AWS_REQUEST_CHECKSUM_CALCULATION",
+    variable: checksumSwitch,
     value: "when_required",
     oldValue: "when_supported",
     since: "0.14.0",
     gain: "stores without Amazon's checksums accept indexes",
-    appliesTo: (context) => isAtLeast(context.milvusVersion, "3.0.0") && isUnknownS3(context),
+    appliesTo: (context) =>
+      isAtLeast(context.milvusVersion, "3.0.0") &&
+      isUnknownS3(context) &&
+      !asksForChecksums(context),
   },
   {
     ...forKey("grpc.client.keepAliveTimeout"),
@@ -87,6 +96,17 @@ export const corrections: readonly Correction[] = [
     gain: "writes leave a silent member of Kafka after 15 seconds, and not after 60",
     appliesTo: ({ queue }) => queue.product.name === "kafka" && queue.count > 1,
   },
+  {
+    // Milvus' own default from 2.6.5 on (milvus-io/milvus#45237).
+    key: "kafka.consumer.auto.offset.reset",
+    variable: "kafka.consumer.auto.offset.reset",
+    value: "earliest",
+    oldValue: "latest",
+    since: "0.15.0",
+    gain: "a channel recovers after Kafka has deleted the message of its checkpoint",
+    appliesTo: ({ queue, line, milvusVersion }) =>
+      queue.product.name === "kafka" && line.name === "2.6" && !isAtLeast(milvusVersion, "2.6.5"),
+  },
 ];
 
 export function correctedVariables(context: ClusterContext): readonly Variable[] {
@@ -100,6 +120,17 @@ export function correctionOf({ name, value }: Variable): Correction | undefined 
   return corrections.find(
     (correction) => correction.variable === name && correction.value === value,
   );
+}
+
+/** An earlier Woodpecker keeps each upload for 72 hours. At 30 ms, those are more files than 100Gi of ext4 can hold. */
+export function deletesSmallBlocks(milvusVersion: string): boolean {
+  return isAtLeast(milvusVersion, "2.6.3");
+}
+
+/** With `when_required`, the SDK does not send the checksum that this key asks for (aws/aws-sdk-cpp#3859). */
+function asksForChecksums({ milvusVersion, config }: ClusterContext): boolean {
+  const values = keyValues(milvusVersion, config);
+  return values.has(checksumKey) && isTrue(values.get(checksumKey));
 }
 
 const amazonHost = /\.amazonaws\.com(?:\.cn)?$/i;

@@ -3,13 +3,12 @@
  * workload.
  */
 
-import { totalBytes } from "../../model/queries.ts";
 import type { Deployment, Workload } from "../../model/schema.ts";
 import { valuesByKey } from "../data-names.ts";
 import { keyValues } from "../keys/values.ts";
-import { parityOf } from "../stores/object-stores.ts";
 import { diskOfNode, memoryOfNode, roomForCopy } from "./copies.ts";
-import { footprintOf, millionsOf768 } from "./footprint.ts";
+import { diskNeedsOf } from "./disks.ts";
+import { footprintOf, millionsOf768, smallestFootprint } from "./footprint.ts";
 import { cachedShare, mappedOf } from "./mapped.ts";
 import { standaloneLimits } from "./roles.ts";
 
@@ -42,28 +41,24 @@ function needsOf(deployment: Deployment, workload: Workload): number[] | undefin
   const { rawBytes, loadingBytes, diskBytes } = footprint;
   const mapped = mappedOf(workload, keyValues(milvusVersion, valuesByKey(deployment)));
   const memory = loadingBytes - mapped.savedBytes * (1 - cachedShare);
-  return [memory, diskBytes + mapped.diskBytes, rawBytes + loadingBytes, rawBytes];
+  const stored = diskNeedsOf(deployment, footprint).map(({ neededBytes }) => neededBytes);
+  return [memory, diskBytes + mapped.diskBytes, ...stored, rawBytes];
 }
 
 /**
- * Returns four capacities in bytes: the memory and the disk of the smallest copy, object store disk, and the raw data
- * limit of a standalone.
+ * Returns the capacities in bytes: the memory and the disk of the smallest copy, the disks of the stores, and the raw
+ * data limit of a standalone.
  */
 function capacityOf(deployment: Deployment, shape: Shape) {
-  const { components, dependencies, mode } = deployment;
+  const { mode } = deployment;
   const memory = roomForCopy(deployment, memoryOfNode)?.bytes;
   const disk = roomForCopy(deployment, diskOfNode)?.bytes;
   if (memory === undefined || disk === undefined || !Number.isFinite(memory)) return undefined;
 
-  const store = components.find(({ product }) =>
-    dependencies.some((one) => one.kind === "objects" && one.product === product),
-  );
   return [
     memory,
     disk,
-    store === undefined
-      ? Number.POSITIVE_INFINITY
-      : (store.count - parityOf(store.count)) * totalBytes(store.volumes),
+    ...diskNeedsOf(deployment, smallestFootprint).map(({ usableBytes }) => usableBytes),
     mode === "standalone"
       ? millionsOf768(standaloneLimits(shape).largest)
       : Number.POSITIVE_INFINITY,

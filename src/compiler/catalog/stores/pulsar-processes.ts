@@ -1,4 +1,5 @@
 /** The processes of Pulsar: ZooKeeper, bookies and brokers, or all of them in one. */
+
 import type { Component, Endpoint, Template, Variable } from "../../model/schema.ts";
 import type { ClusterContext, DefaultSizes, PlannedComponent, Sizes } from "../catalog.ts";
 import { isReleaseAtLeast, releaseOf } from "../images.ts";
@@ -20,6 +21,7 @@ import {
   volume,
 } from "../processes.ts";
 import { each, ownHost, ownName, text, variable } from "../variables.ts";
+import { pulsarWeek } from "./retention.ts";
 
 export interface Request {
   readonly context: ClusterContext;
@@ -54,11 +56,8 @@ const maxMessageSize = "104857600";
 /** The maximum message size plus the protocol overhead. */
 const maxFrameSize = "104867840";
 
-/** Keeps consumed messages for a week, because Milvus reads them again from its last checkpoint. */
-const retention: readonly (readonly [string, string])[] = [
-  ["defaultRetentionTimeInMinutes", "10080"],
-  ["defaultRetentionSizeInMB", "8192"],
-];
+/** Milvus reads consumed messages again from its last checkpoint. `withRetentionBySize` replaces these values. */
+const retention = Object.entries(pulsarWeek);
 
 /** Shares of the memory limit for Java's heap and direct memory. At least a quarter of the limit stays free. */
 const shares: Readonly<Record<keyof typeof names, JavaShares>> = {

@@ -1,6 +1,7 @@
 /** What the Helm chart and the operator have in common: both install the same subcharts beside Milvus. */
 
 import type { Chart } from "../../catalog/charts/index.ts";
+import { withRetentionFor } from "../../catalog/stores/retention.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import type { Component, TargetSetting } from "../../model/schema.ts";
@@ -58,7 +59,8 @@ export function layOutShared(
   { deployment, origins }: Resolved,
   target: string,
 ): Layout & Pick<Installation, "slots" | "claims" | "hasChartDefaults" | "isWritten"> {
-  const layout = layOut(withoutGivenLogins(deployment, target), target);
+  const deployed = withRetentionFor(target, { deployment, origins });
+  const layout = layOut(withoutGivenLogins(deployed, target), target);
   return {
     ...layout,
     slots: layout.deployment.components.flatMap((component) => {

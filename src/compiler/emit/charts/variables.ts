@@ -53,6 +53,8 @@ export function passedVariables({ component, slot }: Placed): readonly Variable[
   return component.variables.filter(({ name, value }) => {
     switch (slot.kind) {
       case "brokers":
+        // Only Apache's image needs this variable to log to stdout.
+        if (name === "KAFKA_LOG4J_ROOT_LOGLEVEL" && value === "INFO") return false;
         return !kafkaIdentity.test(name) && !refersToComponents(value);
       // A Secret overrides the plain text that the chart writes.
       case "log":

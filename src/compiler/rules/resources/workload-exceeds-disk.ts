@@ -1,19 +1,31 @@
-import { parityOf } from "../../catalog/stores/object-stores.ts";
-import { write } from "../fixes.ts";
-import { dependencyOf, formatAmount, totalBytes } from "../queries.ts";
-import { defineRule, message } from "../rule.ts";
+import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { gibibyte } from "../../catalog/processes.ts";
+import { type DiskNeed, diskNeedsOf } from "../../catalog/sizing/disks.ts";
+import {
+  diskPerTopicByte,
+  findOwnRetention,
+  findQueue,
+  leastDiskOf,
+  retainedBytes,
+} from "../../catalog/stores/retention.ts";
+import type { Resolved } from "../../model/origins.ts";
+import type { Component } from "../../model/schema.ts";
+import { edit, withSettings, write } from "../fixes.ts";
+import { formatAmount, isKubernetes, isMilvus, listed } from "../queries.ts";
+import { type DeploymentContext, defineRule, message } from "../rule.ts";
+import { placeSetting } from "./missing-memory-limit.ts";
 import { sizingOf } from "./workload-exceeds-memory.ts";
 
 export const workloadExceedsDisk = defineRule({
   code: "workload-exceeds-disk",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the object store is too small for the vectors and their index",
-  why: "A full object store rejects every write: inserts and index builds stop.",
+  summary: "the disk of the object store or of the queue is too small for the workload",
+  why: "A full store rejects every write: inserts and index builds stop.",
   help: "Increase `disk`.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts; minio/minio docs/erasure (parity by drives)",
   messages: {
-    small: message`${"store"} has ${"total"} of usable disk in total, but data and index need ${"needed"}`,
+    small: message`${"store"} has ${"total"} of usable disk in total, but the workload needs ${"needed"}`,
   },
   examples: {
     wrong:
@@ -21,27 +33,41 @@ export const workloadExceedsDisk = defineRule({
     right:
       "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 100Gi } >",
   },
-  check({ deployment, report }) {
+  check(context) {
+    const { deployment, targets, written, report } = context;
     const sizing = sizingOf(deployment);
-    const objects = dependencyOf(deployment, "objects");
-    if (sizing === undefined || objects.placement !== "deployed") return;
-    const needed = sizing.footprint.rawBytes + sizing.footprint.loadingBytes;
-    for (const { name, group, product, count, volumes } of deployment.components) {
-      const disk = totalBytes(volumes);
-      const data = count - parityOf(count);
-      if (product !== objects.product || data * disk >= needed) continue;
-      const redundancy = `Parity takes the space of ${count - data} of the ${count} disks`;
+    if (sizing === undefined) return;
+
+    const { footprint, scale } = sizing;
+    // On Compose, a volume can fill its whole disk, so only a size that the user wrote means something.
+    const hasClaims = targets.length === 0 || targets.some(isKubernetes);
+    // `workload-exceeds-standalone` asks for another cluster.
+    const isWrongMode = deployment.mode === "standalone" && scale.standalone === "is-too-small";
+
+    for (const need of diskNeedsOf(deployment, footprint)) {
+      const { store, component, usableBytes, neededBytes } = need;
+      const at = ["components", component.group, "volumes"] as const;
+      const lacksRoomAtRest =
+        store === "objects" &&
+        !isMilvus(component) &&
+        usableBytes < footprint.rawBytes + footprint.loadingBytes;
+      const hasLimit = usableBytes > 0 && (hasClaims || written(at) !== undefined);
+      const lacksRoomAtPeak = hasLimit && !isWrongMode && usableBytes < neededBytes;
+      if (!lacksRoomAtRest && !lacksRoomAtPeak) continue;
+
       report("small", {
-        at: ["components", group, "volumes"],
-        component: name,
+        at,
+        component: component.name,
+        ...(!lacksRoomAtRest && { severity: "warning" }),
         params: {
-          store: product,
-          total: formatAmount(data * disk),
-          needed: formatAmount(needed),
+          store: component.group,
+          total: formatAmount(usableBytes),
+          needed: formatAmount(neededBytes),
         },
-        see: [{ at: ["workload"], message: "the workload" }],
-        help: data === count ? undefined : `Increase \`disk\`. ${redundancy}.`,
-        fixes: [write(`disk ${Math.ceil(needed / data / 2 ** 30)}Gi`)],
+        see: written(at) ? [{ at: ["workload"], message: "the workload" }] : [],
+        why: explainNeed(need),
+        help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
+        fixes: diskFixes(context, component, advisedBytes(context, need)),
       });
     }
   },
@@ -51,3 +77,44 @@ export const workloadExceedsDisk = defineRule({
       "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
   },
 });
+
+function explainNeed({ store, component: { count }, dataDisks, parts }: DiskNeed): string {
+  const amounts = Object.entries(parts)
+    .filter(([, bytes]) => bytes > 0)
+    .map(([purpose, bytes]) => `${formatAmount(bytes)} for ${purpose}`);
+  const sum = `A full store rejects every write. It needs ${listed(amounts)}.`;
+
+  if (store === "queue") return `${sum} The queue keeps rows after Milvus has flushed them.`;
+  if (dataDisks === count) return sum;
+  return `${sum} Parity takes the space of ${count - dataDisks} of the ${count} disks.`;
+}
+
+/** Returns the disk of one member. A queue gets the size with which it deletes by size, and then holds any load. */
+function advisedBytes({ deployment, origins }: Resolved, need: DiskNeed): number {
+  const memberBytes = need.neededBytes / need.dataDisks;
+  const queue = findQueue(deployment);
+  if (need.store !== "queue" || queue === undefined) return memberBytes;
+
+  if (queue.topics > 0 && !findOwnRetention(queue, origins)) return leastDiskOf(queue);
+  return Math.min(memberBytes, retainedBytes(queue) * diskPerTopicByte);
+}
+
+/** Returns the fix that writes `disk`, whether or not the component has that setting, or a statement at all. */
+export function diskFixes(
+  {
+    deployment,
+    written,
+    place,
+  }: Pick<DeploymentContext<never>, "deployment" | "written" | "place">,
+  component: Component,
+  bytes: number,
+): readonly Fix[] {
+  const setting = `disk ${Math.ceil(bytes / gibibyte)}Gi`;
+  const oldSetting = written(["components", component.group, "volumes"]);
+  if (oldSetting !== undefined) return write(setting)(oldSetting);
+
+  const words = written(["components", component.name]);
+  const placed = placeSetting(deployment, component, words, setting);
+  const title = `write \`${placed.statement} { ${setting} }\``;
+  return edit(title, (cluster) => withSettings(cluster, [placed]))(place([]));
+}

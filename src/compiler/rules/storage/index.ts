@@ -5,6 +5,7 @@ export { costlyUploads } from "./costly-uploads.ts";
 export { disabledDataCheck } from "./disabled-data-check.ts";
 export { duplicateProject } from "./duplicate-project.ts";
 export { ephemeralData } from "./ephemeral-data.ts";
+export { expiringQueue } from "./expiring-queue.ts";
 export { fixedVolumeName } from "./fixed-volume-name.ts";
 export { messageSizeMismatch } from "./message-size-mismatch.ts";
 export { partlyEphemeralData } from "./partly-ephemeral-data.ts";

@@ -11,6 +11,7 @@ import {
 import { milvusImage } from "../../../compiler/catalog/images.ts";
 import { correctionOf } from "../../../compiler/catalog/milvus/corrections.ts";
 import { credentialVariables, productNames } from "../../../compiler/catalog/products.ts";
+import { isRetentionVariable } from "../../../compiler/catalog/stores/retention.ts";
 import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quantity.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import { withRegistry } from "../../../compiler/model/registry.ts";
@@ -53,9 +54,7 @@ export function componentSettings(draft: Draft, workload: Workload, plain: Compo
         ...(plain.name === "standalone" && !draft.isAdoption ? ownFolders(draft, plain) : []),
         ...(isMilvus(plain) ? keptSwitches(draft) : []),
         etcdFile?.variable,
-        ...[...workload.variables, ...etcdOptions(workload)].map(([name, one]) =>
-          variable(draft, plain, name, one),
-        ),
+        ...ownVariables(draft, plain, workload),
       ]),
     ),
     etcdFile?.mount,
@@ -205,16 +204,28 @@ const wiring = [
 ];
 const logins: readonly string[] = productNames.flatMap(credentialVariables).flat();
 
+function ownVariables(draft: Draft, plain: Component, workload: Workload): Maybe[] {
+  const variables = [...workload.variables, ...etcdOptions(workload)];
+  // An own age or size of a queue turns the defaults of both off, so both must be written.
+  const hasOwnRetention = variables.some(
+    ([name, setting]) => isRetentionVariable(name) && variable(draft, plain, name, setting),
+  );
+  return variables.map(([name, setting]) =>
+    variable(draft, plain, name, setting, hasOwnRetention && isRetentionVariable(name)),
+  );
+}
+
 function variable(
   draft: Draft,
   plain: Component,
   name: string,
   { value, at, isShared }: Variable,
+  repeatsDefault = false,
 ): Maybe {
   const { version } = draft;
   const usual = plain.variables.find((one) => one.name.replace("PULSAR_PREFIX_", "") === name);
   const given = (usual ?? plain.variables.find((one) => one.name === name))?.value;
-  if (typeof given === "object" || given === value.text) return undefined;
+  if (typeof given === "object" || (given === value.text && !repeatsDefault)) return undefined;
   if (name === "" || wiring.some((pattern) => pattern.test(name))) return undefined;
   if (isMilvus(plain)) {
     const found = findKey(version, keyOfVariable(name, version)) ?? findKey(version, name);

@@ -1,0 +1,81 @@
+/**
+ * What a workload puts on the disks of the stores. The sizes that `workload` derives follow Milvus' sizing tool, and
+ * can be smaller. They must stay so, because Kubernetes refuses to change the claim template of a running store.
+ */
+import { dependencyOf, totalBytes } from "../../model/queries.ts";
+import type { Component, Deployment } from "../../model/schema.ts";
+import type { Footprint } from "../catalog.ts";
+import { garbageShare } from "../components/seaweedfs.ts";
+import { parityOf } from "../stores/object-stores.ts";
+import { diskPerTopicByte, findQueue, retainedBytes } from "../stores/retention.ts";
+
+export interface DiskNeed {
+  readonly store: "objects" | "queue";
+  readonly component: Component;
+  /** How many of the members' disks are left after parity or copies. */
+  readonly dataDisks: number;
+  readonly usableBytes: number;
+  readonly neededBytes: number;
+  /** The bytes by what they are for. */
+  readonly parts: Readonly<Record<string, number>>;
+}
+
+/** Returns the need of the object store and of the queue, unless they are external. */
+export function diskNeedsOf(deployment: Deployment, footprint: Footprint): readonly DiskNeed[] {
+  return [objectNeed(deployment, footprint), queueNeed(deployment, footprint)].filter(
+    (need) => need !== undefined,
+  );
+}
+
+function objectNeed(deployment: Deployment, footprint: Footprint): DiskNeed | undefined {
+  const { product } = dependencyOf(deployment, "objects");
+  const isLocal = product === "local";
+  const component = deployment.components.find((candidate) =>
+    isLocal ? candidate.name === "standalone" : candidate.product === product,
+  );
+  if (component === undefined) return undefined;
+
+  const { rawBytes, loadingBytes, diskBytes } = footprint;
+  const queue = dependencyOf(deployment, "queue").product;
+  const holdsLog = queue === "woodpecker" || (isLocal && queue === "rocksmq");
+  const parts = {
+    rows: rawBytes,
+    index: loadingBytes + diskBytes,
+    // Compaction writes the rows again, and the old files stay for hours (`dataCoord.gc.dropTolerance`).
+    compaction: rawBytes,
+    // Both logs keep each insert for three days.
+    "the queue's log": holdsLog ? rawBytes : 0,
+  };
+  const garbage = product === "seaweedfs" ? (sumOf(parts) * garbageShare) / (1 - garbageShare) : 0;
+
+  const dataDisks = isLocal ? 1 : component.count - parityOf(component.count);
+  return needOf("objects", component, dataDisks, { ...parts, "deleted objects": garbage });
+}
+
+/** A collection has one topic by default, so further members may take none of its messages. */
+function queueNeed(deployment: Deployment, { rawBytes }: Footprint): DiskNeed | undefined {
+  const queue = findQueue(deployment);
+  if (queue === undefined) return undefined;
+
+  const { holder } = queue;
+  const isBounded = retainedBytes(queue) * diskPerTopicByte <= totalBytes(holder.volumes);
+  if (isBounded) return undefined;
+
+  // Pulsar spreads even one topic, with two copies of each entry.
+  const dataDisks = holder.role === "bookie" ? holder.count / 2 : 1;
+  return needOf("queue", holder, dataDisks, { "one load": rawBytes, "a second": rawBytes });
+}
+
+function needOf(
+  store: DiskNeed["store"],
+  component: Component,
+  dataDisks: number,
+  parts: DiskNeed["parts"],
+): DiskNeed {
+  const usableBytes = dataDisks * totalBytes(component.volumes);
+  return { store, component, dataDisks, usableBytes, neededBytes: sumOf(parts), parts };
+}
+
+function sumOf(parts: DiskNeed["parts"]): number {
+  return Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
+}
