@@ -73,10 +73,19 @@ describe("as text", () => {
 
 describe("vectors that fit", () => {
   test.each([
-    ["memory", "querynode x2 { memory 16Gi }", "workload-exceeds-memory"],
+    [
+      "memory",
+      "querynode x2 { memory 16Gi }; storage minio { disk 1Ti }",
+      "workload-exceeds-memory",
+    ],
     [
       "the disk of the object store",
       "querynode x2 { memory 64Gi }; storage minio(4) { disk 20Gi }",
+      "workload-exceeds-disk",
+    ],
+    [
+      "the disk of the queue",
+      "querynode x2 { memory 64Gi }; storage kafka { disk 20Gi }, minio { disk 1Ti }",
       "workload-exceeds-disk",
     ],
   ])("are limited by %s, like in the rules", async (_, statements, code) => {

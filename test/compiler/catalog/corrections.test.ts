@@ -27,6 +27,11 @@ async function build(text) {
 
 test.each([
   ["2.6.11", "", [interval, timeout, metadata]],
+  ["2.6.2", "", [timeout, metadata]],
+  ["2.6.3", "", [interval, timeout, metadata]],
+  ["2.6.4", "storage kafka", [timeout, metadata, "kafka.consumer.auto.offset.reset"]],
+  ["2.6.5", "storage kafka", [timeout, metadata]],
+  ["3.0.6", `${s3("s3.example.com")}; config { minio.ssl.useCRC32C true }`, [metadata]],
   ["2.6.12", "", [interval, metadata]],
   ["2.5.27", "", [metadata]],
   ["3.0.6", "storage woodpecker, seaweedfs", [interval, metadata]],

@@ -157,8 +157,21 @@ export function withRetentionFor(target: string, { deployment, origins }: Resolv
   return { ...deployment, components: withValues(deployment.components, queue, queue.keys.weekly) };
 }
 
+/** Whether a `disk` of at least `leastDiskOf` makes the queue delete by size on all these targets. */
+export function followsDisk(
+  { deployment, origins }: Resolved,
+  targets: readonly string[],
+  queue: Queue,
+): boolean {
+  return (
+    queue.topics > 0 &&
+    findOwnRetention(queue, origins) === undefined &&
+    !targets.some((target) => isSizedByTarget(deployment, target, queue))
+  );
+}
+
 /** Whether the `target` block may give the queue less disk, more topics or another retention than the statements. */
-export function isSizedByTarget(deployment: Deployment, target: string, queue: Queue): boolean {
+function isSizedByTarget(deployment: Deployment, target: string, queue: Queue): boolean {
   const neededBytes = totalBytes(queue.holder.volumes) * ledgerShare;
   const hasOwnClaim = (deployment.targets[target] ?? [])
     .flatMap(({ name, settings }) => (name === "claims" ? settings : []))

@@ -3,10 +3,11 @@ import { gibibyte } from "../../catalog/processes.ts";
 import { type DiskNeed, diskNeedsOf } from "../../catalog/sizing/disks.ts";
 import {
   diskPerTopicByte,
-  findOwnRetention,
   findQueue,
+  followsDisk,
   leastDiskOf,
   retainedBytes,
+  withRetentionFor,
 } from "../../catalog/stores/retention.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
@@ -34,7 +35,7 @@ export const workloadExceedsDisk = defineRule({
       "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 100Gi } >",
   },
   check(context) {
-    const { deployment, targets, written, report } = context;
+    const { deployment, origins, targets, written, report } = context;
     const sizing = sizingOf(deployment);
     if (sizing === undefined) return;
 
@@ -44,7 +45,13 @@ export const workloadExceedsDisk = defineRule({
     // `workload-exceeds-standalone` asks for another cluster.
     const isWrongMode = deployment.mode === "standalone" && scale.standalone === "is-too-small";
 
-    for (const need of diskNeedsOf(deployment, footprint)) {
+    // The target that keeps messages for a week needs the most.
+    const deployed = targets.reduce(
+      (cluster, target) => withRetentionFor(target, { deployment: cluster, origins }),
+      deployment,
+    );
+
+    for (const need of diskNeedsOf(deployed, footprint)) {
       const { store, component, usableBytes, neededBytes } = need;
       const at = ["components", component.group, "volumes"] as const;
       const lacksRoomAtRest =
@@ -67,7 +74,11 @@ export const workloadExceedsDisk = defineRule({
         see: written(at) ? [{ at: ["workload"], message: "the workload" }] : [],
         why: explainNeed(need),
         help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
-        fixes: diskFixes(context, component, advisedBytes(context, need)),
+        fixes: diskFixes(
+          context,
+          component,
+          advisedBytes({ deployment: deployed, origins }, targets, need),
+        ),
       });
     }
   },
@@ -90,12 +101,16 @@ function explainNeed({ store, component: { count }, dataDisks, parts }: DiskNeed
 }
 
 /** Returns the disk of one member. A queue gets the size with which it deletes by size, and then holds any load. */
-function advisedBytes({ deployment, origins }: Resolved, need: DiskNeed): number {
+function advisedBytes(
+  { deployment, origins }: Resolved,
+  targets: readonly string[],
+  need: DiskNeed,
+): number {
   const memberBytes = need.neededBytes / need.dataDisks;
   const queue = findQueue(deployment);
   if (need.store !== "queue" || queue === undefined) return memberBytes;
 
-  if (queue.topics > 0 && !findOwnRetention(queue, origins)) return leastDiskOf(queue);
+  if (followsDisk({ deployment, origins }, targets, queue)) return leastDiskOf(queue);
   return Math.min(memberBytes, retainedBytes(queue) * diskPerTopicByte);
 }
 

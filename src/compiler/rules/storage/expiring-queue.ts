@@ -2,7 +2,7 @@ import {
   deletesByAge,
   findOwnRetention,
   findQueue,
-  isSizedByTarget,
+  followsDisk,
   leastDiskOf,
   overridesRetention,
   withRetentionFor,
@@ -39,16 +39,12 @@ export const expiringQueue = defineRule({
 
     const ownRetention = findOwnRetention(queue, origins);
     const diskBytes = leastDiskOf(queue);
-    const lacksOnlyDisk =
-      ownRetention === undefined &&
-      Number.isFinite(diskBytes) &&
-      !targets.some((target) => isSizedByTarget(deployment, target, queue));
 
     report("age", {
       at: ownRetention ?? ["dependencies", "queue"],
       component: queue.broker.name,
       params: { queue: queue.broker.product },
-      ...(lacksOnlyDisk && {
+      ...(followsDisk(context, targets, queue) && {
         help: `With \`disk ${formatAmount(diskBytes)}\` or more, it deletes by size. Or flush each collection before a long stop.`,
         fixes: diskFixes(context, queue.holder, diskBytes),
       }),
