@@ -24,9 +24,7 @@ const roleLines = {
     // Without these two keys, a client that asks for one copy wins, as LangChain does.
     ${groupKeys.override} true
     ${groupKeys.load} "${milvusDefaultGroup}"
-  }
-  // A role gives up on a silent peer after 15 seconds, and not after 30.
-  config { grpc.client.keepAliveTimeout 5000 }`,
+  }`,
 } as const;
 
 function goalLines(mode: Mode, target: string): string {
@@ -101,10 +99,10 @@ ${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) 
 `;
 }
 
-/** This syncs all disks of the host, which is too much for a standalone: its Woodpecker uploads every 30 ms. */
 const syncedObjects = [
-  "// MinIO otherwise answers before it syncs, and a power cut loses the last flush.",
-  'variables { MINIO_FS_OSYNC "on" }',
+  "// MinIO otherwise answers before it syncs, and a power cut loses its last object.",
+  "// This syncs all disks of the host. For a busy host, see `milvusc explain power-cuts`.",
+  "sync on",
 ];
 
 function storeLines(mode: Mode, target: string): string {
@@ -131,13 +129,12 @@ function storeLines(mode: Mode, target: string): string {
 ${queueLines(mode, target, spread)}
   // MinIO stores data, and etcd stores metadata.
   storage ${etcd} { ${metadata.join("; ")} }
-  storage ${minio} ${objectsBlock(mode, target, objects)}`;
+  storage ${minio} ${objectsBlock(target, objects)}`;
 }
 
-function objectsBlock(mode: Mode, target: string, settings: readonly string[]): string {
-  const lines = mode === "distributed" ? [...settings, ...syncedObjects] : settings;
-  if (target === "operator") return siloBlock(lines);
-  return mode === "distributed" ? printBlock(lines) : `{ ${lines.join("; ")} }`;
+function objectsBlock(target: string, settings: readonly string[]): string {
+  const lines = [...settings, ...syncedObjects];
+  return target === "operator" ? siloBlock(lines) : printBlock(lines);
 }
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
@@ -146,18 +143,8 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
 
   const queue = replicatedQueueFor([target]);
   const settings = ["cpu 1", "memory 4Gi", ...spread];
-  const statement = `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
-  storage ${queue}`;
-  if (queue !== "kafka(3)") return `${statement} { ${settings.join("; ")} }`;
-
-  const synced = [
-    ...settings,
-    "// Kafka otherwise answers before it syncs, and a power cut loses the last rows.",
-    'variables { KAFKA_LOG_FLUSH_INTERVAL_MESSAGES "1" }',
-  ];
-  return `${statement} ${printBlock(synced)}
-  // A request to a silent member of Kafka times out after 15 seconds, and not after 60.
-  config { kafka.producer.socket.timeout.ms 15000 }`;
+  return `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
+  storage ${queue} { ${settings.join("; ")} }`;
 }
 
 /** Returns the block of `storage minio` for the operator. Silo's image runs under its old and new releases. */

@@ -35,6 +35,7 @@ import other_tools_md from "../../../docs/configure/other-tools.md?raw";
 import own_settings_md from "../../../docs/configure/own-settings.md?raw";
 import passes_md from "../../../docs/configure/passes.md?raw";
 import passwords_md from "../../../docs/operate/passwords.md?raw";
+import power_cuts_md from "../../../docs/operate/power-cuts.md?raw";
 import production_md from "../../../docs/configure/production.md?raw";
 import reference_md from "../../../docs/reference/reference.md?raw";
 import refusals_md from "../../../docs/reference/refusals.md?raw";
@@ -91,6 +92,7 @@ export const pages: Readonly<Record<string, string>> = {
   "own-settings": own_settings_md,
   "passes": passes_md,
   "passwords": passwords_md,
+  "power-cuts": power_cuts_md,
   "production": production_md,
   "reference": reference_md,
   "refusals": refusals_md,
@@ -113,7 +115,7 @@ export const parts: Readonly<Record<string, string>> = {
   "Start": "install tutorial glossary",
   "Configure": "language passes configuration object-stores sizes groups security environments production high-availability own-settings other-tools",
   "Deploy": "targets compose application kubernetes dictionary helm operator gitops offline",
-  "Operate": "how-to apply stopping connecting passwords disks moving-data upgrades scripts backups standby monitoring",
+  "Operate": "how-to apply stopping connecting passwords disks power-cuts moving-data upgrades scripts backups standby monitoring",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check troubleshooting",
   "Reference": "commands reference rules refusals requirements api compatibility verification",

@@ -52,6 +52,7 @@ import { certificateOf, rootPassword, serverNameOf } from "./secrets.ts";
 import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole } from "./sizes.ts";
 import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
+import { withSync } from "./sync.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -95,7 +96,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
       (name) => [name, monitor?.settings.get(name) ?? monitor] as const,
     ),
   ]);
-  const planned = plans.flatMap((one) => one.components).map((one) => withLogFiles(context, one));
+  const planned = plans
+    .flatMap((one) => one.components)
+    .map((one) => withSync(context, withLogFiles(context, one), chosen, config));
   const configured = configure(context, clusterContext, planned, keys);
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>

@@ -1,7 +1,7 @@
 /** Shorthands for rule examples. Each constant is the opening part of an otherwise valid production cluster. */
 
 const stores =
-  'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio" }';
+  'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio"; sync on }';
 const login = 'authorization on { root secret "root" }';
 
 /** The start of a production cluster, without `authorization` or a memory limit for Milvus. */

@@ -7,6 +7,7 @@ import type { ClusterContext, Product, ServerFacts, Sizes } from "../catalog.ts"
 import { isReleaseAtLeast } from "../images.ts";
 import { gibibyte, health, mebibytes, metricsEndpoint, tcpEndpoint } from "../processes.ts";
 import { formatGib, processSize } from "../sizing/footprint.ts";
+import { printFolderSync } from "../stores/durability.ts";
 import { dataPath, loginVariables, objectLogin, objectServer } from "../stores/object-stores.ts";
 import { seaweedReleaseOf } from "../stores/store-releases.ts";
 import { variable } from "../variables.ts";
@@ -85,10 +86,18 @@ function endpoints({ monitor }: ClusterContext): Endpoint[] {
 }
 
 /**
+ * Milvus waits for the health check, so this comes before its first write, and the image keeps its own entry point. The
+ * file is made first: a `chattr` that is slow fails one check at most. Alpine's BusyBox has the tool since 3.16.
+ */
+const syncOnce = `# The kernel syncs each write below ${dataPath}. If the file system cannot, SeaweedFS runs anyway.
+[ -e "$written.sync" ] || { touch "$written.sync"; ${printFolderSync([dataPath])}; sync -f ${dataPath}; }
+`;
+
+/**
  * For 15 seconds after a restart, SeaweedFS answers its health path and refuses writes. /tmp outlives a restart, so the
  * name of the file has the time at which process 1 started.
  */
-const ready: Check = {
+const readyCheck = ({ objects }: ClusterContext): Check => ({
   kind: "shell",
   line: `# With an empty user or password, SeaweedFS would let everybody in.
 curl -sS localhost:${server.port} | grep -q AccessDenied ||
@@ -96,9 +105,9 @@ curl -sS localhost:${server.port} | grep -q AccessDenied ||
 # Write once after each start. A full disk passes, because it can still be read.
 written=/tmp/written-$(cut -d' ' -f22 /proc/1/stat)
 [ ! -e "$written" ] || exit 0
-if echo ready | curl -fsS -m 3 -T - localhost:${filerPort}/health-check; then touch "$written"
+${objects.syncs ? syncOnce : ""}if echo ready | curl -fsS -m 3 -T - localhost:${filerPort}/health-check; then touch "$written"
 else df -P ${dataPath} | grep -E ' (99|100)% '; fi`,
-};
+});
 
 export const seaweedfs: Product = objectServer({
   name: "seaweedfs",
@@ -121,10 +130,19 @@ export const seaweedfs: Product = objectServer({
     variables: variables(context, sizes, sizes.image),
     login,
     health: health(
-      { ready, alive: { kind: "http", path: server.healthPath, port: server.port } },
+      {
+        ready: readyCheck(context),
+        alive: { kind: "http", path: server.healthPath, port: server.port },
+      },
       60,
     ),
-    // Started as root, the entry point gives /data to the user 1000, and becomes that user.
-    capabilities: ["CHOWN", "DAC_OVERRIDE", "SETGID", "SETUID"],
+    // Started as root, the entry point gives /data to the user 1000, and becomes that user. `chattr` needs FOWNER.
+    capabilities: [
+      "CHOWN",
+      "DAC_OVERRIDE",
+      ...(context.objects.syncs ? ["FOWNER"] : []),
+      "SETGID",
+      "SETUID",
+    ],
   }),
 });

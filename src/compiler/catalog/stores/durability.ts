@@ -42,6 +42,7 @@ const etcd: Durability = {
   source: "etcd-io/etcd server/wal/wal.go",
 };
 
+/** Its image has no `chattr`, and on XFS no attribute syncs a renaming. */
 const minio: Durability = {
   onDisk: "up to 30 seconds later: it syncs the file, but not its name",
   loss: "the last object, and block its collection",

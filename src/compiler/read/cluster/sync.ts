@@ -39,8 +39,11 @@ export function findUnsyncedServer(
 
     // Only root may change the top folder of a PVC.
     const mayChangeFolders = view.target === "compose" || store.placement === "inside";
-    if (mayChangeFolders && syncsFolders(store, server)) continue;
-    if (durability.folders) return { server, durability, folders: folders.map(shellWord) };
+    if (durability.folders !== undefined) {
+      if (mayChangeFolders && syncsFolders(store, server)) continue;
+      return { server, durability, folders: folders.map(shellWord) };
+    }
+
     if (hasUnreadSettings(server, view)) continue;
 
     const wrongSwitch = findWrongSwitch({

@@ -19,3 +19,4 @@ export { smallEtcdDisk } from "./small-etcd-disk.ts";
 export { tooManyCopies } from "./too-many-copies.ts";
 export { unboundedEtcd } from "./unbounded-etcd.ts";
 export { unpausedBackup } from "./unpaused-backup.ts";
+export { unsyncedStore } from "./unsynced-store.ts";

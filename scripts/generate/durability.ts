@@ -1,0 +1,36 @@
+/** Generates the table of stores in the page on power cuts. The rest of that page is written by hand. */
+import { readFileSync } from "node:fs";
+import { groupBy } from "../../src/base/text/lists.ts";
+import { type Durability, durabilities } from "../../src/compiler/catalog/stores/durability.ts";
+import { table } from "./pages.ts";
+
+export const powerCutsPath = "docs/operate/power-cuts.md";
+
+const head = [
+  "store",
+  "by itself, it has a write on disk",
+  "`sync on` adds",
+  "default",
+  "mount option instead",
+];
+
+export function powerCutsPage(): string {
+  const stores = groupBy(Object.entries(durabilities), ([, durability]) =>
+    listCells(durability).join("\n"),
+  );
+  const rows = [...stores].map(([cells, entries]) => [
+    entries.map(([name]) => `\`${name}\``).join(", "),
+    ...cells.split("\n"),
+  ]);
+
+  const page = readFileSync(powerCutsPath, "utf8");
+  return page.replace(/^\| store \|.*(?:\n\|.*)*/m, () => table(head, rows));
+}
+
+function listCells({ onDisk, switches = [], folders, sync, mountOption }: Durability): string[] {
+  const variables = switches
+    .filter(({ neededBy }) => neededBy !== "none")
+    .map(({ names: [name], value }) => `\`${name}=${value}\``);
+  const addition = folders ? "`chattr +S` on its folder" : variables.join(", ");
+  return [onDisk, addition, sync ? `\`${sync}\`` : "", mountOption ? `\`${mountOption}\`` : ""];
+}

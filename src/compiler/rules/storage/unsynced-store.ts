@@ -1,0 +1,120 @@
+import { type Durability, printFolderSync } from "../../catalog/stores/durability.ts";
+import { findUnsyncedServer, type UnsyncedServer } from "../../read/cluster/sync.ts";
+import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
+import { withoutObjects } from "../examples.ts";
+import { atVariable, edit, fixAt, withSettings, write } from "../fixes.ts";
+import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
+import { serversOf } from "../view-queries.ts";
+
+const messages = {
+  unsynced: message`${"product"} answers before it syncs, so a power cut can lose ${"loss"}`,
+};
+
+type Context = DeploymentContext<typeof messages>;
+
+const minioSettings = 'cpu 1; memory 4Gi; credentials secret "minio"';
+const manual = "See `milvusc explain power-cuts`.";
+
+export const unsyncedStore = defineRule({
+  code: "unsynced-store",
+  severity: { development: "off", test: "off", production: "warning" },
+  // A written `sync on` that cannot work is reported in each environment.
+  hasOwnSeverities: true,
+  summary: "a store acknowledges writes that are not on disk yet",
+  why: "Clients get no error for the lost rows. Replicas do not help if their hosts lose power together.",
+  help: `Write \`sync on\` in the block of the store. ${manual}`,
+  source: "measured with power cuts on ext4 and XFS; src/compiler/catalog/stores/durability.ts",
+  messages,
+  examples: {
+    wrong: `${withoutObjects}, minio { ${minioSettings} } >`,
+    right: `${withoutObjects}, minio { ${minioSettings}; sync on } >`,
+  },
+  check(context) {
+    const { deployment, targets, written, report } = context;
+    const unsynced = (targets.length > 0 ? targets : ["compose"]).flatMap((target) =>
+      listUnsyncedStores(deployment, target),
+    );
+
+    for (const store of deployment.dependencies) {
+      const finding = unsynced.find((candidate) => candidate.store === store);
+      if (finding?.durability.loss === undefined) continue;
+
+      const isAskedFor = store.syncs && written(["dependencies", store.kind, "syncs"]);
+      report("unsynced", {
+        ...adviseOnProgram(finding, context),
+        ...(isAskedFor && { severity: "warning" }),
+        component: finding.server.group,
+        harm: "data",
+        params: { product: store.product, loss: finding.durability.loss },
+      });
+    }
+  },
+  yaml: {
+    via: "view",
+    harm: "data",
+    examples: {
+      wrong: { standalone: "MQ_TYPE: woodpecker" },
+      right: { standalone: "MQ_TYPE: woodpecker", minio: 'MINIO_FS_OSYNC: "on"' },
+    },
+    check(context) {
+      const { view, stores, roles, report } = context;
+      for (const store of stores) {
+        const servers = store.placement === "inside" ? roles : serversOf(context, store);
+        const finding = findUnsyncedServer(store, servers, view);
+        if (finding?.durability.loss === undefined) continue;
+
+        report("unsynced", {
+          at: finding.at ?? finding.server.at,
+          component: finding.server.component,
+          params: { product: store.product, loss: finding.durability.loss },
+          help: `${adviseOnYaml(finding, view.target)} ${manual}`,
+        });
+      }
+    },
+  },
+});
+
+function adviseOnProgram(finding: UnsyncedStore, { written, place }: Context): RulePlace {
+  const { store, server, durability, wrongSwitch, obstacle } = finding;
+  const { kind, product, members } = store;
+  const setting = written(["dependencies", kind, "syncs"]);
+  const at = setting ?? place(["dependencies", kind]);
+
+  if (wrongSwitch?.writtenName !== undefined)
+    return {
+      ...atVariable(server.name, wrongSwitch.writtenName),
+      fixes: [write(`${wrongSwitch.writtenName} "${wrongSwitch.value}"`)],
+      help: `Set the variable to "${wrongSwitch.value}". ${manual}`,
+    };
+
+  if (obstacle !== undefined)
+    return {
+      at,
+      help:
+        `\`sync on\` is not enough here, because ${obstacle}. ${adviseMountOption(durability)} ` +
+        `Then write \`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
+    };
+
+  const statement = `storage ${product}${members > 1 ? `(${members})` : ""}`;
+  const addition = { statement, words: written(["dependencies", kind]), setting: "sync on" };
+  const add = edit("write `sync on`", (cluster) => withSettings(cluster, [addition]));
+  const advice = setting ? "Replace it with `sync on`." : `Write \`${statement} { sync on }\`.`;
+  return {
+    at,
+    help: [advice, durability.caveat, manual].filter(Boolean).join(" "),
+    fixes: setting ? [write("sync on")] : fixAt(place([]), add),
+  };
+}
+
+function adviseOnYaml(finding: UnsyncedServer, target: string): string {
+  const { durability, remedy, folders } = finding;
+  if (remedy !== undefined) return [remedy, durability.caveat].filter(Boolean).join(" ");
+  if (target !== "compose") return `${adviseMountOption(durability)} Then allow this finding.`;
+
+  const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
+  return `With Compose 2.30 or later, add \`post_start: [{ command: [sh, -c, ${JSON.stringify(script)}] }]\` to the service.`;
+}
+
+function adviseMountOption({ mountOption }: Durability): string {
+  return `Add \`mountOptions: [${mountOption}]\` to the StorageClass, and to a PersistentVolume that exists.`;
+}

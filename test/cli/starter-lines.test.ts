@@ -1,0 +1,42 @@
+/** A starter holds only choices. Whatever else it knows, the compiler must know too, or other programs lack it. */
+import { describe, expect, test } from "vitest";
+import { starter, starterModes } from "../../src/cli/starters.ts";
+import { milvusc } from "../support/command-line.ts";
+
+/** A key of milvus.yaml, a variable, or a safeguard of a store, with its value. */
+const rawSetting = /(?<=^|[{;] | {2})(?:[a-z]\w*(?:\.\w+)+|[A-Z][A-Z_]+|sync|heal) [^;}\n]+;?/gm;
+
+/** Keys that are a size or a number of replicas. Only `survive` says how many loaded copies are needed. */
+const isChoice = (setting, text) =>
+  setting.startsWith("rootCoord.dmlChannelNum") ||
+  (setting.startsWith("queryCoord.clusterLevelLoadReplicaNumber") && !text.includes("survive"));
+
+async function judge(text) {
+  const files = { "cluster.mvs": text };
+  const { output } = await milvusc(["check", "cluster.mvs", "--format", "json"], { files });
+  return JSON.parse(output).diagnostics.map(({ code }) => code);
+}
+
+const starters = ["compose", "k8s", "helm", "operator"].flatMap((target) =>
+  starterModes.flatMap((mode) =>
+    ["development", "production"].map((environment) => [target, mode, environment]),
+  ),
+);
+
+describe.each(starters)("%s, %s, %s", (target, mode, environment) => {
+  const text = starter(mode, target, "shop", environment).replace(/^ *\/\/.*\n/gm, "");
+
+  test("a finding leads to each raw setting", async () => {
+    const settings = text.match(rawSetting);
+    expect(settings.length).toBeGreaterThan(0);
+
+    const usual = await judge(text);
+    for (const setting of settings.filter((candidate) => !isChoice(candidate, text))) {
+      const added = (await judge(text.replace(setting, ""))).filter(
+        (code) => !usual.includes(code),
+      );
+      expect(added, setting).not.toEqual([]);
+      expect(added.join(), setting).not.toMatch(/syntax|empty|missing-argument/);
+    }
+  });
+});

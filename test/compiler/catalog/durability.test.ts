@@ -1,0 +1,164 @@
+/** Each store syncs before it answers, or production has a finding: in programs, in their output and in hand-written files. */
+import { spawnSync } from "node:child_process";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { products } from "../../../src/compiler/catalog/products.ts";
+import { durabilities } from "../../../src/compiler/catalog/stores/durability.ts";
+import { kafkaWithDisk, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { milvusc } from "../../support/command-line.ts";
+
+const program = (target, stores, { block = "", version = "2.5.27" } = {}) => `cluster a standalone <
+  milvus ${version}
+  storage ${stores}
+  target ${target} { out "deploy"; ${block} }
+>`;
+
+async function build(text) {
+  const ran = await milvusc(["build", "a.mvs"], { files: { "a.mvs": text } });
+  expect(ran.exit, ran.errors).toBe(0);
+
+  const { "a.mvs": _, ...files } = ran.files;
+  return { ...ran, files, text: Object.values(files).join("\n") };
+}
+
+async function listUnsynced(files, path = Object.keys(files)[0]) {
+  const { output, errors } = await milvusc(["check", path, "--as", "production"], { files });
+  return (output + errors).match(/(?<=\[unsynced-store\]: )\w+/g) ?? [];
+}
+
+test("the catalog has an entry for each store", () => {
+  const stores = products.filter(({ kind }) => kind !== "console").map(({ name }) => name);
+  expect(Object.keys(durabilities)).toEqual(stores);
+});
+
+const synced = "minio { sync on }";
+
+describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
+  const hasChart = ["helm", "operator"].includes(target);
+  const kafkaSetting = /flush_?interval_?messages(?:\s+value)?: ["_]*1\b/i;
+
+  test("Kafka syncs by default, unless the program says otherwise", async () => {
+    expect((await build(program(target, "kafka"))).text).toMatch(kafkaSetting);
+    for (const setting of ["sync off", 'variables { KAFKA_LOG_FLUSH_INTERVAL_MESSAGES "500" }'])
+      expect((await build(program(target, `kafka { ${setting} }`))).text).not.toMatch(kafkaSetting);
+  });
+
+  test.each([
+    ["kafka, minio", ["minio"]],
+    [`pulsar, ${synced}`, []],
+    [`kafka { sync off }, ${synced}`, ["kafka"]],
+    [`pulsar { sync off }, ${synced}`, hasChart ? [] : ["pulsar"]],
+    [`pulsar { variables { journalSyncData "false" } }, ${synced}`, ["pulsar"]],
+    [`rocksmq { sync off }, ${synced}`, ["rocksmq"]],
+    [`rocksmq { sync on }, ${synced}`, hasChart ? ["rocksmq"] : []],
+    ...(hasChart
+      ? []
+      : [
+          ["kafka, seaweedfs", target === "k8s" ? ["seaweedfs"] : []],
+          ["kafka, rustfs", ["rustfs"]],
+          ["natsmq { sync on }, local { sync on }", []],
+        ]),
+  ])("`storage %s` and its output have findings for %j", async (stores, expected) => {
+    const text = program(target, stores);
+    expect(await listUnsynced({ "a.mvs": text })).toEqual(expected);
+
+    const { files } = await build(text);
+    const unstamped = Object.entries(files).map(([path, content]) => [
+      path,
+      content.replace(/^#.*\n/gm, ""),
+    ]);
+    expect(await listUnsynced(Object.fromEntries(unstamped), "deploy")).toEqual(expected);
+  });
+
+  if (!hasChart) return;
+
+  test("`defaults chart` wins over the default, and gets the finding", async () => {
+    const options = { block: "defaults chart" };
+    const plain = program(target, `kafka, ${synced}`, options);
+    expect((await build(plain)).text).not.toMatch(kafkaSetting);
+    expect(await listUnsynced({ "a.mvs": plain })).toEqual(["kafka"]);
+    expect((await build(program(target, "kafka { sync on }", options))).text).toMatch(kafkaSetting);
+  });
+
+  test("a `sync on` that cannot work is reported outside production too", async () => {
+    expect((await build(program(target, "rocksmq { sync on }"))).errors).toContain("mountOptions");
+  });
+});
+
+test.each([
+  ["pulsar", "", true],
+  ["pulsar { sync off }", "", false],
+  ["pulsar", "defaults chart", false],
+])("the older chart's ZooKeeper, with `%s` and `%s`", async (stores, block, isSet) => {
+  const { text } = await build(program("helm", stores, { block, version: "2.4.23" }));
+  expect(text.includes("-Dzookeeper.forceSync=yes")).toBe(isSet);
+});
+
+test("Milvus starts although chattr fails", async () => {
+  const { files } = await build(program("compose", "rocksmq { sync on }; data-check off"));
+  const { command } = parse(files["deploy/compose.yaml"], { merge: true }).services.standalone;
+  const script = `mkdir() { false; }; chattr() { false; }\n${command.at(-1).replace("exec", "echo")}`;
+  expect(spawnSync("bash", ["-c", script], { encoding: "utf8" }).stdout).toBe(
+    "milvus run standalone\n",
+  );
+});
+
+test.each(["etcd", "woodpecker"])("%s says why it has no `sync`", async (store) => {
+  const files = { "a.mvs": program("compose", `${store} { sync on }`, { version: "2.6.27" }) };
+  const { output, errors } = await milvusc(["check", "a.mvs"], { files });
+  expect(output + errors).toContain(`${store} has a write on disk`);
+});
+
+describe("hand-written files", () => {
+  const minio = 'MINIO_FS_OSYNC: "on"';
+  const withKafka = (...lines) => ({
+    minio,
+    kafka: [...kafkaWithDisk, ...lines],
+    standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+  });
+  const withPulsar = (start) => ({
+    minio,
+    pulsar: [
+      "image: apachepulsar/pulsar:3.0.7",
+      "volumes: [./pulsar:/pulsar/data]",
+      `command: bash -c "${start}bin/pulsar standalone"`,
+      'PULSAR_PREFIX_journalSyncData: "true"',
+    ],
+    standalone: ["MQ_TYPE: pulsar", "PULSAR_ADDRESS: pulsar://pulsar:6650"],
+  });
+
+  test.each([
+    [withKafka(), ["kafka"]],
+    [withKafka("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1"), []],
+    [withKafka("KAFKA_CFG_LOG_FLUSH_INTERVAL_MESSAGES: 1"), ["kafka"]],
+    [withPulsar(""), ["pulsar"]],
+    [withPulsar("bin/apply-config-from-env.py conf/standalone.conf && "), []],
+    [{ minio, standalone: "MQ_TYPE: woodpecker", etcd: 'ETCD_UNSAFE_NO_FSYNC: "true"' }, ["etcd"]],
+    [{ minio: "volumes:", standalone: "MQ_TYPE: woodpecker" }, []],
+  ])("Compose %#", async (example, expected) => {
+    expect(await listUnsynced({ "compose.yaml": yamlOf(example) })).toEqual(expected);
+  });
+
+  test("the pasted help ends the finding for RocksMQ", async () => {
+    const files = { "compose.yaml": yamlOf({ minio }) };
+    const { output } = await milvusc(["check", ".", "--as", "production", "--format", "json"], {
+      files,
+    });
+    const { help } = JSON.parse(output).diagnostics.find(({ code }) => code === "unsynced-store");
+
+    const standalone = help.split("`")[1];
+    expect(await listUnsynced({ "compose.yaml": yamlOf({ minio, standalone }) })).toEqual([]);
+  });
+
+  test.each([
+    ["", ["kafka"]],
+    [', logFlushIntervalMessages: "1"', []],
+  ])("Helm values %#", async (setting, expected) => {
+    const text = values(
+      "pulsarv3: { enabled: false }",
+      `kafka: { enabled: true${setting} }`,
+      `minio: { environment: { ${minio} } }`,
+    );
+    expect(await listUnsynced({ "values.yaml": text })).toEqual(expected);
+  });
+});
