@@ -16,7 +16,7 @@ import type { SystemRule } from "./rule.ts";
 import { rulesFor } from "./rules/index.ts";
 import { withProcedureFirst } from "./rules/state/unfinished-procedure.ts";
 import { runningView } from "./running.ts";
-import { isShutDown, nameOf, type System, systemOf } from "./system.ts";
+import { isShutDown, nameOf, type System, servesClients, systemOf } from "./system.ts";
 
 export async function analyse(observations: Observations): Promise<Diagnosis> {
   const { platform, files, place, isPlaceNamed } = observations;
@@ -62,6 +62,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     address: checks.some(({ name }) => name === "health") ? addressOf(system) : undefined,
     diagnostics,
     ...(ranOutOfTime(seen) && { ranOutOfTime: true }),
+    ...(mayBeServing(system, checks) && { mayBeServing: true }),
     notLookedAt: uniqueBy(
       [
         ...seen.notLookedAt,
@@ -80,6 +81,18 @@ function listStrandedPods({ objects }: System): Diagnosis["containers"] {
     .flatMap(({ pods }) => pods)
     .filter(({ isReplaced }) => !isReplaced)
     .map(({ name }) => ({ name, condition: "down", restarts: 0 }));
+}
+
+function mayBeServing({ containers, members }: System, checks: readonly Check[]): boolean {
+  if (containers === undefined) return true;
+  if (checks.some(({ name, outcome }) => name === "request" && outcome === "passed")) return false;
+
+  return members
+    .filter(servesClients)
+    .some(
+      ({ state, answer, request }) =>
+        state === "running" && answer?.isGood !== false && request?.outcome !== "failed",
+    );
 }
 
 /** Releases before 0.14 saved this only in words. */

@@ -48,5 +48,7 @@ export interface Diagnosis {
   readonly diagnostics: readonly Diagnostic[];
   /** Set if a tool did not answer in time, so that a fault may have been missed. */
   readonly ranOutOfTime?: true;
+  /** Set if the request has not passed, but nothing shows that each proxy or standalone is down either. */
+  readonly mayBeServing?: true;
   readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];
 }

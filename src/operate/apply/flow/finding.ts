@@ -121,12 +121,12 @@ function isHealthy({ status }: Diagnosis): boolean {
 }
 
 /** Returns a sentence on whether clients can use Milvus. "Serving" rests on a request that Milvus has answered. */
-export function describeService({ status, checks }: Pick<Diagnosis, "status" | "checks">): string {
+export function describeService({ status, checks, mayBeServing }: Diagnosis): string {
   const answers = checks.some(({ name, outcome }) => name === "request" && outcome === "passed");
   const hasFailed = checks.some(({ outcome }) => outcome === "failed");
   if (answers)
     return hasFailed ? "Milvus answers, but is not fully serving." : "Milvus is serving.";
 
-  const isDown = hasFailed || (checks.length === 0 && status !== "unseen");
+  const isDown = !mayBeServing && (hasFailed || (checks.length === 0 && status !== "unseen"));
   return isDown ? "Milvus is not serving." : "The doctor could not see whether Milvus is serving.";
 }

@@ -129,7 +129,7 @@ async function connect(
   // A busy Milvus may miss one request.
   const again = await listWith(first.client.api);
   if (again.list.kind === "absent") return await listWith(firstApi);
-  return again.list.kind === "unasked" ? first : again;
+  return again.list.kind === "unasked" && !first.list.isLate ? first : again;
 }
 
 /** Finds the databases without Milvus, for a REST API that does not list them. */

@@ -26,7 +26,7 @@ async function fetchOf(
     beside?.status === "silent"
       ? await fetchFrom(inside, store, `http://localhost:${port}${path}`)
       : undefined;
-  const reply = isReaction(own) ? own : beside;
+  const reply = isReaction(own) || own?.ended.status === "late" ? own : beside;
   if (isReaction(reply)) store.storePort = port;
   return reply;
 }
@@ -95,22 +95,27 @@ export async function askEtcd(inside: Inside, etcd: Container): Promise<void> {
   const answer = etcdAnswerOf(health);
 
   // /health fails during any alarm, and only an etcd with a quorum lists its alarms.
-  const alarms = answer?.isGood ? [] : await listAlarms(inside, etcd);
+  const { alarms, isLate } = answer?.isGood
+    ? { alarms: [], isLate: false }
+    : await listAlarms(inside, etcd);
   etcd.etcd = { ...etcd.etcd, ...etcdOf(metrics?.body ?? ""), alarms };
-  etcd.answer = alarms?.length === 0 ? good : answer;
+  // etcd's image has no curl, so only etcdctl tells a frozen member from one behind a network policy.
+  const isUnproven = answer?.isSilent && isLate;
+  if (!isUnproven) etcd.answer = alarms?.length === 0 ? good : answer;
   if (etcd.etcd.size === undefined) noteUnasked(inside, `the metrics of ${nameOf(etcd)}`, metrics);
 }
 
 async function listAlarms(
   { exec, session }: Inside,
   etcd: Container,
-): Promise<string[] | undefined> {
+): Promise<{ alarms: string[] | undefined; isLate: boolean }> {
   const ended = await exec(etcd, insideCommands.alarms, { isUrgent: true });
   session.note(
     `the alarms of ${nameOf(etcd)}`,
     ended.status === 1 ? { ...ended, errors: "etcdctl got no answer" } : ended,
   );
-  return ended.status === 0 ? (ended.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
+  const alarms = ended.status === 0 ? (ended.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
+  return { alarms, isLate: ended.status === "late" };
 }
 
 /** Fills in `etcd` of the Milvus that embeds it. */

@@ -73,7 +73,9 @@ async function probeStore(
     noteReply(inside, `the connection from ${nameOf(milvus)} to ${address}`, reply);
   if (first.outcome === "answers" || first.outcome === "unasked") return first;
   const again = await Promise.all(addresses.map(ask));
-  return again.find(([{ outcome }]) => outcome === "answers")?.[0] ?? first;
+  const answered = again.find(([{ outcome }]) => outcome === "answers");
+  const unfinished = again.find(([, { ended }]) => ended.status === "late");
+  return (answered ?? unfinished)?.[0] ?? first;
 }
 
 /** The request has no credentials and no TLS, so a refusal or a closed connection is an answer too. */

@@ -58,6 +58,8 @@ export const occupiedHostPort = defineSystemRule({
   messages: { taken: message`host port ${"port"} is in use` },
   check(system, report) {
     if (system.platform.tool === "kubectl") return;
+    // Without the list of containers, a listener may be the cluster itself.
+    if (system.containers === undefined) return;
     const others = [...(system.outsiders ?? []), ...(system.containers ?? [])];
     // Ports of another folder's containers in this project are part of `foreign-project`.
     if (system.outsiders?.some(({ project }) => project === system.place)) return;
