@@ -167,10 +167,10 @@ export interface OutsideAddress {
   readonly port: number;
 }
 
-/** How many members each kind of dependency needs to survive the loss of one. */
+/** How many members each kind of dependency needs to survive the loss of one of three hosts. All helps advise these. */
 export const safeMembers: Readonly<Record<DependencyKind, number>> = {
   metadata: 3,
-  objects: 4,
+  objects: 6,
   queue: 3,
 };
 

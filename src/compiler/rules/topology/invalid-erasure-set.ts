@@ -1,4 +1,5 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { safeMembers } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf } from "../queries.ts";
@@ -12,7 +13,7 @@ export const invalidErasureSet = defineRule({
   severity: "error",
   summary: "the number of object store replicas is invalid or too small",
   why: "The object store does not start with this number of replicas.",
-  help: "Use 1, 4, 6, 8, 12 or 16 replicas.",
+  help: `Use ${safeMembers.objects} replicas. 1, 4, 8, 12 and 16 are valid too.`,
   dataWarning: dataWarnings.otherMembers,
   source:
     "minio/minio cmd/endpoint-ellipses.go, docs/distributed/README.md; measured with " +
@@ -26,7 +27,7 @@ export const invalidErasureSet = defineRule({
   },
   examples: {
     wrong: "distributed < storage pulsar, minio(17) >",
-    right: "distributed < storage pulsar, minio(4) >",
+    right: "distributed < storage pulsar, minio(6) >",
   },
   check({ deployment, report }) {
     const objects = dependencyOf(deployment, "objects");
@@ -40,7 +41,9 @@ export const invalidErasureSet = defineRule({
         component: name,
         params: { count, product: name },
         why: "Each server would have its own objects.",
-        help: "Use one server. To survive its loss, use `external s3`, or `minio(4)` beside Kafka or Pulsar.",
+        help:
+          "Use one server. To survive its loss, use `external s3`, " +
+          `or \`minio(${safeMembers.objects})\` beside Kafka or Pulsar.`,
         fixes: [write(name)],
       });
       return;
@@ -50,9 +53,7 @@ export const invalidErasureSet = defineRule({
     const isUneven = !supports(count);
     const isFew = count < 4;
     if (!isUneven && !isFew) return;
-    // Three members survive one of three hosts, and so do six. Four do not.
-    const larger = count === 3 ? [6] : [4, 6];
-    const better = isFew ? larger : [count - 1, count + 1];
+    const better = isFew ? [safeMembers.objects] : [count - 1, count + 1];
     const small = count === 2 ? "two" : "three";
     report(!isUneven ? small : isFew ? "few" : "uneven", {
       at: ["dependencies", "objects"],
@@ -70,7 +71,7 @@ export const invalidErasureSet = defineRule({
     isTolerated: true,
     examples: {
       wrong: values("minio: { mode: distributed, replicas: 17 }"),
-      right: values("minio: { mode: distributed, replicas: 4 }"),
+      right: values("minio: { mode: distributed, replicas: 6 }"),
     },
   },
 });
