@@ -8,6 +8,9 @@ const [text, number, flag] = [z.string(), z.number(), maybe(z.boolean())];
 const texts = z.array(text);
 const unit = z.enum(["host", "zone"]);
 
+/** A PodDisruptionBudget: of its `expected` pods, `needed` must stay ready. */
+const Budget = z.object({ name: text, needed: number, expected: number });
+
 export const PodPlace = z.object({
   /** The name of its node. Missing while it has none. */
   host: maybe(text),
@@ -16,6 +19,11 @@ export const PodPlace = z.object({
   spread: maybe(unit),
   /** How many hosts and zones would take such a pod now. Missing if the nodes could not be listed. */
   open: maybe(z.object({ host: number, zone: number })),
+  /** When its node last became ready. */
+  hostReadyAt: maybe(number),
+  isCordoned: flag,
+  /** Read only while a pod of the cluster is on a cordoned node. */
+  budget: maybe(Budget),
 });
 
 export const UnreadyNode = z.object({
@@ -62,6 +70,7 @@ export const Goal = z.object({
   ),
 });
 
+export type Budget = z.infer<typeof Budget>;
 export type PodPlace = z.infer<typeof PodPlace>;
 export type UnreadyNode = z.infer<typeof UnreadyNode>;
 export type VolumeReach = z.infer<typeof VolumeReach>;

@@ -22,7 +22,13 @@ import { kubernetesCommands } from "./commands.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
 import { givesDoubt, type LogChoice, selectFailing, splitLogs } from "./needed-logs.ts";
-import { describeUnreadyNode, locatePod, readVolumes, selectMovableClaims } from "./nodes.ts";
+import {
+  describeUnreadyNode,
+  locatePod,
+  readBudgets,
+  readVolumes,
+  selectMovableClaims,
+} from "./nodes.ts";
 import { containersOf, instanceNameOf, instanceOf } from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
@@ -187,6 +193,7 @@ export async function observeKubernetes(
   );
   const firstReads = [
     ...failing.map(readLog),
+    readBudgets(containers, pods, session),
     nodes && readVolumes(selectMovableClaims(objects.claims, containers), nodes, session),
   ];
 

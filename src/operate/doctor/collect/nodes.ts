@@ -4,6 +4,7 @@ import { kinds, type Node, type Pod, type Volume } from "../../running/kubernete
 import {
   admits,
   countDomains,
+  coversPod,
   isNodeReady,
   matchesSelector,
   zoneOf,
@@ -33,7 +34,38 @@ export function locatePod({ spec = {} }: Pod, nodes: readonly Node[] | undefined
     zone: node && zoneOf(node),
     spread: (["zone", "host"] as const).find((unit) => keys.includes(topologyKeys[unit])),
     open: nodes && countDomains(nodes.filter((candidate) => admits(candidate, spec))),
+    hostReadyAt: readinessChangeOf(node),
+    isCordoned: node?.spec?.unschedulable,
   };
+}
+
+function readinessChangeOf(node: Node | undefined): number | undefined {
+  return timeOf(node?.status?.conditions?.find(({ type }) => type === "Ready")?.lastTransitionTime);
+}
+
+/** Fills in the `budget` of each place, if a drain may be waiting for one of the pods. */
+export async function readBudgets(
+  containers: readonly Container[],
+  pods: readonly Pod[],
+  session: Session,
+): Promise<void> {
+  if (!containers.some(({ pod }) => pod?.place?.isCordoned)) return;
+
+  const budgets = await session.read(
+    oneOrList(kinds.budget),
+    "whether a budget blocks a drain",
+    kubernetesCommands.get,
+    ["poddisruptionbudgets"],
+  );
+  for (const budget of budgets ?? []) {
+    const { desiredHealthy: needed, expectedPods: expected } = budget.status ?? {};
+    if (!needed || !expected) continue;
+
+    const names = pods.filter((pod) => coversPod(budget, pod)).map(({ metadata }) => metadata.name);
+    for (const { name, pod } of containers)
+      if (pod?.place && names.includes(name))
+        pod.place.budget = { name: budget.metadata.name, needed, expected };
+  }
 }
 
 /** Returns the node with those of `pods` that it ran, or undefined if it ran none. */
@@ -49,10 +81,9 @@ export function describeUnreadyNode(
   if (ownPods.length === 0) return undefined;
 
   const node = nodes?.find(({ metadata }) => metadata.name === name);
-  const readiness = node?.status?.conditions?.find(({ type }) => type === "Ready");
   return {
     name,
-    since: timeOf(readiness?.lastTransitionTime),
+    since: readinessChangeOf(node),
     isInferred: node === undefined || undefined,
     pods: ownPods.map(({ metadata }) => {
       const owner = ownerOf(metadata);

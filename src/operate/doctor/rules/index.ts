@@ -40,6 +40,7 @@ import { oldEngine } from "./machine/old-engine.ts";
 import { smallMachine } from "./machine/small-machine.ts";
 import { unsuitableProcessor } from "./machine/unsuitable-processor.ts";
 import { unsupportedPageSize } from "./machine/unsupported-page-size.ts";
+import { blockedDrain } from "./nodes/blocked-drain.ts";
 import { crowdedPods } from "./nodes/crowded-pods.ts";
 import { strandedVolume } from "./nodes/stranded-volume.ts";
 import { unreadyNode } from "./nodes/unready-node.ts";
@@ -97,6 +98,7 @@ export const systemRules: readonly SystemRule[] = [
   oldEngine,
   dockerSnap,
   unreadyNode,
+  blockedDrain,
   strandedVolume,
   pendingClaim,
   unschedulablePod,
@@ -178,6 +180,8 @@ export const systemRules: readonly SystemRule[] = [
  * route to a store that is well.
  */
 export function rulesFor(system: System): readonly SystemRule[] {
+  // The rules would take containers that were not listed in time for containers that do not exist.
+  if (system.containers === undefined && system.ranOutOfTime) return [];
   if (hasCrashedStore(system)) return beforeEffects(unknownFailure);
   const isCutOff = storeKinds.some((kind) => {
     const outcome = provenRouteOf(system, kind)?.probe.outcome;

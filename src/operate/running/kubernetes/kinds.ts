@@ -155,6 +155,11 @@ export const kinds = {
     spec: section({ replicas: number, template: section({ spec: maybe(podSpec) }) }),
     status: section({ readyReplicas: number }),
   }),
+  budget: z.object({
+    metadata,
+    spec: section({ selector: section({ matchLabels: texts, matchExpressions: requirements }) }),
+    status: section({ desiredHealthy: number, expectedPods: number }),
+  }),
   claim: z.object({
     metadata,
     spec: section({ storageClassName: text, volumeName: text }),
@@ -191,6 +196,7 @@ export type NodeSelector = z.infer<typeof nodeSelector>;
 export type Node = z.infer<typeof kinds.node>;
 export type Volume = z.infer<typeof kinds.volume>;
 export type Pod = z.infer<typeof kinds.pod>;
+export type DisruptionBudget = z.infer<typeof kinds.budget>;
 export type Workload = z.infer<typeof kinds.workload>;
 export type Service = z.infer<typeof kinds.service>;
 export type Event = z.infer<typeof kinds.event>;

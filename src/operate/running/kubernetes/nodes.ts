@@ -1,6 +1,6 @@
 /** What the doctor and `apply` ask about nodes: which are ready, and which can take a pod or reach a volume. */
 import { topologyKeys } from "../../../compiler/model/target-settings.ts";
-import type { Node, NodeSelector, Pod, Scheduling } from "./kinds.ts";
+import type { DisruptionBudget, Node, NodeSelector, Pod, Scheduling } from "./kinds.ts";
 
 /** The scheduler notes in a PVC for which node its volume was made. */
 export const selectedNodeKey = "volume.kubernetes.io/selected-node";
@@ -76,6 +76,19 @@ export function matchesSelector({ metadata }: Node, selector: NodeSelector): boo
     [...(matchExpressions ?? []), ...(matchFields ?? [])].every(({ key, operator, values }) =>
       meetsRequirement(fields[key], operator, values ?? []),
     ),
+  );
+}
+
+/** Returns whether the budget counts this pod. Without a selector, it counts none. */
+export function coversPod({ spec }: DisruptionBudget, { metadata: { labels } }: Pod): boolean {
+  if (spec?.selector === undefined) return false;
+
+  const { matchLabels = {}, matchExpressions } = spec.selector;
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labels?.[key] === value) &&
+    (matchExpressions ?? []).every(({ key, operator, values }) =>
+      meetsRequirement(labels?.[key], operator, values ?? []),
+    )
   );
 }
 

@@ -6,6 +6,7 @@ import type { Built, Findings } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import { checkKinds, checkRights } from "./access.ts";
 import { checkAdmission } from "./admission.ts";
+import { checkDrains } from "./drains.ts";
 import { tryImages } from "./images.ts";
 import { checkNodes } from "./nodes.ts";
 import { checkQuotas } from "./quotas.ts";
@@ -64,6 +65,7 @@ async function checkSituation(
     checkNodes(situation),
     checkUnreadyNodes(situation),
     checkSpread(situation, resolved.deployment, view.target),
+    checkDrains(situation, resolved.deployment, view.target),
     checkStorage(situation),
     nameOperatorGaps(situation),
   ]);

@@ -5,7 +5,7 @@ import { topologyKeys } from "../../../../compiler/model/target-settings.ts";
 import { isSame } from "../../../../compiler/read/fields.ts";
 import { domainsOf } from "../../../../compiler/survival/failures.ts";
 import { nodeLabelsOf, type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
-import { scheduling } from "../../../running/kubernetes/kinds.ts";
+import { type Node, scheduling } from "../../../running/kubernetes/kinds.ts";
 import { admits, countDomains } from "../../../running/kubernetes/nodes.ts";
 import type { Findings } from "../../installer.ts";
 import { describeUnreadyNodes, findStrandedPods, parseNodes } from "../unready-nodes.ts";
@@ -46,18 +46,8 @@ export function checkSpread(
   if (forbidden.includes("nodes"))
     return { unchecked: ["whether `spread` has enough nodes and zones: you may not list nodes"] };
 
-  // The operator has no dry run, so the pods of a part may be unknown. Those with the same node labels speak for them.
-  const pods = rollouts.flatMap(
-    ({ wanted }) => scheduling.safeParse(findTemplate(wanted).spec).data ?? [],
-  );
-  const nodes = parseNodes(live);
   const shortages = demands.flatMap((demand) => {
-    const nodeSelector = Object.fromEntries(nodeLabelsOf(deployment, target, demand.part));
-    const alike = pods.filter((pod) => isSame(pod.nodeSelector ?? {}, nodeSelector));
-    const rules =
-      alike.length > 0 ? alike : [{ nodeSelector, tolerations: [{ operator: "Exists" }] }];
-
-    const pool = nodes.filter((node) => rules.some((pod) => admits(node, pod)));
+    const pool = findUsableNodes({ rollouts, live }, deployment, target, demand.part);
     const present = countDomains(pool)[demand.unit];
     // `checkNodes` reports a pod that fits no node.
     return pool.length > 0 && present < demand.needed ? { ...demand, present } : [];
@@ -75,6 +65,24 @@ export function checkSpread(
       );
     }),
   };
+}
+
+/** Returns the nodes that would take a pod of this part. */
+export function findUsableNodes(
+  { rollouts, live }: Pick<Situation, "rollouts" | "live">,
+  deployment: Deployment,
+  target: string,
+  part: Part,
+): readonly Node[] {
+  // The operator has no dry run, so the pods of a part may be unknown. Those with the same node labels speak for them.
+  const nodeSelector = Object.fromEntries(nodeLabelsOf(deployment, target, part));
+  const alike = rollouts
+    .flatMap(({ wanted }) => scheduling.safeParse(findTemplate(wanted).spec).data ?? [])
+    .filter((pod) => isSame(pod.nodeSelector ?? {}, nodeSelector));
+  const rules =
+    alike.length > 0 ? alike : [{ nodeSelector, tolerations: [{ operator: "Exists" }] }];
+
+  return parseNodes(live).filter((node) => rules.some((pod) => admits(node, pod)));
 }
 
 /** Without a goal, two domains serve a role, and a store needs three for its majority. */

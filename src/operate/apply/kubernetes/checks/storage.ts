@@ -44,6 +44,22 @@ export function checkStorage(situation: Situation): Partial<Findings> {
   return { warnings: [...warnings, ...checkEbsDriver(usedOrAdvised, situation)] };
 }
 
+/** The drivers whose volumes follow a pod to another node, at least within its zone. */
+const networkDriver = /\b(?:ebs|efs|gce-pd|gke|azure|ceph|cinder|longhorn|nfs|vsphere)\b/;
+
+/** Returns whether a new disk of this store may be bound to its node. An unknown driver counts as local. */
+export function mayGetLocalDisks(situation: Situation, store: string): boolean {
+  const classes = situation.live.filter(({ kind }) => kind === "StorageClass");
+  return listUnboundDisks(situation)
+    .filter(({ name }) => name.includes(store))
+    .map(({ storageClass: name }) =>
+      classes.find((candidate) =>
+        name === undefined ? isDefault(candidate) : candidate.metadata.name === name,
+      ),
+    )
+    .some((storageClass) => !networkDriver.test(String(fieldsOf(storageClass).provisioner)));
+}
+
 const ebsDriver = "ebs.csi.aws.com";
 
 /** EKS comes with the class gp2, but not with its driver. The kubelet lists a node's drivers in an annotation. */

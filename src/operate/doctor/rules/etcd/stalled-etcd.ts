@@ -7,6 +7,7 @@ import {
   namesOf,
   stateOf,
 } from "../../evidence/evidence.ts";
+import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { onEach, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, milvusOf } from "../../system.ts";
@@ -50,6 +51,7 @@ export const stalledEtcd = defineSystemRule({
     const down = members.filter(({ state }) => state === "exited");
     const hanging = stuck.map(({ member }) => member);
     const isNow = hanging.length > 0 || members.some(isUnwell);
+    if (!isNow && members.every((member) => endedWithNode(member, system))) return;
     const commands = [
       ...(first.pod ? [] : onEach(system, "start", down)),
       ...restart(system, hanging),

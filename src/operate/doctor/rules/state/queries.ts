@@ -1,5 +1,6 @@
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { hasSignature } from "../../evidence/evidence.ts";
+import { endedWithNode } from "../../evidence/node-restarts.ts";
 import { isCancellation, isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { plainStep, type RemedyStep } from "../../remedies.ts";
@@ -53,7 +54,7 @@ export function endedSilently(
     ({ object, message }) =>
       object === `Pod/${name}` && message.startsWith("Liveness probe failed"),
   );
-  return !hasLastWords && !hasFailedProbe;
+  return !hasLastWords && !hasFailedProbe && !endedWithNode(member, system);
 }
 
 /** Returns the advice for a container that has ended silently. */

@@ -1,5 +1,8 @@
+import { listed } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
 import { ago, hasRestarted, namesOf, precedesRestart, stateOf } from "../../evidence/evidence.ts";
-import { logs } from "../../remedies.ts";
+import { endedWithNode } from "../../evidence/node-restarts.ts";
+import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { endedSilently, firstError, suspectMemory } from "./queries.ts";
 
@@ -16,17 +19,33 @@ export const unexplainedRestart = defineSystemRule({
   messages: {
     restarted: message`${"who"} was restarted ${"when"}, and no rule knows why`,
     silent: message`${"who"} was restarted ${"when"}, probably because it ran out of memory`,
+    node: message`${"who"} restarted because ${"nodes"} rebooted or lost the network`,
   },
   check(system, report, earlier) {
     if (earlier.some(({ code }) => ["stalled-etcd", "out-of-memory", "full-disk"].includes(code)))
       return;
     // While a cluster starts for the first time, its parts may end until the others are up.
-    const all = system.members.filter(
+    const restarted = system.members.filter(
       (one) =>
         hasRestarted(one, system) &&
         one.condition === "ready" &&
         (one.startedAt ?? 0) - one.createdAt > 120,
     );
+
+    const withNode = restarted.filter((member) => endedWithNode(member, system));
+    const nodes = [...new Set(withNode.flatMap(({ pod }) => pod?.place?.host ?? []))].sort();
+    if (nodes.length > 0)
+      report("node", {
+        at: undefined,
+        severity: "note",
+        seen: withNode.slice(0, 3).map((member) => stateOf(member, system)),
+        why: "These containers ended at about the time at which their node came back. They work again.",
+        help: "If you did not expect that, read the events and the system log of the node.",
+        commands: [toolStep(system, `describe node ${nodes.map(shellWord).join(" ")}`)],
+        params: { who: namesOf(withNode), nodes: listed(nodes) },
+      });
+
+    const all = restarted.filter((member) => !withNode.includes(member));
     const [first, ...later] = all.toSorted(
       (one, other) => (one.endedAt ?? 0) - (other.endedAt ?? 0),
     );

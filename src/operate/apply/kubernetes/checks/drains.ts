@@ -1,0 +1,74 @@
+/** Warns before a first start if a node would hold more members of a store than its disruption budget lets go. */
+import { groupBy } from "../../../../base/text/lists.ts";
+import { safeMembers } from "../../../../compiler/catalog/catalog.ts";
+import { productOf } from "../../../../compiler/catalog/products.ts";
+import type { Deployment } from "../../../../compiler/model/schema.ts";
+import { allowedEvictions, fullestDomain } from "../../../../compiler/survival/members.ts";
+import { type Part, topologyOf } from "../../../../compiler/survival/topology.ts";
+import { zoneOf } from "../../../running/kubernetes/nodes.ts";
+import type { Findings } from "../../installer.ts";
+import type { Situation } from "./situation.ts";
+import { findUsableNodes } from "./spread.ts";
+import { mayGetLocalDisks } from "./storage.ts";
+
+/** Returns a warning for each such store. After the first start, the doctor names a drain that is blocked. */
+export function checkDrains(
+  situation: Situation,
+  deployment: Deployment,
+  target: string,
+): Partial<Findings> {
+  if (situation.rollouts.some(({ live }) => live !== undefined)) return {};
+
+  const hasVolumes = ({ name }: Part): boolean =>
+    deployment.components.some(
+      (component) =>
+        component.name === name && component.volumes.some(({ persistent }) => persistent),
+    );
+  const stores = topologyOf(deployment, target)
+    .parts.filter(hasVolumes)
+    .flatMap((part) => {
+      const allowed = readAllowedEvictions(situation, part);
+      return allowed === undefined ? [] : { part, allowed };
+    });
+  if (stores.length === 0) return {};
+  if (situation.forbidden.includes("nodes"))
+    return { unchecked: ["whether each node can be drained: you may not list nodes"] };
+
+  const warnings = stores.flatMap(({ part, allowed }) => {
+    const nodes = findUsableNodes(situation, deployment, target, part);
+    const fullest = fullestDomain(part.count, nodes.length);
+    // Nobody expects a cluster to outlast the drain of its only node.
+    if (nodes.length < 2 || fullest <= allowed) return [];
+
+    const hasLoneNode = [...groupBy(nodes, zoneOf).values()].some(({ length }) => length === 1);
+    if (!hasLoneNode && !mayGetLocalDisks(situation, part.name)) return [];
+
+    return (
+      `One of the ${nodes.length} usable nodes gets ${fullest} members of ${part.name}, whose disruption budget ` +
+      `lets only ${allowed} go. A drain of that node cannot finish, unless another node can mount their volumes. ` +
+      `Before the first start, ${adviseOnMembers(part, allowed, nodes.length)}.`
+    );
+  });
+  return { warnings };
+}
+
+/** The budget is read from the objects, because a patch or `defaults chart` may change or remove it. */
+function readAllowedEvictions({ objects }: Situation, { name }: Part): number | undefined {
+  const budget = objects.find(
+    ({ kind, metadata }) =>
+      kind === "PodDisruptionBudget" && `-${metadata.name}`.endsWith(`-${name}`),
+  );
+  return Number(budget?.spec?.maxUnavailable) || undefined;
+}
+
+function adviseOnMembers({ product, count }: Part, allowed: number, nodes: number): string {
+  const moreNodes = `provide ${Math.ceil(count / allowed)} nodes`;
+  const members = safeMembers.objects;
+  const hasBetterCount =
+    productOf(product)?.kind === "objects" &&
+    count < members &&
+    fullestDomain(members, nodes) <= allowedEvictions(product, members);
+  return hasBetterCount
+    ? `write \`${product}(${members}) { spread host }\`, or ${moreNodes}`
+    : moreNodes;
+}
