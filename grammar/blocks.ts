@@ -30,6 +30,12 @@ const members = entry(
   { list: "values" },
 );
 
+const ports = entry(
+  "which ports of Milvus the network reaches. With `client`, a balancer joins it in place of Milvus",
+  "all | client",
+  { default: "`all`" },
+);
+
 /** Settings by target. Each key is also a value of `--target` and a folder in targets/. */
 export const targetBlocks = {
   compose: entry("settings for Docker Compose", "", {
@@ -112,7 +118,7 @@ export const targetBlocks = {
       join: entry("an existing Docker network that components join", orEnv("NETWORK:text"), {
         keyBy: ["network", "variable"],
         child: "merges",
-        settings: { members },
+        settings: { members, ports },
       }),
       network: entry(
         "a Docker network that the project creates, and shares with applications",
@@ -122,6 +128,7 @@ export const targetBlocks = {
           child: "merges",
           settings: {
             members,
+            ports,
             driver: entry(
               "the driver as an earlier file wrote it, so that Compose keeps the network",
               "bridge",

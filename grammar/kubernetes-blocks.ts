@@ -99,11 +99,12 @@ const kubernetes = {
     },
   ),
   clients: entry(
-    "whom the NetworkPolicies let connect to exposed ports",
+    "whom the NetworkPolicies let connect to exposed ports. Repeat it for each group of clients",
     "all | namespace NAMESPACES:label-name… |",
     {
       default: "`all`",
       list: "values",
+      child: "replaces-all",
       settings: {
         address: entry("addresses outside Kubernetes that may connect", "RANGE:cidr", {
           keyBy: ["range"],
@@ -112,6 +113,11 @@ const kubernetes = {
           "a label that the pods must have. Without `namespace`, they are in that of the cluster",
           "KEY:label-key VALUE:label-value",
           { keyBy: ["key"] },
+        ),
+        to: entry(
+          "the only ports that these clients reach, named as in `expose`. They may be exposed on 127.0.0.1",
+          "PORTS:text…",
+          { list: "values", default: "each port that is exposed without a loopback address" },
         ),
       },
     },

@@ -33,6 +33,13 @@ export const monitor = entry(
       ),
       from: entry("Kubernetes: namespace of the Prometheus", "NAMESPACE:label-name", {
         default: "`monitoring`",
+        settings: {
+          "pod-label": entry(
+            "a label of the pods that may read the metrics",
+            "KEY:label-key VALUE:label-value",
+            { keyBy: ["key"], default: "app.kubernetes.io/name=prometheus" },
+          ),
+        },
       }),
       label: entry(
         "Kubernetes: a label that the Prometheus expects on its rules and monitors",

@@ -61,10 +61,13 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
   const hosts = new Set(view.neighbours.flatMap((service) => service.hosts));
   const service = takeName("milvus", hosts);
   const network = chooseNetwork(view);
+  // The internal ports of a standalone would get around its login.
+  const isShielded = plain.mode === "standalone" && plain.authorization;
+  const entrance = plain.mode === "standalone" && !isShielded ? service : "balancer";
   const settings = [
     `// The application connects to http://${service}:19530. The stores stay off its network.`,
     `service-name ${role} "${service}"`,
-    `network ${network} { members ${role} }`,
+    `network ${network} { members ${role}${isShielded ? "; ports client" : ""} }`,
     ...avoidNames(view, plain, hosts),
   ];
 
@@ -75,7 +78,7 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
       ? [`To \`include\` in ${file}, add:`, `  - ${path}`]
       : [`At the top of ${file}, add:`, `  include: [${path}]`]),
     `In each service that connects to http://${service}:19530, add:`,
-    `  depends_on: {${plain.mode === "standalone" ? service : "balancer"}: {condition: service_healthy}}`,
+    `  depends_on: {${entrance}: {condition: service_healthy}}`,
     ...(network === "default"
       ? []
       : [`  networks: [default, ${network}]  # or add ${network} to the networks that it has`]),

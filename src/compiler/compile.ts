@@ -34,7 +34,7 @@ import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.t
 import { withRepeatsFixed } from "./bind/repeated-fixes.ts";
 import { withReplacements } from "./bind/replacements.ts";
 import { adaptedToIr } from "./compat/diagnostics.ts";
-import { asAssumedLimit, limitsOf } from "./emit/limits.ts";
+import { asAssumedLimit, limitsOf, reachOn } from "./emit/limits.ts";
 import { passwordFileCodes } from "./emit/own-values/codes.ts";
 import type { Target } from "./emit/target.ts";
 import type { Resolved } from "./model/origins.ts";
@@ -174,6 +174,10 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
   const checked = runRules(resolved, diagnostics, {
     ...plan,
     targetsOf: (deployment) => choiceOf(deployment).forRules,
+    tableOf: (cluster, name) => {
+      const target = plan.targets.find((loaded) => loaded.name === name);
+      return target && reachOn(target, cluster);
+    },
     limits,
     merged,
     otherCodes,

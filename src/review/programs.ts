@@ -72,13 +72,21 @@ async function loadCheck(plan: Plan, clusters?: readonly Resolved[]) {
   const isNeeded = (test: (choice: TargetChoice) => boolean): boolean =>
     choices?.some(test) ?? true;
 
+  // An `allow` counts as used if the rules need it for any target that has a block.
+  const forAllowances = (clusters ?? []).flatMap(({ deployment }) =>
+    deployment.allowances.length === 0 ? [] : Object.keys(deployment.targets),
+  );
+  const isChecked = (name: string): boolean =>
+    isNeeded(({ forLimits, forRules }) => [...forLimits, ...forRules].includes(name));
   const targets = await loadTargets(
-    targetEntries.filter(({ name }) => isNeeded(({ forLimits }) => forLimits.includes(name))),
+    targetEntries.filter(({ name }) => isChecked(name) || forAllowances.includes(name)),
   );
   const composeLimits = isNeeded(({ assumesCompose }) => assumesCompose)
     ? await loadComposeLimits()
     : undefined;
-  const checkMerged = targets.length > 0 ? await loadMergedCheck(plan, clusters) : undefined;
+  const checkMerged = isNeeded(({ forLimits }) => forLimits.length > 0)
+    ? await loadMergedCheck(plan, clusters)
+    : undefined;
 
   return (resolution: Resolution): Checked =>
     checkAll(resolution, {

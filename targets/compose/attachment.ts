@@ -7,6 +7,7 @@
 import { groupBy } from "../../src/base/text/lists.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import {
+  accessRole,
   componentsByName,
   isBalanced,
   isMilvus,
@@ -100,6 +101,7 @@ export function attach(deployment: Deployment): Attachments {
     if (names.length < (networksOf.get(component.name)?.length ?? 0)) pinned.add(component.name);
     networksOf.set(component.name, names);
   }
+  leaveClientNetworks(deployment, joined, networksOf);
   followRoles(deployment, networksOf);
   const isAbsent = ({ name }: Component) =>
     joined.some(
@@ -129,6 +131,18 @@ export function dialsDockerHost(component: Component, { configuration }: Deploym
   const { command, variables, files } = component;
   const settings = isMilvus(component) ? configuration.settings : [];
   return JSON.stringify([command, variables, files, settings]).toLowerCase().includes(dockerHost);
+}
+
+/** Docker filters nothing inside a network, so only staying off it closes the other ports of Milvus. */
+function leaveClientNetworks(
+  deployment: Deployment,
+  joined: readonly Joined[],
+  networksOf: Map<string, string[]>,
+): void {
+  const role = accessRole(deployment);
+  const left = joined.filter(({ setting }) => setting.isClientOnly).map(({ name }) => name);
+  const kept = networksOf.get(role)?.filter((name) => !left.includes(name));
+  if (kept !== undefined) networksOf.set(role, kept);
 }
 
 /** The replicator connects to the addresses that other roles register, which can be on any of their networks. */

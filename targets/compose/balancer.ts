@@ -109,6 +109,8 @@ function secondsToStart({ health }: Component): number {
 
 function balancerComment(components: readonly Component[]): string {
   const names = components.map(({ name }) => name).join(", ");
+  if (components.some(({ role }) => role === "standalone"))
+    return `Forwards clients to ${names}, so that shared networks do not reach the internal ports of Milvus.`;
   return `Forwards the published ports of ${names} to all their replicas.`;
 }
 

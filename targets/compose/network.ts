@@ -1,6 +1,11 @@
 /** Top-level networks, per-service networks and published ports. */
 import { nonEmpty, noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { accessRole, isMilvus, publishedEndpoint } from "../../src/compiler/model/queries.ts";
+import {
+  accessRole,
+  isBalanced,
+  isMilvus,
+  publishedEndpoint,
+} from "../../src/compiler/model/queries.ts";
 import type { Component, Deployment, Publication } from "../../src/compiler/model/schema.ts";
 import { hostNameOf, isSplit, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { type Attachments, dialsDockerHost } from "./attachment.ts";
@@ -147,13 +152,7 @@ export function networkList(
 export function directPorts(component: Component, layout: Layout): Yaml {
   const ports = layout.deployment.publications
     .filter((one) => one.component === component.name)
-    .filter(
-      (one) =>
-        !layout.attachments.served.some(
-          ({ component: served, endpoint }) =>
-            served === component && endpoint.name === one.endpoint,
-        ),
-    )
+    .filter((one) => !isBalanced(layout.deployment, one))
     .map((one) => {
       const { port, protocol } = publishedEndpoint(layout.deployment, one);
       return publishedPort(one, port, protocol);

@@ -1,19 +1,13 @@
 /** Who reaches what on Compose. Docker filters nothing inside a network, and an internal network has no way out. */
 
 import { groupBy } from "../../src/base/text/lists.ts";
+import { callersOf, hostPortTable } from "../../src/compiler/catalog/host-ports.ts";
 import { unknownServices } from "../../src/compiler/catalog/outbound.ts";
-import { publicationPath } from "../../src/compiler/model/origins.ts";
-import {
-  accessRole,
-  allowedConnections,
-  hostPortText,
-  isLoopback,
-  publishedEndpoint,
-} from "../../src/compiler/model/queries.ts";
+import type { IrPath } from "../../src/compiler/model/origins.ts";
+import { allowedConnections } from "../../src/compiler/model/queries.ts";
 import {
   anybody,
   type DeployedNetwork,
-  type End,
   type MergedProject,
   neededRow,
   openRow,
@@ -21,28 +15,27 @@ import {
   type Reach,
   type ReachTable,
   tcp,
+  withConsoleRows,
 } from "../../src/compiler/model/reach.ts";
 import type { Layout } from "./layout.ts";
 
 export function reachOf(layout: Layout, project?: MergedProject): ReachTable {
-  const { deployment, componentByName } = layout;
+  const published = hostPortTable(layout.deployment);
   const networks = project ? mergedNetworks(layout, project) : networksOf(layout);
   const outward = new Set(networks.flatMap(({ internal, members }) => (internal ? [] : members)));
 
   const rows = [
     ...connectionRows(layout, outward),
     ...unknownRows(layout, outward),
-    ...(project ? hostPortRows(layout, project) : publishedRows(layout)),
+    ...(project ? hostPortRows(layout, project) : published.rows),
     ...balancedRows(layout),
-    ...networks.flatMap(networkRows),
+    ...networks.flatMap((network) => networkRows(network, layout)),
     ...[...outward].map((name) =>
       openRow(own(name), anybody, [], { kind: "unfiltered", why: "its network is not internal" }),
     ),
   ];
 
-  const name = accessRole(deployment);
-  const port = componentByName.get(name)?.endpoints[0]?.port ?? 0;
-  return { target: "compose", platform: "docker", rows, networks, client: { name, port } };
+  return withConsoleRows({ ...published, rows, networks });
 }
 
 /** The networks as the file has them, which is not always as the program lists them. */
@@ -107,10 +100,6 @@ function unknownRows({ deployment }: Layout, outward: ReadonlySet<string>): read
   );
 }
 
-function callersOf(hostAddress = ""): End {
-  return isLoopback(hostAddress) ? { kind: "machine" } : anybody;
-}
-
 function hostPortRows(layout: Layout, { hostPorts }: MergedProject): readonly Reach[] {
   return hostPorts.flatMap(({ component, address, published, target }) => {
     const balanced = layout.attachments.served.find(({ endpoint }) => endpoint.port === target);
@@ -120,26 +109,29 @@ function hostPortRows(layout: Layout, { hostPorts }: MergedProject): readonly Re
   });
 }
 
-function publishedRows({ deployment }: Layout): readonly Reach[] {
-  return deployment.publications.map((publication) => {
-    const why = `host port ${hostPortText(publication)}`;
-    const origin = { kind: "expose", why, at: publicationPath(publication) } as const;
-    const ports = [publishedEndpoint(deployment, publication)];
-    return neededRow(callersOf(publication.address), own(publication.component), ports, origin);
+/** The balancer forwards all its ports on all its networks. */
+function balancedRows(layout: Layout): readonly Reach[] {
+  const { served, balancerNetworks } = layout.attachments;
+  return [...balancerNetworks.keys()].flatMap((name) => {
+    const at = sharingPath(name, layout);
+    const origin = { kind: "expose", why: "the balancer forwards it", at } as const;
+    return served.map(({ component, endpoint }) =>
+      openRow({ kind: "network", name }, own(component.name), [endpoint], origin),
+    );
   });
 }
 
-/** The balancer forwards all its ports on all its networks. */
-function balancedRows({ attachments: { served, balancerNetworks } }: Layout): readonly Reach[] {
-  const origin = { kind: "expose", why: "the balancer forwards it" } as const;
-  return [...balancerNetworks.keys()].flatMap((name) =>
-    served.map(({ component, endpoint }) =>
-      openRow({ kind: "network", name }, own(component.name), [endpoint], origin),
-    ),
-  );
+function networkRows({ name, members }: DeployedNetwork, layout: Layout): readonly Reach[] {
+  const at = sharingPath(name, layout);
+  const origin = {
+    kind: "unfiltered",
+    why: "Docker filters nothing inside a network",
+    at,
+  } as const;
+  return members.map((member) => openRow({ kind: "network", name }, own(member), [], origin));
 }
 
-function networkRows({ name, members }: DeployedNetwork): readonly Reach[] {
-  const origin = { kind: "unfiltered", why: "Docker filters nothing inside a network" } as const;
-  return members.map((member) => openRow({ kind: "network", name }, own(member), [], origin));
+/** Returns the setting that shares a network with others. */
+function sharingPath(network: string, { attachments }: Layout): IrPath | undefined {
+  return attachments.joined.find(({ name }) => name === network)?.setting.path;
 }

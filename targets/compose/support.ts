@@ -16,6 +16,7 @@ import {
   isAdvertisedPort,
   isFixedPort,
   isKubernetes,
+  isLoopback,
   isMilvus,
 } from "../../src/compiler/model/queries.ts";
 import { manual } from "../../src/compiler/model/schedule.ts";
@@ -47,7 +48,9 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   checkOpenedNetworks(layout, limits);
   checkNetworks(layout, limits);
   checkSharedNetworks(layout, limits);
+  checkClientNetworks(layout, limits);
   checkJoinedRoles(layout, limits);
+  checkIpv6(layout, limits);
   checkNames(layout, limits);
   checkBrokerPorts(layout, limits);
   checkPlaces(layout, limits);
@@ -209,6 +212,30 @@ function checkSharedNetworks({ deployment }: Layout, { unsupported }: ComposeLim
   }
 }
 
+function checkClientNetworks({ deployment }: Layout, limits: ComposeLimits): void {
+  const role = accessRole(deployment);
+  for (const { path, key, members, isClientOnly } of dockerNetworksOf(deployment)) {
+    if (!isClientOnly) continue;
+
+    const network = deployment.networks.find(({ name }) => name === key)?.name;
+    if (network !== undefined)
+      limits.unsupported("ownNetwork", path, { network }, "Share a network with another key.");
+    else if (!members.includes(role))
+      limits.dropped("noClientPort", path, { role }, `Add ${role} to \`members\`.`);
+  }
+}
+
+/** `enable_ipv6` is not written: it recreates the network, and an engine before 27 also needs a subnet for it. */
+function checkIpv6({ deployment }: Layout, { dropped }: ComposeLimits): void {
+  const help =
+    "Use an IPv4 address. Or set `enable_ipv6: true` for the networks of Milvus in compose.override.yaml, " +
+    "and `allow` this.";
+  for (const { name, addresses } of deployment.externals) {
+    const address = addresses.find(({ host }) => host.includes(":") && !isLoopback(host));
+    if (address) dropped("ipv6", ["externals", name], { external: name, host: address.host }, help);
+  }
+}
+
 /** On a shared network, the balancer can answer for the proxies. It cannot connect out for any role. */
 function checkJoinedRoles(
   { deployment, attachments: { joined, networksOf } }: Layout,
@@ -240,7 +267,8 @@ function checkJoinedRoles(
     );
     if (first === undefined || host === undefined || callers.length === 0) continue;
     const params = { host, roles: callers.join(", "), network: first.name };
-    dropped("unjoined", first.setting.path, params, `${all}, or use the full name of the host.`);
+    const remedy = first.setting.isClientOnly ? `${all} without \`ports client\`` : all;
+    dropped("unjoined", first.setting.path, params, `${remedy}, or use the full name of the host.`);
   }
 }
 

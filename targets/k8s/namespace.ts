@@ -45,21 +45,37 @@ export function namespaceObjects(layout: Layout): readonly KubernetesObject[] {
   return [{ apiVersion: "v1", kind: "Namespace", metadata }];
 }
 
+/** Only `dedicated` says that nothing else runs in the namespace. A name such as `prod` is often taken. */
+function restrictionNotes(layout: Layout): readonly string[] {
+  if (isDedicated(layout)) return [];
+
+  const { namespace } = layout;
+  return [
+    `This enforces Pod Security \`${securityLevel}\` in the namespace ${namespace}, which rejects most other pods.`,
+    `If other applications run there, first write \`target k8s { namespace ${namespace} existing }\`.`,
+  ];
+}
+
 /** Header lines for standard output, which has no Namespace object. */
 export function creationLines(layout: Layout): readonly string[] {
   const { namespace } = layout;
   const kubectl = toolText("kubectl", layout.context);
   const label = `${kubectl} label namespace ${namespace} pod-security.kubernetes.io/enforce=${securityLevel}`;
+  const labelling: InstallStep = {
+    label: "Before",
+    action: label,
+    notes: restrictionNotes(layout),
+  };
   return [
     ...printSteps(namespaceSteps(layout), layout.context),
-    ...(isShared(layout) ? [] : [`Before: ${label}`]),
+    ...(isShared(layout) ? [] : printSteps([labelling], layout.context)),
   ];
 }
 
 /** Returns the steps for a folder. Objects have plain names such as `minio`, which a neighbour may have taken. */
 export function listSteps(layout: Layout): readonly InstallStep[] {
   const start: InstallStep = { label: "Start", action: applyFolder };
-  if (!isShared(layout)) return [start];
+  if (!isShared(layout)) return [{ ...start, notes: restrictionNotes(layout) }];
 
   const action = ["kubectl", "get", "-k", ".", "--ignore-not-found"];
   const why = "lists what exists, and would be changed";

@@ -8,6 +8,7 @@ import { rules } from "../../src/compiler/rules/index.ts";
 import type { Environment, Rule } from "../../src/compiler/rules/rule.ts";
 import { comparisonCodes } from "../../src/review/changes/diagnostics.ts";
 import { knownCodes } from "../../src/review/codes.ts";
+import { targets } from "../../targets/all.ts";
 
 export interface CompileOptions {
   /** Further files, by the name under which they are imported. */
@@ -46,7 +47,8 @@ export function checkResolution(
   return check(resolution, {
     comparisonCodes,
     rules: chosen,
-    targets: [],
+    targets,
+    request: {},
     ...(checkAs === undefined ? {} : { checkAs }),
   });
 }

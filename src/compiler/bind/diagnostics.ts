@@ -138,6 +138,7 @@ export const bindCodes = defineCodes({
     messages: {
       twice: message`"${"name"}" is written twice, with different values`,
       kind: message`a cluster can have only one ${"kind"}, found ${"first"} and ${"second"}`,
+      labels: message`both "clients" are read as one, so a pod needs the labels of both`,
       endpoint: message`"${"name"}" is exposed twice`,
     },
     examples: {

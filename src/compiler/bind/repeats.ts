@@ -1,4 +1,5 @@
 /** Merges the statements that one body repeats, so that advice can be pasted below what is already written. */
+
 import {
   argumentOf,
   type Body,
@@ -9,10 +10,12 @@ import {
   productName,
   valuesOf,
 } from "./bound.ts";
+import { keyClients } from "./clients.ts";
 import type { BindReport } from "./diagnostics.ts";
 
 /** Adds a statement to the body. Reports it if the body has another value for the same setting. */
-export function addStatement(report: BindReport, body: Map<string, Bound>, later: Bound): void {
+export function addStatement(report: BindReport, body: Map<string, Bound>, added: Bound): void {
+  const later = added.keyword === "clients" ? keyClients(report, body, added) : added;
   const earlier = body.get(later.key);
   if (earlier === undefined) {
     body.set(later.key, later);

@@ -1,8 +1,9 @@
 /** What Milvus connects to beyond the IR: because of own values, or at addresses that nobody wrote. */
+
 import type { IrPath } from "../model/origins.ts";
 import { dependencyOf, externalOf, isMilvus } from "../model/queries.ts";
 import type { ReachOrigin } from "../model/reach.ts";
-import type { Connection, Deployment, External } from "../model/schema.ts";
+import type { Component, Connection, Deployment, External } from "../model/schema.ts";
 import type { KeyPath } from "../model/value-keys.ts";
 import { keyOfVariable } from "./configuration.ts";
 import { type Configured, valuesByKey } from "./data-names.ts";
@@ -15,6 +16,8 @@ export interface OwnKey {
   readonly path: KeyPath;
   readonly name: string;
   readonly text: string | undefined;
+  /** Undefined if it is for all roles. */
+  readonly component?: Component | undefined;
 }
 
 export interface AddedConnection extends Connection {

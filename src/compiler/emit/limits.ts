@@ -1,7 +1,9 @@
 /** What a target cannot express of a cluster. An editor asks again after each keystroke, so the answer is kept. */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { createCache } from "../../base/text/once.ts";
 import type { Resolved } from "../model/origins.ts";
+import type { ReachTable } from "../model/reach.ts";
 import type { Target } from "./target.ts";
 
 const limits = createCache<readonly Diagnostic[]>();
@@ -11,6 +13,13 @@ export function limitsOf(
   cluster: Resolved,
 ): readonly Diagnostic[] {
   return limits([target, cluster], () => target.supports(cluster));
+}
+
+const tables = createCache<ReachTable>();
+
+/** Returns who reaches what on a target, which several rules ask for. */
+export function reachOn(target: Target, cluster: Resolved): ReachTable {
+  return tables([target, cluster], () => target.reach(cluster));
 }
 
 /** Returns a limit of Compose for a program without a `target` block, which may be meant for Kubernetes alone. */

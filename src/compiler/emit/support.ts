@@ -8,6 +8,7 @@ import {
 import {
   createCollector,
   type Diagnostic,
+  type Fix,
   type Severity,
 } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
@@ -20,8 +21,8 @@ type ReportLimit<M> = <V extends keyof M & string>(
   /** Where to report, as IR paths. The first is the primary location. */
   at: IrPath | readonly IrPath[],
   ...details: keyof Params<M[V]> extends never
-    ? [params?: Params<M[V]>, help?: string]
-    : [params: Params<M[V]>, help?: string]
+    ? [params?: Params<M[V]>, help?: string, fixes?: readonly Fix[]]
+    : [params: Params<M[V]>, help?: string, fixes?: readonly Fix[]]
 ) => void;
 
 export interface Limits<T extends CodeTable> {
@@ -43,7 +44,7 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
   const reported = new Set<string>();
   const withSeverity =
     (severity: Severity): ReportLimit<CodeTable[string]["messages"]> =>
-    (variant, paths, params = {}, help = undefined) => {
+    (variant, paths, params = {}, help = undefined, fixes = []) => {
       const all = (typeof paths[0] === "object" ? paths : [paths]) as readonly IrPath[];
       const spans = all.map((path) => origins.placeOf(path));
       const [at, ...others] = new Set(spans);
@@ -52,7 +53,7 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
       if (at === undefined || reported.has(key)) return;
       reported.add(key);
       const see = others.map((span) => ({ span, message: "and here" }));
-      report(code, variant, { at, see, severity, params, help });
+      report(code, variant, { at, see, severity, params, help, fixes });
     };
   return {
     unsupported: withSeverity("error"),

@@ -2,7 +2,14 @@
 
 import { compareText, groupBy } from "../../base/text/lists.ts";
 import { isBalanced, listAfter, portsOf, publishedEndpoint } from "../model/queries.ts";
-import { type DeployedNetwork, endText, type Reach, type ReachTable } from "../model/reach.ts";
+import {
+  type DeployedNetwork,
+  endText,
+  entrancesTo,
+  type Listener,
+  type Reach,
+  type ReachTable,
+} from "../model/reach.ts";
 import type { Deployment, Connection as Needed, Publication } from "../model/schema.ts";
 import { type ClusterSize, sizeOf } from "../model/size.ts";
 import { startOrder } from "../rules/order/stages.ts";
@@ -22,6 +29,8 @@ interface TargetPart {
   /** The pairs of components that the target lets connect although they need not. */
   readonly opensBeyond: readonly [string, string][];
   readonly reach: readonly Reach[];
+  /** The ports that others reach. */
+  readonly openPorts: readonly Pick<Listener, "name" | "port" | "kind" | "protection">[];
 }
 
 export interface Vertex {
@@ -100,8 +109,15 @@ export function graphOf(deployment: Deployment, target?: Deployed): Graph {
       startsInstead: target.startsInstead,
       opensBeyond: unneededPairs(deployment, target.table),
       reach: target.table.rows.map(withoutPlace),
+      openPorts: openPortsOf(target.table),
     },
   };
+}
+
+function openPortsOf(table: ReachTable): TargetPart["openPorts"] {
+  return table.listeners
+    .filter(({ name, port }) => entrancesTo(table, name, port).length > 0)
+    .map(({ name, port, kind, protection }) => ({ name, port, kind, protection }));
 }
 
 function withoutPlace({ origin: { kind, why }, ...row }: Reach): Reach {

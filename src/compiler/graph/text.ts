@@ -2,7 +2,7 @@
 
 import { compareText, groupBy } from "../../base/text/lists.ts";
 import { hostPortText } from "../model/queries.ts";
-import { endText, isStranger, portsText, type Reach } from "../model/reach.ts";
+import { endText, isStranger, type Protection, portsText, type Reach } from "../model/reach.ts";
 import { sizeLine } from "../model/size.ts";
 import type { Entrance, Graph } from "./graph.ts";
 
@@ -77,7 +77,8 @@ function networkLine(network: Graph["networks"][number]): string {
 }
 
 /** The rows of the table that the sections above do not show. */
-function reachSections(graph: Graph, { name, reach }: NonNullable<Graph["target"]>): string[] {
+function reachSections(graph: Graph, target: NonNullable<Graph["target"]>): string[] {
+  const { name, reach } = target;
   const allowed = reach.filter((row) => row.allowed && row.to.kind !== "unknown");
   const added = allowed.filter(({ origin, to }) => origin.kind === "addition" && to.kind === "own");
   const incoming = allowed.filter(({ from }) => isStranger(from, graph));
@@ -89,9 +90,27 @@ function reachSections(graph: Graph, { name, reach }: NonNullable<Graph["target"
   return [
     ...optional("Connections that own values add", added),
     section(`Let in by ${name}`, reachLines(incoming)),
+    section("What protects these ports", protectionLines(target)),
     section(`Let out by ${name}`, reachLines(outgoing)),
     ...optional(`Needed, but blocked by ${name}`, blocked),
   ];
+}
+
+const protectionTexts: Readonly<Record<Protection, string>> = {
+  none: "nothing",
+  "known-password": "a password that is not secret",
+  login: "a login",
+  certificate: "a client certificate",
+  "metrics-only": "they serve only metrics",
+};
+
+function protectionLines({ openPorts }: NonNullable<Graph["target"]>): string[] {
+  return [...groupBy(openPorts, ({ protection }) => protection)].map(([protection, listeners]) => {
+    const ports = listeners.map(({ name, port }) =>
+      port === undefined ? `the internal ports of ${name}` : `${name}:${port}`,
+    );
+    return `${protectionTexts[protection]}: ${[...new Set(ports)].join(", ")}`;
+  });
 }
 
 /** `a, b -> c, port 80 (why)`. Rows that differ in only one end share a line. */

@@ -1,11 +1,13 @@
 /**
- * Who reaches what on one target. Network policies, the warnings about blocked and open ports, the `Connect:` lines
- * and `graph` all read this table.
+ * Who reaches which port on one target, and what protects it. Network policies, the rules about open and blocked ports,
+ * the lines `Access:` and `Connect:`, and `graph` all read this table.
  */
+import { groupBy } from "../../base/text/lists.ts";
+import { once } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { IrPath, Resolved } from "./origins.ts";
 import { placeOfKey } from "./own-values.ts";
-import type { Endpoint, Network } from "./schema.ts";
+import type { Component, Endpoint, Network } from "./schema.ts";
 import type { KeyPath } from "./value-keys.ts";
 
 export type Port = Pick<Endpoint, "port" | "protocol">;
@@ -18,6 +20,8 @@ export type End =
   | {
       readonly kind: "pods";
       readonly namespace?: string | undefined;
+      /** The labels that the namespace must have. */
+      readonly namespaceLabels?: Readonly<Record<string, string>> | undefined;
       readonly isOwnNamespace?: boolean | undefined;
       readonly labels?: Readonly<Record<string, string>> | undefined;
     }
@@ -36,7 +40,8 @@ export interface ReachOrigin {
   /**
    * - `connection`: the components need it. `addition`: something that own values turn on needs it.
    * - `service`: a load balancer or a node port. `route`: an Ingress or a Gateway.
-   * - `unfiltered`: the target has no means to close it.
+   * - `unfiltered`: the target has no means to close it. `chart`: a policy of a store's chart admits it.
+   * - `console`: Attu passes on the requests of those who reach it.
    */
   readonly kind:
     | "connection"
@@ -48,6 +53,8 @@ export interface ReachOrigin {
     | "installer"
     | "proxy"
     | "egress"
+    | "chart"
+    | "console"
     | "unfiltered";
   readonly why: string;
   /** The statement that it comes from. */
@@ -64,10 +71,34 @@ export interface Reach {
   readonly needed: boolean;
   readonly allowed: boolean;
   readonly origin: ReachOrigin;
-  /** What forwards the connection from outside Kubernetes, such as `the Ingress`. */
+  /** What forwards the connection, such as `the Ingress` or `Attu`. */
   readonly through?: string | undefined;
   /** What to write, if the connection is needed but not allowed. */
   readonly remedy?: string | undefined;
+}
+
+/** `known-password` is a login whose password stands in the program. */
+export type Protection = "none" | "known-password" | "login" | "certificate" | "metrics-only";
+
+/** A port of the cluster. */
+export interface Listener {
+  /** The name of its end in the rows. */
+  readonly name: string;
+  /** Undefined for pods that only own values add. */
+  readonly component: Component | undefined;
+  /** Undefined for a port that the program cannot name. */
+  readonly endpoint?: string | undefined;
+  /** Undefined for the internal ports of a standalone, which only a row for all ports opens. */
+  readonly port: number | undefined;
+  /** `internal`: roles of Milvus call each other there. `management`: port 9091 of Milvus. */
+  readonly kind: "client" | "internal" | "management" | "store" | "console" | "other";
+  readonly protection: Protection;
+}
+
+/** A port, and a row that lets others connect to it. */
+export interface Exposure {
+  readonly listener: Listener;
+  readonly row: Reach;
 }
 
 export interface DeployedNetwork extends Network {
@@ -94,6 +125,7 @@ export interface ReachTable {
   readonly target: string;
   readonly platform: "docker" | "kubernetes";
   readonly rows: readonly Reach[];
+  readonly listeners: readonly Listener[];
   /** Kubernetes has no networks. There, `internal` says that the policies keep the outside away from the members. */
   readonly networks: readonly DeployedNetwork[];
   /** A chart has other names for its pods than the program has for their components. */
@@ -128,7 +160,7 @@ export function openRow(from: End, to: End, ports: readonly Port[], origin: Reac
   return { from, to, ports, needed: false, allowed: true, origin };
 }
 
-export function hasPort({ ports }: Reach, wanted: number): boolean {
+export function hasPort({ ports }: Reach, wanted: number | undefined): boolean {
   return ports.length === 0 || ports.some(({ port }) => port === wanted);
 }
 
@@ -138,12 +170,68 @@ export function isStranger(end: End, { networks }: Pick<ReachTable, "networks">)
   return networks.some(({ name, isShared }) => name === end.name && isShared);
 }
 
-/** The rows that let others connect to a port of the cluster. */
-export function entrancesTo(table: ReachTable, name: string, port: number): readonly Reach[] {
-  return table.rows.filter(
-    (row) =>
-      row.allowed && isOwn(row.to, name) && hasPort(row, port) && isStranger(row.from, table),
+const entrancesByName = once((table: ReachTable) =>
+  groupBy(
+    table.rows.filter(
+      ({ allowed, from, origin }) =>
+        allowed && origin.kind !== "console" && isStranger(from, table),
+    ),
+    ({ to }) => (to.kind === "own" ? to.name : ""),
+  ),
+);
+
+/** The rows that let others connect to a port of the cluster. A user of Attu does not connect to Milvus. */
+export function entrancesTo(
+  table: ReachTable,
+  name: string,
+  port: number | undefined,
+): readonly Reach[] {
+  return (
+    entrancesByName(table)
+      .get(name)
+      ?.filter((row) => hasPort(row, port)) ?? []
   );
+}
+
+/**
+ * Returns each port that others reach, once for each row that admits them. Prometheus and the operator count as parts of
+ * the cluster. An Ingress or a load balancer adds nothing here, because another row must admit it.
+ */
+export const exposuresOf = once((table: ReachTable): readonly Exposure[] =>
+  table.listeners.flatMap((listener) =>
+    entrancesTo(table, listener.name, listener.port)
+      .filter(({ origin, through }) => !through && !["monitor", "installer"].includes(origin.kind))
+      .map((row) => ({ listener, row })),
+  ),
+);
+
+/** Returns the ports beside the client port that outsiders can use without a secret. The Docker host is no outsider. */
+export function unprotectedExposuresOf(table: ReachTable): readonly Exposure[] {
+  return exposuresOf(table).filter(
+    ({ listener, row: { from } }) =>
+      listener.kind !== "client" &&
+      ["none", "known-password"].includes(listener.protection) &&
+      from.kind !== "machine" &&
+      !isLockedIn(from, table),
+  );
+}
+
+/** Whether an end stands for other pods of a dedicated namespace, which may connect to nothing. */
+export function isLockedIn(end: End, { closedNamespace }: ReachTable): boolean {
+  return end.kind === "pods" && closedNamespace !== undefined && end.namespace === closedNamespace;
+}
+
+/** Returns the table with a row to the client port for each of those who reach Attu. */
+export function withConsoleRows(table: ReachTable): ReachTable {
+  const { client } = table;
+  const origin = { kind: "console", why: "Attu passes requests on" } as const;
+  const rows = exposuresOf(table)
+    .filter(({ listener }) => listener.component?.product === "attu")
+    .map(({ row }) => ({
+      ...openRow(row.from, own(client.name), tcp(client.port), origin),
+      through: "Attu",
+    }));
+  return rows.length === 0 ? table : { ...table, rows: [...table.rows, ...rows] };
 }
 
 /** Where the statement or the own value is written that a row comes from. */
@@ -166,9 +254,11 @@ export function endText(end: End): string {
   switch (end.kind) {
     case "pods": {
       const place =
-        end.namespace === undefined ? "any namespace" : `the namespace ${end.namespace}`;
-      const labels = Object.entries(end.labels ?? {}).map((pair) => pair.join("="));
-      return labels.length === 0 ? place : `pods with ${labels.join(",")} in ${place}`;
+        end.namespace === undefined
+          ? `any namespace${labelsText(end.namespaceLabels)}`
+          : `the namespace ${end.namespace}`;
+      const labels = labelsText(end.labels);
+      return labels === "" ? place : `pods${labels} in ${place}`;
     }
     case "range":
       return end.cidr;
@@ -183,6 +273,20 @@ export function endText(end: End): string {
     default:
       return end.name;
   }
+}
+
+function labelsText(labels: Readonly<Record<string, string>> = {}): string {
+  const pairs = Object.entries(labels).map((pair) => pair.join("="));
+  return pairs.length === 0 ? "" : ` with ${pairs.join(",")}`;
+}
+
+/** Returns what messages call the ports, each once: `etcd`, `the internal ports of Milvus`. */
+export function listenerNames(exposures: readonly Exposure[]): readonly string[] {
+  const names = exposures.map(({ listener: { kind, port, component, name } }) => {
+    if (kind === "internal") return "the internal ports of Milvus";
+    return kind === "management" ? `port ${port} of Milvus` : (component?.group ?? name);
+  });
+  return [...new Set(names)];
 }
 
 export function portsText({ ports }: Pick<Reach, "ports">): string {

@@ -142,6 +142,8 @@ export const MetricRule = z.strictObject({
 export const Monitoring = z.strictObject({
   /** The Kubernetes namespace of the Prometheus that scrapes the cluster. */
   namespace: Name,
+  /** The labels of the pods that scrape the cluster, if they are not those of the Prometheus operator. */
+  podLabels: z.optional(z.record(Name, z.string())),
   /** The labels by which Prometheus selects its rule and monitor resources. */
   labels: z.record(Name, z.string()),
   rules: z.array(z.strictObject({ name: Name, rules: z.array(MetricRule) })),

@@ -4,7 +4,7 @@ import type { TargetKeyword } from "../../../grammar/vocabulary.ts";
 import { once } from "../../base/text/once.ts";
 import type { IrPath } from "./origins.ts";
 import { hasChartDefaults } from "./own-values.ts";
-import { isKubernetes } from "./queries.ts";
+import { accessRole, componentsByName, isKubernetes } from "./queries.ts";
 import type { Component, Deployment, TargetSetting, TemplatePart, Volume } from "./schema.ts";
 
 /** A name or path, given literally or as an environment variable, which a text may follow. */
@@ -79,12 +79,14 @@ export function kubernetesSettingsOf(
 }
 
 export function hasNetworkPolicies(deployment: Deployment, target: string): boolean {
-  const [setting, clients, egress] = (["network-policies", "clients", "egress"] as const).map(
+  const [setting, egress] = (["network-policies", "egress"] as const).map(
     (name) => [target, "k8s"].flatMap((block) => settingsNamed(deployment, block, name))[0],
   );
   if (setting || !hasChartDefaults(deployment, target)) return setting?.arguments.choice !== "off";
   // Only policies can give these statements an effect.
-  const limitsClients = clients !== undefined && clients.arguments.choice !== "all";
+  const limitsClients = kubernetesSettingsOf(deployment, target).some(
+    ({ setting: { name, arguments: given } }) => name === "clients" && given.choice !== "all",
+  );
   return limitsClients || egress !== undefined || deployment.stated?.isolation === true;
 }
 
@@ -171,6 +173,8 @@ export interface DockerNetwork {
   readonly name: Place | undefined;
   readonly driver: string | undefined;
   readonly members: readonly string[];
+  /** `ports client`: Milvus stays off the network, and the balancer answers for it. */
+  readonly isClientOnly: boolean;
 }
 
 export function dockerNetworksOf(deployment: Deployment): readonly DockerNetwork[] {
@@ -183,9 +187,20 @@ export function dockerNetworksOf(deployment: Deployment): readonly DockerNetwork
     const name = textOrVariableOf(setting, "network") ?? textOrVariableOf(inner("name"), "name");
     const id = key ?? (typeof name === "string" ? `${name}:` : `:${name?.variable}`);
     const [driver] = wordsOf(inner("driver"), "choice");
-    const members = wordsOf(inner("members"), "members");
-    return [{ path: ["targets", "compose", `${setting.name}:${id}`], key, name, driver, members }];
+    const path = ["targets", "compose", `${setting.name}:${id}`] as const;
+
+    const isClientOnly = inner("ports")?.arguments.choice === "client";
+    const members = wordsOf(inner("members"), "members").filter(
+      (member) => !(isClientOnly && isInnerRole(member, deployment)),
+    );
+    return [{ path, key, name, driver, members, isClientOnly }];
   });
+}
+
+/** Whether the component is a role of Milvus without a port for clients. */
+function isInnerRole(name: string, deployment: Deployment): boolean {
+  const product = componentsByName(deployment).get(name)?.product;
+  return product === "milvus" && name !== accessRole(deployment);
 }
 
 /**

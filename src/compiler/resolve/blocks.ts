@@ -43,6 +43,9 @@ function settingsOf(
   return [...block.settings.values()].map((setting) => {
     const own = [...names, setting.key] as const;
     context.record.written(["targets", ...own], setting.words);
+    // Marks a `clients` whose mistake is reported, so that it does not count as empty too.
+    if (setting.keyword === "clients" && setting.settings.invalid?.size)
+      context.record.written(["targets", ...own, "invalid"], setting.words);
     if (setting.keyword === "join") requireSetting(context, setting, "members");
     if (setting.keyword === "gateway" && !setting.form.includes("off"))
       requireSetting(context, setting, "parent");

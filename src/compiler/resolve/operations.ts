@@ -1,4 +1,5 @@
 /** The statements `monitor` and `backup`. */
+import type { Bound } from "../bind/bound.ts";
 import { enabled, entriesOf, numberOf, textArgument, wordOf } from "../bind/bound.ts";
 import type { BackupChoice, Monitor, Product } from "../catalog/catalog.ts";
 import { backupStore } from "../catalog/components/backup.ts";
@@ -50,13 +51,22 @@ export function monitoring(
     components,
     {
       namespace: textArgument(from, "namespace") ?? "monitoring",
-      labels: Object.fromEntries(
-        labels.map((one) => [textArgument(one, "key") ?? "", textArgument(one, "value") ?? ""]),
-      ),
+      labels: readLabels(labels),
     },
     disk,
   );
-  return { ...monitored, alertVariable };
+  const podLabels = from ? entriesOf(from.settings, "pod-label") : [];
+  return {
+    ...monitored,
+    alertVariable,
+    ...(podLabels.length > 0 && { podLabels: readLabels(podLabels) }),
+  };
+}
+
+function readLabels(settings: readonly Bound[]): Record<string, string> {
+  return Object.fromEntries(
+    settings.map((label) => [textArgument(label, "key") ?? "", textArgument(label, "value") ?? ""]),
+  );
 }
 
 /** The external service that gets the alerts. */

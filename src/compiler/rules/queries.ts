@@ -13,8 +13,6 @@ import {
   componentsByName,
   isLoopback,
   isMilvus,
-  literalOf,
-  loginIn,
   networksOf,
   partsOf,
   shareNetwork,
@@ -58,11 +56,6 @@ export function isRole(role: string): role is RoleName {
 
 export function publishedComponent(deployment: Deployment, { component }: Publication): Component {
   return componentsByName(deployment).get(component) as Component;
-}
-
-/** Whether a port is published on all addresses of the machine. */
-export function isEveryAddress({ address }: Publication): boolean {
-  return address === undefined || address === "0.0.0.0" || /^\[[0:]+\]$/.test(address);
 }
 
 /** Whether other machines can reach the port: it is not bound to a loopback address. */
@@ -109,13 +102,6 @@ const variablesOf = once(
 
 export function variableOf(component: Component, name: string): Template | undefined {
   return variablesOf(component).get(name);
-}
-
-/** Classifies a component's login: "known" means that the password is visible in the file. */
-export function loginKindOf(component: Component): "loginless" | "known" | "login" {
-  const login = loginIn(component, component.login);
-  if (login === undefined) return "loginless";
-  return literalOf(login.password.value) === undefined ? "login" : "known";
 }
 
 /** The name of an image without registry, path, tag and digest: `minio` for `quay.io/minio/minio:1`. */

@@ -8,8 +8,10 @@ import {
 } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Fix, Harm, Severity } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
+import { hostPortTable } from "../catalog/host-ports.ts";
 import { roleNames } from "../catalog/products.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
+import type { ReachTable } from "../model/reach.ts";
 import type { Deployment } from "../model/schema.ts";
 import { chooseTargets } from "../model/target-choice.ts";
 import { type FixMaker, fixAt } from "./fixes.ts";
@@ -72,6 +74,8 @@ export interface DeploymentContext<M extends Messages> extends Resolved {
   readonly report: RuleReport<M>;
   /** The targets to check for. Ask these, and not which `target` blocks the program has. */
   readonly targets: readonly string[];
+  /** Who reaches which port, on each of `targets`. Ask these, and not what the program exposes. */
+  readonly tables: () => readonly ReachTable[];
   /** That of `--as`, or else of the program. */
   readonly environment: Environment;
   /** Returns the span that sets exactly this path, or undefined for a default or derived value. */
@@ -85,6 +89,7 @@ export interface DeploymentContext<M extends Messages> extends Resolved {
 export interface WorkspaceContext<M extends Messages> {
   readonly resolved: readonly Resolved[];
   readonly targetsOf: TargetsOf;
+  readonly tableOf: TableOf;
   readonly report: RuleReport<M>;
 }
 
@@ -93,7 +98,23 @@ export type TargetsOf = (deployment: Deployment) => readonly string[];
 
 const targetsWithBlocks: TargetsOf = (deployment) => chooseTargets(deployment, {}).forRules;
 
+/** Returns who reaches what on a target. Undefined if the target is not loaded. */
+export type TableOf = (cluster: Resolved, target: string) => ReachTable | undefined;
+
+const noTable: TableOf = () => undefined;
+
+/** Without a target, as for a program that is made from YAML files, only the host ports are known. */
+function tablesOf(
+  cluster: Resolved,
+  targets: readonly string[],
+  tableOf: TableOf,
+): readonly ReachTable[] {
+  const tables = targets.length === 0 ? [undefined] : targets.map((name) => tableOf(cluster, name));
+  return [...new Set(tables)].map((table) => table ?? hostPortTable(cluster.deployment));
+}
+
 export interface RunOptions {
+  readonly tableOf?: TableOf | undefined;
   /** Checks every cluster as if it had this `environment`. */
   readonly checkAs?: Environment | undefined;
   /** The default is the targets for which a deployment has a block. */
@@ -122,7 +143,7 @@ export function defineRule<const M extends Messages>(
   return {
     ...rest,
     compares: false,
-    run: (resolved, { checkAs, targetsOf = targetsWithBlocks } = {}) => {
+    run: (resolved, { checkAs, targetsOf = targetsWithBlocks, tableOf = noTable } = {}) => {
       const findings: Finding[] = [];
       for (const one of resolved) {
         if (!rest.hasOwnSeverities && severityFor(definition, one, checkAs) === "off") continue;
@@ -134,7 +155,9 @@ export function defineRule<const M extends Messages>(
         check({
           deployment,
           origins,
+          ...(one.ownPlaces && { ownPlaces: one.ownPlaces }),
           targets: targetsOf(deployment),
+          tables: () => tablesOf(one, targetsOf(deployment), tableOf),
           environment: checkAs ?? deployment.environment,
           report,
           written,
@@ -155,13 +178,14 @@ export function defineWorkspaceRule<const M extends Messages>(
   return {
     ...rest,
     compares: true,
-    run: (resolved, { checkAs, targetsOf = targetsWithBlocks } = {}) => {
+    run: (resolved, { checkAs, targetsOf = targetsWithBlocks, tableOf = noTable } = {}) => {
       const findings: Finding[] = [];
       const [first] = resolved;
       if (first !== undefined)
         check({
           resolved,
           targetsOf,
+          tableOf,
           report: createRuleReport(definition, first, checkAs, findings),
         });
       return findings;

@@ -16,7 +16,7 @@ import { kubernetesTargets } from "../model/queries.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
 import { checkWithDefaults } from "./configuration/variable-defaults.ts";
 import { remove } from "./fixes.ts";
-import type { Finding, Rule, TargetsOf } from "./rule.ts";
+import type { Finding, Rule, TableOf, TargetsOf } from "./rule.ts";
 
 /** `unused-allow` is not a rule, because it can only be checked after all rules have run. */
 export const ruleCodes = defineCodes({
@@ -62,6 +62,7 @@ export interface RulePlan {
   readonly limits: readonly Finding[];
   readonly merged?: ReadonlyMap<Resolved, MergedFindings>;
   readonly targetsOf: TargetsOf;
+  readonly tableOf: TableOf;
   /**
    * Codes that src/review/changes reports, such as `data-left-behind`. An `allow` for them is not flagged as unused
    * here.
@@ -79,11 +80,11 @@ const findingsOf = createCache<Map<string, readonly Finding[]>>();
 export function runRules(
   resolved: readonly Resolved[],
   earlier: readonly Diagnostic[],
-  { rules, checkAs, limits, merged, otherCodes = [], targetsOf }: RulePlan,
+  { rules, checkAs, limits, merged, otherCodes = [], targetsOf, tableOf }: RulePlan,
 ): Diagnostic[] {
   const single = rules.filter(({ compares }) => !compares);
   const comparing = rules.filter(({ compares }) => compares);
-  const options = { checkAs, targetsOf };
+  const options = { checkAs, targetsOf, tableOf };
   const checkCluster = (cluster: Resolved) =>
     single.flatMap((rule) => rule.run([cluster], options));
   // Run all rules on one deployment before moving to the next, so that its data stays in the CPU cache.
@@ -121,7 +122,7 @@ export function runRules(
     return allowance === undefined;
   });
 
-  for (const allowance of neededByOtherTargets(resolved, used, { rules, checkAs }))
+  for (const allowance of neededByOtherTargets(resolved, used, { rules, checkAs, tableOf }))
     used.add(allowance);
   const unused = unusedAllowances(
     resolved,
@@ -148,7 +149,7 @@ function allowanceFor({ diagnostic, about, stopsBuild }: Finding): Allowance | u
 function neededByOtherTargets(
   resolved: readonly Resolved[],
   used: ReadonlySet<Allowance>,
-  { rules, checkAs }: Pick<RulePlan, "rules" | "checkAs">,
+  { rules, checkAs, tableOf }: Pick<RulePlan, "rules" | "checkAs" | "tableOf">,
 ): Allowance[] {
   const unused = resolved
     .flatMap(({ deployment }) => deployment.allowances)
@@ -157,7 +158,7 @@ function neededByOtherTargets(
 
   return rules
     .filter((rule) => unused.some(({ code }) => coversCode(code, rule.code)))
-    .flatMap((rule) => rule.run(resolved, { checkAs, targetsOf: everyTarget }))
+    .flatMap((rule) => rule.run(resolved, { checkAs, tableOf, targetsOf: everyTarget }))
     .flatMap((finding) => allowanceFor(finding) ?? []);
 }
 

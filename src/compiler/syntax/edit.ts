@@ -34,6 +34,13 @@ export function withSetting(words: Span, setting: string): Edit[] {
     .filter(({ name }) => name.text === setting.split(" ")[0]);
   if (present.length > 0) return present.map(({ span }) => ({ span, text: setting }));
 
+  return addToBlock(words, setting);
+}
+
+/** Adds a setting to the block of exactly this statement, whatever its repeats have. */
+export function addToBlock(words: Span, setting: string): Edit[] {
+  const { entry, item } = locate(words) ?? {};
+  if (entry === undefined) return [];
   return item?.block ? insert(item.block, [setting]) : [newBlock(item ?? entry, setting)];
 }
 

@@ -2,6 +2,7 @@
  * Runs each rule alone on its own examples: valid ones have no findings, and test/compiler/rules/rendered/CATEGORY.txt has those
  * of the invalid ones. `UPDATE=1` overwrites it: read the changes as a user would.
  */
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -9,6 +10,7 @@ import { renderPretty } from "../../../src/base/diagnostics/render/pretty.ts";
 import { check } from "../../../src/compiler/compile.ts";
 import { type ListedRule, rules } from "../../../src/compiler/rules/index.ts";
 import type { Rule } from "../../../src/compiler/rules/rule.ts";
+import { targets } from "../../../targets/all.ts";
 import { resolveSources } from "../../support/compile.ts";
 import { casesOf } from "./cases.ts";
 
@@ -19,7 +21,7 @@ const style = { colour: false, ascii: false };
 /** Runs only this rule on a text. test/compiler/rules/examples.test.ts runs all rules on the examples. */
 function ofText(rule: Rule, text: string): string {
   const resolution = resolveSources([{ name: "example.mvs", text }]);
-  const { diagnostics } = check(resolution, { rules: [rule], targets: [] });
+  const { diagnostics } = check(resolution, { rules: [rule], targets, request: {} });
   const own = diagnostics.filter(({ code }) => code === rule.code);
   return renderPretty(own, style);
 }

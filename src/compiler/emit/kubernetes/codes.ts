@@ -35,6 +35,8 @@ export const sharedCodes = defineCodes({
       everybody: message`"${"setting"}" has no effect with "clients all"`,
       proxy: message`the network policies block the proxy in ${"variable"}, whose address is in a Secret`,
       closed: message`"clients" has no effect, because no port is exposed to other namespaces`,
+      unexposed: message`"to" names ${"port"}, which is not exposed`,
+      lockedOut: message`${"port"} is exposed, but no "clients" admits anybody to it`,
       outside: message`"clients" blocks the connections that come from ${"what"}`,
       controller: message`"clients" must include the namespace in which the pods of the ${"what"} run`,
       unpublished: message`network policies block the ${"type"} Service: the client port is not exposed to others`,

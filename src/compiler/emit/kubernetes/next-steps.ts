@@ -151,7 +151,9 @@ function connectLines(layout: Layout, { service, table }: Installation): readonl
   return [
     `Connect: ${address}, ${access}`,
     ...(isOnlyNamespace
-      ? [`         To let other namespaces in, ${expose}, without an address.`]
+      ? [
+          "         To let another namespace in, write `clients namespace NAME { to client }` in the `target` block.",
+        ]
       : []),
     `         From your computer: ${printKubectl(layout)} port-forward service/${service} ${client.port}`,
   ];

@@ -34,13 +34,14 @@ export function policySpec(
   };
 }
 
-/** The rows that a policy can express, by the name of their own end. */
+/** The rows that our policies express, by the name of their own end. */
 export function policyRows(
   { rows }: ReachTable,
   side: "from" | "to",
 ): ReadonlyMap<string, Reach[]> {
   const printable = rows.filter(
-    ({ allowed, through, to }) => allowed && through === undefined && to.kind !== "unknown",
+    ({ allowed, through, to, origin }) =>
+      allowed && through === undefined && to.kind !== "unknown" && origin.kind !== "chart",
   );
   return groupBy(printable, ({ [side]: end }) => (end.kind === "own" ? end.name : ""));
 }

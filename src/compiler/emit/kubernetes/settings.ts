@@ -1,8 +1,10 @@
 /** Reads the settings that all Kubernetes targets have in common from the IR. */
+
 import type { Spelt } from "../../../../grammar/entry.ts";
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import type { TargetKeyword } from "../../../../grammar/vocabulary.ts";
 import { once } from "../../../base/text/once.ts";
+import { type ClientGroup, clientGroupsOf } from "../../model/clients.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component, Deployment, TargetSetting } from "../../model/schema.ts";
 import { hasNetworkPolicies } from "../../model/target-settings.ts";
@@ -37,13 +39,6 @@ export interface GatewaySettings {
   readonly parent: { readonly name: string; readonly namespace: string | undefined };
   /** Who signed the certificate of Milvus. Without a ConfigMap, it is a public CA. */
   readonly authority: { readonly configMap: string | undefined } | undefined;
-}
-
-interface Clients {
-  readonly namespaces: readonly string[];
-  /** The labels that those pods must have. */
-  readonly labels: Readonly<Record<string, string>> | undefined;
-  readonly ranges: readonly string[];
 }
 
 /** An `egress` setting. Without components, it applies to Milvus. Without range and namespace, it leads anywhere. */
@@ -88,8 +83,8 @@ export interface KubernetesSettings {
   readonly storageClass: string | undefined;
   readonly storageClasses: ReadonlyMap<string, string>;
   readonly hasPolicies: boolean;
-  /** Undefined if everybody may connect to exposed ports. */
-  readonly clients: Clients | undefined;
+  /** Without any, everybody may connect to exposed ports. */
+  readonly clients: readonly ClientGroup[];
   readonly egress: readonly Egress[];
   readonly identity: Identity | undefined;
   /** The platform assigns user and group IDs, so pods must name none. */
@@ -117,7 +112,7 @@ export interface KubernetesSettings {
 
 /**
  * Reads `target NAME { … }`, using `target k8s { … }` for defaults. If a setting is repeated, the last one wins. Only
- * `place`, `annotate`, `label`, `egress` and `pull-secret` accumulate.
+ * `place`, `annotate`, `label`, `egress` and `pull-secret` accumulate, and `clients` within one block.
  */
 export function readSettings(deployment: Deployment, target: string): KubernetesSettings {
   const names = [...new Set(["k8s", target])];
@@ -135,7 +130,7 @@ export function readSettings(deployment: Deployment, target: string): Kubernetes
   return {
     ...readStorageClasses(all("storage-class")),
     hasPolicies: hasNetworkPolicies(deployment, target),
-    clients: readClients(last("clients")),
+    clients: clientGroupsOf(deployment, target),
     egress: all("egress").map(readEgress),
     identity,
     assignedIds: choiceOf("user-ids") === "assigned",
@@ -187,18 +182,6 @@ export function storageClassOf(
   { storageClasses, storageClass }: KubernetesSettings,
 ): string | undefined {
   return storageClasses.get(name) ?? storageClass;
-}
-
-function readClients(setting: TargetSetting | undefined): Clients | undefined {
-  if (setting === undefined || setting.arguments.choice === "all") return undefined;
-
-  const inner = (wanted: TargetKeyword) => setting.settings.filter(({ name }) => name === wanted);
-  const labels = inner("pod-label").map(pairOf);
-  return {
-    namespaces: [...new Set([setting.arguments.namespaces ?? []].flat().map(String))],
-    labels: labels.length === 0 ? undefined : Object.fromEntries(labels),
-    ranges: inner("address").map((address) => String(address.arguments.range)),
-  };
 }
 
 function readEgress(setting: TargetSetting): Egress {

@@ -1,4 +1,4 @@
-/** Checks the ways into a cluster and out of it: routes, `clients`, `egress` and `identity`. */
+/** Checks the ways into a cluster and out of it: routes, `egress` and `identity`. */
 
 import { hasPort, isOwn, type Reach, type ReachTable } from "../../model/reach.ts";
 import { cloudClasses } from "../reach/entrances.ts";
@@ -13,7 +13,7 @@ export function checkAccess(layout: Layout, table: ReachTable, limits: SharedLim
   checkIngress(layout, limits);
   checkGateway(layout, limits);
   checkRest(layout, limits);
-  checkClients(layout, table, limits);
+  checkEgress(layout, limits);
   checkProxies(table, limits);
   checkIdentity(layout, limits);
 }
@@ -21,7 +21,7 @@ export function checkAccess(layout: Layout, table: ReachTable, limits: SharedLim
 const useBalancer = "Use `service load-balancer`, which passes TLS through.";
 
 /** Whether the row is of a port that is exposed beyond the namespace. */
-function isForClients({ origin, from }: Reach): boolean {
+export function isForClients({ origin, from }: Reach): boolean {
   return origin.kind === "expose" && !(from.kind === "pods" && from.isOwnNamespace);
 }
 
@@ -92,52 +92,10 @@ function checkRest({ deployment, options }: Layout, { dropped }: SharedLimits): 
       dropped("noRest", options.pathOf(route), {}, "Remove `rest`, or this key from `config`.");
 }
 
-function checkClients(
-  layout: Layout,
-  table: ReachTable,
-  { unsupported, dropped, ignored }: SharedLimits,
-): void {
-  const { clients, egress, hasPolicies, serviceType, ingress, pathOf } = layout.options;
-  const at = pathOf("clients");
-  if (!hasPolicies) {
-    const help = "Remove one of the two settings.";
-    if (clients !== undefined) dropped("noPolicies", at, { setting: "clients" }, help);
-    if (egress.length > 0)
-      dropped("noPolicies", pathOf("network-policies"), { setting: "egress" }, help);
-    return;
-  }
-  if (clients === undefined) {
-    const written = layout.deployment.targets[String(at[1])]?.find(
-      ({ name }) => name === "clients",
-    );
-    const [inner] = written?.settings ?? [];
-    if (inner) dropped("everybody", at, { setting: inner.name }, "Remove `all`.");
-    return;
-  }
-  // Kubernetes reads an empty list of sources as "everybody".
-  if (clients.namespaces.length + clients.ranges.length === 0 && clients.labels === undefined) {
-    unsupported("nobody", at, {}, "Write `clients namespace NAME`, or `clients all`.");
-    return;
-  }
-  if (!table.rows.some(isForClients)) dropped("closed", at, {}, "Write `expose client 19530`.");
-  const isCloud = cloudClasses.includes(ingress?.class ?? "");
-  if (clients.ranges.length === 0 && (isCloud || serviceType !== "ClusterIP")) {
-    const help =
-      'Add their addresses, as the pods see them: `clients … { address "10.0.0.0/16" }`.' +
-      (serviceType === "LoadBalancer"
-        ? " Only `source-ranges` in `service` limits the load balancer itself."
-        : "");
-    dropped("outside", at, { what: isCloud ? "the Ingress" : `the ${serviceType} Service` }, help);
-  }
-
-  const labels = clients.labels ? " Its pods also need the labels of `pod-label`." : "";
-  const help = `Add it if it is missing.${labels} All that it forwards can then connect.`;
-  for (const { origin, through = "", allowed } of table.rows) {
-    if (origin.kind !== "route" || !allowed || (isCloud && through === "the Ingress")) continue;
-
-    const what = through.replace(/^the /, "").replace(/^(?:Ingress|Route)$/, "$& controller");
-    ignored("controller", at, { what }, help);
-  }
+function checkEgress({ options }: Layout, { dropped }: SharedLimits): void {
+  if (options.hasPolicies || options.egress.length === 0) return;
+  const help = "Remove one of the two settings.";
+  dropped("noPolicies", options.pathOf("network-policies"), { setting: "egress" }, help);
 }
 
 function checkProxies({ rows }: ReachTable, { dropped }: SharedLimits): void {

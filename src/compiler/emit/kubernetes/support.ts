@@ -11,6 +11,7 @@ import {
 import type { ReachTable } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { checkReach } from "../reach/check.ts";
+import { checkClients } from "../reach/clients.ts";
 import { checkScraping } from "../reach/scraping.ts";
 import { createLimits, environmentUses } from "../support.ts";
 import { type SharedLimits, sharedCodes } from "./codes.ts";
@@ -48,6 +49,7 @@ export function checkShared(
     limits.unsupported("environment", at, { variable }, help);
   checkMounts(deployment, target, limits);
   checkAccess(layout, table, limits);
+  checkClients({ input, layout, table, limits });
   checkStorageClasses(layout, limits);
   checkLabels(layout, limits);
   checkLogFiles(layout, limits, forCompose);

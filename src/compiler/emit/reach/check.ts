@@ -1,18 +1,21 @@
 /** Reports the rows that are needed but not allowed, and those that let more in than the statements say. */
+
 import { createReport, type Report } from "../../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { groupBy, listed, uniqueBy } from "../../../base/text/lists.ts";
 import type { Resolved } from "../../model/origins.ts";
-import { isLoopback, publishedEndpoint } from "../../model/queries.ts";
+import { dependencyOf, isLoopback, publishedEndpoint } from "../../model/queries.ts";
 import {
   endText,
   entrancesTo,
+  exposuresOf,
   isOwn,
   placeOfRow,
   portsText,
   type Reach,
   type ReachTable,
 } from "../../model/reach.ts";
+import { hasNetworkPolicies } from "../../model/target-settings.ts";
 import { reachCodes } from "./codes.ts";
 
 type ReachReport = Report<typeof reachCodes>;
@@ -25,6 +28,7 @@ export function checkReach(input: Resolved, table: ReachTable): readonly Diagnos
   checkClosedNamespace(input, table, report);
   checkRoutes(input, table, report);
   checkMonitors(input, table, report);
+  checkWebUi(input, table, report);
 
   // Several roles need the same connection.
   return uniqueBy(log.diagnostics, ({ message, primary }) => `${message} ${primary.start}`);
@@ -102,4 +106,27 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
       },
       help: "To let only one namespace in, write `monitor { from NAMESPACE }`. That brings monitors of its own.",
     });
+}
+
+/** From 2.6 on, the proxy connects to the queue only for a page of its WebUI (internal/proxy/http_req_impl.go). */
+function checkWebUi(input: Resolved, table: ReachTable, report: ReachReport): void {
+  const { deployment } = input;
+  if (table.platform === "docker" || !hasNetworkPolicies(deployment, table.target)) return;
+
+  const queue = dependencyOf(deployment, "queue").product;
+  const isConnected = deployment.connections.some(
+    ({ from, to }) => from === "proxy" && to.startsWith(queue),
+  );
+  const webUi = exposuresOf(table).find(
+    ({ listener: { name, kind, protection } }) =>
+      name === "proxy" && kind === "management" && protection !== "metrics-only",
+  );
+  if (webUi === undefined || isConnected || !["kafka", "pulsar"].includes(queue)) return;
+
+  report("blocked-traffic", "webUi", {
+    at: placeOfRow(input, table, webUi.row),
+    params: { queue },
+    severity: "note",
+    help: "Milvus itself works without that connection. For the state of the queue, run `milvusc doctor`.",
+  });
 }

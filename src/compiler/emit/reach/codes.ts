@@ -11,6 +11,7 @@ export const reachCodes = defineCodes({
     messages: {
       outbound: message`${"filter"} may keep Milvus from connecting to ${"service"}`,
       scrape: message`the network policies block the scraping of ${"names"} on port ${"ports"}`,
+      webUi: message`the WebUI shows ${"queue"} as unhealthy, because the network policies keep the proxy away from it`,
       closed: message`only pods of the namespace ${"namespace"} may connect, but \`dedicated\` blocks them`,
       inbound: message`the network policies block the connections from ${"door"} to ${"name"}`,
     },

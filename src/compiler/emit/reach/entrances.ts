@@ -1,6 +1,8 @@
 /** The rows for those who connect to a cluster on Kubernetes: clients, load balancers, routes and Prometheus. */
+import { exposableEndpoints } from "../../catalog/products.ts";
+import type { ClientGroup } from "../../model/clients.ts";
 import { publicationPath } from "../../model/origins.ts";
-import { isLoopback } from "../../model/queries.ts";
+import { isLoopback, isMilvus, outsideEndpoint } from "../../model/queries.ts";
 import { anybody, type End, neededRow, own, type Port, type Reach } from "../../model/reach.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
 import { waysInOf } from "../../model/target-settings.ts";
@@ -53,16 +55,41 @@ function openingOf(
   return publications.length > 0 ? "namespace" : undefined;
 }
 
-/** `clients` narrows "everybody". */
-function clientsOf({ options: { clients }, namespace: ownNamespace }: Layout): readonly End[] {
-  if (clients === undefined) return [anybody];
+/** Returns the words with which `to` can name a port, the usual one first. `client` includes REST. */
+export function portWords(component: Component, endpoint: string): readonly string[] {
+  const { group } = component;
+  const [usual] = exposableEndpoints(group);
+  const name = endpoint === outsideEndpoint ? usual : endpoint;
+  return [
+    ...(isMilvus(component) && (name === "client" || name === "rest") ? ["client"] : []),
+    ...(name === usual ? [group] : []),
+    `${group}.${name}`,
+  ];
+}
 
-  const { namespaces, labels, ranges } = clients;
+export function endsOf(group: ClientGroup, ownNamespace: string): readonly End[] {
+  const { isEverybody, namespaces, labels, ranges } = group;
+  if (isEverybody) return [anybody];
+
   const places = namespaces.length === 0 && labels !== undefined ? [ownNamespace] : namespaces;
   return [
     ...places.map((namespace): End => ({ kind: "pods", namespace, labels })),
     ...ranges.map((cidr): End => ({ kind: "range", cidr })),
   ];
+}
+
+/** `clients` narrows "everybody". Only a group that names the port in `to` replaces "namespace". */
+function sourcesOf(
+  words: readonly string[],
+  opening: "everybody" | "namespace",
+  { options: { clients }, namespace }: Layout,
+): readonly End[] {
+  const groups = clients.filter(
+    ({ ports }) => ports?.some((word) => words.includes(word)) ?? opening === "everybody",
+  );
+  if (opening === "namespace" && groups.length === 0)
+    return [{ kind: "pods", namespace, isOwnNamespace: true }];
+  return clients.length === 0 ? [anybody] : groups.flatMap((group) => endsOf(group, namespace));
 }
 
 export function exposedRows(
@@ -73,16 +100,16 @@ export function exposedRows(
   const component = pods.serves;
   if (component === undefined) return [];
 
-  const namespace: End = { kind: "pods", namespace: layout.namespace, isOwnNamespace: true };
-  const rowsOf = (wanted: "everybody" | "namespace", sources: readonly End[]) =>
+  const rowsOf = (wanted: "everybody" | "namespace") =>
     component.endpoints
       .filter((endpoint) => openingOf(component, endpoint, doors, layout) === wanted)
       .flatMap((endpoint) => {
         const at = publicationPath({ component: component.name, endpoint: endpoint.name });
         const origin = { kind: "expose", why: `${endpoint.name} is exposed`, at } as const;
+        const sources = sourcesOf(portWords(component, endpoint.name), wanted, layout);
         return sources.map((from) => neededRow(from, own(pods.name), [portOf(endpoint)], origin));
       });
-  return [...rowsOf("everybody", clientsOf(layout)), ...rowsOf("namespace", [namespace])];
+  return [...rowsOf("everybody"), ...rowsOf("namespace")];
 }
 
 /** No policy can name a door: the pod sees a controller or a balancer, which an `exposed` row must admit. */
@@ -118,7 +145,7 @@ export function doorRows(
 
 /** The Prometheus operator sets this label. Without `monitor`, nothing tells in which namespace Prometheus runs. */
 export function prometheusOf({ deployment }: Layout): End {
-  const labels = { "app.kubernetes.io/name": "prometheus" };
+  const labels = deployment.monitoring?.podLabels ?? { "app.kubernetes.io/name": "prometheus" };
   return { kind: "pods", namespace: deployment.monitoring?.namespace, labels };
 }
 

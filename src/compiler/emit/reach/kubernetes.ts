@@ -1,15 +1,19 @@
 /** The table of a target for Kubernetes, from its pods. */
+import { listenersOf } from "../../catalog/listeners.ts";
 import { addedConnections, unknownServices } from "../../catalog/outbound.ts";
 import {
   anybody,
   type DeployedNetwork,
   endText,
+  hasPort,
   isOwn,
+  type Listener,
   neededRow,
   openRow,
   own,
   type Reach,
   type ReachTable,
+  withConsoleRows,
 } from "../../model/reach.ts";
 import type { Layout } from "../kubernetes/layout.ts";
 import { doorRows, exposedRows, monitorRows, statedDoors } from "./entrances.ts";
@@ -29,21 +33,44 @@ export function kubernetesReach(layout: Layout, workloads: Workloads): ReachTabl
   const filtered = [...known, ...unknownRows(layout, workloads, known)];
   const unfiltered = pods.filter(({ owner }) => !options.hasPolicies || owner === undefined);
   const rows = [
-    ...(options.hasPolicies ? filtered : filtered.map((row) => ({ ...row, allowed: true }))),
-    ...unfiltered.flatMap(unfilteredRows),
+    ...(options.hasPolicies ? filtered : filtered.map((row) => withoutOurPolicies(row, otherRows))),
+    ...unfiltered.flatMap((podSet) => unfilteredRows(podSet, layout, otherRows)),
   ];
 
   const entry = pods.find(({ serves }) => serves === client.component);
-  return {
+  return withConsoleRows({
     target,
     platform: "kubernetes",
     rows,
+    listeners: pods.flatMap((podSet) => listenersIn(podSet, layout, workloads)),
     networks: networksOf(layout, pods, rows),
     componentOf: new Map(pods.flatMap(({ name, serves }) => (serves ? [[name, serves.name]] : []))),
     client: { name: entry?.name ?? client.component.name, port: client.endpoint.port },
     closedNamespace:
       options.hasPolicies && workloads.isNamespaceClosed ? layout.namespace : undefined,
-  };
+  });
+}
+
+/** The pods that a chart adds have no endpoints in the IR, so their ports are those that other pods call. */
+function listenersIn(
+  { name, serves, owner }: PodSet,
+  { deployment }: Layout,
+  { calls, otherRows = [], ownKeys }: Workloads,
+): readonly Listener[] {
+  if (serves)
+    return listenersOf(serves, deployment, ownKeys).map((listener) => ({ ...listener, name }));
+
+  const ports = [...calls, ...otherRows]
+    .filter(({ from, to }) => from.kind === "own" && isOwn(to, name))
+    .flatMap((row) => row.ports.map(({ port }) => port));
+  const kind = owner ? "store" : "other";
+  return [...new Set(ports)].map((port) => ({
+    name,
+    component: owner,
+    port,
+    kind,
+    protection: "none",
+  }));
 }
 
 function rowsIn(layout: Layout, { pods, ownDoors = [] }: Workloads): readonly Reach[] {
@@ -86,9 +113,34 @@ function unknownRows(
   );
 }
 
-function unfilteredRows({ name }: PodSet): readonly Reach[] {
-  const origin = { kind: "unfiltered", why: "no network policy selects it" } as const;
-  return [openRow(anybody, own(name), [], origin), openRow(own(name), anybody, [], origin)];
+function chartRowsTo(name: string, rows: readonly Reach[]): readonly Reach[] {
+  return rows.filter(({ to, origin }) => origin.kind === "chart" && isOwn(to, name));
+}
+
+/** Only the policy of a store's chart can still keep others out. */
+function withoutOurPolicies(row: Reach, otherRows: readonly Reach[]): Reach {
+  const chartRows = chartRowsTo(endText(row.to), otherRows);
+  const isFiltered = chartRows.length > 0 && row.from.kind !== "own" && !chartRows.includes(row);
+  const isOpen = chartRows.some(
+    (chartRow) => chartRow.from.kind === "anybody" && hasPort(chartRow, row.ports[0]?.port),
+  );
+  return { ...row, allowed: !isFiltered || isOpen };
+}
+
+function unfilteredRows(
+  { name }: PodSet,
+  { options }: Layout,
+  otherRows: readonly Reach[],
+): readonly Reach[] {
+  const setting = options.choiceOf("network-policies") ? "network-policies" : "defaults";
+  const place = options.hasPolicies
+    ? { key: otherRows.find(({ to }) => isOwn(to, name))?.origin.key }
+    : { at: options.pathOf(setting) };
+  const origin = { kind: "unfiltered", why: "no network policy selects it", ...place } as const;
+
+  const wayOut = openRow(own(name), anybody, [], origin);
+  if (chartRowsTo(name, otherRows).length > 0) return [wayOut];
+  return [openRow(anybody, own(name), [], origin), wayOut];
 }
 
 /** A network stays internal if no member that is only on internal networks has a connection with the outside. */

@@ -6,9 +6,12 @@ import {
   type End,
   endText,
   entrancesTo,
+  isLockedIn,
+  listenerNames,
   portsText,
   type Reach,
   type ReachTable,
+  unprotectedExposuresOf,
 } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
 
@@ -17,12 +20,20 @@ export function loginText({ authorization, tls }: Deployment): string {
   return authorization ? "with a login" : "without authentication";
 }
 
-function sourceText(end: End, { platform, closedNamespace }: ReachTable): string {
-  if (end.kind === "anybody") return platform === "docker" ? "any host" : "inside Kubernetes";
+function sourceText(end: End, table: ReachTable): string {
+  if (end.kind === "anybody") return table.platform === "docker" ? "any host" : "inside Kubernetes";
+  return isLockedIn(end, table)
+    ? `${endText(end)} if a policy of yours lets its pods out`
+    : endText(end);
+}
 
-  const isClosed =
-    end.kind === "pods" && closedNamespace !== undefined && end.namespace === closedNamespace;
-  return isClosed ? `${endText(end)} if a policy of yours lets its pods out` : endText(end);
+/** Returns `from …` for each source, without those that "anybody" includes. */
+function sourceTexts(rows: readonly Reach[], table: ReachTable): readonly string[] {
+  const isOpen = rows.some(({ from }) => from.kind === "anybody");
+  const shown = rows.filter(
+    ({ from: { kind } }) => !isOpen || kind === "anybody" || kind === "network",
+  );
+  return [...new Set(shown.map(({ from }) => `from ${sourceText(from, table)}`))];
 }
 
 /** Doors that accept the same addresses share one phrase. */
@@ -40,19 +51,51 @@ function doorTexts(doors: ReadonlyMap<string, readonly Reach[]>): readonly strin
 export function clientsText(table: ReachTable): string | undefined {
   const rows = entrancesTo(table, table.client.name, table.client.port);
   const doors = groupBy(rows, ({ through }) => through ?? "");
-  const direct = (doors.get("") ?? []).map(({ from }) => from);
+  const direct = doors.get("") ?? [];
   doors.delete("");
   if (direct.length === 0) return undefined;
 
-  const isOpen = direct.some(({ kind }) => kind === "anybody");
-  const shown = direct.filter(({ kind }) => !isOpen || kind === "anybody" || kind === "network");
-  const sources = [...new Set(shown.map((end) => `from ${sourceText(end, table)}`))];
-  return `${isOpen ? "" : "only "}${listed([...sources, ...doorTexts(doors)])}`;
+  const sources = listed([...sourceTexts(direct, table), ...doorTexts(doors)]);
+  if (direct.some(({ from }) => from.kind === "anybody")) return sources;
+
+  const hasRoute = rows.some(({ origin }) => origin.kind === "route");
+  const only = consoleUsers(table).length === 0 ? "only " : "";
+  return `${only}${sources}${hasRoute ? " if `clients` admits its controller" : ""}`;
+}
+
+/** Returns `from …` for those who reach Milvus only through Attu. */
+function consoleUsers(table: ReachTable): readonly string[] {
+  const { name, port } = table.client;
+  const direct = entrancesTo(table, name, port).filter(({ through }) => through === undefined);
+  const passedOn = table.rows.filter(({ origin }) => origin.kind === "console");
+
+  const clients = sourceTexts(direct, table);
+  return sourceTexts([...direct, ...passedOn], table).filter((text) => !clients.includes(text));
+}
+
+/** Returns a phrase for each group of outsiders who reach other ports that need no secret. */
+function unprotectedTexts(table: ReachTable): readonly string[] {
+  const byName = groupBy(unprotectedExposuresOf(table), (exposure) =>
+    listenerNames([exposure]).join(),
+  );
+  const bySources = groupBy(byName, ([, exposures]) => {
+    const rows = exposures.map(({ row }) => row);
+    return listed(sourceTexts(rows, table));
+  });
+  return [...bySources].map(
+    ([sources, same]) => `${listed(same.map(([name]) => name))}, ${sources}`,
+  );
 }
 
 export function accessLine(table: ReachTable, deployment: Deployment): string {
   const clients = clientsText(table);
-  return `Access: ${clients === undefined ? "no client can connect" : `${clients}, ${loginText(deployment)}`}`;
+  const [users, unprotected] = [consoleUsers(table), unprotectedTexts(table)];
+  const parts = [
+    clients === undefined ? "no client can connect" : `${clients}, ${loginText(deployment)}`,
+    ...(users.length === 0 ? [] : [`Through Attu: ${listed(users)}`]),
+    ...(unprotected.length === 0 ? [] : [`Unprotected: ${unprotected.join("; ")}`]),
+  ];
+  return `Access: ${parts.join(". ")}`;
 }
 
 /** Undefined if Milvus may connect to any address and port. */

@@ -1,10 +1,12 @@
 /** The pods and monitors that own values turn on in the charts, with the connections that they need. */
+
+import { listAdmissions } from "../../catalog/charts/store-policies.ts";
 import { functionCallerNames } from "../../catalog/outbound.ts";
 import { isMilvus } from "../../model/queries.ts";
-import { anybody, neededRow, own, type Reach, tcp } from "../../model/reach.ts";
+import { anybody, neededRow, openRow, own, type Reach, tcp } from "../../model/reach.ts";
 import { type KeyPath, keyText } from "../../model/value-keys.ts";
 import type { Installation } from "../charts/installation.ts";
-import { pulsarLabels } from "../charts/slots.ts";
+import { partName, pulsarLabels } from "../charts/slots.ts";
 import type { Labels } from "../kubernetes/layout.ts";
 import { prometheusOf } from "./entrances.ts";
 import { ownDoors } from "./own-doors.ts";
@@ -27,7 +29,12 @@ export function additionsOf(
   const added = [...helpersOf(context), ...embeddingServer(context)];
   return {
     pods: added.map(({ pods }) => pods),
-    rows: [...added.flatMap(({ rows }) => rows), ...monitorRows(context), ...gatewayRows(context)],
+    rows: [
+      ...added.flatMap(({ rows }) => rows),
+      ...monitorRows(context),
+      ...gatewayRows(context),
+      ...chartPolicyRows(context),
+    ],
     doors: ownDoors(context),
   };
 }
@@ -202,4 +209,32 @@ function gatewayRows({ planned, switchOf }: OwnContext): readonly Reach[] {
   if (key === undefined || !planned.some(({ name }) => name === "minio")) return [];
 
   return [neededRow(own("minio"), anybody, tcp(443), { kind: "addition", why: keyText(key), key })];
+}
+
+/** The sections of the values that can have a policy, by the name of their pods. */
+const policySections: Readonly<Record<string, readonly [string, ...string[]]>> = {
+  etcd: ["etcd"],
+  minio: ["minio"],
+  kafka: ["kafka"],
+  "kafka-keeper": ["kafka", "zookeeper"],
+};
+
+function chartPolicyRows({ layout, planned, ownValue }: OwnContext): readonly Reach[] {
+  return planned.flatMap(({ name }) => {
+    const section = policySections[name];
+    if (section === undefined || !layout.chart.reads(...section, "networkPolicy", "enabled"))
+      return [];
+
+    const pathOf = (key: string) => layout.outputPath([...section, ...key.split(".")]);
+    const { release, app } = layout.subchart(section[0]);
+    const admissions = listAdmissions(section[1] ?? section[0], {
+      read: (key) => ownValue(pathOf(key)),
+      fullName: partName(release, section[1] ?? app),
+      namespace: layout.namespace,
+    });
+    return admissions.map(({ from, ports, key }) => {
+      const origin = { kind: "chart", why: keyText(pathOf(key)), key: pathOf(key) } as const;
+      return openRow(from, own(name), tcp(...ports), origin);
+    });
+  });
 }

@@ -37,6 +37,6 @@ export interface Workloads {
   /** Those that the statements do not tell: of an installer, and of own values. */
   readonly otherRows?: readonly Reach[];
   readonly ownDoors?: readonly Door[];
-  readonly ownKeys?: readonly (OwnKey & { readonly component?: Component | undefined })[];
+  readonly ownKeys?: readonly OwnKey[];
   readonly isNamespaceClosed?: boolean;
 }

@@ -50,7 +50,7 @@ export function checkScraping(
       },
       help:
         "With the Prometheus operator, write `monitor { from NAMESPACE }`. " +
-        "For another agent, add a NetworkPolicy of your own, and `allow` this.",
+        "For another agent, see `milvusc explain monitoring`.",
     });
   }
   return log.diagnostics;

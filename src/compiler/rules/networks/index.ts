@@ -7,5 +7,6 @@ export { proxiedPeers } from "./proxied-peers.ts";
 export { sharedContainerName } from "./shared-container-name.ts";
 export { sharedPublicAddress } from "./shared-public-address.ts";
 export { unexposedStore } from "./unexposed-store.ts";
+export { unprotectedPort } from "./unprotected-port.ts";
 export { unreachablePort } from "./unreachable-port.ts";
 export { unusedNetwork } from "./unused-network.ts";

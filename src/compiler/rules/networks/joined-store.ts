@@ -1,6 +1,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { isMilvus, storeComponents } from "../../model/queries.ts";
+import { exposuresOf, listenerNames } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { dockerEgressOf, dockerNetworksOf } from "../../model/target-settings.ts";
 import { get } from "../../read/node.ts";
@@ -8,11 +9,11 @@ import { isOn } from "../../read/shared-names.ts";
 import { currentText } from "../../read/value.ts";
 import type { Network, View, Workload } from "../../read/view.ts";
 import { edit, fixAt, remove, replaced } from "../fixes.ts";
-import { dependencyOf, listed } from "../queries.ts";
+import { listed } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { isEmitted, namesOf } from "../view-queries.ts";
 import { yamlOf } from "../yaml-examples.ts";
-import { joinsOf } from "./joins.ts";
+import { isJoinedStore, joinsOf } from "./joins.ts";
 
 const onlyClientsHelp =
   "Let only `proxy` or `standalone` join the network, and `minio` if other projects use it.";
@@ -33,13 +34,11 @@ export const joinedStore = defineRule({
     wrong: 'target compose { join "web" { members all } }',
     right: 'target compose { join "web" { members standalone } }',
   },
-  check({ deployment, nameOf, written, report }) {
-    const products = [dependencyOf(deployment, "metadata"), dependencyOf(deployment, "queue")].map(
-      (dependency) => dependency.product,
-    );
-    for (const { path, membersPath, label, members } of joinsOf(deployment)) {
-      const open = members.filter(({ product }) => products.includes(product));
-      const groups = [...new Set(open.map(({ group }) => group))];
+  check({ deployment, tables, nameOf, written, report }) {
+    for (const join of joinsOf(deployment)) {
+      const { path, membersPath, label, members } = join;
+      const exposures = tables().flatMap(exposuresOf);
+      const groups = listenerNames(exposures.filter((exposure) => isJoinedStore(exposure, join)));
       if (groups.length === 0) continue;
       const others = members.map(({ group }) => group).filter((group) => !groups.includes(group));
       report("joins", {

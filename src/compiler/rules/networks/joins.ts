@@ -1,6 +1,7 @@
 /** Reads the `join` and `network` settings of `target compose`, which put components beside other containers. */
 
 import type { IrPath } from "../../model/origins.ts";
+import type { Exposure, Reach } from "../../model/reach.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { dockerNetworksOf, isForeignNetwork, projectOf } from "../../model/target-settings.ts";
 import { componentsByName } from "../queries.ts";
@@ -33,4 +34,19 @@ export function joinsOf(deployment: Deployment): readonly Join[] {
       isForeign: isForeignNetwork(setting, deployment),
     };
   });
+}
+
+/** Returns the setting that lets the containers of a row in. */
+export function joinBehind({ origin }: Reach, deployment: Deployment): Join | undefined {
+  return joinsOf(deployment).find(({ path }) => path.join() === origin.at?.join());
+}
+
+/** Whether a store without a login is open because it is among the `members` of this setting. */
+export function isJoinedStore({ listener, row }: Exposure, { path, members }: Join): boolean {
+  return (
+    listener.kind === "store" &&
+    listener.protection === "none" &&
+    path.join() === row.origin.at?.join() &&
+    members.some(({ name }) => name === listener.name)
+  );
 }

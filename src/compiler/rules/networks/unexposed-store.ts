@@ -3,21 +3,12 @@ import { groupBy } from "../../../base/text/lists.ts";
 import { namespaceOfHost } from "../../model/hosts.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { comparePlacements, type Placement, placementOf } from "../../model/placement.ts";
-import {
-  isKubernetes,
-  isLoopback,
-  publishedEndpoint,
-  storeComponents,
-} from "../../model/queries.ts";
+import { isKubernetes, storeComponents } from "../../model/queries.ts";
+import { type End, exposuresOf, type Listener } from "../../model/reach.ts";
 import type { Component, External } from "../../model/schema.ts";
-import {
-  hasNetworkPolicies,
-  kubernetesSettingsOf,
-  namespaceOf,
-  releaseOf,
-  resourceNameOf,
-} from "../../model/target-settings.ts";
-import { defineWorkspaceRule, message } from "../rule.ts";
+import { namespaceOf, releaseOf, resourceNameOf } from "../../model/target-settings.ts";
+import { publishes } from "../ports/published.ts";
+import { defineWorkspaceRule, message, type TableOf } from "../rule.ts";
 
 const example = (address: string): string =>
   `cluster a standalone < milvus 2.6.27; target k8s { } >
@@ -36,7 +27,7 @@ export const unexposedStore = defineWorkspaceRule({
     closed: message`the network policies of cluster "${"owner"}" keep "${"caller"}" away from its ${"store"}`,
   },
   examples: { wrong: example("etcd.a:2379"), right: example("etcd.infra:2379") },
-  check({ resolved, targetsOf, report }) {
+  check({ resolved, targetsOf, tableOf, report }) {
     if (resolved.length < 2) return;
     const tenants = resolved.flatMap((cluster) =>
       targetsOf(cluster.deployment)
@@ -49,7 +40,7 @@ export const unexposedStore = defineWorkspaceRule({
       for (const { name, addresses } of caller.cluster.deployment.externals) {
         const [owner] = addresses.flatMap((address) => {
           const candidates = byNamespace.get(namespaceOfHost(address.host, caller.namespace) ?? "");
-          return candidates?.find((candidate) => blocks(candidate, caller, address)) ?? [];
+          return candidates?.find((candidate) => blocks(candidate, caller, address, tableOf)) ?? [];
         });
         if (owner === undefined) continue;
 
@@ -92,22 +83,25 @@ function blocks(
   owner: Tenant,
   caller: Tenant,
   { host, port }: External["addresses"][number],
+  tableOf: TableOf,
 ): boolean {
   const { deployment } = owner.cluster;
   const isNeighbour =
     deployment.name !== caller.cluster.deployment.name &&
     comparePlacements(owner.placement, caller.placement) !== "apart";
-  if (!isNeighbour || !hasNetworkPolicies(deployment, owner.target)) return false;
+  const table = isNeighbour ? tableOf(owner.cluster, owner.target) : undefined;
+  if (table === undefined) return false;
 
   const stores = storeComponents(deployment).filter((store) => isHostOf(store, host, owner));
-  const isLetIn = deployment.publications
-    .filter(({ component }) => stores.some(({ name }) => name === component))
-    .filter((publication) =>
-      [publication.port, publishedEndpoint(deployment, publication).port].includes(port),
-    )
-    .some(({ address = "" }) =>
-      isLoopback(address) ? owner.namespace === caller.namespace : mayBeClient(caller, owner),
+  const isDialled = (listener: Listener): boolean =>
+    listener.port === port ||
+    deployment.publications.some(
+      (publication) => publication.port === port && publishes(publication, listener),
     );
+  const isLetIn = exposuresOf(table)
+    .filter(({ listener }) => stores.some(({ name }) => name === listener.component?.name))
+    .filter(({ listener, row }) => row.ports.length === 0 || isDialled(listener))
+    .some(({ row }) => mayInclude(row.from, caller));
   return stores.length > 0 && !isLetIn;
 }
 
@@ -125,12 +119,7 @@ function isHostOf(store: Component, host: string, { cluster, target }: Tenant): 
   );
 }
 
-function mayBeClient(caller: Tenant, { cluster, target, namespace }: Tenant): boolean {
-  const clients = kubernetesSettingsOf(cluster.deployment, target).findLast(
-    ({ setting }) => setting.name === "clients",
-  )?.setting;
-  if (clients === undefined || clients.arguments.choice === "all") return true;
-
-  const hasRange = clients.settings.some(({ name }) => name === "address");
-  return hasRange || [clients.arguments.namespaces ?? namespace].flat().includes(caller.namespace);
+/** The addresses and the labels of the caller's pods are not known. */
+function mayInclude(end: End, { namespace }: Tenant): boolean {
+  return end.kind !== "pods" || (end.namespace ?? namespace) === namespace;
 }

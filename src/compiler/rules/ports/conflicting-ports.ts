@@ -1,10 +1,14 @@
+import { valueInRole } from "../../catalog/listeners.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { currentText } from "../../read/value.ts";
 import { settingOf } from "../../read/view.ts";
+import { keyPath } from "../configuration/conflicting-config-keys.ts";
 import { writeWithin } from "../fixes.ts";
 import { accessRole, componentsByName, readSettings } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+
+const restKey = "proxy.http.port";
 
 export const conflictingPorts = defineRule({
   code: "conflicting-ports",
@@ -21,20 +25,29 @@ export const conflictingPorts = defineRule({
     wrong: "config { proxy.http.port 9091 }",
     right: "config { proxy.http.port 8080 }",
   },
-  check({ deployment, nameOf, report }) {
-    const setting = readSettings(deployment).find(({ key }) => key === "proxy.http.port");
+  check(context) {
+    const { deployment, nameOf, report } = context;
     const serving = componentsByName(deployment).get(accessRole(deployment));
+    if (serving === undefined) return;
+
+    const restPort = Number(valueInRole(restKey, serving, deployment));
     // Without TLS, gRPC and REST share the client port on purpose.
-    const taken = serving?.endpoints.find(
-      ({ name, port }) => port === setting?.value && name !== "client" && name !== "rest",
+    const taken = serving.endpoints.find(
+      ({ name, port }) => port === restPort && name !== "client" && name !== "rest",
     );
-    if (taken !== undefined && serving !== undefined)
-      report("rest", {
-        at: ["configuration", "proxy.http.port"],
-        fixes: [writeWithin("use port 8080 for REST", String(taken.port), "8080")],
-        component: serving.name,
-        params: { port: taken.port, component: nameOf(serving.name), endpoint: taken.name },
-      });
+    if (taken === undefined) return;
+
+    const isPlainSetting = readSettings(deployment).some(
+      ({ key, value }) => key === restKey && value === restPort,
+    );
+    report("rest", {
+      at: keyPath(context, restKey),
+      fixes: [writeWithin("use port 8080 for REST", String(restPort), "8080")],
+      component: serving.name,
+      params: { port: restPort, component: nameOf(serving.name), endpoint: taken.name },
+      // Released programs that set the port in another way must still build.
+      ...(!isPlainSetting && { severity: "warning", harm: "start" }),
+    });
   },
   yaml: {
     via: "program",

@@ -10,7 +10,7 @@ import { isFixedPort } from "../../model/queries.ts";
 import type { Publication } from "../../model/schema.ts";
 import { currentText } from "../../read/value.ts";
 import { addStatements, writeWithin } from "../fixes.ts";
-import { isEveryAddress, isForCompose } from "../queries.ts";
+import { isForCompose } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { hostPorts } from "../view-queries.ts";
 
@@ -168,8 +168,12 @@ function machineOf({ origins }: Resolved): string | undefined {
   return isKnown ? `\n${origins.placeOf([]).source.name}` : undefined;
 }
 
-function addressesOverlap(a: Publication, b: Publication): boolean {
-  return isEveryAddress(a) || isEveryAddress(b) || a.address === b.address;
+/** Without an address, Docker binds both IPv4 and IPv6. `0.0.0.0` and `[::]` each stand for only one of them. */
+function addressesOverlap({ address: a }: Publication, { address: b }: Publication): boolean {
+  if (a === undefined || b === undefined || a === b) return true;
+
+  const isSameFamily = a.includes(":") === b.includes(":");
+  return isSameFamily && [a, b].some((address) => /^(?:0\.0\.0\.0|\[[0:]+\])$/.test(address));
 }
 
 /** Sorts two publications by source position, if they are in the same file. */

@@ -1,12 +1,23 @@
 import { clientPort, metricsPort } from "../../catalog/milvus/roles.ts";
 import { publicationPath } from "../../model/origins.ts";
+import type { Protection } from "../../model/reach.ts";
 import type { Port, Workload } from "../../read/view.ts";
-import { onLoopback } from "../fixes.ts";
-import { isOpen, publishedComponent } from "../queries.ts";
 import { routesOf } from "../routes.ts";
-import { defineRule, message } from "../rule.ts";
+import { defineRule, message, type RulePlace } from "../rule.ts";
 import { clientPortLabels } from "../security/open-client-port.ts";
 import { openingsOf, randomPortsOf } from "../view-queries.ts";
+import { findPublished } from "./published.ts";
+
+const lesserRisks: Partial<Record<Protection, Pick<RulePlace, "severity" | "why">>> = {
+  "metrics-only": {
+    severity: "note",
+    why: "The port serves only metrics, which show the names of databases and collections.",
+  },
+  login: {
+    severity: "warning",
+    why: "Anyone who reaches the port can read the metrics, and try passwords of root.",
+  },
+};
 
 export const exposedMetrics = defineRule({
   code: "exposed-metrics",
@@ -18,7 +29,7 @@ export const exposedMetrics = defineRule({
   help: "Publish it on 127.0.0.1 only, or put Prometheus on the same network.",
   source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), milvus-io/milvus#50763",
   messages: {
-    open: message`the metrics port of ${"component"} is open to other hosts`,
+    open: message`the metrics port of ${"component"} is open to ${"who"}`,
     service: message`a ${"service"} opens the metrics port of ${"name"} to other hosts`,
     routed: message`${"route"} opens the metrics port of ${"name"} to other hosts`,
   },
@@ -26,16 +37,18 @@ export const exposedMetrics = defineRule({
     wrong: "expose standalone.metrics 9091",
     right: "expose standalone.metrics 127.0.0.1:9091",
   },
-  check({ deployment, written, nameOf, report }) {
-    for (const publication of deployment.publications) {
-      const component = publishedComponent(deployment, publication);
-      if (component.product !== "milvus" || publication.endpoint !== "metrics") continue;
-      if (!isOpen(publication)) continue;
-      report("open", {
+  check(context) {
+    for (const port of findPublished(context, "management")) {
+      const { publication, listener, who, isNarrowed, advice } = port;
+      const lesserRisk = lesserRisks[listener.protection];
+      if (lesserRisk && isNarrowed) continue;
+
+      context.report("open", {
         at: publicationPath(publication),
-        see: clientPortLabels({ deployment, written }, publication),
-        params: { component: nameOf(component.name) },
-        fixes: [onLoopback(publication)],
+        see: clientPortLabels(context, publication),
+        params: { component: context.nameOf(publication.component), who },
+        ...lesserRisk,
+        ...advice,
       });
     }
   },

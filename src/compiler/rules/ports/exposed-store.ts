@@ -4,12 +4,12 @@ import { isLoopback } from "../../model/queries.ts";
 import { unprotectedPorts } from "../../read/cluster/seaweedfs.ts";
 import { currentText } from "../../read/value.ts";
 import { type Port, settingOf, storeOf, type Workload } from "../../read/view.ts";
-import { onLoopback } from "../fixes.ts";
-import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
+import { publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { clientPortLabels } from "../security/open-client-port.ts";
 import { idleStores, openingsOf, randomPortsOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
+import { findPublished, loginVariantOf, otherHosts } from "./published.ts";
 import { needsSpecificMember } from "./shared-host-port.ts";
 
 export const exposedStore = defineRule({
@@ -20,9 +20,9 @@ export const exposedStore = defineRule({
   help: "Publish it on 127.0.0.1 only. Containers that need it can join the network.",
   source: "etcd.io/docs op-guide/security",
   messages: {
-    loginless: message`${"component"} is open to other hosts and has no authentication`,
-    known: message`${"component"} is open to other hosts, and its password is not secret`,
-    login: message`${"component"} is open to other hosts`,
+    loginless: message`${"component"} is open to ${"who"} and has no authentication`,
+    known: message`${"component"} is open to ${"who"}, and its password is not secret`,
+    login: message`${"component"} is open to ${"who"}`,
     unprotected: message`port ${"port"} of ${"name"} is open to other hosts, and its ${"server"} needs no credentials`,
     service: message`a ${"service"} opens ${"name"} to other hosts`,
   },
@@ -30,25 +30,24 @@ export const exposedStore = defineRule({
     wrong: "expose etcd 2379",
     right: "expose etcd 127.0.0.1:2379",
   },
-  check({ deployment, targets, written, nameOf, report }) {
-    for (const publication of deployment.publications) {
+  check(context) {
+    const { deployment, targets, nameOf, report } = context;
+    for (const port of findPublished(context, "store")) {
+      const { publication, listener, who, isNarrowed, advice } = port;
       const component = publishedComponent(deployment, publication);
-      if (!isOpen(publication)) continue;
-      const product = productOf(component.product);
-      if (product === undefined || product.console === publication.endpoint) continue;
       // Left to `shared-host-port`: several members cannot share a host port, even on loopback.
       if (needsSpecificMember(component, publication, targets)) continue;
-      const kind = loginKindOf(component);
-      report(kind, {
+
+      report(loginVariantOf(listener), {
         at: publicationPath(publication),
-        see: clientPortLabels({ deployment, written }, publication),
-        params: { component: nameOf(component.group) },
-        // Only a warning if the password is secret, because the port may be published on purpose.
-        ...(kind === "login" && {
-          severity: "warning",
+        see: clientPortLabels(context, publication),
+        params: { component: nameOf(component.group), who },
+        // No error if the password is secret, because the port may be published on purpose.
+        ...(listener.protection === "login" && {
+          severity: isNarrowed ? "note" : "warning",
           why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
         }),
-        fixes: [onLoopback(publication)],
+        ...advice,
       });
     }
   },
@@ -81,7 +80,7 @@ export const exposedStore = defineRule({
           context.report("loginless", {
             at: open.at,
             component: role.component,
-            params: { component: `the embedded etcd of ${role.name}` },
+            params: { component: `the embedded etcd of ${role.name}`, who: otherHosts },
             help: `Remove port ${open.target} from \`ports\`. Milvus does not need it.`,
           });
       }
@@ -102,7 +101,7 @@ export const exposedStore = defineRule({
           context.report("login", {
             at: open.at,
             component,
-            params: { component: name },
+            params: { component: name, who: otherHosts },
             severity: "warning",
             why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
           });

@@ -1,10 +1,9 @@
 import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import { noticeOf } from "../../model/queries.ts";
-import type { Component, Deployment } from "../../model/schema.ts";
 import type { Workload } from "../../read/view.ts";
-import { onLoopback } from "../fixes.ts";
-import { isOpen, loginKindOf, publishedComponent } from "../queries.ts";
+import { findPublished, loginVariantOf } from "../ports/published.ts";
+import { publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { openingsOf, randomPortsOf } from "../view-queries.ts";
 import { attuOpeningsBeside, clientPortLabels } from "./open-client-port.ts";
@@ -17,33 +16,33 @@ export const exposedConsole = defineRule({
   help: "Publish it on 127.0.0.1 and use a tunnel, or put an authenticating reverse proxy in front of it.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml publishes it",
   messages: {
-    loginless: message`the ${"endpoint"} port of ${"component"} is open to other hosts and has no authentication`,
-    known: message`the ${"endpoint"} port of ${"component"} is open to other hosts, and its password is not secret`,
-    login: message`the ${"endpoint"} port of ${"component"} is open to other hosts`,
+    loginless: message`the ${"endpoint"} port of ${"component"} is open to ${"who"} and has no authentication`,
+    known: message`the ${"endpoint"} port of ${"component"} is open to ${"who"}, and its password is not secret`,
+    login: message`the ${"endpoint"} port of ${"component"} is open to ${"who"}`,
     service: message`a ${"service"} opens ${"name"} to other hosts`,
   },
   examples: {
     wrong: "expose minio.console 9001",
     right: "expose minio.console 127.0.0.1:9001",
   },
-  check({ deployment, written, nameOf, report }) {
-    for (const publication of deployment.publications) {
+  check(context) {
+    const { deployment, nameOf, report } = context;
+    for (const port of findPublished(context, "console")) {
+      const { publication, listener, who, isNarrowed, advice } = port;
       const component = publishedComponent(deployment, publication);
-      if (!isOpen(publication)) continue;
-      if (productOf(component.product)?.console !== publication.endpoint) continue;
-      const kind = loginKind(deployment, component);
       const { endpoint } = publication;
-      report(kind, {
+      report(loginVariantOf(listener), {
         at: publicationPath(publication),
-        see: clientPortLabels({ deployment, written }, publication),
+        see: clientPortLabels(context, publication),
         params: {
           endpoint: endpoint === "admin" ? "administration" : "console",
           component: nameOf(component.group),
+          who,
         },
-        // Only a warning if the password is secret, because the port may be published on purpose.
-        ...(kind === "login" ? { severity: "warning" } : {}),
+        // No error if the password is secret, because the port may be published on purpose.
+        ...(listener.protection === "login" && { severity: isNarrowed ? "note" : "warning" }),
         ...(component.product === "attu" && noticeOf(component) && { why: noticeOf(component) }),
-        fixes: [onLoopback(publication)],
+        ...advice,
       });
     }
   },
@@ -76,9 +75,3 @@ export const exposedConsole = defineRule({
     },
   },
 });
-
-/** Classifies a console's login. For Attu, Milvus' authorization counts: anyone may be the first to open Attu 3. */
-function loginKind({ authorization }: Deployment, component: Component) {
-  if (component.product === "attu") return authorization ? "login" : "loginless";
-  return loginKindOf(component);
-}

@@ -6,10 +6,9 @@ import { resolvedOf } from "../../read/value.ts";
 import { settingOf, type Workload } from "../../read/view.ts";
 import { standalone, withoutLogin } from "../examples.ts";
 import { addStatements, fixAt, write } from "../fixes.ts";
-import { isOpen } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
-import { doorsIn, openClientPorts } from "./open-client-port.ts";
+import { doorsIn, findOpenClientPort, openClientPorts } from "./open-client-port.ts";
 
 const switchKey = "common.security.authorizationEnabled";
 
@@ -30,10 +29,10 @@ export const missingAuthorization = defineRule({
     wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
-  check({ deployment, targets, written, place, report }) {
+  check({ deployment, targets, tables, written, place, report }) {
     if (deployment.authorization) return;
 
-    const { publications, name } = deployment;
+    const { name } = deployment;
     const at = written(["authorization"]);
     const statement = `authorization on { root secret "${name}-root" }`;
     const fixes =
@@ -46,7 +45,7 @@ export const missingAuthorization = defineRule({
       return;
     }
 
-    const isReached = publications.some((one) => one.endpoint === "client" && isOpen(one));
+    const isReached = findOpenClientPort({ deployment, tables }) !== undefined;
     report(isReached ? "open" : "inside", { at: at ?? place([]), fixes });
   },
   yaml: {

@@ -4,13 +4,14 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { type IrPath, publicationPath } from "../../model/origins.ts";
-import { accessRole, isLoopback } from "../../model/queries.ts";
+import { isLoopback } from "../../model/queries.ts";
 import type { Publication } from "../../model/schema.ts";
 import { exposed, knownAt, ofKind } from "../../read/kubernetes/objects.ts";
 import { get, itemsAt, textAt } from "../../read/node.ts";
 import { currentText } from "../../read/value.ts";
 import type { Port, Workload } from "../../read/view.ts";
 import { hasLabels, nameOf, objectsAround, otherNamespace } from "../pods.ts";
+import { findPublished } from "../ports/published.ts";
 import { isOpen } from "../queries.ts";
 import { routesOf } from "../routes.ts";
 import type { DeploymentContext } from "../rule.ts";
@@ -22,13 +23,12 @@ import type { LintContext } from "../yaml.ts";
  * the metrics port, or else the first.
  */
 export function clientPortLabels(
-  { deployment, written }: Pick<DeploymentContext<never>, "deployment" | "written">,
+  context: Pick<DeploymentContext<never>, "deployment" | "written" | "tables">,
   sidePort: Publication,
 ): readonly { at: IrPath; message: string }[] {
+  const { deployment, written } = context;
   const open = deployment.publications.filter(isOpen);
-  const client = open.find(
-    ({ component, endpoint }) => component === accessRole(deployment) && endpoint === "client",
-  );
+  const client = findOpenClientPort(context);
   const others = open.filter(({ component }) => component !== client?.component);
   const metrics = open.find(
     ({ component, endpoint }) => component === client?.component && endpoint === "metrics",
@@ -39,6 +39,15 @@ export function clientPortLabels(
   const isGuarded = deployment.authorization || deployment.tls === "mutual";
   const message = `port ${client.port} is open too: without authentication, it gives everybody all collections`;
   return isGuarded || written(at) === undefined ? [] : [{ at, message }];
+}
+
+/** Returns the publication of the client port, if a target lets everybody reach it. */
+export function findOpenClientPort(
+  context: Pick<DeploymentContext<never>, "deployment" | "tables">,
+): Publication | undefined {
+  return findPublished(context, "client").find(
+    ({ listener, isNarrowed }) => listener.endpoint === "client" && !isNarrowed,
+  )?.publication;
 }
 
 /** The entries of a hand-written Compose file that open a role's client port to other hosts. */

@@ -3,18 +3,15 @@ import { isTrue } from "../../catalog/keys/values.ts";
 import type { ManagementSwitch } from "../../catalog/lines.ts";
 import { metricsPort } from "../../catalog/milvus/roles.ts";
 import { managementSwitchOf } from "../../catalog/version.ts";
-import { isKubernetes, isMilvus } from "../../model/queries.ts";
-import { isReplicator } from "../../model/replication.ts";
+import { exposuresOf, type Listener, type Reach } from "../../model/reach.ts";
 import type { Deployment } from "../../model/schema.ts";
-import { hasNetworkPolicies } from "../../model/target-settings.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../read/node.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf } from "../../read/view.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { addStatements, fixAt } from "../fixes.ts";
-import { type Join, joinsOf } from "../networks/joins.ts";
+import { joinBehind } from "../networks/joins.ts";
 import { objectsAround } from "../pods.ts";
-import { isForCompose, publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
@@ -53,12 +50,12 @@ export const openManagementPort = defineRule({
     wrong: `${authorization}; ${joined}`,
     right: `${authorization}; ${joined}; config { common.security.managementMetricsOnly true }`,
   },
-  check({ deployment, targets, place, report }) {
+  check({ deployment, targets, tables, place, report }) {
     const guard = managementSwitchOf(deployment.milvusVersion);
     if (!deployment.authorization || guard === undefined) return;
     const values = keyValuesOf(deployment);
     // A value from the environment may be true.
-    if (values.has(guard.key) && isTrue(values.get(guard.key) ?? "true")) return;
+    if (values.has(guard.key) && values.get(guard.key) === undefined) return;
     const statement = `config { ${guard.key} true }`;
     const finding = (who: string) => ({
       at: ["authorization"] as const,
@@ -66,16 +63,17 @@ export const openManagementPort = defineRule({
       help: `Write \`${statement}\`. ${sideEffects[guard.effect]} Probes and metrics stay open.`,
       fixes: values.has(guard.key) ? [] : fixAt(place([]), addStatements(statement)),
     });
-    if (publishesMetrics(deployment)) {
-      report("open", finding(published));
-      return;
-    }
-    const shared = joinsOf(deployment).find((join) => hasRoles(join, deployment));
-    if (shared !== undefined && isForCompose(targets))
-      report("open", finding(`containers on network ${shared.label}`));
-    else if (targets.includes("compose")) report("open", { ...finding(own), severity: "note" });
-    if (targets.some((target) => isKubernetes(target) && !hasNetworkPolicies(deployment, target)))
-      report("open", finding(pods));
+
+    const isOpen = ({ kind, protection }: Listener) =>
+      kind === "management" && protection === "none";
+    const audiences = tables().flatMap((table) => {
+      const exposure = exposuresOf(table).find(({ listener }) => isOpen(listener));
+      if (exposure !== undefined) return audienceOf(exposure.row, deployment);
+      const isOnCompose = table.platform === "docker" && targets.includes("compose");
+      return isOnCompose && table.listeners.some(isOpen) ? own : [];
+    });
+    for (const who of new Set(audiences))
+      report("open", { ...finding(who), ...(who === own && { severity: "note" }) });
   },
   yaml: {
     via: "view",
@@ -107,17 +105,10 @@ export const openManagementPort = defineRule({
   },
 });
 
-/** Unless all roles join a network, the balancer stands in for them there, and does not forward port 9091. */
-function hasRoles({ members, isForeign }: Join, { components }: Deployment): boolean {
-  const roles = components.filter((component) => isMilvus(component) && !isReplicator(component));
-  const areAttached = !isForeign || roles.every((role) => members.includes(role));
-  return members.some((member) => isReplicator(member) || (isMilvus(member) && areAttached));
-}
-
-function publishesMetrics(deployment: Deployment): boolean {
-  return deployment.publications.some(
-    (one) => one.endpoint === "metrics" && isMilvus(publishedComponent(deployment, one)),
-  );
+function audienceOf(row: Reach, deployment: Deployment): string {
+  const join = joinBehind(row, deployment);
+  if (join !== undefined) return `containers on network ${join.label}`;
+  return row.origin.kind === "expose" ? published : pods;
 }
 
 /** Docker does not filter connections inside a network. */

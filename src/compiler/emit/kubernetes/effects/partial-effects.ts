@@ -50,12 +50,13 @@ function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
   const annotated = metadataOf(client.component, options, "service", "annotations")?.get(
     rangesAnnotation,
   );
+  const admitted = clients.flatMap(({ ranges, isEverybody }) => (isEverybody ? [] : ranges));
   if (annotated !== undefined) {
     if (target === "helm")
       limits.dropped("annotatedRanges", pathOf("service"), {}, helpFor(annotated.split(",")));
-  } else if (clients?.ranges.length) {
+  } else if (admitted.length > 0) {
     const why = "Behind many load balancers, a NetworkPolicy sees only the address of a node.";
-    const help = `${helpFor(clients.ranges)} ${why}`;
+    const help = `${helpFor(admitted)} ${why}`;
     limits.dropped("openBalancer", [pathOf("clients"), pathOf("service")], {}, help);
   }
 }
@@ -74,8 +75,9 @@ function checkUnusedRanges(
   const between =
     service.source === ranges.source ? service.source.text.slice(service.end, ranges.start) : "";
   const isInherited = !/^\s*\{[^}]*$/.test(between);
+  const isNarrowed = clients.length > 0 && !clients.some(({ isEverybody }) => isEverybody);
   // A child cannot remove the ranges that it inherits. That is harmless, unless it opens a node port to everybody.
-  if (isInherited && (serviceType === "ClusterIP" || clients !== undefined)) return;
+  if (isInherited && (serviceType === "ClusterIP" || isNarrowed)) return;
   const help =
     'Write `service load-balancer`, or use `clients { address "RANGE" }` in place of `source-ranges`.';
   limits.dropped("noBalancer", at, { type: serviceType }, help);

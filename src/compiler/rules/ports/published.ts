@@ -1,0 +1,68 @@
+/** The ports that `expose` opens beyond loopback, with those whom the targets really let in. */
+
+import { listed } from "../../../base/text/lists.ts";
+import { endText, exposuresOf, type Listener, type ReachTable } from "../../model/reach.ts";
+import type { Publication } from "../../model/schema.ts";
+import { onLoopback } from "../fixes.ts";
+import { isOpen } from "../queries.ts";
+import type { DeploymentContext, RulePlace } from "../rule.ts";
+
+export interface PublishedPort {
+  readonly publication: Publication;
+  readonly listener: Listener;
+  /** Who reaches it, such as `the namespace shop`. */
+  readonly who: string;
+  /** Only those whom `clients` names reach it. */
+  readonly isNarrowed: boolean;
+  /** How to close it. */
+  readonly advice: Pick<RulePlace, "help" | "fixes">;
+}
+
+export const otherHosts = "other hosts";
+
+/** Returns the message for the protection of a store or a console. */
+export function loginVariantOf({ protection }: Listener): "loginless" | "known" | "login" {
+  if (protection === "none") return "loginless";
+  return protection === "known-password" ? "known" : "login";
+}
+
+export function publishes({ component, endpoint }: Publication, listener: Listener): boolean {
+  return listener.component?.name === component && listener.endpoint === endpoint;
+}
+
+/** Returns each such port of one kind once, as it is on the target that opens it most. */
+export function findPublished(
+  { deployment, tables }: Pick<DeploymentContext<never>, "deployment" | "tables">,
+  kind: Listener["kind"],
+): readonly PublishedPort[] {
+  return deployment.publications.filter(isOpen).flatMap((publication) => {
+    const ports = tables().flatMap((table) => readPublished(publication, kind, table) ?? []);
+    const unprotected = ports.filter(({ listener }) => listener.protection === "none");
+    const weakest = unprotected.length > 0 ? unprotected : ports;
+    return weakest.find(({ isNarrowed }) => !isNarrowed) ?? weakest.slice(0, 1);
+  });
+}
+
+function readPublished(
+  publication: Publication,
+  kind: Listener["kind"],
+  table: ReachTable,
+): PublishedPort | undefined {
+  const exposures = exposuresOf(table).filter(({ listener }) => publishes(publication, listener));
+  const listener = exposures[0]?.listener;
+  if (listener?.kind !== kind) return undefined;
+
+  const sources = exposures.map(({ row }) => row.from);
+  const isNarrowed = sources.every(
+    (end) => end.kind === "pods" || (end.kind === "range" && !end.cidr.endsWith("/0")),
+  );
+  const who = isNarrowed ? listed([...new Set(sources.map(endText))]) : otherHosts;
+  const port = { publication, listener, who, isNarrowed };
+  if (table.platform === "docker") return { ...port, advice: { fixes: [onLoopback(publication)] } };
+
+  // On Kubernetes, a loopback address would lock the clients out, and let the whole namespace in.
+  const help = isNarrowed
+    ? "If they do not need it, remove this `expose`. `kubectl port-forward` to a pod works without it."
+    : "Remove this `expose`, and use `kubectl port-forward` to a pod. `clients` limits who reaches it.";
+  return { ...port, advice: { help } };
+}
