@@ -4,7 +4,11 @@ events:
   drains        drains each node in turn. Like a cloud's upgrade, it waits only for the budgets and for ready pods
   losses        switches each node off until service is back, and on again. Needs --off and --on
   blackout      switches all nodes off at once, and on again
-  run:COMMAND   runs your command, such as an edit with `milvusc apply`, or the replacement of a node
+  replace       replaces the first node and its disks, by the doctor's commands. Needs --off, --on and a --spare
+  cut           cuts the last node off the network for 90 seconds. Needs --cut and --reconnect
+  unattended    drains drains replace cut drains replace, with --compare-last and --flush 15
+  catch-up      a member of MinIO with `heal on` restarts, and lacks a hundredth of --objects
+  run:COMMAND   runs your command, such as an edit with `milvusc apply`
   evict:KIND    evicts the busiest proxy, mixcoord, streamingnode, querynode, datanode, etcd or minio
   freeze:KIND   stops its processes until service is back
   load          overloads the machine, and looks for failovers although no pod has failed
@@ -26,13 +30,17 @@ from dataclasses import dataclass
 from typing import Callable
 
 from client import Client, Failure, retry
+from doctor import Doctor
+from healing import measure_catch_up
 from nodes import Nodes, run_command
 from pods import ACTIVITY, KINDS, ROLES, Namespace, frozen
 from traffic import TIMEOUT_SECONDS, Data, Traffic
 
 NODE_EVENTS = ["drains", "losses", "blackout"]
 POD_EVENTS = [f"{verb}:{kind}" for verb in ("evict", "freeze") for kind in KINDS]
-EVENTS = [*NODE_EVENTS, *POD_EVENTS, "load", "restart:etcd", "restart:minio"]
+EVENTS = [*NODE_EVENTS, *POD_EVENTS, "replace", "cut", "catch-up", "load", "restart:etcd", "restart:minio"]
+UNATTENDED = ["drains", "drains", "replace", "cut", "drains", "replace"]
+CUT_SECONDS = 90
 RECOVERY_SECONDS = 600
 # A member of MinIO is ready before the others know its new address. Until then, they can deny objects that exist.
 RECONNECT_SECONDS = 75
@@ -72,7 +80,7 @@ class Trial:
 
         before = {pod.uid: pod.restarts for pod in self.namespace.pods()}
         verb, *kind = event.split(":", 1)
-        result = getattr(self, verb)(*kind)
+        result = getattr(self, verb.replace("-", "_"))(*kind)
 
         end, load = time.monotonic(), round(os.getloadavg()[0], 1)
         has_recovered = self.await_recovery()
@@ -143,6 +151,31 @@ class Trial:
         wait_until(self.namespace.is_ready, RECOVERY_SECONDS)
         return self.await_service(start)
 
+    def replace(self) -> dict:
+        start, node = time.monotonic(), self.nodes.names()[0]
+        self.nodes.replace(node, self.options.spare.pop(0))
+
+        def is_repaired() -> bool:
+            Doctor(self.options.doctor).replace_lost_members()
+            time.sleep(20)
+            return node not in self.nodes.names() and self.namespace.is_ready()
+
+        if not wait_until(is_repaired, 2 * RECOVERY_SECONDS):
+            raise Failure(f"the members of {node} were not replaced")
+        return {"node": node, **self.await_service(start)}
+
+    def cut(self) -> dict:
+        start, node = time.monotonic(), self.nodes.names()[-1]
+        try:
+            run_command(self.options.cut, node)
+            time.sleep(CUT_SECONDS)
+        finally:
+            run_command(self.options.reconnect, node)
+        return {"node": node, **self.await_service(start)}
+
+    def catch_up(self) -> dict:
+        return measure_catch_up(self.namespace, Doctor(self.options.doctor), self.options.objects)
+
     def run(self, command: str) -> dict:
         start = time.monotonic()
         run_command(command)
@@ -211,6 +244,12 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("events", nargs="*", default=NODE_EVENTS, help="default: the first three")
     parser.add_argument("--off", metavar="COMMAND", help="cuts the power of the nodes whose names are appended")
     parser.add_argument("--on", metavar="COMMAND", help="boots them")
+    parser.add_argument("--spare", metavar="NODE", action="append", default=[], help="a new node that --on can boot")
+    parser.add_argument("--cut", metavar="COMMAND", help="cuts the network of the node whose name is appended")
+    parser.add_argument("--reconnect", metavar="COMMAND", help="gives it back")
+    parser.add_argument("--doctor", metavar="COMMAND", default="milvusc doctor", help="default: %(default)s")
+    parser.add_argument("--objects", type=int, default=100_000, help="for catch-up")
+    parser.add_argument("--compare-last", action="store_true", help="compare rows only at the end, because reads heal")
     parser.add_argument("--away", type=int, default=20, help="seconds for which a drained node stays away")
     parser.add_argument("--after-node", metavar="COMMAND", help="runs after each node has returned")
     parser.add_argument("--flush", type=int, default=0, help="seconds between flushes; 0: only after each event")
@@ -222,12 +261,20 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--load-seconds", type=int, default=120)
     options = parser.parse_intermixed_args()
 
+    if "unattended" in options.events:
+        options.events = [step for event in options.events for step in (UNATTENDED if event == "unattended" else [event])]
+        options.compare_last, options.flush = True, options.flush or 15
+
     if "KUBECONFIG" not in os.environ:
         parser.error("set KUBECONFIG")
     if unknown := {event for event in options.events if event not in EVENTS and not event.startswith("run:")}:
         parser.error(f"unknown events: {', '.join(unknown)}")
-    if {"losses", "blackout"} & set(options.events) and not (options.off and options.on):
-        parser.error("losses and blackout need --off and --on")
+    if {"losses", "blackout", "replace"} & set(options.events) and not (options.off and options.on):
+        parser.error("losses, blackout and replace need --off and --on")
+    if options.events.count("replace") > len(options.spare):
+        parser.error("each replace needs a --spare")
+    if "cut" in options.events and not (options.cut and options.reconnect):
+        parser.error("cut needs --cut and --reconnect")
     return options
 
 
@@ -282,9 +329,10 @@ def main() -> int:
         results.append(result)
         print(json.dumps({"event": event, **result}), flush=True)
 
-    for event in options.events:
+    for number, event in enumerate(options.events, 1):
         report(event, measure(event, options, namespace, data))
-        report("rows", compare_rows(options, namespace, data))
+        if not options.compare_last or number == len(options.events):
+            report("rows", compare_rows(options, namespace, data))
     return int(any(result.get("passed") is False for result in results))
 
 

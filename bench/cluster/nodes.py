@@ -37,6 +37,13 @@ class Nodes:
         finally:
             run_command(self.on_command, *names)
 
+    def replace(self, name: str, spare: str) -> None:
+        run_command(self.off_command, name)
+        self.namespace.kubectl("delete", "node", name)
+        run_command(self.on_command, spare)
+        for condition in ("create", "condition=Ready"):
+            self.namespace.kubectl("wait", f"--for={condition}", f"node/{spare}", "--timeout=9m")
+
 
 def run_command(command: str, *arguments: str) -> None:
     """Runs a command of the user. Its output goes to standard error, so that standard output stays JSON."""
