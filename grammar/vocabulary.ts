@@ -91,6 +91,11 @@ export const statements = {
           "on | off",
           { default: "on for Kafka, Pulsar and SeaweedFS, and off for the other stores" },
         ),
+        heal: entry(
+          "MinIO and Silo with several replicas: each catches up on what was written while it was away",
+          "on | off",
+          { default: "`off`" },
+        ),
         "journal-disk": entry(
           "Pulsar with several replicas: disk that each bookie has for its journal, in addition to `disk`",
           "AMOUNT:quantity",

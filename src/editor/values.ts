@@ -146,6 +146,7 @@ export function componentValues(component: Component, deployment: Deployment): N
     row("gpu", gpuText(requirements.gpu), "requirements", "gpu"),
     row("disk", listText(disks) ?? "off", "volumes"),
     row("spread", component.spread, "spread"),
+    row("heal", component.heals && "on", "heals"),
     row("alias", listText(component.aliases), "aliases"),
     ...(component.mounts ?? []).map(({ path, from, object }) =>
       row(

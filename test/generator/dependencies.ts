@@ -195,7 +195,7 @@ function settle(
   const access = product.wellKnownCredentials === undefined ? undefined : choice.credentials(head);
   const own = (product.ownSettings?.(count) ?? [])
     .filter((_, index) => (choice.form >> index) % 4 === 1)
-    .map((name) => entry(name, name === "cluster-name" ? "first" : "10Gi"));
+    .map((name) => entry(name, { "cluster-name": "first", heal: "on" }[name] ?? "10Gi"));
   const block = [
     ...settings,
     ...own,

@@ -66,7 +66,7 @@ export const check: Command = {
       name: "unsafe-fixes",
       summary:
         "with --fix-yaml: also change versions and close ports. " +
-        "With --fix: also add the replicas that `survive` needs, and each missing `root-path`, " +
+        "With --fix: also add the replicas and the healing that `survive` needs, and each missing `root-path`, " +
         "which makes a cluster with data start empty. " +
         "With --fix and --as production: also write the stores, logins and sizes that production needs",
     },

@@ -2,6 +2,7 @@
 export const assumptions = [
   "external",
   "spread",
+  "healing",
   "place",
   "taints",
   "zones",

@@ -177,6 +177,8 @@ export const Component = z.strictObject({
   volumes: z.array(Volume),
   requirements: Requirements,
   spread: z.optional(z.enum(["zone", "host"])),
+  /** Each member heals the objects that its disk lacks. `entrypoint` starts the script, which is in `variables`. */
+  heals: z.optional(z.literal(true)),
   aliases: z.array(Name),
   logging: z.strictObject({ maxSize: z.optional(Name), maxFile: z.optional(Count) }),
   /** Time between the stop signal and killing the process. */

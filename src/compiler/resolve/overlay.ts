@@ -13,6 +13,7 @@ import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Variable } from "../model/schema.ts";
 import type { DeployContext } from "./context.ts";
+import { withHealing } from "./healing.ts";
 import { mountsOf } from "./mounts.ts";
 import { settingValue } from "./secrets.ts";
 
@@ -61,7 +62,7 @@ export function overlay(
     (isMilvus(planned) &&
       (one.value === "" || correctionOf(one)?.key !== undefined) &&
       keyOf(written) === keyOf(one.name));
-  return {
+  const component: Component = {
     ...withoutTunedFlags(planned, variables),
     image: textArgument(image, "image") ?? usual,
     variables: [
@@ -95,6 +96,7 @@ export function overlay(
     // The default image with a digest is not a custom one.
     capabilities: isUsual ? planned.capabilities : undefined,
   };
+  return withHealing(context, component, settings);
 }
 
 /** Reads a numeric setting from the first of `blocks` that has it. */

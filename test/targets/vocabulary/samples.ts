@@ -147,6 +147,7 @@ const others: Readonly<Record<string, string>> = {
   "storage sync": "storage minio { «sync on» }",
   "storage journal-disk": "storage pulsar(3) { «journal-disk 77Gi» }",
   "storage zookeeper-disk": "storage pulsar(3) { «zookeeper-disk 77Gi» }",
+  "storage heal": "storage minio(4) { «heal on» }",
   "storage cluster-name": "storage kafka(3) { «cluster-name old» }",
   ...logins("storage", (login) => `storage minio { ${login} }`),
   ...logins("external", s3),

@@ -39,10 +39,10 @@ const minioMetrics = "/minio/v2/metrics/cluster";
 const livePath = "/minio/health/live";
 const curl = ["curl", "-f", `http://localhost:${objectPort}${livePath}`];
 export const checkWithCurl: Check = { kind: "exec", command: curl };
-export const checkWithCurlOrClient: Check = {
+export const checkWithCurlOrClient = {
   kind: "shell",
   line: `${curl.join(" ")} || mc ready local`,
-};
+} satisfies Check;
 
 /** Picks the health check for an image. Falls back to `mc` for releases that lack curl on some architectures. */
 export function checkByRelease(image: string): Check {
@@ -112,6 +112,7 @@ export const minio: Product = objectServer({
   members: { least: 1, most: 32 },
   ...likeMinio,
   server: minioServer,
+  ownSettings: () => ["heal"],
   sizeFor: (footprint, mode) => {
     const { rawBytes, loadingBytes } = footprint;
     const memory = mode === "standalone" && !isAtLeastMillions(footprint, 1) ? 4 : 8;

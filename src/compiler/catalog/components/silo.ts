@@ -11,6 +11,7 @@ export const silo: Product = objectServer({
   members: { least: 1, most: 32 },
   ...likeMinio,
   server: minioServer,
+  ownSettings: () => ["heal"],
   process: (context, count) => minioProcess("silo", context, count, checkWithCurl),
   forkOf: "minio",
 });

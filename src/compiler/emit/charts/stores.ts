@@ -1,5 +1,6 @@
 /** Values of the subcharts for etcd, MinIO and Kafka. Each installer adds the images of etcd and Kafka. */
 
+import { healArgument } from "../../catalog/stores/healing.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { loginIn, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
@@ -131,7 +132,10 @@ function minio(store: Store, layout: Installation): Values {
     environment: nonEmpty(
       new Map(others.map(({ name, value }) => [name, literal(knownText(value) ?? "")])),
     ),
-    extraArgs: consoleArguments(component, layout),
+    extraArgs: nonEmpty([
+      ...consoleArguments(component, layout),
+      ...(component.heals ? [healArgument] : []),
+    ]),
     ...storeValues(store, layout),
     ...probeKeys(component, layout),
     securityContext: layout.options.assignedIds ? { enabled: false } : undefined,
@@ -142,13 +146,13 @@ function minio(store: Store, layout: Installation): Values {
 function consoleArguments(
   { command = [], name }: Component,
   { deployment }: Layout,
-): readonly string[] | undefined {
+): readonly string[] {
   const flag = "--console-address";
   const address = command[command.indexOf(flag) + 1];
   const isPublished = deployment.publications.some(
     (one) => one.component === name && address === `:${publishedEndpoint(deployment, one).port}`,
   );
-  return isPublished ? [`${flag} ${address}`] : undefined;
+  return isPublished ? [`${flag} ${address}`] : [];
 }
 
 function kafka(store: Store, layout: Installation): Values {

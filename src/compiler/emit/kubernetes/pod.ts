@@ -22,7 +22,8 @@ export function probes(health: Health) {
   const often = Math.min(every, readinessSeconds);
   const { alive, ready } = differentChecks(health);
   // Commands may time out on a busy node although the component is healthy, so they get more retries.
-  const isCommand = ready.kind === "exec" || ready.kind === "shell";
+  // Not so `otherReady`, which must soon take a member that hangs out of its Service.
+  const isCommand = !health.otherReady && (ready.kind === "exec" || ready.kind === "shell");
   const probe = (check: Check, periodSeconds: number, failureThreshold: number) => ({
     ...probeHandler(check),
     periodSeconds,

@@ -21,6 +21,7 @@ import { judgedTargets } from "./wording.ts";
 const messages = {
   external: message`the goal is not judged for external ${"names"}`,
   spread: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
+  healing: message`the chart cannot hold a drain until ${"names"} has healed, and the goal assumes that you wait`,
   place: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
   taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
   zones: message`the goal assumes hosts in ${"zones"} zones, as only "spread zone" separates the pods of ${"names"}`,
@@ -39,6 +40,10 @@ const advice: Partial<Record<Assumption, { readonly why: string; readonly step: 
   spread: {
     why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
     step: "Check the placement with `milvusc doctor`.",
+  },
+  healing: {
+    why: "The chart's members are ready while they still heal. Disks that are lost in those minutes can take files along.",
+    step: "Run `milvusc doctor --strict` before you drain or replace the next node.",
   },
   taints: {
     why: "`spread` counts that node as an empty one, so each other node takes only one member.",
@@ -126,6 +131,10 @@ function assumptionsOf(
     spread: spread
       .filter((part) => isOnlyPreferred(part, deployment, target))
       .map(({ group }) => group),
+    healing:
+      unit !== "process" && (target === "helm" || target === "operator")
+        ? deployment.components.flatMap(({ name, heals }) => (heals ? name : []))
+        : [],
     place: spread
       .filter((part) => nodeLabelsOf(deployment, target, part).size > 0)
       .map(({ group }) => group),

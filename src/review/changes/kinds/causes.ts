@@ -25,6 +25,7 @@ const pathsByLabel: readonly (readonly [
   [/^networks$/, () => [["networks", ""]]],
   [/^logging$|^max-/, (name) => [["components", name, "logging"]]],
   [/^POD_NAME$|^LOG_FILE_|^log-files$/, () => [["logFiles"]]],
+  [/^HEAL_/, (name) => [["components", name, "heals"]]],
   [/AUTHORIZATION/, () => [["authorization"]]],
   [/ETCD/, () => [["dependencies", "metadata"]]],
   [

@@ -201,6 +201,7 @@ const wiring = [
   /^(?:MINIO|RUSTFS)_(?:VOLUMES|ADDRESS|CONSOLE_ADDRESS)$/,
   /^(?:MILVUS_URL|MILVUS_ADDRESS|SERVER_PORT|METRICS_PORT|\w+_COORD_ADDRESS)$/,
   /advertisedAddress$/,
+  /^HEAL_(?:SCRIPT|SERVICE)$/,
 ];
 const logins: readonly string[] = productNames.flatMap(credentialVariables).flat();
 

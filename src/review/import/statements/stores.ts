@@ -3,6 +3,7 @@
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { durabilityOf } from "../../../compiler/catalog/stores/durability.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
+import { healScriptOf } from "../../../compiler/read/cluster/healing.ts";
 import { serverCredential } from "../../../compiler/read/cluster/object-servers.ts";
 import { syncsFolders } from "../../../compiler/read/cluster/sync.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
@@ -27,9 +28,11 @@ export function storeStatement(draft: Draft, store: Store): Statement {
     password: (server && serverCredential(server, "password")) ?? store.login?.password,
   };
   const hasLogin = productOf(store.product)?.wellKnownCredentials !== undefined;
+  const healScript = server && healScriptOf(server);
   const at = server?.countAt ?? server?.at ?? store.at;
   return statement(`storage ${store.product}${members}`, at, [
     hasLogin && credentials(draft, store, login),
+    healScript && statement("heal on", healScript.at),
     hasSyncedFolders(draft.view, store) && statement("sync on", at),
     store.product === "pulsar" &&
       store.members > 1 &&

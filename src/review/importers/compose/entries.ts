@@ -136,12 +136,13 @@ function command({ command: words, product, node }: Workload): Entry[] {
   ];
 }
 
-/** Our own scripts around Milvus' command, by the name that follows them. The reader leaves them out. */
+/** Our own scripts around a command, by the name that follows them. The reader leaves them out. */
 const ownScripts = new Map([
   [
     "data-check",
     "Milvus starts through the data check, which has variables and a volume of its own",
   ],
+  ["heal", "each member of the object store starts a script that heals its disk"],
   ["settings-file", "a script writes user.yaml from a variable if the engine ignores `configs`"],
 ]);
 

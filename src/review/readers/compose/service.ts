@@ -5,6 +5,7 @@ import { serviceLabel } from "../../../compiler/model/service-names.ts";
 import { readVariables, splitAtColons } from "../../../compiler/project/variables.ts";
 import { identify, splitWords, withoutScript } from "../../../compiler/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../compiler/read/cluster/data-check.ts";
+import { withoutHealing } from "../../../compiler/read/cluster/healing.ts";
 import {
   entriesAt,
   flagAt,
@@ -38,7 +39,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);
   const image = value("image");
   const whole = withoutCheck(
-    ["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project)),
+    withoutHealing(["entrypoint", "command"].flatMap((key) => wordsOf(get(node, key), project))),
   );
   const written = withoutLogScript(withoutSettingsScript(whole));
   const stated = project.given.scripts?.get(name);

@@ -6,6 +6,7 @@ import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
 import { identify } from "../../../compiler/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../compiler/read/cluster/data-check.ts";
+import { withoutHealing } from "../../../compiler/read/cluster/healing.ts";
 import { fieldsOf, without } from "../../../compiler/read/fields.ts";
 import type { Manifests } from "../../../compiler/read/kubernetes/manifests.ts";
 import { claimOf, mountsOf } from "../../../compiler/read/kubernetes/mounts.ts";
@@ -163,11 +164,10 @@ function containerOf(
     { env: itemsAt(container, "env"), envFrom: itemsAt(container, "envFrom") },
     manifests,
   );
-  const command = withoutCheck(
-    ["command", "args"]
-      .flatMap((key) => itemsAt(container, key))
-      .map((word) => expanded(word, variables)),
-  );
+  const words = ["command", "args"]
+    .flatMap((key) => itemsAt(container, key))
+    .map((word) => expanded(word, variables));
+  const command = withoutCheck(withoutHealing(words));
   const image = knownAt(container, "image");
   const label = isOurs(object)
     ? textAt(object, "metadata", "labels", "app.kubernetes.io/component")

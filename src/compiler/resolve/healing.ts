@@ -1,0 +1,48 @@
+/** `heal on`: each member of the object store runs heal.sh, and is ready once that script says so. */
+import { type Body, hasWord } from "../bind/bound.ts";
+import { checkWithCurlOrClient } from "../catalog/components/minio.ts";
+import { isLikeMinio } from "../catalog/products.ts";
+import script from "../catalog/stores/heal.sh?raw";
+import { healEntrypoint, healFiles, healVariables } from "../catalog/stores/healing.ts";
+import { objectPort } from "../catalog/stores/object-stores.ts";
+import { host, text, variable } from "../catalog/variables.ts";
+import type { Component, Health } from "../model/schema.ts";
+import type { DeployContext } from "./context.ts";
+
+/** Returns the component with its script. A single member misses no write, so it stays as it is. */
+export function withHealing(
+  { record }: DeployContext,
+  component: Component,
+  settings: Body | undefined,
+): Component {
+  const { name, product, count, variables, health } = component;
+  const setting = settings?.get("heal");
+  if (setting === undefined || !isLikeMinio(product)) return component;
+
+  record.written(["components", name, "heals"], setting.words);
+  if (!hasWord(setting, "on") || count === 1) return component;
+
+  const added = [
+    variable(healVariables.service, text(host(name))),
+    variable(healVariables.script, script.replaceAll("\r\n", "\n")),
+  ].filter((ours) => variables.every((written) => written.name !== ours.name));
+  return {
+    ...component,
+    heals: true,
+    entrypoint: [...healEntrypoint],
+    variables: [...variables, ...added],
+    health: withHealedReadiness(health),
+  };
+}
+
+/** A probe's output becomes an event of its pod, so `kubectl describe` and `apply` can show why a member waits. */
+function withHealedReadiness(health: Health): Health {
+  const { ready, status } = healFiles;
+  const line = `test -e ${ready} || { cat ${status}; exit 1; }; ${checkWithCurlOrClient.line}`;
+  return {
+    ...health,
+    // A store with Woodpecker's log keeps the liveness probe that never restarts a slow member.
+    alive: health.otherReady ? health.alive : { kind: "tcp", port: objectPort },
+    otherReady: { kind: "shell", line },
+  };
+}
