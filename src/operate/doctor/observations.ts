@@ -235,6 +235,10 @@ const Container = z.object({
   /** Of an object store: the IDs of the collections that have files in it. */
   collections: maybe(texts),
   hasBuckets: flag,
+  /** Of a member of MinIO: how many objects were compared, and of how many it has no part. */
+  parts: maybe(z.object({ compared: number, lacking: number })),
+  /** What the script of `heal on` said last. The first word is `waiting`, `healing`, `done` or `failed`. */
+  healStatus: maybe(text),
   etcd: maybe(Etcd),
 });
 

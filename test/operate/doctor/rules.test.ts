@@ -426,6 +426,7 @@ test("each rule has a test, a code of its own and an explanation", async () => {
   const tested = [
     ...savedNames,
     ...[
+      "healing",
       "health",
       "logins",
       "requests",

@@ -33,6 +33,9 @@ export function createRun(session: Session): Run {
   // Many faults of a start pass by themselves, such as a pod that waits for a new node. So the wait goes on.
   const onStall = async (): Promise<void> => {
     const diagnosis = await diagnose(session);
+    const healing = diagnosis.diagnostics.find(({ code }) => code === "healing-member");
+    for (const line of healing?.seen ?? []) output.error(`So far, ${line}.\n`);
+
     const finding = diagnosis.diagnostics.find(
       ({ severity, code }) => severity === "error" && !shownHints.has(code),
     );

@@ -74,6 +74,15 @@ export const insideCommands = {
   mounts: ["cat", "/proc/self/mounts"],
   list: ["ls", "-A", "--", "PATH…"],
   listWithTimes: ["ls", "-l", "--time-style=+%s", "--", "PATH…"],
+  read: ["cat", "--", "PATH"],
+  /** It stops by itself: a process goes on in its container when `exec` is ended. */
+  listObjects: [
+    "sh",
+    "-c",
+    'cd "$0" && { LC_ALL=C timeout "$1" ls -Rr; echo "status $?"; } | head -c 60000000',
+    "PATH",
+    "SECONDS",
+  ],
   etcdPort: ["grep", "^listen-client-urls", "--", "PATH"],
   addressVariables: [
     "grep",

@@ -26,6 +26,7 @@ export interface Session {
   isMissing(): boolean;
   /** Whether the time was too short for a command of any session. */
   ranOutOfTime(): boolean;
+  secondsLeft(): number;
   run(command: readonly string[], values?: Values, options?: RunOptions): Promise<Ended>;
   /** Moves the deadline to this many seconds from now. */
   extend(seconds: number): void;
@@ -109,6 +110,7 @@ export function createSessions(
       gaps,
       isMissing: () => isMissing,
       ranOutOfTime: () => isLate,
+      secondsLeft: () => deadline - machine.now(),
       run,
       extend,
       json,

@@ -1,14 +1,37 @@
-/** A ready member of MinIO can lack what was written while it was away. Only a scan of all objects would tell. */
-import type { Gap } from "../observations.ts";
-import type { System } from "../system.ts";
+/** A ready member of MinIO can lack what was written while it was away. */
+import { counted } from "../../../base/text/lists.ts";
+import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
+import type { Container, Gap } from "../observations.ts";
+import { nameOf, type System } from "../system.ts";
+
+export function healsItself({ variables }: Container): boolean {
+  return healVariables.script in variables;
+}
+
+export function isCatchingUp({ healStatus }: Container): boolean {
+  return healStatus !== undefined && /^(?:waiting|healing):/.test(healStatus);
+}
+
+/** Returns what the member's script says, unless it is done, and what the member's disk lacks. */
+export function describeHealing(member: Container): readonly string[] {
+  const { healStatus, parts } = member;
+  const name = nameOf(member);
+  const verb = isCatchingUp(member) ? "is" : "has";
+  return [
+    ...(healStatus && !healStatus.startsWith("done") ? [`${name} ${verb} ${healStatus}`] : []),
+    ...(parts?.lacking
+      ? [`${name} lacks ${parts.lacking} of ${counted(parts.compared, "object")}`]
+      : []),
+  ];
+}
 
 /** Members that start within this time count as started together. */
 const togetherSeconds = 20;
 
-/** Returns a gap if the program has a goal, and a member of the object store has been away. */
+/** Returns a gap if the program has a goal, a member has been away, and the disks were not compared. */
 export function healingGaps({ goal, members }: System): readonly Gap[] {
   const servers = members.filter(({ role, state }) => role === "objects" && state === "running");
-  if (goal === undefined || servers.length < 2) return [];
+  if (goal === undefined || servers.length < 2 || servers.some(({ parts }) => parts)) return [];
 
   const firstStart = Math.min(...servers.map(({ startedAt = 0 }) => startedAt));
   const wasAway = servers.some(

@@ -76,6 +76,8 @@ import { unservedRequest } from "./state/unserved-request.ts";
 import { damagedStore } from "./stores/damaged-store.ts";
 import { disagreeingStores } from "./stores/disagreeing-stores.ts";
 import { fullQueue } from "./stores/full-queue.ts";
+import { healingMember } from "./stores/healing-member.ts";
+import { incompleteObjects } from "./stores/incomplete-objects.ts";
 import { lockedData } from "./stores/locked-data.ts";
 import { lostBookie } from "./stores/lost-bookie.ts";
 import { missingData } from "./stores/missing-data.ts";
@@ -162,6 +164,8 @@ export const systemRules: readonly SystemRule[] = [
   driftedPolicy,
   unkeptData,
   unsafeWoodpeckerStore,
+  incompleteObjects,
+  healingMember,
   uncheckedData,
   crowdedPods,
   stuckRollout,

@@ -1,6 +1,7 @@
 /** Says why a workload is not ready, in the words of Kubernetes. */
 
 import { uniqueBy } from "../../../../base/text/lists.ts";
+import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { pickCrashLines, searchedLines } from "../../../running/crash-log.ts";
 import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
@@ -121,6 +122,11 @@ function explainPod(
     if (isCrashing(status)) return [explainCrash(namespace, pod, status)];
     if (waiting?.message) return [{ reason: `${waiting.reason}: ${shorten(waiting.message)}` }];
     if (running === undefined) return [];
+
+    const heals = listContainers(pod).some(({ env }) =>
+      env.some(({ name }) => name === healVariables.service),
+    );
+    if (heals) return [{ reason: `${pod.metadata.name} catches up with the other members` }];
 
     const isInit = parsePodSpec(pod).initContainers.some(({ name }) => name === status.name);
     return [

@@ -11,6 +11,7 @@ import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.
 import { inBatches } from "./batch.ts";
 import { compareContents, databasesIn } from "./contents.ts";
 import type { Inside } from "./fetch.ts";
+import { compareDisks, readHealStatus } from "./object-parts.ts";
 import { probeStores } from "./probe-stores.ts";
 import type { Client } from "./rest-api.ts";
 
@@ -61,6 +62,7 @@ export async function lookInside(
       .map((one) => askEmbeddedEtcd(inside, one, view)),
     ...withRole("metadata").map((one) => askEtcd(inside, one)),
     ...withRole("objects").map((one) => askObjectStore(inside, one)),
+    ...withRole("objects").map((member) => readHealStatus(inside, member)),
     ...withRole("queue", "other").map((one) => askPort(inside, one)),
   ];
   const [client, keys] = await Promise.all([
@@ -70,6 +72,7 @@ export async function lookInside(
     ...asked,
   ]);
   if (etcd) etcd.etcd = { ...etcd.etcd, ...keys };
+  await compareDisks(inside);
   return client;
 }
 

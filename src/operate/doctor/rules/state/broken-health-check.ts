@@ -1,4 +1,5 @@
 import { namesOf } from "../../evidence/evidence.ts";
+import { healsItself } from "../../evidence/healing.ts";
 import { servesRequests } from "../../evidence/requests.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
@@ -21,16 +22,16 @@ export const brokenHealthCheck = defineSystemRule({
   source: "docs.docker.com/reference/dockerfile/#healthcheck",
   messages: { failing: message`the health check of ${"who"} fails, although its program runs` },
   check(system, report) {
-    const all = system.members.filter(
-      ({ health, answer, healthOutput, etcd, pod, startedAt = 0 }) => {
-        const works = answer?.isGood || (etcd?.hasLeader && etcd.alarms?.length === 0 && !answer);
-        const isMissing = /not found|no such file/i.test(healthOutput ?? "");
-        // Without output, the last check has passed.
-        const isOverdue =
-          health === "unhealthy" && (pod ? system.at - startedAt > 60 : healthOutput !== undefined);
-        return isMissing ? health !== "healthy" : isOverdue && works;
-      },
-    );
+    // The probe of a pod with `heal on` fails on purpose while it heals.
+    const judged = system.members.filter((member) => !(member.pod && healsItself(member)));
+    const all = judged.filter(({ health, answer, healthOutput, etcd, pod, startedAt = 0 }) => {
+      const works = answer?.isGood || (etcd?.hasLeader && etcd.alarms?.length === 0 && !answer);
+      const isMissing = /not found|no such file/i.test(healthOutput ?? "");
+      // Without output, the last check has passed.
+      const isOverdue =
+        health === "unhealthy" && (pod ? system.at - startedAt > 60 : healthOutput !== undefined);
+      return isMissing ? health !== "healthy" : isOverdue && works;
+    });
     const [first] = all;
     if (first === undefined) return;
     const seen = [`its last check printed: ${first.healthOutput || "nothing"}`];
