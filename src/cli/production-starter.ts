@@ -36,7 +36,6 @@ function goalLines(mode: Mode, target: string): string {
 
   return `  // Writes and searches must go on if one of three nodes is lost. Have all three before the first start.
   // ${target === "k8s" ? "The cluster also starts on one large node. " : ""}See \`milvusc explain high-availability\`.
-  // Heal MinIO after a node was down, or the next lost disks can lose rows. See \`milvusc explain drain\`.
   survive host
   roles { spread host }`;
 }
@@ -105,6 +104,11 @@ const syncedObjects = [
   "sync on",
 ];
 
+const healedObjects = [
+  "// A member that was away catches up by itself. See `milvusc explain drain`.",
+  "heal on",
+];
+
 function storeLines(mode: Mode, target: string): string {
   const isSpread = mode === "distributed" && target !== "compose";
   // Of four members, one of three nodes would hold two, and writes need three.
@@ -124,6 +128,7 @@ function storeLines(mode: Mode, target: string): string {
   // The operator reads only the Secret that is named after the cluster.
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
   const objects = ["cpu 1", "memory 4Gi", ...spread, `credentials generated secret ${secret}`];
+  if (mode === "distributed") objects.push(...healedObjects);
 
   return `  // Choose the stores and their replicas before the first start: a later change must move the data.
 ${queueLines(mode, target, spread)}

@@ -22,7 +22,7 @@ const container = z.object({
   resources: z.nullish(z.object({ requests: map, limits: map })),
   env: list(
     z.object({
-      name: z.nullish(z.string()),
+      name: text,
       valueFrom: z.nullish(z.object({ secretKeyRef: z.nullish(z.object({ name: text })) })),
     }),
   ),
