@@ -12,13 +12,12 @@ export function explainLogLine(line: string): string | undefined {
   const isInLine = (text: string): boolean => words.includes(normalize(text));
 
   // A symptom of one word, such as `Pending`, is a subject of the manual, and has several causes.
-  const symptoms = systemRules.flatMap(({ code, symptoms }) =>
-    symptoms
-      .filter((symptom) => /^`[^`]+`$/.test(symptom) && words.includes(" "))
-      .map((symptom) => ({ code, text: symptom.slice(1, -1) }))
-      .filter(({ text }) => /.[ A-Z]/.test(text)),
-  );
-  const matches = [...signatures, ...symptoms].filter(({ text }) => isInLine(text));
+  const symptoms = words.includes(" ") ? listSymptoms() : [];
+  const byText = [
+    ...signatures.filter(({ text }) => isInLine(text)),
+    ...symptoms.flatMap(listTexts).filter(({ text }) => toPattern(text).test(words)),
+  ];
+  const matches = byText.length > 0 ? byText : matchExitCode(words, symptoms);
   const specific = matches.filter(
     ({ text }) => !matches.some((other) => other.text !== text && other.text.includes(text)),
   );
@@ -34,9 +33,52 @@ export function explainLogLine(line: string): string | undefined {
   return answers.length > 0 ? [...answers, doctorAdvice].join("\n") : undefined;
 }
 
+interface Symptom {
+  readonly code: string;
+  readonly text: string;
+}
+
+function listSymptoms(): readonly Symptom[] {
+  return systemRules.flatMap(({ code, symptoms }) => symptoms.map((text) => ({ code, text })));
+}
+
+/** Returns what a user may paste for a symptom: its whole sentence, and each message that it quotes. */
+function listTexts({ code, text }: Symptom): readonly Symptom[] {
+  if (/^exit code \d+$/.test(text)) return [];
+
+  // Those of an exit code only tell its causes apart.
+  const quotations = text.startsWith("exit code") ? [] : (text.match(/`[^`]+`/g) ?? []);
+  const isCommand = (words: string) => /^(?:docker compose|helm|kubectl) [a-z]+$/.test(words);
+  const isPlainWord = (words: string) => !/.[ A-Z]/.test(words);
+
+  return [text, ...quotations]
+    .map((words) => words.replaceAll("`", ""))
+    .filter((words) => !isCommand(words) && !isPlainWord(words))
+    .map((words) => ({ code, text: words }));
+}
+
+/** A real line has a name in place of a placeholder, and Docker names the container. */
+function toPattern(text: string): RegExp {
+  const source = text
+    .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
+    .replace(/\b(?:NAME|PROGRAM)\b/g, "\\S+")
+    .replace(/container(?: name)? (?=is )/, "$&(?:\\S+ )?");
+  return new RegExp(source, "i");
+}
+
+/** Returns the symptoms with the exit code in a line such as `milvus exited with code 137` or `Exited (137)`. */
+function matchExitCode(line: string, symptoms: readonly Symptom[]): readonly Symptom[] {
+  const [, number] = /\bexit(?:ed)?(?: with)? ?(?:code|status)?[ :(]+(\d+)/.exec(line) ?? [];
+  if (number === undefined) return [];
+
+  return symptoms
+    .filter(({ text }) => text.startsWith("exit code") && text.split(/\D+/).includes(number))
+    .map(({ code }) => ({ code, text: `exit code ${number}` }));
+}
+
 /** A terminal may have wrapped the line. */
 function normalize(text: string): string {
-  return text.toLowerCase().replace(/\s+/g, " ");
+  return text.toLowerCase().replaceAll("`", "").replace(/\s+/g, " ");
 }
 
 function trim(text: string): string {

@@ -8,10 +8,11 @@ export const rejectedLogin = defineSystemRule({
   // A proxy that cannot reach its coordinator rejects each login.
   mayBeEffect: true,
   summary: "Milvus rejects the login that `--token-env` gives",
-  symptoms: ["a client gets `user hasn't authenticated`"],
+  symptoms: ["a client gets `user hasn't authenticated`", "`missing authorization in header`"],
   why: "Clients with this login cannot connect, and the doctor can test no request.",
   help:
-    "Put a valid USER:PASSWORD into that variable. Without `--token-env`, milvusc logs in with " +
+    "Give each client the token USER:PASSWORD: see `milvusc explain passwords`. " +
+    "For the doctor, put it into the variable of `--token-env`. Without that option, milvusc logs in with " +
     "the password that the program names.",
   source: "the answer of Milvus' REST API",
   messages: { rejected: message`Milvus rejects the login of --token-env` },

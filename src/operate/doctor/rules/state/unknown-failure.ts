@@ -12,7 +12,12 @@ export const unknownFailure = defineSystemRule({
   effect: "none",
   mayBeEffect: true,
   summary: "a container fails, and no rule knows why",
-  symptoms: ["`CrashLoopBackOff`", "exit code 1, 2, 134 or 139", "`unhealthy`"],
+  symptoms: [
+    "`CrashLoopBackOff`",
+    "exit code 1, 2, 134 or 139",
+    "`unhealthy`",
+    "`dependency failed to start`, as in `dependency failed to start: container is unhealthy`",
+  ],
   why: "Other containers may fail only because this one does.",
   help: "Read its log around the first error. To ask for help, attach the file of `milvusc doctor --save FILE`.",
   source: "the container's own log",

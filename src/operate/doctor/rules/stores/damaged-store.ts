@@ -57,7 +57,10 @@ export const damagedStore = defineSystemRule({
   severity: "error",
   effect: "replaces",
   summary: "the files of etcd or RocksMQ are damaged",
-  symptoms: ["a container exits at each start after a power cut or a full disk"],
+  symptoms: [
+    "a container exits at each start after a power cut or a full disk",
+    "`snapshot file doesn't exist`",
+  ],
   why: "The store cannot read what it wrote.",
   help:
     "Stop the cluster and copy all its data first. Then restore a backup, or replace the one member of an etcd " +
