@@ -11,6 +11,7 @@ export const subchartMessages = {
   account: message`all Milvus roles share one ServiceAccount, so "${"key"}" has the value "${"value"}" for all`,
   unused: message`"${"setting"}" has no effect, because the cluster has no ${"what"}`,
   identity: message`the charts ignore "cluster-name", and name the queue after their release`,
+  architecture: message`the chart's Kafka has no image for arm64, so it cannot start on these nodes`,
   dataCheck: message`--target ${"target"} has no data check`,
   after: message`--target ${"target"} cannot enforce the start order in "after"`,
   stop: message`--target ${"target"} has no value for the time that ${"component"} gets to stop`,

@@ -5,7 +5,7 @@ import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
-import { podValues } from "../kubernetes/settings.ts";
+import { placement, podValues } from "../kubernetes/settings.ts";
 import type { Entry } from "./entries.ts";
 import { hasBitnamiScripts } from "./images.ts";
 import { type Installation, type Placed, settingPath, slotsOf } from "./installation.ts";
@@ -24,6 +24,7 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   for (const placed of layout.slots) checkStop(placed, layout, limits);
   checkPlacement(layout, output, limits);
   checkPodSettings(layout, output, limits);
+  checkArchitecture(layout, limits);
   checkClaims(layout, limits);
   checkAfter(layout, limits);
   if (layout.deployment.dataCheck === "on") {
@@ -114,6 +115,20 @@ function checkPlacement(layout: Installation, { entries }: Output, { dropped }: 
       "Use a newer chart for a new cluster, or `--target k8s`.",
     );
   }
+}
+
+function checkArchitecture(layout: Installation, { dropped, isWritten }: Reporter): void {
+  const kafka = layout.slots.find(({ slot }) => slot.kind === "brokers")?.component;
+  // An image of the user's may be built for arm64.
+  if (kafka === undefined || isWritten(["components", kafka.name, "image"])) return;
+
+  const { nodeSelector } = placement(kafka, layout.options);
+  if (nodeSelector?.get("kubernetes.io/arch") !== "arm64") return;
+
+  const at = settingPath(layout, `place:${kafka.name}`, "place:all");
+  const help =
+    "Place Kafka on amd64 nodes. For a new cluster, you can also use Pulsar, `external kafka` or `--target k8s`.";
+  dropped("architecture", at ?? ["dependencies", "queue"], {}, help);
 }
 
 function checkPodSettings(
