@@ -15,6 +15,7 @@ import { surroundingsIn } from "./dictionary/question.ts";
 import { types } from "./evaluate.ts";
 import { matchForms } from "./forms.ts";
 import { hasSkippedWords, readGuess, withoutFutileFixes } from "./guesses/guess.ts";
+import { withLastHelp } from "./guesses/last-help.ts";
 import type { Attempt } from "./guesses/report.ts";
 import { keyOf } from "./inherit.ts";
 import { addStatement } from "./repeats.ts";
@@ -99,11 +100,17 @@ function reviewErrors(
 
   const bindPlainly = (cluster: ast.Cluster) => bindCluster(cluster, 0).diagnostics;
   const guess = readGuess({ ...attempt, errors }, bindPlainly);
-  if (guess !== undefined) diagnostics.splice(start, Infinity, guess.error);
-  else
-    for (const [old, now] of withoutFutileFixes({ ...attempt, errors }, bindPlainly))
-      diagnostics[diagnostics.indexOf(old, start)] = now;
-  return guess?.keywords;
+  if (guess !== undefined) {
+    diagnostics.splice(start, Infinity, guess.error);
+    return guess.keywords;
+  }
+
+  const reviewed = withoutFutileFixes({ ...attempt, errors }, bindPlainly);
+  const ownErrors = new Set(errors);
+  for (const [index, error] of diagnostics.slice(start).entries())
+    if (ownErrors.has(error))
+      diagnostics[start + index] = withLastHelp(reviewed.get(error) ?? error, attempt);
+  return undefined;
 }
 
 function isInBlock({ primary }: Diagnostic, { items }: ast.Entry): boolean {

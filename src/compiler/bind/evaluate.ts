@@ -54,7 +54,10 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   alias: {
     read: (text) => (isHostName(text.toLowerCase().replace(/(?<=.)_/g, "a")) ? text : undefined),
   },
-  amount: { read: (text) => parseAmount(text) },
+  amount: {
+    read: (text) => parseAmount(text),
+    meant: (text) => text.replaceAll("_", "").toUpperCase().replace(/K$/, "k").replace(/BN?$/, "G"),
+  },
   bucket: matching(/^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/),
   "byte-size": {
     read: (text) => (/^\d+B$/.test(text) ? Number(text.slice(0, -1)) : parseBytes(text)),
@@ -129,7 +132,12 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
   },
   "minor-version": matching(/^1\.\d{1,2}$/),
   mtu: integer(576, 65535),
-  name: matching(/^(?=.{1,40}$)[a-z](?:[a-z0-9-]*[a-z0-9])?$/),
+  name: {
+    ...matching(/^(?=.{1,40}$)[a-z](?:[a-z0-9-]*[a-z0-9])?$/),
+    meant: (text) => text.replaceAll("_", "-"),
+    // The name may be that of something that exists.
+    isAmbiguous: () => true,
+  },
   "node-port": integer(30000, 32767),
   "object-kind": {
     read: (text) => (objectKinds.has(text) ? text : undefined),
@@ -145,7 +153,10 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     read: (text) => (isBareNumber(text) ? undefined : parseBytes(text)),
     meant: binaryUnit,
   },
-  registry: matching(/^[a-z0-9][\w.:-]*(?:\/[\w.-]+)*$/i),
+  registry: {
+    ...matching(/^[a-z0-9][\w.:-]*(?:\/[\w.-]+)*$/i),
+    meant: (text) => text.replace(/^https?:\/\/|\/$/g, ""),
+  },
   replicas: {
     read: readReplicas,
     meant: (text) => {

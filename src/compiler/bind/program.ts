@@ -1,5 +1,5 @@
 /** Binds the clusters of a file and its imports: checks names, binds bodies and merges parents. */
-import { createReport, nearestFix } from "../../base/diagnostics/define.ts";
+import { createReport, nearestFix, writeFix } from "../../base/diagnostics/define.ts";
 import { createCollector, type Result } from "../../base/diagnostics/diagnostic.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
@@ -117,8 +117,10 @@ function checkName(name: ast.Text, report: BindReport): void {
     text.length > 40
       ? "use at most 40 characters"
       : "use lower-case letters, digits and `-`, starting with a letter and not ending with `-`";
+  const dashed = text.replaceAll("_", "-");
+  const fixes = isName(dashed) ? [writeFix(span, dashed, false)] : [];
   if (text !== text.toLowerCase()) reportUpperCase(report, name);
-  else report("invalid-name", "form", { at: span, params: { found: text, why } });
+  else report("invalid-name", "form", { at: span, params: { found: text, why }, fixes });
 }
 
 /** A cluster's body and mode after inheritance. */

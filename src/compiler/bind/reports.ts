@@ -1,19 +1,23 @@
 /** Reports wrong values and arguments, with a fix where the intention is clear. */
+
 import { argumentTypes } from "../../../grammar/arguments.ts";
 import { argumentsOf } from "../../../grammar/describe.ts";
 import type { Argument, Entry } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
 import { nearestFix, unsafeFix, writeFix } from "../../base/diagnostics/define.ts";
 import type { Fix } from "../../base/diagnostics/diagnostic.ts";
-import { suggest } from "../../base/diagnostics/suggest.ts";
+import { type Suggestion, suggest } from "../../base/diagnostics/suggest.ts";
 import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { roleNames } from "../catalog/products.ts";
 import type * as ast from "../syntax/ast.ts";
 import { asciiOf } from "../syntax/full-width.ts";
 import { quoted } from "../syntax/tokens.ts";
 import type { BindReport } from "./diagnostics.ts";
+import { correctAddresses } from "./dictionary/addresses.ts";
 import { helpForArguments } from "./dictionary/arguments.ts";
+import { ownValues } from "./dictionary/question.ts";
 import { zeroReplicas } from "./dictionary/topics/sizes.ts";
+import { shapes } from "./dictionary/topics/topic.ts";
 import { isName, types } from "./evaluate.ts";
 import { describeForms, describeUsages, type matchForms } from "./forms.ts";
 import { literalKafkaUser } from "./hints.ts";
@@ -56,10 +60,16 @@ export function reportWrongValue(
   // A product keeps its number of members.
   const replaced = argument.type === "product" ? value.text.span : at;
   if (meant !== undefined && type.read(meant, value) !== undefined) {
-    const isQuoted = ["cidr", "endpoint", "url", "container-path"].includes(argument.type);
+    const isQuoted = ["cidr", "endpoint", "url", "container-path", "registry"].includes(
+      argument.type,
+    );
     const written = gapBefore(at) + (isQuoted ? quoted(meant) : meant);
     const safe = type.isAmbiguous?.(text) !== true;
     fixes.push({ title: `write \`${meant}\``, safe, edits: [{ span: replaced, text: written }] });
+  }
+  if (argument.type === "endpoint" && fixes.length === 0 && /[.:]/.test(text)) {
+    const addresses = correctAddresses(text, ownValues(statement)[0] as string);
+    if (addresses !== undefined) fixes.push(writeFix(at, addresses, false));
   }
   if (argument.type === "memory-range" && /^\d+m$/.test(text) && meant !== undefined)
     report("invalid-value", "unit", { at, params: { found: text, meant }, fixes });
@@ -134,7 +144,7 @@ export function reportWrongArguments(
             : match.words.join(" or "),
       },
       help,
-      fixes: help ? [] : nearestFix(value.span, suggest(found, match.words)),
+      fixes: help ? [] : nearestFix(value.span, suggestWord(found, match.words)),
     });
     return;
   }
@@ -170,6 +180,12 @@ export function reportWrongArguments(
     help: helpForArguments(written) ?? surplusHelp(name, entry, group),
     fixes: outside?.fixes ?? [],
   });
+}
+
+function suggestWord(found: string, words: readonly string[]): Suggestion | undefined {
+  const isOn = /^(?:true|yes|enabled?)$/.test(found);
+  const name = isOn ? "on" : shapes.off.test(found) ? "off" : undefined;
+  return name && words.includes(name) ? { name, only: false } : suggest(found, words);
 }
 
 function surplusHelp(name: string, entry: Entry, { values }: Group): string | undefined {

@@ -1,4 +1,5 @@
 /** Reports names that a block does not have, with the statement to write or a fix. */
+
 import { type Entry, own } from "../../../grammar/entry.ts";
 import { statements } from "../../../grammar/vocabulary.ts";
 import { nearestFix, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
@@ -6,11 +7,13 @@ import { suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
 import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { productNames, roleNames } from "../catalog/products.ts";
+import { lineName, stableVersion } from "../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { nearestWord, translate } from "./dictionary/index.ts";
-import { innerEntries, type Surroundings } from "./dictionary/question.ts";
+import { describeKeysWith } from "./dictionary/milvus-keys.ts";
+import { blockKindOf, innerEntries, type Surroundings } from "./dictionary/question.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
 
@@ -45,7 +48,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
       ? undefined
       : isProduct
         ? `List dependencies in \`storage\`, e.g. \`storage ${text}\`.`
-        : `${knownHere(scope.known)} ${ownSettings}`);
+        : `${knownHere(scope.known)} ${isTooMany ? ownSettings : describeOtherWays(text, scope)}`);
   const place = { at: span, params: { owner: scope.owner ?? "", name: text }, fixes, help };
   report("unknown-statement", scope.owner === undefined ? "statement" : "setting", place);
 }
@@ -65,6 +68,17 @@ function lacksOnlyStorage(written: ast.Entry, { surroundings }: Scope): boolean 
 }
 
 const ownSettings = "To set anything else, see `milvusc explain own-settings`.";
+
+/** Returns how to set what the language has no word for. */
+function describeOtherWays(word: string, { surroundings }: Scope): string {
+  const block = blockKindOf({ ...surroundings, word });
+  if (block === "storage")
+    return `The product's own settings go into \`variables { NAME "VALUE" }\`. ${ownSettings}`;
+
+  const isAboutMilvus = ["cluster", "role", "external"].includes(block);
+  const keys = isAboutMilvus ? describeKeysWith(word, lineName(stableVersion)) : undefined;
+  return keys === undefined ? ownSettings : `${keys} ${ownSettings}`;
+}
 
 /** `labels { team search }` is one letter away from `label`, but needs other arguments too. */
 function isValidAs(name: string, { items: [item] }: ast.Entry, { entries }: Scope): boolean {

@@ -131,6 +131,7 @@ export function requireSetting(
   { settings, entry, words, name: statement }: Bound,
   setting: Keyword,
   name = statement,
+  help?: string,
 ): void {
   const known = entry.settings ?? {};
   const isUnknown = (attempted: string) => !Object.hasOwn(known, attempted);
@@ -143,7 +144,7 @@ export function requireSetting(
     at: words,
     params: { name, setting },
     ...(missing && {
-      help: `Write \`${written} { ${setting} ${describeForm(form)} }\`.`,
+      help: help ?? `Write \`${written} { ${setting} ${describeForm(form)} }\`.`,
     }),
   });
 }

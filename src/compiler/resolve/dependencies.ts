@@ -80,7 +80,8 @@ function deployedDependency(
   if (written === undefined || product === undefined) return undefined;
   const at = written.span;
   if (product.externalOnly) {
-    report("unknown-product", "external", { at, params: { name } });
+    const help = `Replace it with \`external ${name} "HOST:443" { bucket BUCKET }\`. See \`milvusc explain object-stores\`.`;
+    report("unknown-product", "external", { at, params: { name }, help });
     return undefined;
   }
   if (product.inside && members !== undefined && product.members.most === 0) {
@@ -143,7 +144,7 @@ export function readExternal(
 ): ExternalChoice | undefined {
   if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
     const words = textOfSpan(bound.words);
-    const help = `Write \`${words === "to" ? "to s3" : words} "HOST:PORT"\`.`;
+    const help = `Write \`${words === "to" ? "to s3" : words} "${product.name === "gcs" ? "storage.googleapis.com:443" : "HOST:PORT"}"\`.`;
     context.report("invalid-arguments", "address", {
       at: bound.words,
       params: { name: words },
@@ -214,6 +215,14 @@ function endpointOf(
   return [];
 }
 
+function helpForOtherService(name: string): string | undefined {
+  if (/^(?:redpanda|msk|confluent|strimzi|warpstream)$/.test(name))
+    return 'For a service with the API of Kafka, replace it with `external kafka "HOST:PORT"`.';
+  if (/^(?:prometheus|grafana|alertmanager)$/.test(name))
+    return "Replace it with `monitor`. For a Prometheus of your own, see `milvusc explain monitoring`.";
+  return undefined;
+}
+
 /** Reports `storage` and `external` statements with an unknown product. These have no kind to look them up by. */
 function reportUnknownProducts(context: DeployContext): void {
   const { cluster, report } = context;
@@ -235,7 +244,7 @@ function reportUnknownProducts(context: DeployContext): void {
       report("unknown-product", "elsewhere", { at: span, params: { name }, fixes });
       continue;
     }
-    const other = helpForOtherStore(name);
+    const other = helpForOtherStore(name) ?? helpForOtherService(name);
     if (other !== undefined) {
       report("unknown-product", "unknown", {
         at: span,

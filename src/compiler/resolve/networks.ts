@@ -80,7 +80,8 @@ function readNetwork(
   const name = textArgument(bound, "name") ?? "";
   const members = bound.settings.get("members");
   context.record.written(["networks", name], bound.words);
-  if (members === undefined) requireSetting(context, bound, "members");
+  if (members === undefined)
+    requireSetting(context, bound, "members", "network", adviseMembers(context, bound));
   else context.record.written(["networks", name, "members"], members.words);
   return {
     name,
@@ -147,4 +148,13 @@ export function reportUnknownComponent(
         ? `Use one of: ${groups.join(", ")}.`
         : `Add the statement \`${missing}\` to the cluster, or use one of: ${groups.join(", ")}.`,
   });
+}
+
+function adviseMembers({ mode }: DeployContext, network: Bound): string {
+  const client = mode === "standalone" ? mode : "proxy";
+  const join = `target compose { join ${textArgument(network, "name")} { members ${client} } }`;
+  return (
+    `For a new network, add the block \`{ members all }\`. For a Docker network that exists, replace it with \`${join}\`. ` +
+    "The stores are private without any `network`."
+  );
 }

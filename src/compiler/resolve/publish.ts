@@ -66,6 +66,18 @@ function serves({ endpoints }: Component, endpoint: string | undefined): boolean
   return endpoints.some(({ name }) => name === endpoint);
 }
 
+/** Returns the endpoint that a name such as `grpc`, `console` or `minio-console` means. */
+function guessEndpoint(name: string, components: readonly Component[]): string | undefined {
+  const hasRestPort = components.some((component) => serves(component, "rest"));
+  if (/^(?:milvus|grpc|http|api|sdk)$/.test(name) || (name === "rest" && !hasRestPort))
+    return "client";
+
+  const wanted = /^health/.test(name) ? "metrics" : name;
+  return components
+    .flatMap(({ group }) => exposableEndpoints(group).map((endpoint) => `${group}.${endpoint}`))
+    .find((path) => path.endsWith(`.${wanted}`) || path.replace(".", "-") === wanted);
+}
+
 function readExpose(
   context: DeployContext,
   components: readonly Component[],
@@ -84,12 +96,13 @@ function readExpose(
   }
   const isClient = bound.key === "expose:client";
   const group = components.filter((one) => (isClient ? one === client : one.group === name));
-  const owner = [client ?? [], components]
-    .flat()
-    .find((one) => exposableEndpoints(one.group).includes(name) && name !== "client");
-  if (group.length === 0 && owner !== undefined) {
-    const meant = `${owner.group}.${name}`;
-    const help = `Name the endpoint with its component: \`${meant}\`.`;
+  const meant =
+    group.length === 0 ? guessEndpoint(name, [client ?? [], components].flat()) : undefined;
+  if (meant !== undefined) {
+    const help =
+      meant === "client"
+        ? "Milvus' port is named `client`. Without `tls`, it serves both gRPC and REST."
+        : `Name the endpoint with its component: \`${meant}\`.`;
     context.report("unknown-component", "unknown", {
       at,
       params: { name },

@@ -44,7 +44,7 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["workload-exceeds-memory", newSizes],
   [
     "workload-exceeds-disk",
-    "The patch enlarges disks. For existing ones, see `milvusc explain disk`.",
+    "The patch enlarges disks. For existing ones, see `milvusc explain disks`.",
   ],
   ["few-channels", "The patch adds channels, which cannot be removed later."],
   ["disabled-data-check", newSettings],

@@ -4,7 +4,7 @@ import type { Term } from "./term.ts";
 
 const ingress = 'target TARGET > ingress "HOST"';
 
-const publicByDefault =
+export const publicByDefault =
   "A load balancer accepts all addresses, unless it has `source-ranges` or the annotation that makes it internal: " +
   "see `milvusc explain kubernetes`.";
 

@@ -1,7 +1,9 @@
 /** Finds a word of our own language that stands in the wrong block. */
+
 import { describeForm, type Entries, type Entry, own } from "../../../../grammar/entry.ts";
 import { roleStatement, statements } from "../../../../grammar/vocabulary.ts";
 import { groupBy } from "../../../base/text/lists.ts";
+import { once } from "../../../base/text/once.ts";
 import { productNames, roleNames } from "../../catalog/products.ts";
 import { rightHead } from "./arguments.ts";
 import {
@@ -45,6 +47,8 @@ function homesIn(entries: Entries, heads: readonly string[]): readonly Home[] {
     ];
   });
 }
+
+const listHomes = once((entries: Entries) => homesIn(entries, []));
 
 let homesByWord: ReadonlyMap<string, readonly Home[]> | undefined;
 
@@ -114,6 +118,23 @@ export function statementElsewhere(question: Question): StatementPath | undefine
   );
   if (best === undefined) return undefined;
   return [...best.path.slice(0, -1), best.head ?? `${best.name} …`];
+}
+
+/** Returns the statement whose only argument is this word, such as `environment production` for `production`. */
+export function statementWithArgument(question: Question): StatementPath | undefined {
+  const wanted = plainWord(question.word);
+  const paths = listHomes(statements).flatMap(({ heads, name, entry }) =>
+    entry.forms.flatMap(([word, next]) =>
+      typeof word === "string" && next === undefined && plainWord(word) === wanted
+        ? [[...heads, `${name} ${word}`]]
+        : [],
+    ),
+  );
+
+  // `off` and `zone` belong to several statements.
+  const isUnique = new Set(paths.map((path) => path.at(-1))).size === 1;
+  const isOn = /^(?:|on|true)$/.test(ownValues(question.written).join());
+  return isUnique && isOn ? paths[0] : undefined;
 }
 
 /** The statement or setting of the vocabulary that a path ends in. */

@@ -2,6 +2,7 @@
  * The dictionary from the words of Kubernetes, the chart, the operator and Compose to ours. Messages, `explain`,
  * completion and a page of the manual read it. It adds no word to the language.
  */
+
 import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { locate } from "../../syntax/find.ts";
@@ -9,7 +10,8 @@ import { accessTerms } from "./access.ts";
 import { type Answer, adviceFor, type Translation } from "./advice.ts";
 import { rightHead } from "./arguments.ts";
 import { composeTerms, dockerLabels } from "./compose.ts";
-import { entryAt, isOwnWord, statementElsewhere } from "./elsewhere.ts";
+import { entryAt, isOwnWord, statementElsewhere, statementWithArgument } from "./elsewhere.ts";
+import { featureTerms } from "./features.ts";
 import { writeCredentials } from "./logins.ts";
 import { milvusTerms } from "./milvus.ts";
 import {
@@ -34,6 +36,7 @@ export const terms: readonly Term[] = [
   ...workloadTerms,
   ...accessTerms,
   ...milvusTerms,
+  ...featureTerms,
   ...composeTerms,
   dockerLabels,
 ];
@@ -103,7 +106,15 @@ export function isKnownWord(word: string): boolean {
 
 /** Returns the statements and notes for a word with its values. Undefined if it means nothing in this place. */
 export function answerTo(question: Question): Answer | undefined {
-  return answerStoreLogin(question) ?? answerByTopic(question) ?? answerByTerm(question);
+  const answer = answerStoreLogin(question) ?? answerByTopic(question) ?? answerByTerm(question);
+  if (answer !== undefined) return answer;
+
+  // People write anything about the cluster into its `target` block.
+  if (blockKindOf(question) === "target")
+    return answerTo({ ...question, around: [], targets: [targetOf(question) as string] });
+
+  const path = question.around.length === 0 ? statementWithArgument(question) : undefined;
+  return path && { paths: [path], notes: [] };
 }
 
 /**
@@ -140,6 +151,7 @@ function answerByTopic({ written, ...question }: Question): Answer | undefined {
     component: component === "roles" ? undefined : component,
     block: around.length > 0 ? around.map(headText) : ["roles"],
     client,
+    target: targetOf(question),
   });
 }
 

@@ -35,7 +35,7 @@ export const milvusTerms: readonly Term[] = [
   {
     words: "schedule | CronJob cron",
     write: 'backup "$SCHEDULE" { … }',
-    note: 'Its block needs a place, such as `to "./backups"`.',
+    note: 'Its block needs a place, such as `to s3 "HOST:PORT" { bucket BUCKET }`, or on Compose `to "./backups"`.',
   },
   { words: "| retention retain", in: "backup", write: "backup > keep $COUNT" },
   {

@@ -25,7 +25,10 @@ export function answerReading(
   const isWhole = answered.length === answers.size && reading.unread.length === 0;
   if (!isWhole && answered.every(({ keyword }) => keyword === "replicas")) return undefined;
 
-  const paths = [...answers.values()].flatMap((answer) => answer?.paths ?? []);
+  // In `expose client loadbalancer`, the first two words say nothing of their own.
+  const paths = [...answers.values()]
+    .flatMap((answer) => answer?.paths ?? [])
+    .filter(([head], _, all) => head !== "expose client PORT" || all.length === 1);
   const notes = [...answers.values()].flatMap((answer) => answer?.notes ?? []);
   // An unread word may be a password, so it is not named.
   if (!isWhole) notes.push("That leaves out a part of this statement.");

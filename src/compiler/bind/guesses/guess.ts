@@ -2,11 +2,12 @@
  * Answers a guess by its meaning. The errors of `proxy depends_on mixcoord` would be about a count and a missing `;`.
  * So an invalid statement is read again as loose words, and one error with the right statement replaces them.
  */
+
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { lookUp, type Scope } from "../bound.ts";
-import type { Answer } from "../dictionary/advice.ts";
+import { type Answer, adviceFor } from "../dictionary/advice.ts";
 import { termsFor, translate } from "../dictionary/index.ts";
 import {
   componentOf,
@@ -16,6 +17,8 @@ import {
   innerEntries,
 } from "../dictionary/question.ts";
 import { findTopic } from "../dictionary/topics/index.ts";
+import { shapes } from "../dictionary/topics/topic.ts";
+import { answerValues } from "../dictionary/values/index.ts";
 import { answerReading } from "./answers.ts";
 import { readPhrases } from "./phrases.ts";
 import { type Attempt, describeGuess } from "./report.ts";
@@ -46,9 +49,12 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
   } = attempt;
   const span = withClosers(written.span);
   const question = { ...surroundings, word: written.name.text };
-  if (!hasTopics(question) || span.end - span.start > longestGuess || hasGoodError(attempt))
-    return undefined;
+  if (span.end - span.start > longestGuess) return undefined;
+
+  const byValues = readValues(attempt, span);
+  if (byValues === undefined && (!hasTopics(question) || hasGoodError(attempt))) return undefined;
   if (isFixable([...surroundings.around.map(headText), textOfSpan(span)], bind)) return undefined;
+  if (byValues !== undefined) return byValues;
 
   // In a standalone, Milvus is one component.
   const isAboutStandalone = written.name.text === "milvus" && surroundings.client === "standalone";
@@ -69,8 +75,26 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
 
   return {
     error: describeGuess(attempt, span, reading, answer),
-    keywords: answer.paths.flatMap((path) => path.slice(0, 1).map((head) => headFrom(head).name)),
+    keywords: listKeywords(answer),
   };
+}
+
+/** Returns the binder's first error with the help of a row in dictionary/values/. */
+function readValues({ written, scope, errors: [error] }: Attempt, span: Span): Guess | undefined {
+  const question = { ...scope.surroundings, word: written.name.text };
+  const values = splitWords({ ...span, start: written.name.span.end }).map(({ text }) => text);
+  const answer = error && answerValues(question, values);
+  if (error === undefined || answer === undefined) return undefined;
+
+  const { help } = adviceFor(answer, question);
+  return {
+    error: { ...error, help, fixes: [], covers: { span, isAnswered: true } },
+    keywords: listKeywords(answer),
+  };
+}
+
+function listKeywords({ paths }: Answer): readonly string[] {
+  return paths.flatMap((path) => path.slice(0, 1).map((head) => headFrom(head).name));
 }
 
 /** Returns a replacement for each error of a statement on one line that `--fix` would leave invalid. */
@@ -130,7 +154,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
   if (written.items.length === 0) return true;
   // A wrong value of a right statement, such as `memory 4096`. A word or a sign in it shows a guess.
   const isTypo = ({ code, fixes, help, primary }: Diagnostic) =>
-    code === "unknown-statement" ||
+    (code === "unknown-statement" && (help !== undefined || !/^(?:expose|milvus)$/.test(word))) ||
     help?.startsWith("Write `") ||
     (code === "invalid-value" &&
       (fixes.length > 0 || !mayBeGuess(word, textOfSpan(primary), scope))) ||
@@ -144,6 +168,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
 function mayBeGuess(word: string, value: string, scope: Scope): boolean {
   if (word === "backup") return /^[a-z]+$/.test(value);
   if (word === "external") return isKeyword(value);
+  if (word === "expose") return isKeyword(value) || shapes.off.test(value);
   if (word === "storage") return /[:@=]|^\d/.test(value);
   return lookUp(scope, word)?.keyword === "role" && !/^x[\d.]+$/.test(value);
 }

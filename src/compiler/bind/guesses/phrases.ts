@@ -130,6 +130,7 @@ class PhraseReader implements Reading {
     const taken = topic ? (topic.takes?.split(" ") ?? []) : listInnerWords(open.keyword);
     if (taken.map(plainWord).includes(plainWord(text))) return false;
     if (shapes.off.test(text)) return false;
+    if (open.keyword === "expose") return true;
     // The first value may be any name, as in `namespace monitoring`.
     return open.values.length > 0 || (topic !== undefined && findTopic(text) !== undefined);
   }

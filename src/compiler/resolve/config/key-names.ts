@@ -6,6 +6,7 @@ import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/
 import { groupBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import type { Bound } from "../../bind/bound.ts";
+import { describeKeysWith } from "../../bind/dictionary/milvus-keys.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
 import { managementKeyFor } from "../../catalog/keys/renamed.ts";
@@ -35,10 +36,11 @@ export function knownKey(
   const fixes = setting === undefined ? [] : nearestFix(at, suggestion);
   const dataWarning =
     similar && choosesDataPlace(similar.name) ? dataWarnings.takesEffect : undefined;
+  const hint = similar || setting === undefined ? undefined : searchKeys(written, line.name);
   if (!mayBeNew) {
     const help = isSection
       ? sectionHelp(written, line.name)
-      : unknownKeyHelp(written, similar?.name);
+      : unknownKeyHelp(written, similar?.name, hint);
     report("invalid-config", "key", { at, params, fixes, dataWarning, help });
     return undefined;
   }
@@ -65,9 +67,17 @@ export function knownKey(
     dataWarning,
     severity: "warning",
     why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
-    help: 'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+    help:
+      hint ??
+      'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
   });
   return passedOn;
+}
+
+/** Returns a help for a name without a section, which no key of Milvus has. */
+function searchKeys(written: string, line: string): string | undefined {
+  if (written === "file") return 'A file needs no braces: `config file "FILE"`.';
+  return written.includes(".") ? undefined : describeKeysWith(written, line);
 }
 
 function sectionHelp(section: string, line: string): string {
@@ -77,12 +87,19 @@ function sectionHelp(section: string, line: string): string {
 }
 
 /** Names the release series that have the key, or else a similar key. */
-function unknownKeyHelp(written: string, similar: string | undefined): string {
+function unknownKeyHelp(
+  written: string,
+  similar: string | undefined,
+  hint: string | undefined,
+): string {
   const linesWithKey = lines.filter(({ name }) => findKey(name, written)?.isWithin === false);
   const names = linesWithKey.map(({ name }) => name);
   if (names.length > 0) return `The key exists only in Milvus ${names.join(", ")}.`;
   if (similar !== undefined) return `Write \`${similar}\` instead.`;
-  return "Write the key as in the milvus.yaml of this Milvus version, with dots between the sections.";
+  return (
+    hint ??
+    "Write the key as in the milvus.yaml of this Milvus version, with dots between the sections."
+  );
 }
 
 interface KeyIndex {

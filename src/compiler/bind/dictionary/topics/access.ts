@@ -1,14 +1,16 @@
 /** The words for ports, networks, logins and TLS. */
+
 import { componentNames, exposableEndpoints } from "../../../catalog/products.ts";
 import type { Answer } from "../advice.ts";
 import { readLogin, writeCredentials } from "../logins.ts";
+import { certificateNote } from "../values/access.ts";
 import { type Clause, findBlock, findValueAfter, isStore, shapes, type Topic } from "./topic.ts";
 
 export const accessTopics: readonly Topic[] = [
   {
     words:
       "ports expose publish listen bind hostPort grpc grpcPort console consolePort metrics metricsPort",
-    takes: "port console metrics grpc host address client",
+    takes: "port console metrics grpc host address client type service",
     answer: answerPorts,
   },
   {
@@ -124,7 +126,7 @@ function answerNetworks(clause: Clause): Answer {
     );
 
   const paths = networks.flatMap(({ name, members, isInternal }) => {
-    const head = `network ${name}${isInternal ? " internal" : ""}`;
+    const head = `network ${name.replaceAll("_", "-")}${isInternal ? " internal" : ""}`;
     const usual = component ?? (/front|public/.test(name) ? client : "all");
     const list = members.join(", ").replace(", except,", " except") || usual;
     return [[head, `members ${list}`], ...(mtu === undefined ? [] : [[head, `mtu ${mtu}`]])];
@@ -153,7 +155,7 @@ function readNetworks(values: readonly string[]): Network[] {
       !namesNoNetwork.test(value) &&
       value !== "driver_opts"
     )
-      networks.push({ name: value.replaceAll("_", "-"), members: [], isInternal: false });
+      networks.push({ name: value, members: [], isInternal: false });
   }
   return networks;
 }
@@ -205,5 +207,5 @@ function answerTls({ word, values, component }: Clause): Answer | undefined {
   const path = isMutual
     ? ["tls mutual", `${certificate}; ca secret NAME`]
     : ["tls server", certificate];
-  return { paths: [path], notes: [] };
+  return { paths: [path], notes: certificate.endsWith("NAME") ? [certificateNote] : [] };
 }

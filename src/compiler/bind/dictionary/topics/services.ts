@@ -45,7 +45,8 @@ export const serviceTopics: readonly Topic[] = [
   },
   {
     words: "backups",
-    takes: "keep schedule cron retention bucket",
+    takes:
+      "keep schedule cron retention retain bucket credentials secret external every hourly daily nightly weekly",
     takesComponents: true,
     answer: answerBackup,
   },
@@ -88,24 +89,41 @@ function answerDisable({ component }: Clause): Answer | undefined {
   return { paths: [[`${findBlock(component)[0]} off`]], notes: [] };
 }
 
-const schedules = new Map([
+export const schedules = new Map([
   ["hourly", "0 * * * *"],
   ["daily", "0 2 * * *"],
   ["nightly", "0 2 * * *"],
   ["weekly", "0 2 * * 0"],
 ]);
 
-function answerBackup({ values }: Clause): Answer | undefined {
+function answerBackup({ values, target }: Clause): Answer | undefined {
   if (values.some((value) => shapes.off.test(value))) return undefined;
-  const [schedule = "SCHEDULE"] = values.flatMap(
+  const hours = findValueAfter(/^every$/, values)?.match(/^(?:[123468]|12)(?=h)/);
+  const [schedule = hours ? `0 */${hours} * * *` : "SCHEDULE"] = values.flatMap(
     (value) => schedules.get(value) ?? (value.includes(" *") ? value : []),
   );
-  const keep = findValueAfter(/^(?:keep|ret)/, values)?.match(/^\d+$/);
+  const keep = findValueAfter(/^(?:keep|ret)/, values)?.match(/^\d+(?=d?$)/);
   const folder = values.find((value) => /^[.~]*\//.test(value)) ?? "~/milvus-backups";
 
   const head = `backup ${quoted(schedule)}`;
-  const place = values.some((value) => value.startsWith("s3"))
-    ? 's3 "HOST:PORT" { bucket BUCKET }'
-    : quoted(folder);
-  return { paths: [[head, `to ${place}`], ...(keep ? [[head, `keep ${keep}`]] : [])], notes: [] };
+  const isForKubernetes = target !== undefined && target !== "compose";
+  const hasBucket = isForKubernetes || values.some((value) => /^s3|^bucket$/.test(value));
+  const place = hasBucket ? writeBucket(values) : quoted(folder);
+  const notes = [
+    ...(schedule === "SCHEDULE"
+      ? ['The schedule is as for cron: "0 2 * * *" is each night at two.']
+      : []),
+    ...(hasBucket || target ? [] : [`Kubernetes needs \`to ${writeBucket([])}\` instead.`]),
+  ];
+  return { paths: [[head, `to ${place}`], ...(keep ? [[head, `keep ${keep}`]] : [])], notes };
+}
+
+function writeBucket(values: readonly string[]): string {
+  const address = values.find((value) => /^[a-z][\w.-]*:\d+$/.test(value)) ?? "HOST:PORT";
+  const bucket =
+    findValueAfter(/^bucket$/, values) ?? /\bs3:\/\/([\w.-]+)/.exec(values.join(" "))?.[1];
+  const secret = findValueAfter(/^secret$/, values);
+
+  const login = secret === undefined ? "" : `; credentials secret ${asValue(secret)}`;
+  return `s3 ${quoted(address)} { bucket ${asValue(bucket ?? "BUCKET")}${login} }`;
 }

@@ -15,6 +15,8 @@ export interface Clause {
   readonly block: StatementPath;
   /** The role that clients connect to. */
   readonly client: string;
+  /** Undefined if the cluster names none. */
+  readonly target: string | undefined;
 }
 
 export interface Topic {

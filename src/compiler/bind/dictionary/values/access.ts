@@ -1,0 +1,255 @@
+/** The values for clients, networks, certificates and logins. */
+import { publicByDefault } from "../access.ts";
+import type { ValueRow } from "./row.ts";
+
+const admits = "allow allowFrom permit access clients restrict firewall";
+const policies = "network networkPolicy isolate isolation";
+const otherClients = "`clients` keeps all others out. On Compose, see `milvusc explain security`.";
+const joins = "`join` uses a Docker network that exists, and `network` would create another one.";
+
+export const certificateNote =
+  "The Secret has `tls.crt` and `tls.key`. On Compose, put these two files into `secrets/NAME/`. " +
+  "milvusc creates no certificates.";
+
+const ingress = {
+  write: 'target TARGET > ingress "$1"',
+  settings: {
+    "class $1": /class(?:-?name)? ([a-z][a-z\d.-]*)/i,
+    "tls secret $1": /secret(?:-?name)? ([a-z][a-z\d.-]*)/i,
+    "tls secret NAME": /^(?!.*secret).*\btls\b(?! off| false)/i,
+  },
+};
+
+export const accessRows: readonly ValueRow[] = [
+  {
+    words: `${admits} ${policies} expose from`,
+    in: "cluster target role network service",
+    when: /\b(?:namespaces?|ns) ([a-z][a-z\d-]*)(?: only)?$/,
+    write: "target TARGET > clients namespace $1",
+    note: otherClients,
+  },
+  {
+    words: `${admits} expose from`,
+    in: "cluster target role network",
+    when: /(\d+(?:\.\d+){3}\/\d+)/,
+    write: 'target TARGET > clients > address "$1"',
+    note: `Behind a load balancer, write \`source-ranges "$1"\` in its \`service\`. ${otherClients}`,
+  },
+  {
+    words: admits,
+    in: "cluster target role network",
+    when: /^(?:(?:clients?|only) )?(?:from|only|namespaces?)\b|\u2192/,
+    write: "target TARGET > clients namespace NAMESPACE",
+    note: `In its block, \`pod-label KEY VALUE\` selects pods. ${otherClients}`,
+  },
+  {
+    words: "network",
+    in: "cluster target",
+    when: /^polic(?:y|ies) (on|off)$/,
+    write: "target TARGET > network-policies $1",
+    note: "`clients namespace NAMESPACE` in the same block says who may connect.",
+  },
+  ...[
+    { words: "network join attach", when: /^([\w.-]+_default)\b/ },
+    { words: "network", when: /^([\w.-]+) (?:external|existing)(?: true| on)?$/ },
+    { words: "network", when: /^(?:external|existing|join) ([\w.-]+)$/ },
+    { words: "external join attach", when: /^(?:to )?network ([\w.-]+)$/ },
+  ].map((row) => ({
+    ...row,
+    in: "cluster compose role",
+    write: "target compose > join $1 { members CLIENT }",
+    note: joins,
+  })),
+  {
+    words: "expose",
+    when: /^(attu|grafana|prometheus|minio)\b.* (?:ingress|load-?balancer|node-?port|[\w-]+(?:\.[a-z][\w-]*)+)/i,
+    write: "expose $1 PORT",
+    note: "On Kubernetes, that gives $1 a Service. Add an Ingress of your own, because `ingress` is only for Milvus.",
+  },
+  {
+    words: "expose",
+    when: /^(?:client |proxy )?(?:internal|private|local|loopback)(?: only)?$/,
+    write: "expose client 127.0.0.1:19530",
+    note: "Only this host can then connect, or on Kubernetes only the pods of Milvus' namespace.",
+  },
+  {
+    words: "expose",
+    when: /^(?:client |proxy )?(?:public|external|all|anywhere|on)$/,
+    write: "expose client 19530",
+    note: "Clients outside Kubernetes also need `target k8s { service load-balancer }`.",
+  },
+  {
+    words: "expose",
+    when: /\bgateway (?:host )?([a-z][a-z\d.-]*)/,
+    write: 'target TARGET > gateway "$1" > parent GATEWAY',
+  },
+  {
+    words: "expose",
+    when: /^(?:client|proxy|ingress) (?:\w+ )*([a-z][a-z\d-]*(?:\.[a-z][a-z\d-]*)+)(?::\d+)?(?: |$)/,
+    ...ingress,
+    note: "On Compose, `expose` takes only an IP address and a port.",
+  },
+  {
+    words: "ingress",
+    in: "cluster",
+    when: /^(?!.*annotat)(?:[\w-]+ )*(?:hosts?|hostname|domain|client) ([a-z][a-z\d.-]*)/,
+    ...ingress,
+  },
+  { words: "domain dns", in: "cluster", when: /^([a-z][a-z\d-]*\.[a-z\d.-]+)/, ...ingress },
+  {
+    words: "ingress",
+    in: "cluster",
+    when: /^(?:|on|true|enabled|nginx)$/,
+    write: 'target TARGET > ingress "HOST"',
+  },
+  {
+    words: "expose service",
+    in: "cluster",
+    when: /^(?:client |proxy |type )?(?:\d+ )?(?:internal load-?balancer|load-?balancer (?:\d+ )?internal)/i,
+    write: "target TARGET > service load-balancer",
+    note: "It is public until it has your cloud's annotation for internal ones: see `milvusc explain kubernetes`.",
+  },
+  {
+    words: "expose service",
+    in: "target",
+    when: /^(?:client|type) load-?balancer$/i,
+    write: "HERE > service load-balancer",
+    note: publicByDefault,
+  },
+  {
+    words: "expose",
+    when: /\bnode-?port (3\d{4})$/i,
+    write: "target TARGET > service node-port $1",
+  },
+  {
+    words: "expose",
+    when: /\bcluster-?ip\b/i,
+    write: "expose client 19530",
+    note: "On Kubernetes, that is a Service of the type ClusterIP.",
+  },
+  { words: "expose", when: /^client (\d+(?:\.\d+){3})$/, write: "expose client $1:19530" },
+  {
+    words: "expose",
+    when: /^([a-z.]+) (?:env |\$\{?)([A-Z][A-Z\d_]*)\}?$/,
+    write: "expose $1 env $2 PORT",
+    note: "The last word is the port that applies if the variable is not set.",
+  },
+  {
+    words: "tls",
+    in: "ingress",
+    when: /\bsecret(?:-?name)? ([a-z][a-z\d.-]*)$/i,
+    write: "HERE > tls secret $1",
+  },
+  { words: "tls", in: "ingress", when: /^(?:|on|true)$/, write: "HERE > tls secret NAME" },
+  { words: "tls", in: "external to", when: /^$/, write: "HERE > tls on" },
+  {
+    words: "tls",
+    in: "external to",
+    when: /^ca secret ([a-z][a-z\d.-]*)$/,
+    write: "HERE > tls on > ca secret $1",
+  },
+  {
+    words: "certificate cert certFile key keyFile privateKey",
+    in: "tls",
+    when: /^(?!secret )/,
+    write: "HERE > certificate secret NAME",
+    note: certificateNote,
+  },
+  {
+    words: "cert",
+    in: "tls",
+    when: /^secret ([a-z][a-z\d.-]*)$/,
+    write: "HERE > certificate secret $1",
+  },
+  {
+    words: "ca caFile caCert",
+    in: "tls",
+    when: /^(?!secret )/,
+    write: "HERE > ca secret NAME",
+    note: "The Secret has `ca.crt`. On Compose, that is the file `secrets/NAME/ca.crt`.",
+  },
+  {
+    words: "root",
+    in: "authorization",
+    when: /^(?:password )?(?:generated?|random|auto)$/,
+    write: "HERE > root generated secret milvus-root",
+  },
+  {
+    words: "root",
+    in: "authorization",
+    when: /^(?!.*\$|(?:password )?(?:env|secret|generated) )/,
+    write: "HERE > root env MILVUS_ROOT_PASSWORD",
+    note: "The password then comes from that variable. On Kubernetes, write `root secret NAME` instead.",
+  },
+  {
+    words: "credentials",
+    in: "storage",
+    when: /^(?:generated?|random|auto)(?: secret)?$/,
+    write: "HERE > credentials generated secret NAME",
+  },
+  {
+    words: "registry image",
+    when: /\b(?:pull-?)?secret ([a-z][a-z\d.-]*)$/i,
+    write: "target TARGET > pull-secret $1",
+    note: 'Keep `registry "HOST"` without a block. On Compose, run `docker login`.',
+  },
+  {
+    words: "registry",
+    when: / (?:credentials|auth|login|user|password)/,
+    write: "target TARGET > pull-secret NAME",
+    note: 'Keep `registry "HOST"` without a block. On Compose, run `docker login`.',
+  },
+  {
+    words: "secret",
+    in: "cluster",
+    when: /^/,
+    note:
+      "Name a Secret where it is used, as in `credentials secret NAME` or `root secret NAME`. " +
+      "`milvusc explain security` says how to fill it.",
+  },
+  {
+    words: "tls ssl useSSL secure https",
+    in: "external to",
+    when: /^(?:off|false|no)$/,
+    write: "HERE > tls off",
+  },
+  {
+    words: "tls ca caFile caCert certificate cert mtls",
+    in: "external",
+    when: /^(?:ca )?secret |\.(?:pem|crt)\b|^mutual/,
+    write: "HERE > tls on > ca secret NAME",
+    note: "That Secret has the authority's `ca.crt`. etcd also needs `certificate secret NAME` beside it.",
+  },
+  ...[
+    { words: "tls", in: "storage", when: /^/ },
+    { words: "tls", when: /^(?:on )?(?:internal|everywhere|all)\b/ },
+  ].map((row) => ({
+    ...row,
+    note: "`tls` is for clients and for `external` stores. For the traffic within the cluster, see `milvusc explain security`.",
+  })),
+  ...Object.entries({
+    "access-key": "user username access id accessKeyId",
+    "secret-key": "password secret secretAccessKey",
+  }).flatMap(([setting, words]) => [
+    {
+      words,
+      in: "credentials",
+      when: /^(?:env |\$\{)([A-Z][A-Z\d_]*)\}?$/,
+      write: `HERE > ${setting} env $1`,
+    },
+    { words, in: "credentials", when: /^/, write: `HERE > ${setting} env VARIABLE` },
+  ]),
+  {
+    words: "password user admin credentials",
+    in: "grafana monitor",
+    when: /^/,
+    note: "Remove it. This Grafana is read-only, and has no login.",
+  },
+  {
+    words: "proxy httpProxy httpsProxy",
+    in: "cluster",
+    when: /^https?:\/\//,
+    write: 'roles > variables > HTTPS_PROXY "URL"',
+    note: "`check` then names the hosts for NO_PROXY.",
+  },
+];

@@ -1,0 +1,159 @@
+/** The values for goals, sizes, placement and targets. */
+import type { ValueRow } from "./row.ts";
+
+const oneLoss = "A goal is the loss of one of three. For another total, add it, as in `of 5`.";
+
+export const clusterRows: readonly ValueRow[] = [
+  {
+    words: "survive",
+    when: /\b(?:azs?|zones?|racks?|dc|data-?cent\w+)\b/,
+    write: "survive zone",
+    note: oneLoss,
+  },
+  {
+    words: "survive",
+    when: /\b(?:hosts?|servers?|vms?|disks?)\b|(?:\d|one|two) (?:node|machine)|node[ -](?:fail|loss)/,
+    write: "survive host",
+    note: oneLoss,
+  },
+  { words: "survive", when: /\b(?:pod|container|crash|restart)/, write: "survive process" },
+  {
+    words: "survive",
+    when: /\b(?:region|site|cluster)/,
+    note: "A second cluster covers that loss: see `milvusc explain standby`.",
+  },
+  {
+    words: "survive",
+    when: /\bpower/,
+    write: "environment production",
+    note: "`check` then reports each store that can lose writes in a power cut.",
+  },
+  { words: "vectors", when: /^([\d.]+) million$/, write: "workload > vectors $1M" },
+  { words: "vectors", when: /^([\d.]+) billion$/, write: "workload > vectors $1G" },
+  { words: "gpu", in: "role", when: /^(?:|on|true|yes|all|nvidia)$/, write: "HERE > gpu 1" },
+  {
+    words: "node on runOn selector",
+    in: "role storage cluster",
+    when: /^(?:labels? |selector )?(?!min |max )([a-z][\w./-]*)[ =]([a-z][\w.-]*)$/,
+    write: 'target TARGET > place COMPONENT > node-label "$1" $2',
+  },
+  {
+    words: "arch architecture platform",
+    when: /\b(arm64|amd64)$/,
+    write: 'target TARGET > place COMPONENT > node-label "kubernetes.io/arch" $1',
+    note: "On Compose, Docker chooses the host's architecture, unless `compose.override.yaml` sets `platform`.",
+  },
+  {
+    words: "image",
+    when: /^(?:registry|mirror|from|prefix) ([\w.:/-]+)$/,
+    write: 'registry "$1"',
+  },
+  {
+    words: "target platform",
+    in: "cluster",
+    when: /^(?:openshift|okd)\b/i,
+    write: "target k8s > user-ids assigned",
+  },
+  { words: "target", in: "cluster", when: /^argo/i, write: "target k8s > gitops argo-cd" },
+  { words: "target", in: "cluster", when: /^flux/i, write: "target k8s > gitops flux" },
+  {
+    words: "target platform cloud provider",
+    in: "cluster",
+    when: /^(?:eks|gke|aks|aws|gcp|azure|k3s|kind|minikube)\b/i,
+    write: "target k8s",
+    note: "For what a cloud needs, see `milvusc explain kubernetes`.",
+  },
+  { words: "version", in: "helm", when: /^([3-9]\.\d+\.\d+)$/, write: "HERE > chart $1" },
+  { words: "name", in: "helm", when: /^([a-z][a-z\d-]*)$/, write: "HERE > release $1" },
+  {
+    words: "name projectName prefix",
+    in: "compose",
+    when: /^([a-z][a-z\d_-]*)$/,
+    write: "HERE > project $1",
+  },
+  {
+    words: "values",
+    in: "helm operator",
+    when: /^(?!file )\S+ /,
+    write: "HERE > set KEY VALUE",
+    note: 'Repeat that for each key, with dots between its parts. `values "own.yaml"` reads a file.',
+  },
+  { words: "restart", when: /^(?:|on|true|yes)$/, write: "target compose > restart always" },
+  {
+    words: "log logging logFormat",
+    when: /^(?=.*\bjson(?!-)).*\b(debug|info|warn|error)\b/,
+    write: "config > log.level $1; log.format json",
+  },
+  {
+    words: "log logging logFormat format",
+    when: /^(?:format )?json$/,
+    write: "config > log.format json",
+  },
+  {
+    words: "alert alerting alertmanager webhook slack notify",
+    in: "cluster monitor",
+    when: /https?:\/\/|^(?:on|true|slack|e?mail|webhook)\b/,
+    write: "monitor > alert env ALERT_URL",
+    note: "That variable has the URL of a webhook: see `milvusc explain monitoring`.",
+  },
+  {
+    words: "environment",
+    in: "cluster",
+    when: /^(?:ci|qa|uat|pre-?prod)$/,
+    write: "environment test",
+  },
+  {
+    words: "environment",
+    in: "cluster",
+    when: /^(?:local|laptop|demo)$/,
+    write: "environment development",
+  },
+  {
+    words: "size profile preset tier",
+    in: "cluster",
+    when: /^(?:tiny|minimal|small|medium|large)$/,
+    write: "workload > vectors COUNT; dim COUNT",
+    note: "milvusc derives the sizes from your data.",
+  },
+  {
+    words: "workload",
+    when: /^(\d+[kMG]) (?:vectors )?(?:x ?|dim )?(\d+)\b/,
+    write: "workload > vectors $1; dim $2",
+  },
+  {
+    words: "log logging",
+    in: "cluster",
+    when: /^(?:rotate )?(?:max-size|size|rotate) (\d+)m\w* (?:keep|files|max-files) (\d+)$/i,
+    write: "logging > max-size $1m; max-file $2",
+  },
+  {
+    words: "querynode datanode proxy",
+    when: /^auto(?:scal\w+)?$/,
+    note: "A range of replicas, such as `x2..8`, adds an autoscaler on Kubernetes.",
+  },
+  {
+    words: "querynode",
+    in: "cluster",
+    when: /^(?:group )?(?!replica|scale|count|auto|gpu|with)([a-z]{3,}) (x[1-9]\d*)\b/,
+    write: "group $1 > querynode $2",
+    note: "That is a resource group. The node's block goes into it too.",
+  },
+  {
+    words: "group resourceGroup",
+    in: "role",
+    when: /^([a-z][a-z\d-]*)$/,
+    write: "group $1 > querynode x2",
+  },
+  {
+    words: "cache localDisk scratch",
+    in: "role",
+    when: /^(?:disk )?(\d+[GT]i)$/,
+    write: "HERE > disk $1",
+  },
+  {
+    words: "standby",
+    in: "cluster",
+    when: /^(?:of|for) ([a-z][a-z\d-]*)$/,
+    write: "standby-of $1",
+  },
+];

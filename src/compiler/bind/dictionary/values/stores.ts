@@ -1,0 +1,109 @@
+/** The values for stores, their disks and backups. */
+import { schedules } from "../topics/services.ts";
+import type { ValueRow } from "./row.ts";
+
+const login = "`credentials secret NAME` beside it names the login.";
+
+export const storeRows: readonly ValueRow[] = [
+  ...[
+    { words: "storage", when: /\betcd embed|\bembed\w* etcd/ },
+    { words: "etcd", when: /^(?:mode )?embed/ },
+    { words: "embedded embed", when: /^(?:etcd|on|true|)$/ },
+  ].map((row) => ({
+    ...row,
+    write: "storage embedded-etcd",
+    note: "It takes the place of `etcd`, and only in a standalone. `storage local` does the same for MinIO.",
+  })),
+  {
+    words: "storage",
+    in: "cluster target",
+    when: /^(?:storage-?)?class ([a-z][a-z\d.-]*)$/i,
+    write: "target TARGET > storage-class $1",
+  },
+  {
+    words: "disk",
+    in: "storage role",
+    when: /^(\d+[MGT]i) (?!class$)([a-z][a-z\d-]*)$/,
+    write: "HERE > disk $1",
+    note: "The kind of disk is a StorageClass: `target k8s { storage-class $2 }`.",
+  },
+  {
+    words: "disk volumes data",
+    in: "storage role compose",
+    when: /^([.~]*\/[\w./-]+)$/,
+    write: 'target compose > data COMPONENT "$1"',
+    note: "Without it, each store gets a volume of its own.",
+  },
+  {
+    words: "external",
+    when: /^s3 s3:\/\/([a-z\d.-]+)/,
+    write: 'external s3 "s3.REGION.amazonaws.com:443" > bucket $1',
+  },
+  {
+    words: "to destination target",
+    in: "backup",
+    when: /^(?:s3 )?s3:\/\/([a-z\d.-]+)/,
+    write: 'HERE > to s3 "s3.REGION.amazonaws.com:443" > bucket $1',
+  },
+  {
+    words: "to destination target store storage external s3",
+    in: "backup",
+    when: /^(?:external )?(?:s3 )?([\w.-]+:\d+) bucket ([a-z\d.-]+)/,
+    write: 'HERE > to s3 "$1" > bucket $2',
+    note: login,
+  },
+  {
+    words: "to destination target path folder dir directory",
+    in: "backup",
+    when: /^(?:\w+ )?([.~]*\/[\w./-]+)$/,
+    write: 'HERE > to "$1"',
+    note: 'Kubernetes needs `to s3 "HOST:PORT" { bucket BUCKET }` instead.',
+  },
+  {
+    words: "to destination target store storage s3",
+    in: "backup",
+    when: /^[^:]*$/,
+    write: 'HERE > to s3 "HOST:PORT" > bucket BUCKET',
+    note: 'On Compose, `to "./backups"` names a folder instead.',
+  },
+  {
+    words: "keep retention retain",
+    in: "backup",
+    when: /^(?:last )?(\d+) ?(?:d|days?|backups?|copies)$/,
+    write: "HERE > keep $1",
+    note: "That is a number of backups, and not of days.",
+  },
+  ...["SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"].map((mechanism) => ({
+    words: "sasl auth authentication",
+    in: "external",
+    when: new RegExp(`\\b${mechanism}\\b`, "i"),
+    write: `HERE > sasl ${mechanism}`,
+    note: login,
+  })),
+  {
+    words: "sasl",
+    in: "external",
+    when: /^/,
+    write: "HERE > sasl PLAIN",
+    note: `The other mechanisms are SCRAM-SHA-256 and SCRAM-SHA-512. ${login}`,
+  },
+  ...[...schedules].map(([word, schedule]) => ({
+    words: "schedule every frequency",
+    in: "backup",
+    when: new RegExp(`^@?${word}$`),
+    write: `backup "${schedule}" { … }`,
+  })),
+  {
+    words: "bookies brokers members servers replication replicationFactor",
+    in: "storage",
+    when: /^x?([1-9]\d?)$/,
+    write: "storage COMPONENT($1)",
+    note: "milvusc derives the store's processes and copies from that number.",
+  },
+  {
+    words: "quota quotaBackendBytes",
+    in: "storage",
+    when: /^\d/,
+    note: 'For etcd, write `variables { ETCD_QUOTA_BACKEND_BYTES "BYTES" }`. The size of a volume is `disk`.',
+  },
+];

@@ -1,0 +1,32 @@
+/** Gives a help to the errors that have neither one nor a fix, so that no message is a dead end. */
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
+import { lookUp } from "../bound.ts";
+import { termsFor, translate } from "../dictionary/index.ts";
+import type { Attempt } from "./report.ts";
+
+export function withLastHelp(
+  error: Diagnostic,
+  { written, scope }: Omit<Attempt, "errors">,
+): Diagnostic {
+  const { surroundings } = scope;
+  const entry = lookUp(scope, written.name.text);
+  if (error.help !== undefined || error.fixes.length > 0 || entry === undefined) return error;
+
+  const word = textOfSpan(error.primary);
+  const isForeignWord =
+    word !== written.name.text && termsFor(word).some((term) => term.write && !term.in);
+  const translation = isForeignWord ? translate({ ...surroundings, word }) : undefined;
+  if (translation !== undefined) return { ...error, help: translation.help };
+
+  const blocks = surroundings.around.flatMap(({ name, values: [first] }) =>
+    name === "target" && first ? [name, first.text.text] : name,
+  );
+  const topic = scope.open ? blocks : [...blocks, written.name.text];
+  const sentences = [
+    word.startsWith("{") && "Remove the block.",
+    entry.example && `Example: \`${entry.example}\`.`,
+    `See \`milvusc explain ${topic.join(" ")}\`.`,
+  ];
+  return { ...error, help: sentences.filter(Boolean).join(" ") };
+}
