@@ -193,7 +193,10 @@ function checkNetworks({ attachments, deployment }: Layout, { unsupported }: Com
   unsupported("unattachable", ["networks", network], { component: torn, network, peer }, help);
 }
 
-function checkSharedNetworks({ deployment }: Layout, { unsupported }: ComposeLimits): void {
+function checkSharedNetworks(
+  { deployment }: Layout,
+  { unsupported, dropped }: ComposeLimits,
+): void {
   const all = dockerNetworksOf(deployment);
   for (const { path, key, name, members } of all) {
     if (key === undefined) continue;
@@ -205,7 +208,15 @@ function checkSharedNetworks({ deployment }: Layout, { unsupported }: ComposeLim
         "members",
         path,
         { network: key },
-        `Add \`members ${accessRole(deployment)}\` to it.`,
+        `Add \`members ${accessRole(deployment)}\` to it. For a network that exists, also write \`join\` in place of \`network\`.`,
+      );
+    // Compose gives this name to another project's default network.
+    else if (name === undefined && key.endsWith("_default"))
+      dropped(
+        "newNetwork",
+        path,
+        { network: key },
+        "To use that network, write `join` in place of `network`.",
       );
     if (typeof name === "object" && !isValidDefault(name.default ?? ""))
       unsupported("fallback", path, { variable: name.variable });

@@ -1,4 +1,5 @@
 /** Output of `milvusc explain WORD`: the recipes, headings, settings and codes that have the word or a synonym. */
+
 import { settingsOf } from "../../../grammar/describe.ts";
 import type { Entries, Entry } from "../../../grammar/entry.ts";
 import { roleStatement, statements } from "../../../grammar/vocabulary.ts";
@@ -11,6 +12,7 @@ import { helpForUnmodelled } from "../../compiler/bind/dictionary/unmodelled.ts"
 import { keyNames } from "../../compiler/catalog/configuration.ts";
 import { lineName, stableVersion } from "../../compiler/catalog/version.ts";
 import { codeNames } from "../../operate/codes.ts";
+import { systemRules } from "../../operate/doctor/rules/index.ts";
 import { block, page, table } from "../help.ts";
 import { type Section, sectionsOf } from "./manual-sections.ts";
 import { manual } from "./page.ts";
@@ -41,6 +43,7 @@ export function searchText(typed: readonly string[], pages = manual): string | u
   const settings = settingsWith(matches);
   const lists = [
     block("In a program", translationLines(words.join(" "))),
+    block("Faults with this symptom", faultRows(words.join(" "))),
     block("Recipes", pageRows(recipes)),
     block("Headings", pageRows(headings)),
     block("Settings", table(settings.map(([path, { summary }]) => [path, summary]))),
@@ -85,6 +88,14 @@ function translationLines(word: string): readonly string[] {
   }
   const help = helpForUnmodelled({ ...surroundingsIn(undefined), word });
   return help === undefined ? [] : wrap(help, 78);
+}
+
+/** Returns the faults that show as a state such as `Pending` or `OOMKilled`. */
+function faultRows(state: string): readonly string[] {
+  const faults = systemRules.filter(({ symptoms }) =>
+    symptoms.some((symptom) => symptom.toLowerCase().endsWith(`\`${state}\``)),
+  );
+  return table(faults.map(({ code, summary }) => [code, summary]));
 }
 
 function includesHeading(headings: readonly Heading[], { page, title }: Heading): boolean {

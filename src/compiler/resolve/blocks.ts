@@ -157,6 +157,11 @@ function reportUnknownCode(
     at: code.span,
     params: { code: code.text },
     fixes: nearestFix(code.span, near),
-    help: "Run `milvusc explain --all` for a list of all codes.",
+    // Each code has at least two words.
+    help:
+      near || code.text.includes("-")
+        ? "Run `milvusc explain --all` for a list of all codes."
+        : "`allow` accepts a finding: `milvusc explain --all` lists their codes. " +
+          "To say who may connect, write `target k8s { clients namespace NAME }`.",
   });
 }

@@ -122,7 +122,9 @@ export function backupOf(context: DeployContext, configured: Configured): Backup
     bound.settings.get("deadline")?.words,
     usualDeadline,
   );
-  requireSetting(context, bound, "to");
+  const places =
+    'Its block needs `to s3 "HOST:PORT" { bucket BUCKET }`, or on Compose a folder: `to "./backups"`.';
+  requireSetting(context, bound, "to", "backup", places);
   const to = bound.settings.get("to");
   const product = productOf(wordOf(to) ?? "") as Product;
   const store = to && readExternal(context, product, to, backupStore);

@@ -91,7 +91,7 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| prefix path root folder topicPrefix topics keyPrefix",
     in: "external",
-    write: "external KIND > root-path $PATH",
+    write: "external KIND > root-path $PREFIX",
   },
   { words: "| container", in: "external", write: "external KIND > bucket $BUCKET" },
   { words: "| secure https", in: "external", write: "external KIND > tls on" },
@@ -133,7 +133,7 @@ export const featureTerms: readonly Term[] = [
     write: "environment production",
     note: "`check` then reports each store that can lose writes in a power cut.",
   },
-  { words: "| fsync durable durability", in: "storage", write: "ROLE > sync on" },
+  { words: "| fsync durable durability", in: "storage", write: "storage PRODUCT > sync on" },
   {
     words: "| offline airgap airgapped",
     in: "cluster",
