@@ -89,7 +89,7 @@ export const statements = {
         sync: entry(
           "write to disk before answering, so that a power cut loses no acknowledged row. `off` leaves the store as its image has it",
           "on | off",
-          { default: "on for Kafka, Pulsar and SeaweedFS, and off for the other stores" },
+          { default: "on for Kafka, Pulsar, RocksMQ and SeaweedFS, and off for the other stores" },
         ),
         heal: entry(
           "MinIO and Silo with several replicas: each catches up on what was written while it was away",

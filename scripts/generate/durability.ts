@@ -27,10 +27,10 @@ export function powerCutsPage(): string {
   return page.replace(/^\| store \|.*(?:\n\|.*)*/m, () => table(head, rows));
 }
 
-function listCells({ onDisk, switches = [], folders, sync, mountOption }: Durability): string[] {
+function listCells({ onDisk, switches = [], folder, sync, mountOption }: Durability): string[] {
   const variables = switches
     .filter(({ neededBy }) => neededBy !== "none")
     .map(({ names: [name], value }) => `\`${name}=${value}\``);
-  const addition = folders ? "`chattr +S` on its folder" : variables.join(", ");
+  const addition = folder ? "`chattr +S` on its folder" : variables.join(", ");
   return [onDisk, addition, sync ? `\`${sync}\`` : "", mountOption ? `\`${mountOption}\`` : ""];
 }

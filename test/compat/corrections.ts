@@ -23,6 +23,7 @@ export const corrections = [
   { field: /defaultRetention(?:TimeInMinutes|SizeInMB)/, word: "Pulsar deletes" },
   { field: /KAFKA_LOG4J_ROOT_LOGLEVEL/, word: "server.log" },
   { field: /WEED_MASTER_MAINTENANCE_SCRIPTS/, word: "log of changes" },
+  { field: /standalone\.(?:.*\.)?(?:command|args)\.\d+$/, word: "RocksMQ" },
   // The pause between the members of a store restarts nothing.
   { field: /^HelmRelease .*\.patches\.2\./ },
 ];

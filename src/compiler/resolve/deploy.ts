@@ -52,7 +52,7 @@ import { certificateOf, rootPassword, serverNameOf } from "./secrets.ts";
 import { mergeSizes, planWorkload, type SizedWorkload, sizedProduct, sizedRole } from "./sizes.ts";
 import { standbyPrefix, withStandby, wordsOfRole } from "./standby.ts";
 import { withStopTimeout } from "./stop-timeout.ts";
-import { withSync } from "./sync.ts";
+import { withSyncedFolders, withSyncSwitches } from "./sync.ts";
 
 export interface DeployPlan {
   /** Codes that `allow` may name. */
@@ -98,7 +98,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   ]);
   const planned = plans
     .flatMap((one) => one.components)
-    .map((one) => withSync(context, withLogFiles(context, one), chosen, config));
+    .map((one) => withSyncSwitches(context, withLogFiles(context, one), chosen));
   const configured = configure(context, clusterContext, planned, keys);
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>
@@ -106,7 +106,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const running = withRetentionBySize(
     { milvusVersion, components: finished(planned), configuration },
     record,
-  );
+  ).map((component) => withSyncedFolders(component, chosen, config));
   const backup = backupOf(context, { milvusVersion, components: running, configuration });
   const backups =
     backup === undefined ? [] : [planProduct(context, { ...clusterContext, backup }, "backup")];

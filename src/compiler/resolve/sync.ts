@@ -2,9 +2,15 @@
 import { shellWord } from "../../base/text/shell.ts";
 import { wordOf } from "../bind/bound.ts";
 import type { ClusterContext, PlannedComponent } from "../catalog/catalog.ts";
-import { normalizeKey } from "../catalog/configuration.ts";
-import { durabilityOf, listNeededSwitches, printFolderSync } from "../catalog/stores/durability.ts";
+import { normalizeKey, variableFor } from "../catalog/configuration.ts";
+import {
+  durabilityOf,
+  listNeededSwitches,
+  printFolderSync,
+  withSiblingFolders,
+} from "../catalog/stores/durability.ts";
 import { variable } from "../catalog/variables.ts";
+import type { Component } from "../model/schema.ts";
 import type { BoundDependency, DeployContext } from "./context.ts";
 
 /** Returns whether the store has `sync on`, as written or by default. */
@@ -31,29 +37,16 @@ export function explainMissingSync(product: string): string | undefined {
   return `Remove it: ${product} has a write on disk ${durability.onDisk}.`;
 }
 
-/** Returns the component with what `sync on` adds to it. SeaweedFS has its part in its own health check. */
-export function withSync(
-  context: DeployContext,
-  planned: PlannedComponent,
-  stores: readonly BoundDependency[],
-  config: ClusterContext["config"],
-): PlannedComponent {
-  const synced = stores.filter(({ selected }) => selected.syncs);
-  const store = synced.find(({ selected }) => selected.product.name === planned.product);
-  if (store !== undefined) return withSwitches(context, planned, store);
-  if (planned.name !== "standalone") return planned;
-
-  const folders = synced
-    .filter(({ selected }) => selected.product.inside === "disk")
-    .flatMap(({ selected }) => listFolders(selected.product.name, config));
-  return folders.length === 0 ? planned : withSyncedFolders(planned, folders);
-}
-
-function withSwitches(
+/** Returns the server of a store with the variables of `sync on`. SeaweedFS has its part in its health check. */
+export function withSyncSwitches(
   { record }: DeployContext,
   planned: PlannedComponent,
-  { bound }: BoundDependency,
+  stores: readonly BoundDependency[],
 ): PlannedComponent {
+  const store = stores.find(({ selected }) => selected.product.name === planned.product);
+  if (!store?.selected.syncs) return planned;
+
+  const { bound } = store;
   const written = [...(bound?.settings.get("variables")?.settings.values() ?? [])];
   const variables = listNeededSwitches(planned.product, planned.role === "standalone")
     .map(({ names: [name], value }) => variable(name, value))
@@ -69,18 +62,41 @@ function withSwitches(
   return { ...planned, variables: [...planned.variables, ...variables] };
 }
 
-function listFolders(product: string, config: ClusterContext["config"]): readonly string[] {
-  const { folders = [], folderKey } = durabilityOf(product) ?? {};
-  const moved = folderKey && config.get(normalizeKey(folderKey));
-  return typeof moved === "string" ? [shellWord(moved)] : folders;
-}
+/** Returns a standalone whose command first makes the kernel sync the folders of the stores inside it. */
+export function withSyncedFolders(
+  milvus: Component,
+  stores: readonly BoundDependency[],
+  config: ClusterContext["config"],
+): Component {
+  if (milvus.name !== "standalone" || !milvus.volumes.some(({ persistent }) => persistent))
+    return milvus;
 
-/** Only its owner may change a folder, so Milvus' user creates it. Unlike sh, bash passes on variables with dots. */
-function withSyncedFolders(milvus: PlannedComponent, folders: readonly string[]): PlannedComponent {
-  const script = `# The kernel syncs each write below these folders. If the file system cannot, Milvus starts anyway.
+  const folders = stores
+    .filter(({ selected }) => selected.syncs && selected.product.inside === "disk")
+    .flatMap(({ selected }) => listFolders(selected.product.name, milvus, config));
+  if (folders.length === 0) return milvus;
+
+  // Only its owner may change a folder, so Milvus' user creates it. `chattr` is slow only on files that it has done before.
+  const script = `# The kernel syncs each write below these folders. If it cannot, Milvus starts anyway.
 mkdir -p ${folders.join(" ")}
-${printFolderSync(folders)}
+timeout 20 ${printFolderSync(folders)}
 exec ${milvus.command?.join(" ")}
 `;
+  // Unlike sh, bash passes on variables with dots.
   return { ...milvus, command: ["bash", "-c", script] };
+}
+
+/** Returns words of a shell. */
+function listFolders(
+  product: string,
+  { variables }: Component,
+  config: ClusterContext["config"],
+): readonly string[] {
+  const { folder, folderKey } = durabilityOf(product) ?? {};
+  if (folder === undefined || folderKey === undefined) return [];
+
+  const folderVariable = variableFor(folderKey, variables);
+  const path = folderVariable?.value ?? config.get(normalizeKey(folderKey)) ?? folder;
+  const word = typeof path === "string" ? shellWord(path) : `"$${folderVariable?.name}"`;
+  return withSiblingFolders(product, word);
 }

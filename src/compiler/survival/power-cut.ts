@@ -53,7 +53,7 @@ function judgeServer(
   const durability = durabilityOf(store.product);
   if (durability === undefined) return undefined;
 
-  if (durability.folders !== undefined) {
+  if (durability.folder !== undefined) {
     const obstacle = findObstacle(store, target);
     return store.syncs && !obstacle ? undefined : { store, durability, server, obstacle };
   }

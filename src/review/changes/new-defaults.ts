@@ -23,7 +23,7 @@ import {
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
-import { settingOf, storeOf, type View } from "../../compiler/read/view.ts";
+import { settingOf, type View } from "../../compiler/read/view.ts";
 import { type ComponentChange, namesOf } from "./components.ts";
 import type { Change } from "./kind.ts";
 import type { Comparison } from "./pair.ts";
@@ -94,15 +94,8 @@ const newDefaults: readonly NewDefault[] = [
         values?.value("zookeeper", "configData", "PULSAR_GC")?.text.endsWith("forceSync=yes"),
       ),
   },
-  {
-    since: "0.15.0",
-    text: describeSync("SeaweedFS' folder gets `chattr +S`", "seaweedfs"),
-    labels: ["health check", "cap_add"],
-    reaches: (component, { before, after }) =>
-      component.name === "seaweedfs" &&
-      !hasSyncedObjects(before, component.before) &&
-      hasSyncedObjects(after, component.after),
-  },
+  describeFolderSync("SeaweedFS", ["health check", "cap_add"]),
+  describeFolderSync("RocksMQ", ["command"]),
   describeRetention("Kafka", 'KAFKA_LOG_RETENTION_HOURS "168"', [
     "KAFKA_LOG_RETENTION_HOURS",
     "KAFKA_LOG_RETENTION_BYTES",
@@ -176,9 +169,24 @@ function describeSync(change: string, product: string): string {
   return `${change}, to keep rows in a power cut. To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`;
 }
 
-function hasSyncedObjects(view: View, servers: ComponentChange["before"]): boolean {
-  const store = storeOf(view, "objects");
-  return store !== undefined && servers.some((server) => syncsFolders(store, server));
+function describeFolderSync(title: string, labels: readonly string[]): NewDefault {
+  const product = title.toLowerCase();
+  const isSynced = ({ stores }: View, servers: ComponentChange["before"]): boolean =>
+    stores.some(
+      (store) =>
+        store.product === product &&
+        servers.some(
+          (server) => store.workloads.includes(server.name) && syncsFolders(store, server),
+        ),
+    );
+
+  return {
+    since: "0.15.0",
+    text: describeSync(`the folder of ${title} gets \`chattr +S\``, product),
+    labels,
+    reaches: (component, { before, after }) =>
+      !isSynced(before, component.before) && isSynced(after, component.after),
+  };
 }
 
 interface StoreVariable extends Pick<NewDefault, "since" | "text"> {

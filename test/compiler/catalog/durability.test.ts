@@ -50,13 +50,13 @@ describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
     [`pulsar { sync off }, ${synced}`, hasChart ? [] : ["pulsar"]],
     [`pulsar { variables { journalSyncData "false" } }, ${synced}`, ["pulsar"]],
     [`rocksmq { sync off }, ${synced}`, ["rocksmq"]],
-    [`rocksmq { sync on }, ${synced}`, hasChart ? ["rocksmq"] : []],
+    [`rocksmq, ${synced}`, hasChart ? ["rocksmq"] : []],
     ...(hasChart
       ? []
       : [
           ["kafka, seaweedfs", target === "k8s" ? ["seaweedfs"] : []],
           ["kafka, rustfs", ["rustfs"]],
-          ["natsmq { sync on }, local { sync on }", []],
+          ["rocksmq { sync on }, local { sync on }", []],
         ]),
   ])("`storage %s` and its output have findings for %j", async (stores, expected) => {
     const text = program(target, stores);
@@ -97,7 +97,7 @@ test.each([
 test("Milvus starts although chattr fails", async () => {
   const { files } = await build(program("compose", "rocksmq { sync on }; data-check off"));
   const { command } = parse(files["deploy/compose.yaml"], { merge: true }).services.standalone;
-  const script = `mkdir() { false; }; chattr() { false; }\n${command.at(-1).replace("exec", "echo")}`;
+  const script = `mkdir() { false; }; timeout() { false; }\n${command.at(-1).replace("exec", "echo")}`;
   expect(spawnSync("bash", ["-c", script], { encoding: "utf8" }).stdout).toBe(
     "milvus run standalone\n",
   );

@@ -20,9 +20,9 @@ export interface Durability {
   /** Completes "a power cut can lose". Missing if another store, or a provider, keeps the data. */
   readonly loss?: string;
   readonly switches?: readonly SyncSwitch[];
-  /** The data folders of a store that has no switch. With `chattr +S`, the kernel syncs each write below them. */
-  readonly folders?: readonly string[];
-  /** The key of milvus.yaml that moves those folders. */
+  /** The data folder of a store that has no switch. With `chattr +S`, the kernel syncs each write below it. */
+  readonly folder?: string;
+  /** The key of milvus.yaml that moves that folder. */
   readonly folderKey?: string;
   /** The default of the setting `sync`. Missing if the store does not have that setting. */
   readonly sync?: "on" | "off";
@@ -61,7 +61,7 @@ const cloudStore: Durability = {
 const insideMilvus = {
   onDisk: whenKernelWrites,
   sync: "off",
-  caveat: "Bulk loads then take longer.",
+  caveat: "Writes then take longer.",
   mountOption: "sync",
 } as const satisfies Partial<Durability>;
 
@@ -111,7 +111,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
   seaweedfs: {
     onDisk: whenKernelWrites,
     loss: recentFiles,
-    folders: ["/data"],
+    folder: "/data",
     sync: "on",
     mountOption: "sync",
     source: "seaweedfs/seaweedfs weed/s3api, weed/filer/leveldb2 @4.44",
@@ -119,7 +119,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
   local: {
     ...insideMilvus,
     loss: recentFiles,
-    folders: ["/var/lib/milvus/data"],
+    folder: "/var/lib/milvus/data",
     folderKey: "localStorage.path",
     source: "milvus-io/milvus internal/storage/local_chunk_manager.go",
   },
@@ -129,13 +129,16 @@ export const durabilities: Readonly<Record<string, Durability>> = {
   rocksmq: {
     ...insideMilvus,
     loss: recentRows,
-    folders: ["/var/lib/milvus/rdb_data", "/var/lib/milvus/rdb_data_meta_kv"],
+    folder: "/var/lib/milvus/rdb_data",
+    folderKey: "rocksmq.path",
+    sync: "on",
     source: "milvus-io/milvus pkg/mq/mqimpl/rocksmq/server/rocksmq_impl.go",
   },
   natsmq: {
     ...insideMilvus,
     loss: recentRows,
-    folders: ["/var/lib/milvus/nats"],
+    folder: "/var/lib/milvus/nats",
+    folderKey: "natsmq.server.storeDir",
     source: "the default `sync_interval` of NATS JetStream is two minutes",
   },
   pulsar: {
@@ -208,6 +211,11 @@ export function findWrongSwitch(server: StoreServer): WrongSwitch | undefined {
   return listNeededSwitches(product, isStandalone).find(({ names }) =>
     names.every((name) => readVariable(name) === undefined),
   );
+}
+
+/** Returns all folders of a store. RocksMQ keeps its metadata beside the configured one. */
+export function withSiblingFolders(product: string, folder: string): readonly string[] {
+  return product === "rocksmq" ? [folder, `${folder}_meta_kv`] : [folder];
 }
 
 /** Returns the command that makes the kernel sync each write below the folders, which are words of a shell. */

@@ -32,7 +32,7 @@ export interface Program {
 }
 
 const harmless =
-  /^(?:#|(?:(?:do )?(?:sleep|echo)|mkdir|chattr|chmod|chown|set|ulimit|until|while|done)\b[^>]*$)/;
+  /^(?:#|(?:(?:do )?(?:sleep|echo)|mkdir|(?:timeout \d+ )?chattr|chmod|chown|set|ulimit|until|while|done)\b[^>]*$)/;
 
 /** The program that keeps running: the command itself, or the last line of `sh -c SCRIPT`. */
 export const programOf = once((command: readonly Value[]): Program => {

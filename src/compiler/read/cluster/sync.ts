@@ -7,6 +7,7 @@ import {
   findWrongSwitch,
   listSyncedFolders,
   type WrongSwitch,
+  withSiblingFolders,
 } from "../../catalog/stores/durability.ts";
 import { entriesAt, itemsAt, textAt, type YamlNode } from "../node.ts";
 import { isWithin } from "../paths.ts";
@@ -39,7 +40,7 @@ export function findUnsyncedServer(
 
     // Only root may change the top folder of a PVC.
     const mayChangeFolders = view.target === "compose" || store.placement === "inside";
-    if (durability.folders !== undefined) {
+    if (durability.folder !== undefined) {
       if (mayChangeFolders && syncsFolders(store, server)) continue;
       return { server, durability, folders: folders.map(shellWord) };
     }
@@ -76,9 +77,8 @@ function listDataFolders({ disks, product }: Store, server: Workload): readonly 
   const paths = disks
     .filter(({ workload, kind }) => workload === server.name && kind !== "none")
     .map(({ path }) => path);
-  // RocksMQ keeps its metadata beside its folder.
   const [first] = paths;
-  return product === "rocksmq" && first ? [first, `${first}_meta_kv`] : paths;
+  return first === undefined ? [] : [...new Set([...paths, ...withSiblingFolders(product, first)])];
 }
 
 function listTexts(node: YamlNode | undefined): readonly string[] {
