@@ -90,7 +90,7 @@ cluster dev standalone extends base <
 cluster prod distributed extends base <
   environment production
   workload { vectors 10M; dim 768 }
-  storage kafka(3),
+  storage kafka(3) { disk 96Gi },
           etcd(3),
           minio(4) { credentials secret "milvus-minio" }
   mixcoord x2

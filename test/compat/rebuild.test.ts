@@ -92,7 +92,9 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
         if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
       const restarts = expectSameStores(files["main.mvs"], stores, storesIn(ran.files, target));
-      expect(/the update to milvusc \S+ restarts (?:minio|silo)/.test(ran.errors)).toBe(restarts);
+      expect(
+        /the update to milvusc \S+ restarts (?:minio|silo|kafka|pulsar|seaweedfs)/.test(ran.errors),
+      ).toBe(restarts);
     }
     expect((await milvuscOn(host, [...build, "--check"])).exit).toBe(0);
   });

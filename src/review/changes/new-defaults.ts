@@ -15,11 +15,8 @@ import {
   metadataSwitch,
   syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
-import {
-  findOwnRetention,
-  findQueue,
-  pulsarWeek,
-} from "../../compiler/catalog/stores/retention.ts";
+import { pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
+import { findOwnRetention, findQueue } from "../../compiler/catalog/stores/retention.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
@@ -115,11 +112,15 @@ const newDefaults: readonly NewDefault[] = [
   describeStoreVariable({
     since: "0.15.0",
     variable: "WEED_MASTER_MAINTENANCE_SCRIPTS",
-    text: `SeaweedFS purges its log of changes after a day. ${keepWith('WEED_MASTER_MAINTENANCE_SCRIPTS ""', "seaweedfs")}`,
+    text:
+      "SeaweedFS purges its log of changes after a day. " +
+      keepWith('WEED_MASTER_MAINTENANCE_SCRIPTS ""', "seaweedfs"),
   }),
   {
     since: "0.15.0",
-    text: `${syncIntervalKey} is 200ms again, because Milvus before 2.6.3 keeps each upload for three days. To keep the old value, write \`config { ${syncIntervalKey} 30ms }\`.`,
+    text:
+      `${syncIntervalKey} is 200ms again, because Milvus before 2.6.3 keeps each upload for three days. ` +
+      `To keep the old value, write \`config { ${syncIntervalKey} 30ms }\`.`,
     labels: [environmentName(syncIntervalKey), "configuration", "milvusc/config"],
     reaches: (component, { before, after }, { deployment }) =>
       !deletesSmallBlocks(deployment.milvusVersion) &&
@@ -129,7 +130,9 @@ const newDefaults: readonly NewDefault[] = [
   },
   {
     since: "0.15.0",
-    text: `${checksumSwitch} is no longer set, because it breaks ${checksumKey}. To keep the old value, write \`variables { ${checksumSwitch} "when_required" }\` in \`roles { }\`.`,
+    text:
+      `${checksumSwitch} is no longer set, because it breaks ${checksumKey}. ` +
+      `To keep the old value, write \`variables { ${checksumSwitch} "when_required" }\` in \`roles { }\`.`,
     labels: [checksumSwitch],
     reaches: (component, { before }) =>
       isTrue(settingOf(before, checksumKey)?.text) &&
@@ -148,7 +151,9 @@ function describeRetention(queue: string, oldValue: string, labels: readonly str
 
   return {
     since: "0.15.0",
-    text: `${queue} deletes messages by size, and no longer after a week, so that a long stop loses no rows. ${keepWith(oldValue, queue.toLowerCase())}`,
+    text:
+      `${queue} deletes messages by size, and no longer after a week, so that a long stop loses no rows. ` +
+      keepWith(oldValue, queue.toLowerCase()),
     labels,
     reaches(component, _, { deployment, origins }) {
       const deployed = findQueue(deployment);

@@ -10,6 +10,7 @@ const interval = "WOODPECKER_LOGSTORE_SEGMENTSYNCPOLICY_MAXINTERVAL";
 const timeout = "STREAMING_WALBALANCER_OPERATIONTIMEOUT";
 const metadata = "AWS_EC2_METADATA_DISABLED";
 const checksums = "AWS_REQUEST_CHECKSUM_CALCULATION";
+const reset = "kafka.consumer.auto.offset.reset";
 
 const ownFile = "woodpecker: { logstore: { segmentSyncPolicy: { maxInterval: 200ms } } }";
 const s3 = (host, settings = "credentials secret s3") =>
@@ -29,7 +30,7 @@ test.each([
   ["2.6.11", "", [interval, timeout, metadata]],
   ["2.6.2", "", [timeout, metadata]],
   ["2.6.3", "", [interval, timeout, metadata]],
-  ["2.6.4", "storage kafka", [timeout, metadata, "kafka.consumer.auto.offset.reset"]],
+  ["2.6.4", "storage kafka", [timeout, metadata, reset]],
   ["2.6.5", "storage kafka", [timeout, metadata]],
   ["3.0.6", `${s3("s3.example.com")}; config { minio.ssl.useCRC32C true }`, [metadata]],
   ["2.6.12", "", [interval, metadata]],
@@ -51,9 +52,9 @@ test.each([
   const { files } = await build(program("compose", statements, { version }));
   const { environment } = parse(files["deploy/compose.yaml"], { merge: true }).services.standalone;
 
-  expect([interval, timeout, metadata, checksums].filter((name) => name in environment)).toEqual(
-    expected,
-  );
+  expect(
+    [interval, timeout, metadata, checksums, reset].filter((name) => name in environment),
+  ).toEqual(expected);
 });
 
 test.each(["helm", "operator"])("%s: `defaults chart` has none", async (target) => {

@@ -1,5 +1,7 @@
 /** How long the queues keep messages, and whether the disks of the stores hold a workload. */
 import { describe, expect, test } from "vitest";
+import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
+import { check } from "../../../src/index.ts";
 import { program, targets, World } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";
 
@@ -72,7 +74,7 @@ describe("the retention", () => {
   ])("makes destroy warn of `%s`: %s", async (statements, warns) => {
     const world = new World(program("k8s", statements));
     await world.apply();
-    const { said } = await world.destroy();
+    const { said } = await world.destroy(["--yes"]);
     expect(said.includes("flush each collection"), said).toBe(warns);
   });
 });
@@ -101,11 +103,11 @@ describe("the disks of a workload", () => {
     const { errors } = await run(["check", "--as", "production"], text);
     expect(errors.match(/\w+\[workload-exceeds-disk/g)).toEqual(["warning[workload-exceeds-disk"]);
 
-    const fixed = await run(["check", "--fix", "--unsafe-fixes"], text);
-    expect(fixed.files["a.mvs"]).toContain(expected);
-    expect((await run(["check"], fixed.files["a.mvs"])).errors).not.toContain(
-      "workload-exceeds-disk",
-    );
+    const findingIn = async (text) =>
+      (await check([{ name: "a.mvs", text }])).find(({ code }) => code === "workload-exceeds-disk");
+    const fixed = applyEdits(text, (await findingIn(text)).fixes[0].edits);
+    expect(fixed).toContain(expected);
+    expect(await findingIn(fixed)).toBeUndefined();
   });
 
   test("keep their derived size, which is no limit on Compose", async () => {

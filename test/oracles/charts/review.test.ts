@@ -47,6 +47,39 @@ withOracle("helm", findHelms, ([tool]) => {
       .filter((finding) => !accepted.some((pattern) => pattern.test(finding)));
   }
 
+  test.each([
+    ["3.0.7", "on"],
+    ["3.0.7", "off"],
+    ["2.9.5", "on"],
+  ])(
+    "Pulsar's pods have a limit, or the program a finding: Pulsar %s, limits %s",
+    async (version, limits) => {
+      const text = `cluster shop distributed <
+      milvus 2.6.27; environment production; workload { vectors 1M; dim 768 }
+      authorization on { root secret root }
+      storage pulsar(3) { image "apachepulsar/pulsar:${version}" }
+      storage etcd(3), minio(4) { credentials secret minio }
+      target helm { pulsar-limits ${limits} }
+    >`;
+      const files = emitted(compileProgram(text).resolved[0], helm).filter(({ path }) =>
+        path.endsWith(".yaml"),
+      );
+      const unlimited = renderRelease(
+        files.map((file) => file.text),
+        tool,
+      )
+        .filter(({ kind }) => kind === "StatefulSet")
+        .filter(({ spec }) =>
+          spec.template.spec.containers.some(({ resources }) => !resources?.limits?.memory),
+        )
+        .map(({ metadata }) => metadata.labels.component);
+      const findings = await check([{ name: "main.mvs", text }], { targets: ["helm"] });
+
+      expect(unlimited.sort()).toEqual(limits === "on" ? [] : ["proxy", "recovery"]);
+      expect(findings.some(({ code }) => code === "missing-memory-limit")).toBe(limits === "off");
+    },
+  );
+
   test("over written and generated programs", async () => {
     // With one version of the chart, few programs render, so a sample is not smaller.
     const { seed, numRuns } = runs(120);

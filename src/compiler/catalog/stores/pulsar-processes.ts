@@ -21,7 +21,6 @@ import {
   volume,
 } from "../processes.ts";
 import { each, ownHost, ownName, text, variable } from "../variables.ts";
-import { pulsarWeek } from "./retention.ts";
 
 export interface Request {
   readonly context: ClusterContext;
@@ -57,6 +56,11 @@ const maxMessageSize = "104857600";
 const maxFrameSize = "104867840";
 
 /** Milvus reads consumed messages again from its last checkpoint. `withRetentionBySize` replaces these values. */
+export const pulsarWeek = {
+  defaultRetentionTimeInMinutes: "10080",
+  defaultRetentionSizeInMB: "8192",
+} as const;
+
 const retention = Object.entries(pulsarWeek);
 
 /** Shares of the memory limit for Java's heap and direct memory. At least a quarter of the limit stays free. */

@@ -2,15 +2,14 @@
  * How long Kafka and Pulsar keep their messages. Milvus does not flush when it stops, so its last rows are only in the
  * queue. A queue that deletes by age deletes them after a long stop, and one that deletes by size does not.
  */
-import type { IrPath, Origins, Resolved } from "../../model/origins.ts";
-import { hasChartDefaults, omissionsOf } from "../../model/own-values.ts";
+import type { IrPath, Origins } from "../../model/origins.ts";
 import { totalBytes } from "../../model/queries.ts";
 import type { Component, Deployment, Variable } from "../../model/schema.ts";
-import { keyText, valueEntries } from "../../model/value-keys.ts";
 import { normalizeKey } from "../configuration.ts";
 import { type Configured, valuesByKey } from "../data-names.ts";
 import { gibibyte, mebibyte } from "../processes.ts";
 import { plainText } from "../variables.ts";
+import { pulsarWeek } from "./pulsar-processes.ts";
 
 interface RetentionKeys {
   /** The variables for the age, of which the first one that is set counts. milvusc sets the last. */
@@ -21,11 +20,6 @@ interface RetentionKeys {
   /** The values with which the queue keeps its messages for a week. Kafka needs none. */
   readonly weekly: Readonly<Record<string, string>>;
 }
-
-export const pulsarWeek = {
-  defaultRetentionTimeInMinutes: "10080",
-  defaultRetentionSizeInMB: "8192",
-} as const;
 
 const keysByProduct: Readonly<Record<string, RetentionKeys>> = {
   kafka: {
@@ -94,7 +88,7 @@ export function leastDiskOf({ topics }: Queue): number {
 /** Returns the values that divide the disk among the topics. Undefined if the disk is too small. */
 function valuesBySize(queue: Queue): Readonly<Record<string, string>> | undefined {
   const { keys, holder, topics } = queue;
-  const diskBytes = totalBytes(holder.volumes);
+  const diskBytes = totalBytes(holder.volumes.filter(({ persistent }) => persistent));
   if (!(diskBytes >= leastDiskOf(queue))) return undefined;
 
   const topicBytes = Math.floor(diskBytes / diskPerTopicByte / topics / gibibyte) * gibibyte;
@@ -143,70 +137,14 @@ export function withRetentionBySize(
   return values ? withValues(cluster.components, queue, values) : cluster.components;
 }
 
-/** Returns the deployment with a week of retention, if the `target` block changes what the size was derived from. */
-export function withRetentionFor(target: string, { deployment, origins }: Resolved): Deployment {
-  const queue = findQueue(deployment);
-  if (queue === undefined || findOwnRetention(queue, origins)) return deployment;
-
-  // A saved IR has no origins, so only the values tell that they are milvusc's.
+/** Undoes `withRetentionBySize`. A saved IR has no origins, so the values must tell that they are milvusc's. */
+export function withWeeklyRetention(deployment: Deployment, queue: Queue): Deployment {
   const values = valuesBySize(queue);
   const isDerived =
     values && Object.entries(values).every(([key, value]) => textOf(queue, key) === value);
-  if (!isDerived || !isSizedByTarget(deployment, target, queue)) return deployment;
+  if (!isDerived) return deployment;
 
   return { ...deployment, components: withValues(deployment.components, queue, queue.keys.weekly) };
-}
-
-/** Whether a `disk` of at least `leastDiskOf` makes the queue delete by size on all these targets. */
-export function followsDisk(
-  { deployment, origins }: Resolved,
-  targets: readonly string[],
-  queue: Queue,
-): boolean {
-  return (
-    queue.topics > 0 &&
-    findOwnRetention(queue, origins) === undefined &&
-    !targets.some((target) => isSizedByTarget(deployment, target, queue))
-  );
-}
-
-/** Whether the `target` block may give the queue less disk, more topics or another retention than the statements. */
-function isSizedByTarget(deployment: Deployment, target: string, queue: Queue): boolean {
-  const neededBytes = totalBytes(queue.holder.volumes) * ledgerShare;
-  const hasOwnClaim = (deployment.targets[target] ?? [])
-    .flatMap(({ name, settings }) => (name === "claims" ? settings : []))
-    .some(({ name, arguments: { size, component } }) =>
-      name === "ledgers"
-        ? queue.holder.product === "pulsar" && Number(size) < neededBytes
-        : [component].flat().includes(queue.holder.name),
-    );
-  const ownSize = /(?:kafka|pulsar)\S*\.(?:size|existingClaim) |dml_?channel_?num/i;
-
-  return (
-    hasOwnClaim ||
-    hasChartDefaults(deployment, target) ||
-    overridesRetention(deployment, target) ||
-    overridesOf(deployment, target).some((override) => ownSize.test(override))
-  );
-}
-
-/** The part of a bookie's disk that the charts give to its ledgers. */
-const ledgerShare = 0.8;
-
-export function overridesRetention(deployment: Deployment, target: string): boolean {
-  const retention =
-    /log[._]?retention[._]?(?:ms|minutes|hours|bytes)|defaultRetention(?:Time|Size)/i;
-  return overridesOf(deployment, target).some((override) => retention.test(override));
-}
-
-/** Returns each own value and each `omit` as its key, a space and its value. */
-function overridesOf(deployment: Deployment, target: string): readonly string[] {
-  return [
-    ...valueEntries(deployment.ownValues?.[target]?.values).map(
-      ([path, value]) => `${keyText(path)} ${JSON.stringify(value)}`,
-    ),
-    ...omissionsOf(deployment, target).map(({ key, value }) => `${key} ${value}`),
-  ];
 }
 
 function textOf({ broker }: Queue, key: string): string | undefined {

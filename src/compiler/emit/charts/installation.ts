@@ -1,7 +1,7 @@
 /** What the Helm chart and the operator have in common: both install the same subcharts beside Milvus. */
 
 import type { Chart } from "../../catalog/charts/index.ts";
-import { withRetentionFor } from "../../catalog/stores/retention.ts";
+import { withRetentionFor } from "../../catalog/charts/retention.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import type { Component, TargetSetting } from "../../model/schema.ts";

@@ -12,8 +12,8 @@ export const unpublishedSizing = defineRule({
     beyond: message`Milvus publishes no sizing rules ${"because"}`,
   },
   examples: {
-    wrong: "distributed < workload { vectors 2G; dim 768 } >",
-    right: "distributed < workload { vectors 500M; dim 768 } >",
+    wrong: "distributed < workload { vectors 2G; dim 768 }; storage minio { disk 24Ti } >",
+    right: "distributed < workload { vectors 500M; dim 768 }; storage minio { disk 24Ti } >",
   },
   check({ deployment, report }) {
     const scale = sizingOf(deployment)?.scale;

@@ -1,13 +1,12 @@
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
+import { followsDisk, withRetentionFor } from "../../catalog/charts/retention.ts";
 import { gibibyte } from "../../catalog/processes.ts";
 import { type DiskNeed, diskNeedsOf } from "../../catalog/sizing/disks.ts";
 import {
   diskPerTopicByte,
   findQueue,
-  followsDisk,
   leastDiskOf,
   retainedBytes,
-  withRetentionFor,
 } from "../../catalog/stores/retention.ts";
 import type { Resolved } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
@@ -30,9 +29,9 @@ export const workloadExceedsDisk = defineRule({
   },
   examples: {
     wrong:
-      "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 20Gi } >",
+      "distributed < workload { vectors 10M; dim 768 }; storage pulsar(3), minio(4) { disk 20Gi } >",
     right:
-      "distributed < workload { vectors 10M; dim 768 }; storage pulsar, minio(4) { disk 100Gi } >",
+      "distributed < workload { vectors 10M; dim 768 }; storage pulsar(3), minio(4) { disk 100Gi } >",
   },
   check(context) {
     const { deployment, origins, targets, written, report } = context;

@@ -34,8 +34,10 @@ export const workloadExceedsMemory = defineRule({
   source: "milvus-io/milvus.io src/utils/sizingTool.ts (memoryAndDiskCalculator)",
   messages,
   examples: {
-    wrong: "distributed < workload { vectors 10M; dim 768 }; querynode x2 { memory 8Gi } >",
-    right: "distributed < workload { vectors 10M; dim 768 }; querynode x4 { memory 16Gi } >",
+    wrong:
+      "distributed < workload { vectors 10M; dim 768 }; querynode x2 { memory 8Gi }; storage minio { disk 1Ti } >",
+    right:
+      "distributed < workload { vectors 10M; dim 768 }; querynode x4 { memory 16Gi }; storage minio { disk 1Ti } >",
   },
   check(context) {
     const { deployment } = context;

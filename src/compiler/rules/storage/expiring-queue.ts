@@ -1,11 +1,13 @@
 import {
+  followsDisk,
+  overridesRetention,
+  withRetentionFor,
+} from "../../catalog/charts/retention.ts";
+import {
   deletesByAge,
   findOwnRetention,
   findQueue,
-  followsDisk,
   leastDiskOf,
-  overridesRetention,
-  withRetentionFor,
 } from "../../catalog/stores/retention.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { distributed } from "../examples.ts";
@@ -34,7 +36,10 @@ export const expiringQueue = defineRule({
     const { deployment, origins, targets, report } = context;
     const queue = findQueue(deployment);
     // `ephemeral-data` reports a queue without a disk. The retention of an external one is unknown.
-    if (queue === undefined || queue.holder.volumes.length === 0 || !isExpiring(context, targets))
+    if (
+      !queue?.holder.volumes.some(({ persistent }) => persistent) ||
+      !isExpiring(context, targets)
+    )
       return;
 
     const ownRetention = findOwnRetention(queue, origins);
@@ -45,7 +50,7 @@ export const expiringQueue = defineRule({
       component: queue.broker.name,
       params: { queue: queue.broker.product },
       ...(followsDisk(context, targets, queue) && {
-        help: `With \`disk ${formatAmount(diskBytes)}\` or more, it deletes by size. Or flush each collection before a long stop.`,
+        help: `With \`disk ${formatAmount(diskBytes)}\` or more, it deletes by size. Or flush before a long stop.`,
         fixes: diskFixes(context, queue.holder, diskBytes),
       }),
     });

@@ -11,7 +11,8 @@ import { editCluster } from "./role-patch.ts";
 import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } from "./wording.ts";
 
 const example = (members: number): string =>
-  `${distributed}; storage kafka(3), etcd(3), minio(${members}) { spread zone; credentials secret "minio" }; ` +
+  `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), ` +
+  `minio(${members}) { spread zone; credentials secret "minio" }; ` +
   "target k8s { } >";
 
 export const ineffectiveRedundancy = defineRule({

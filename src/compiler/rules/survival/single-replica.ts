@@ -29,11 +29,11 @@ export const singleReplica = defineRule({
   },
   examples: {
     wrong:
-      `${distributed}; storage kafka(3), etcd(3), minio(4) { credentials secret "minio" }; ` +
+      `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { credentials secret "minio" }; ` +
       "mixcoord x2; proxy x1; querynode x4; streamingnode x2 >",
     right:
       `${distributed}; mixcoord x2; proxy x2; querynode x2; streamingnode x2; ` +
-      'storage kafka(3), etcd(3), minio(4) { credentials secret "minio" } >',
+      'storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { credentials secret "minio" } >',
   },
   check({ deployment, targets, written, place, report }) {
     const { milvusVersion, mode, survival } = deployment;

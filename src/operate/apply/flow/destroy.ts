@@ -1,10 +1,10 @@
 /** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
+import { withRetentionFor } from "../../../compiler/catalog/charts/retention.ts";
 import {
   deletesByAge,
   findQueue,
   hasRetention,
-  withRetentionFor,
 } from "../../../compiler/catalog/stores/retention.ts";
 import { dependencyOf } from "../../../compiler/model/queries.ts";
 import { Failure } from "../../running/tools.ts";
