@@ -65,7 +65,12 @@ export function withoutCovered(diagnostics: readonly Diagnostic[]): readonly Dia
   };
   return diagnostics
     .filter((diagnostic) => !(signCodes.includes(diagnostic.code) && isCovered(diagnostic)))
-    .map(({ covers, ...diagnostic }) => diagnostic);
+    .map(({ covers, ...diagnostic }) =>
+      // The binder may have split the statement, and a fix of one part leaves the whole invalid.
+      diagnostic.code === "invalid-value" && isCovered(diagnostic)
+        ? { ...diagnostic, fixes: diagnostic.fixes.map((fix) => ({ ...fix, safe: false })) }
+        : diagnostic,
+    );
 }
 
 function doubtsByFile(

@@ -218,6 +218,8 @@ function endpointOf(
 function helpForOtherService(name: string): string | undefined {
   if (/^(?:redpanda|msk|confluent|strimzi|warpstream)$/.test(name))
     return 'For a service with the API of Kafka, replace it with `external kafka "HOST:PORT"`.';
+  if (/^(?:filesystem|fs|files?|disk|folder|none)$/.test(name))
+    return "A standalone needs no other containers with `storage local, embedded-etcd`.";
   if (/^(?:prometheus|grafana|alertmanager)$/.test(name))
     return "Replace it with `monitor`. For a Prometheus of your own, see `milvusc explain monitoring`.";
   return undefined;

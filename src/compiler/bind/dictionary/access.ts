@@ -36,7 +36,7 @@ export const accessTerms: readonly Term[] = [
   { words: "| serviceLabels", write: "target TARGET > label service CLIENT $KEY $VALUE" },
   { words: "| ingressAnnotations", write: "target TARGET > annotate ingress CLIENT $KEY $VALUE" },
   {
-    words: "serviceType | loadBalancer",
+    words: "serviceType | loadBalancer lb",
     keepsBlock: true,
     write: "target TARGET > service load-balancer",
     convert: serviceType,

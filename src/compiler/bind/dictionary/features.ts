@@ -43,7 +43,7 @@ export const featureTerms: readonly Term[] = [
     note: "That limits the vectors that are searched per second. `milvusc explain quotaAndLimits` lists other limits.",
   },
   {
-    words: "| rbac security",
+    words: "| rbac",
     in: "cluster",
     write: "authorization on > root generated secret milvus-root",
     note: "Create other users and their roles with a client: see `milvusc explain passwords`.",
@@ -154,5 +154,26 @@ export const featureTerms: readonly Term[] = [
     words: "| createNamespace",
     in: "target",
     note: "Remove it. In `target k8s`, `namespace NAME existing` uses a namespace without creating it.",
+  },
+  {
+    words: "| quantization indexType",
+    in: "workload",
+    note: "Name it in `index`: see `milvusc explain workload index`.",
+  },
+  { words: "| keep", in: "logging", note: "Write `max-file`, as in `max-file 3`." },
+  {
+    words: "| file path folder",
+    in: "logging",
+    note: "Files of logs have a statement of their own: see `milvusc explain log-files`.",
+  },
+  {
+    words: "| heap jvm",
+    in: "storage",
+    note: "Set `memory`, or the product's own variable in `variables`.",
+  },
+  {
+    words: "| token apiKey",
+    in: "authorization",
+    note: "Remove it. A client's token is `root:PASSWORD`, and `root` sets that password.",
   },
 ];

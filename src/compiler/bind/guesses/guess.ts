@@ -83,7 +83,12 @@ export function readGuess(attempt: Attempt, bind: BindPlainly): Guess | undefine
 function readValues({ written, scope, errors: [error] }: Attempt, span: Span): Guess | undefined {
   const question = { ...scope.surroundings, word: written.name.text };
   const values = splitWords({ ...span, start: written.name.span.end }).map(({ text }) => text);
-  const answer = error && answerValues(question, values);
+  // `external-network app` is read as `external network app`.
+  const [word = "", ...parts] = question.word.split("-");
+  const isCompound = parts.length > 0 && !isKeyword(question.word);
+  const answer =
+    answerValues(question, values) ??
+    (isCompound ? answerValues({ ...question, word }, [...parts, ...values]) : undefined);
   if (error === undefined || answer === undefined) return undefined;
 
   const { help } = adviceFor(answer, question);
@@ -136,7 +141,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
   const word = written.name.text;
   const values = written.items.flatMap((item) => item.values);
   if (lookUp(scope, word) === undefined) {
-    if (findTopic(word)?.takesComponents) return false;
+    if (findTopic(word)?.takesComponents || /^logs?$/.test(word)) return false;
     const isRow =
       termsFor(word).length > 0 &&
       !findTopic(word) &&
@@ -166,7 +171,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
 }
 
 function mayBeGuess(word: string, value: string, scope: Scope): boolean {
-  if (word === "backup") return /^[a-z]+$/.test(value);
+  if (word === "backup") return /^[a-z]+$|^"(?:[.~]*\/|s3:|[a-z]+"$)/.test(value);
   if (word === "external") return isKeyword(value);
   if (word === "expose") return isKeyword(value) || shapes.off.test(value);
   if (word === "storage") return /[:@=]|^\d/.test(value);

@@ -31,7 +31,7 @@ export const containerTopics: readonly Topic[] = [
   },
   {
     words: "logging logs logLevel logRotation logrotate",
-    takes: "max-size max-file size max keep driver options count",
+    takes: "max-size max-file size max keep driver options count level file files",
     answer: answerLogs,
   },
 ];

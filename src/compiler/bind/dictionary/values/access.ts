@@ -2,7 +2,7 @@
 import { publicByDefault } from "../access.ts";
 import type { ValueRow } from "./row.ts";
 
-const admits = "allow allowFrom permit access clients restrict firewall";
+const admits = "allow allowFrom permit access clients restrict firewall only";
 const policies = "network networkPolicy isolate isolation";
 const otherClients = "`clients` keeps all others out. On Compose, see `milvusc explain security`.";
 const joins = "`join` uses a Docker network that exists, and `network` would create another one.";
@@ -118,7 +118,7 @@ export const accessRows: readonly ValueRow[] = [
   },
   {
     words: "expose",
-    when: /\bnode-?port (3\d{4})$/i,
+    when: /\bnode-?port (?:port )?(3\d{4})$/i,
     write: "target TARGET > service node-port $1",
   },
   {
@@ -251,5 +251,12 @@ export const accessRows: readonly ValueRow[] = [
     when: /^https?:\/\//,
     write: 'roles > variables > HTTPS_PROXY "URL"',
     note: "`check` then names the hosts for NO_PROXY.",
+  },
+  {
+    words: "firewall deny restrict",
+    in: "cluster",
+    when: /^/,
+    write: "target TARGET > clients namespace NAMESPACE",
+    note: otherClients,
   },
 ];

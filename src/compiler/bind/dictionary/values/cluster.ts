@@ -121,12 +121,6 @@ export const clusterRows: readonly ValueRow[] = [
     write: "workload > vectors $1; dim $2",
   },
   {
-    words: "log logging",
-    in: "cluster",
-    when: /^(?:rotate )?(?:max-size|size|rotate) (\d+)m\w* (?:keep|files|max-files) (\d+)$/i,
-    write: "logging > max-size $1m; max-file $2",
-  },
-  {
     words: "querynode datanode proxy",
     when: /^auto(?:scal\w+)?$/,
     note: "A range of replicas, such as `x2..8`, adds an autoscaler on Kubernetes.",
@@ -155,5 +149,47 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^(?:of|for) ([a-z][a-z\d-]*)$/,
     write: "standby-of $1",
+  },
+  ...["query", "data", "streaming"].map((kind) => ({
+    words: kind,
+    in: "cluster",
+    when: /^(x[1-9]\d*)\b/,
+    write: `${kind}node $1`,
+  })),
+  {
+    words: "nodePool nodeGroup pool node",
+    in: "role storage cluster",
+    when: /^([a-z][a-z\d-]+)(?<!^x\d+)$/,
+    write: "target TARGET > place COMPONENT > node-label KEY $1",
+    note: "`kubectl get nodes --show-labels` shows the key that has the name of the pool.",
+  },
+  {
+    words: "instance instanceType machine machineType",
+    when: /^([a-z]\w*[._-][\w.-]*\w)$/i,
+    write: 'target TARGET > place COMPONENT > node-label "node.kubernetes.io/instance-type" $1',
+  },
+  {
+    words: "monitor monitoring metrics prometheus",
+    in: "cluster monitor",
+    when: /^(?:on )?(?:prometheus )?namespace ([a-z][a-z\d-]*)$/,
+    write: "monitor > from $1",
+  },
+  {
+    words: "tenant",
+    in: "cluster",
+    when: /^/,
+    note: "Give each tenant a cluster or a `group`: see `milvusc explain environments` and `milvusc explain groups`.",
+  },
+  {
+    words: "min max",
+    in: "role",
+    when: /^\d+$/,
+    note: "Write both numbers after the role's name, as in `querynode x2..8`.",
+  },
+  {
+    words: "output outDir dir folder",
+    in: "target",
+    when: /^([\w./-]+)$/,
+    write: 'HERE > out "$1"',
   },
 ];

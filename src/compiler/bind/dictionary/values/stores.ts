@@ -50,7 +50,7 @@ export const storeRows: readonly ValueRow[] = [
     in: "backup",
     when: /^(?:external )?(?:s3 )?([\w.-]+:\d+) bucket ([a-z\d.-]+)/,
     write: 'HERE > to s3 "$1" > bucket $2',
-    note: login,
+    note: "`credentials secret NAME` in its block names the login.",
   },
   {
     words: "to destination target path folder dir directory",
@@ -94,7 +94,7 @@ export const storeRows: readonly ValueRow[] = [
     write: `backup "${schedule}" { … }`,
   })),
   {
-    words: "bookies brokers members servers replication replicationFactor",
+    words: "drives bookies brokers members servers replication replicationFactor",
     in: "storage",
     when: /^x?([1-9]\d?)$/,
     write: "storage COMPONENT($1)",
@@ -105,5 +105,24 @@ export const storeRows: readonly ValueRow[] = [
     in: "storage",
     when: /^\d/,
     note: 'For etcd, write `variables { ETCD_QUOTA_BACKEND_BYTES "BYTES" }`. The size of a volume is `disk`.',
+  },
+  {
+    words: "storage",
+    in: "target",
+    when: /^(\d+[GT]i)$/,
+    write: "storage minio > disk $1",
+    note: "Each store has a `disk` of its own.",
+  },
+  {
+    words: "bucket",
+    in: "external",
+    when: /^(?:s3:\/\/)?([a-z\d.-]+)\/(\w[\w/-]*\w)\/?$/,
+    write: 'HERE > bucket $1; root-path "$2"',
+  },
+  {
+    words: "bucket",
+    when: /^s3:\/\/([a-z\d.-]+)\/?$/,
+    in: "external to",
+    write: "HERE > bucket $1",
   },
 ];
