@@ -13,7 +13,7 @@ const slow = [
   "checkout",
   "cli/{action,explain-examples,folder-backup*,interrupted,start}",
   "compat/rebuild",
-  "compiler/bind/repeated-fixes",
+  "compiler/bind/{repeated-fixes,values}",
   "compiler/catalog/{corrections,upstream}",
   "compiler/emit/drill",
   "compiler/faults/faults",
