@@ -9,6 +9,7 @@ const newStores =
 const newLogins =
   "The patch names passwords that you must provide, also to clients: see `milvusc explain passwords`.";
 const newSizes = "The patch needs more CPU or memory, and restarts what it resizes.";
+const newDisks = "The patch enlarges disks. For existing ones, see `milvusc explain disks`.";
 const newReplicas = "The patch adds replicas, which need CPU and memory.";
 const newSettings = "The patch changes settings, so a running cluster restarts.";
 const closedPorts = "The patch closes ports. Check who uses them.";
@@ -27,6 +28,7 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["single-member", newStores],
   ["unmet-survival", newStores],
   ["unsafe-woodpecker-store", newStores],
+  ["ephemeral-data", newStores],
   ["known-data-loss", "The patch upgrades a store. If the cluster has data, make a backup first."],
   ["single-replica", newReplicas],
   ["ineffective-redundancy", newReplicas],
@@ -37,16 +39,18 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["exposed-console", closedPorts],
   ["exposed-metrics", closedPorts],
   ["exposed-store", closedPorts],
+  ["unprotected-port", closedPorts],
   ["missing-memory-limit", newSizes],
   ["missing-cpu-request", newSizes],
   ["low-memory", newSizes],
   ["low-cpu", newSizes],
   ["workload-exceeds-memory", newSizes],
-  [
-    "workload-exceeds-disk",
-    "The patch enlarges disks. For existing ones, see `milvusc explain disks`.",
-  ],
+  ["workload-exceeds-disk", newDisks],
+  ["small-etcd-disk", newDisks],
+  ["expiring-queue", newDisks],
+  ["unsynced-store", "The patch makes stores sync, which restarts them and slows writes."],
   ["few-channels", "The patch adds channels, which cannot be removed later."],
+  ["enabled-introspection", newSettings],
   ["disabled-data-check", newSettings],
 ]);
 

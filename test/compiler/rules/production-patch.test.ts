@@ -1,4 +1,4 @@
-/** One patch leads a program to production, and the advice of one run names one queue. */
+/** One patch leads a program to production, and the advice of one run agrees on the stores. */
 import { expect, test } from "vitest";
 import { check, fix } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
@@ -7,6 +7,7 @@ import { compileText, described } from "../../support/compile.ts";
 const bodies = [
   "distributed < querynode x2; proxy x2; storage pulsar,minio(4),etcd(3)",
   "standalone < ",
+  "distributed < milvus 2.6.27; survive host; querynode x2; storage pulsar, minio(4), etcd(3)",
   "distributed < milvus 2.6.27; workload { vectors 5M; dim 768 }; survive host",
   "distributed < storage minio(4), etcd(2); attu; expose attu 3000",
   "distributed < milvus 2.5.27; roles { memory 2Gi; cpu 500m }; authorization on",
@@ -26,10 +27,12 @@ const patchOptions = ["--as", "production", "--fix", "--unsafe-fixes"];
 test.each(programs)("one patch solves %j", async (text) => {
   const sources = [{ name: "a.mvs", text }];
   const advice = (await check(sources, asProduction))
-    .flatMap(({ help, fixes }) => [help, ...fixes.map(({ title }) => title)])
+    .flatMap(({ help, fixes }) => [help, fixes[0]?.title])
     .join("\n");
   const queues = advice.match(/(?<=`|storage |, )(?:woodpecker|rocksmq|kafka|pulsar)(?=[`(, ])/g);
   expect(new Set(queues).size, advice).toBeLessThan(2);
+  for (const store of [/etcd\(\d+\)/g, /minio\(\d+\)/g])
+    expect(new Set(advice.match(store)).size, advice).toBeLessThan(2);
 
   const patched = await fix(sources, { ...asProduction, unsafeFixes: true });
   const diagnostics = patched.diagnostics.filter(({ severity }) => severity !== "note");

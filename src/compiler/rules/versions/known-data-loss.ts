@@ -8,7 +8,7 @@ import {
 } from "../../catalog/stores/store-releases.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
-import { edit, withSettings, write } from "../fixes.ts";
+import { edit, isWithin, withSettings, write } from "../fixes.ts";
 import { statementOf } from "../queries.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
@@ -117,13 +117,16 @@ export const knownDataLoss = defineRule({
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
 
-      const statement = statementOf(deployment, product);
+      // Only a child repeats the number of members. Other rules may advise another one.
+      const words = written(["components", name]);
+      const isOwn = words !== undefined && isWithin(words, place([]));
+      const statement = isOwn ? `storage ${product}` : statementOf(deployment, product);
       const setting = `image "${known.fixedImage}"`;
       const help = isWritten
         ? known.finding.help
         : `Make a backup, and write \`${statement} { ${setting} }\`.`;
       const addImage = edit(`write \`${statement} { ${setting} }\``, (cluster) =>
-        withSettings(cluster, [{ statement, words: written(["components", name]), setting }]),
+        withSettings(cluster, [{ statement, words, setting }]),
       );
       const fixes = isWritten ? [write(setting)] : addImage(place([]));
       report(product, { ...known.finding, help, at, fixes });
