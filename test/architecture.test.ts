@@ -42,6 +42,9 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/compiler/catalog": { modules: ["src/base/text", "src/compiler/model"] },
   "src/compiler/catalog/charts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
   "src/compiler/catalog/outbound.ts": { modules: ["src/compiler/model", "src/compiler/catalog"] },
+  "src/compiler/catalog/listeners.ts": {
+    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/outbound.ts"],
+  },
   "src/compiler/bind": {
     modules: [
       "src/base/text",
@@ -69,6 +72,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...reading,
       "src/compiler/survival",
       "src/compiler/syntax",
+      "src/compiler/catalog/listeners.ts",
       "src/compiler/catalog/charts",
     ],
   },
@@ -103,6 +107,8 @@ const modules: Readonly<Record<string, Allowed>> = {
       ...base,
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
+      "src/compiler/catalog/listeners.ts",
+      "src/compiler/syntax/edit.ts",
       "src/compiler/survival/members.ts",
       "src/compiler/read",
       podFields,
@@ -178,6 +184,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/emit",
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
+      "src/compiler/catalog/listeners.ts",
       podFields,
       corrections,
       "src/compiler/emit/scripts",

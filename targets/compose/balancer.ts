@@ -97,7 +97,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   });
   return {
     name,
-    service: { name, fields, before: balancerComment(components) },
+    service: { name, fields, before: balancerComment(components, layout) },
     configuration: file,
   };
 }
@@ -107,9 +107,9 @@ function secondsToStart({ health }: Component): number {
   return health.startSeconds + health.intervalSeconds * health.retries;
 }
 
-function balancerComment(components: readonly Component[]): string {
+function balancerComment(components: readonly Component[], { attachments }: Layout): string {
   const names = components.map(({ name }) => name).join(", ");
-  if (components.some(({ role }) => role === "standalone"))
+  if (attachments.joined.some(({ setting }) => setting.isClientOnly))
     return `Forwards clients to ${names}, so that shared networks do not reach the internal ports of Milvus.`;
   return `Forwards the published ports of ${names} to all their replicas.`;
 }

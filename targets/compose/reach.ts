@@ -1,7 +1,7 @@
 /** Who reaches what on Compose. Docker filters nothing inside a network, and an internal network has no way out. */
 
 import { groupBy } from "../../src/base/text/lists.ts";
-import { callersOf, hostPortTable } from "../../src/compiler/catalog/host-ports.ts";
+import { callersOf, hostPortTable } from "../../src/compiler/catalog/listeners.ts";
 import { unknownServices } from "../../src/compiler/catalog/outbound.ts";
 import type { IrPath } from "../../src/compiler/model/origins.ts";
 import { allowedConnections } from "../../src/compiler/model/queries.ts";

@@ -42,7 +42,7 @@ const pulsar = /storage pulsar/;
 const ofKubernetes: readonly Setting[] = [
   "context staging",
   "gitops flux",
-  "clients namespace apps",
+  "clients namespace apps { to client }",
   'egress "192.0.2.0/24" 4317',
   "network-policies on",
   "identity off",

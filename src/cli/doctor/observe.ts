@@ -69,6 +69,7 @@ export async function observe(
   const { files } = found.seen;
   const program = files && (await readProgram(call, files));
   if (files) files.applyArguments = program?.applyArguments;
+  if (files) files.environment = program?.environment;
   found.seen.goal = program?.goal;
   found.seen.ranOutOfTime = found.session.ranOutOfTime();
   // A token is `USER:PASSWORD`, or an API key.

@@ -14,6 +14,7 @@ interface Program {
   /** With these, `milvusc apply` builds and installs the files. Undefined if the files are not on the disk. */
   readonly applyArguments: string[] | undefined;
   readonly goal: Goal | undefined;
+  readonly environment: string;
 }
 
 /**
@@ -30,8 +31,9 @@ export async function readProgram(call: Call, files: Files): Promise<Program | u
   const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
   if (cluster === undefined) return undefined;
 
+  const { environment } = cluster.deployment;
   const goal = goalOf(cluster.deployment, stamp.target);
-  if (files.builtFrom !== undefined) return { applyArguments: undefined, goal };
+  if (files.builtFrom !== undefined) return { applyArguments: undefined, environment, goal };
 
   const [defaultProgram, secondProgram] = defaultPrograms(host);
   const [destination, secondDestination] = destinationsOf(host, [cluster]);
@@ -47,7 +49,7 @@ export async function readProgram(call: Call, files: Files): Promise<Program | u
     ...(isOnlyDestination ? [] : ["--target", stamp.target, "--out", fromHere(host, files.folder)]),
     ...(root === undefined ? [] : ["--root", root]),
   ];
-  return { applyArguments, goal };
+  return { applyArguments, environment, goal };
 }
 
 /** A cluster needs the doctor also if its program cannot be read. */

@@ -1,13 +1,33 @@
-/** What each port of a component is for, and what protects it from those who reach it. */
+/** What each port of a component is for, what protects it, and which ports a Docker host publishes. */
 
-import { isMilvus, literalOf, loginIn } from "../model/queries.ts";
-import type { Listener, Protection } from "../model/reach.ts";
+import { once } from "../../base/text/once.ts";
+import { publicationPath } from "../model/origins.ts";
+import {
+  accessRole,
+  componentsByName,
+  hostPortText,
+  isLoopback,
+  isMilvus,
+  literalOf,
+  loginIn,
+  outsideEndpoint,
+  publishedEndpoint,
+} from "../model/queries.ts";
+import {
+  anybody,
+  type End,
+  type Listener,
+  neededRow,
+  own,
+  type Protection,
+  type ReachTable,
+} from "../model/reach.ts";
 import type { Component, Deployment, Endpoint } from "../model/schema.ts";
 import { keyOfVariable, normalizeKey } from "./configuration.ts";
 import { valuesByKey } from "./data-names.ts";
 import { isTrue } from "./keys/values.ts";
 import type { OwnKey } from "./outbound.ts";
-import { productOf } from "./products.ts";
+import { exposableEndpoints, productOf } from "./products.ts";
 import { managementSwitchOf } from "./version.ts";
 
 type Use = Pick<Listener, "kind" | "protection">;
@@ -100,3 +120,43 @@ function loginProtectionOf(component: Component): Protection {
   if (login === undefined) return "none";
   return literalOf(login.password.value) === undefined ? "login" : "known-password";
 }
+
+/** Returns the words with which `to` can name a port, the usual one first. `client` includes REST. */
+export function portWords(component: Component, endpoint: string): readonly string[] {
+  const { group } = component;
+  const [usual] = exposableEndpoints(group);
+  const name = endpoint === outsideEndpoint ? usual : endpoint;
+  return [
+    ...(isMilvus(component) && (name === "client" || name === "rest") ? ["client"] : []),
+    ...(name === usual ? [group] : []),
+    `${group}.${name}`,
+  ];
+}
+
+export function callersOf(hostAddress = ""): End {
+  return isLoopback(hostAddress) ? { kind: "machine" } : anybody;
+}
+
+/** Returns a table of only the host ports. Compose adds its networks. Without a target, the rules read this. */
+export const hostPortTable = once((deployment: Deployment): ReachTable => {
+  const rows = deployment.publications.map((publication) => {
+    const why = `host port ${hostPortText(publication)}`;
+    const origin = { kind: "expose", why, at: publicationPath(publication) } as const;
+    const ports = [publishedEndpoint(deployment, publication)];
+    return neededRow(callersOf(publication.address), own(publication.component), ports, origin);
+  });
+  const listeners = deployment.components.flatMap((component) =>
+    listenersOf(component, deployment),
+  );
+
+  const name = accessRole(deployment);
+  const port = componentsByName(deployment).get(name)?.endpoints[0]?.port ?? 0;
+  return {
+    target: "compose",
+    platform: "docker",
+    rows,
+    listeners,
+    networks: [],
+    client: { name, port },
+  };
+});

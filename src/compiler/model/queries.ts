@@ -254,6 +254,12 @@ export function accessRole({ mode }: Pick<Deployment, "mode">): "standalone" | "
   return mode === "standalone" ? "standalone" : "proxy";
 }
 
+/** Whether the component is a role of Milvus without a port for clients. */
+export function isInnerRole(name: string, deployment: Deployment): boolean {
+  const product = componentsByName(deployment).get(name)?.product;
+  return product === "milvus" && name !== accessRole(deployment);
+}
+
 /** Whether the variable names the folder that `log-files` gives to a replica. */
 export function isLogFolder({ value }: Variable, { logFiles }: Deployment): boolean {
   return logFiles !== undefined && typeof value !== "string" && value[0] === `${logFiles.path}/`;

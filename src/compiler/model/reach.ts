@@ -194,8 +194,8 @@ export function entrancesTo(
 }
 
 /**
- * Returns each port that others reach, once for each row that admits them. Prometheus and the operator count as parts of
- * the cluster. An Ingress or a load balancer adds nothing here, because another row must admit it.
+ * Returns each port that others reach, once for each row that admits them. Prometheus and the operator count as parts
+ * of the cluster. An Ingress or a load balancer adds nothing here, because another row must admit it.
  */
 export const exposuresOf = once((table: ReachTable): readonly Exposure[] =>
   table.listeners.flatMap((listener) =>

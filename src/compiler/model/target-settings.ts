@@ -4,7 +4,7 @@ import type { TargetKeyword } from "../../../grammar/vocabulary.ts";
 import { once } from "../../base/text/once.ts";
 import type { IrPath } from "./origins.ts";
 import { hasChartDefaults } from "./own-values.ts";
-import { accessRole, componentsByName, isKubernetes } from "./queries.ts";
+import { isInnerRole, isKubernetes } from "./queries.ts";
 import type { Component, Deployment, TargetSetting, TemplatePart, Volume } from "./schema.ts";
 
 /** A name or path, given literally or as an environment variable, which a text may follow. */
@@ -195,12 +195,6 @@ export function dockerNetworksOf(deployment: Deployment): readonly DockerNetwork
     );
     return [{ path, key, name, driver, members, isClientOnly }];
   });
-}
-
-/** Whether the component is a role of Milvus without a port for clients. */
-function isInnerRole(name: string, deployment: Deployment): boolean {
-  const product = componentsByName(deployment).get(name)?.product;
-  return product === "milvus" && name !== accessRole(deployment);
 }
 
 /**

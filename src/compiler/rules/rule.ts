@@ -8,7 +8,7 @@ import {
 } from "../../base/diagnostics/define.ts";
 import type { Diagnostic, Fix, Harm, Severity } from "../../base/diagnostics/diagnostic.ts";
 import type { Span } from "../../base/text/source.ts";
-import { hostPortTable } from "../catalog/host-ports.ts";
+import { hostPortTable } from "../catalog/listeners.ts";
 import { roleNames } from "../catalog/products.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import type { ReachTable } from "../model/reach.ts";

@@ -61,6 +61,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     checks,
     address: checks.some(({ name }) => name === "health") ? addressOf(system) : undefined,
     diagnostics,
+    ...(files?.environment && { environment: files.environment }),
     ...(ranOutOfTime(seen) && { ranOutOfTime: true }),
     ...(mayBeServing(system, checks) && { mayBeServing: true }),
     notLookedAt: uniqueBy(

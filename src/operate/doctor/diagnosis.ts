@@ -46,6 +46,8 @@ export interface Diagnosis {
   readonly address?: string | undefined;
   /** Causes first. Each has `seen` and `commands`. */
   readonly diagnostics: readonly Diagnostic[];
+  /** That of the program, if it is at hand. */
+  readonly environment?: string;
   /** Set if a tool did not answer in time, so that a fault may have been missed. */
   readonly ranOutOfTime?: true;
   /** Set if the request has not passed, but nothing shows that each proxy or standalone is down either. */

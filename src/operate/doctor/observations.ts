@@ -2,8 +2,10 @@
  * What `milvusc doctor` saw, and the format of `--save`. Times are seconds since 1970, and sizes are bytes.
  * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion here.
  */
+
 import * as z from "zod/mini";
 import { ClientRequest } from "./client-request.ts";
+import { Isolation } from "./isolation.ts";
 import { Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
@@ -352,6 +354,7 @@ const Observations = z.object({
   outsiders: maybe(z.array(Container)),
   machine: maybe(MachineFacts),
   objects: maybe(Objects),
+  isolation: maybe(Isolation),
   procedure: maybe(Procedure),
   release: maybe(Release),
   goal: maybe(Goal),

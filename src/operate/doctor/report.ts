@@ -1,4 +1,5 @@
 /** Prints a diagnosis, for people and as JSON. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { renderJson } from "../../base/diagnostics/render/json.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
@@ -39,11 +40,24 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: 
   const parts = [
     rows.join(""),
     checksText(diagnosis, style),
-    ...diagnostics.map((one) => renderDiagnostic(one, style)),
+    ...diagnostics.map((finding) =>
+      isBrief(finding, diagnosis)
+        ? `${renderLine(finding, style)}\n`
+        : renderDiagnostic(finding, style),
+    ),
     gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
     `${writeHint(diagnosis)}${paint(style, "strong", verdict(diagnosis, caveat))}\n`,
   ];
   return parts.map((part) => part && `\n${part}`).join("");
+}
+
+/** Many clusters for development enforce no policies, and their users would read the same advice after each `apply`. */
+function isBrief({ code }: Diagnostic, { environment = "production" }: Diagnosis): boolean {
+  return environment !== "production" && ["unenforced-policies", "foreign-policy"].includes(code);
+}
+
+function renderLine({ severity, code, message }: Diagnostic, style: PrettyStyle): string {
+  return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)}`;
 }
 
 const mostGaps = 3;
@@ -65,9 +79,9 @@ export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string 
   const where = address ? `Clients connect to ${plain(address)}. ` : "";
 
   const lines = [
-    ...diagnostics.flatMap(({ severity, code, message, help }) => [
-      `${paint(style, severity, `${severity}[${code}]`)}: ${plain(message)}`,
-      ...(help && passwordCodes.includes(code) ? [`  ${plain(help)}`] : []),
+    ...diagnostics.flatMap((finding) => [
+      renderLine(finding, style),
+      ...(finding.help && passwordCodes.includes(finding.code) ? [`  ${plain(finding.help)}`] : []),
     ]),
     ...(unknown ? [`unknown: ${plain(unknown.text)}`] : []),
     paint(style, "strong", verdict(diagnosis)),

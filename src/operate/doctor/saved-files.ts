@@ -16,6 +16,8 @@ export const SavedFiles = z.object({
   builtFrom: z.optional(text),
   /** The arguments with which `milvusc apply` builds and installs these files, if their program is at hand. */
   applyArguments: z.optional(z.array(text)),
+  /** The `environment` of that program. */
+  environment: z.optional(text),
   /** What Compose was given with `--env-file`. Their content is in `loaded`, as `.env`. */
   envFiles: z.optional(z.array(text)),
   /** The project of the Compose file that includes these. `envFiles` are then the ones that it reads by itself. */

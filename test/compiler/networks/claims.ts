@@ -12,7 +12,9 @@ export interface Claims {
   /** The `egress` settings that a help asks for, although the program has them. */
   readonly futileAdvice: readonly string[];
   readonly connect: readonly string[];
+  /** The first sentence of `Access:`, which is about the client port, and the others. */
   readonly access: string;
+  readonly furtherAccess: readonly string[];
   readonly isOutboundClosed: boolean;
   readonly graph: Tree;
 }
@@ -32,6 +34,8 @@ export async function claimsOf({ target, files }: Sample): Promise<Claims> {
   ]);
   const said = `${built.output}\n${built.errors}`;
   const written = Object.entries(built.files).filter(([path]) => path.startsWith("out/"));
+  const headers = written.map(([, text]) => text).join("\n");
+  const [access = "", ...furtherAccess] = /^# Access: (.*)/m.exec(headers)?.[1]?.split(". ") ?? [];
   return {
     files: Object.fromEntries(written.map(([path, text]) => [path.slice("out/".length), text])),
     warnings: said.match(/^warning\[.*/gm) ?? [],
@@ -39,7 +43,8 @@ export async function claimsOf({ target, files }: Sample): Promise<Claims> {
       (setting) => files["main.mvs"]?.includes(setting),
     ),
     connect: said.match(/(?<=Connect: +)\S.*/g) ?? [],
-    access: /^# Access: (.*)/m.exec(written.map(([, text]) => text).join("\n"))?.[1] ?? "",
+    access,
+    furtherAccess,
     isOutboundClosed: said.includes("Milvus cannot reach the internet"),
     graph: JSON.parse(drawn.output).clusters[0],
   };

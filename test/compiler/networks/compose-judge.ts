@@ -31,7 +31,7 @@ function containerOf(name: string, service: Tree, isOwn: boolean): Container {
 }
 
 /** On a network that exists already, an application has containers with the usual names. */
-function projectOf({ files }: Claims): Project {
+export function projectOf({ files }: Claims): Project {
   const [main, override] = ["compose.yaml", "compose.override.yaml"].map((file) =>
     parse(files[file] ?? "services: {}", { merge: true, maxAliasCount: -1 }),
   );
@@ -99,7 +99,7 @@ function addressProblems(project: Project, claims: Claims): readonly string[] {
   return [...astray, ...blockedProblems(blocked, claims)];
 }
 
-function shareNetwork(one: Container, other: Container): boolean {
+export function shareNetwork(one: Container, other: Container): boolean {
   return [...one.names.keys()].some((key) => other.names.has(key));
 }
 

@@ -23,12 +23,16 @@ const prometheus: Peer = {
   labels: { "app.kubernetes.io/name": "prometheus" },
 };
 const controller: Peer = { name: "the Ingress controller", namespace: "ingress" };
-const strangers: readonly Peer[] = [
+const storeClient = Object.fromEntries(
+  ["prod-etcd", "minio", "prod-kafka", "prod-zookeeper"].map((name) => [`${name}-client`, "true"]),
+);
+export const strangers: readonly Peer[] = [
   internet,
   { name: "the office", address: "198.51.100.7" },
   ...[home, "apps", "monitoring", "elsewhere"].flatMap((namespace) => [
     { name: `a pod in ${namespace}`, namespace },
     { name: `the shop in ${namespace}`, namespace, labels: { app: "shop" } },
+    { name: `a client of the stores in ${namespace}`, namespace, labels: storeClient },
   ]),
 ];
 
@@ -51,7 +55,7 @@ function isNamedBy({ ipBlock, namespaceSelector, podSelector }: Tree, peer: Peer
     : peer.namespace === home;
 }
 
-class Cluster {
+export class Cluster {
   readonly workloads: Workloads;
   readonly #policies: readonly Tree[];
 
@@ -62,14 +66,16 @@ class Cluster {
 
   #allows(pod: Peer, direction: "Ingress" | "Egress", other: Peer, port: number): boolean {
     const own = this.#policies.filter(
-      ({ podSelector, policyTypes }) =>
+      ({ podSelector, policyTypes = ["Ingress"] }) =>
         pod.namespace === home &&
         policyTypes.includes(direction) &&
         has(pod.labels, podSelector.matchLabels),
     );
     const matches = ({ from, to, ports }: Tree) =>
       ((from ?? to)?.length ? (from ?? to).some((entry: Tree) => isNamedBy(entry, other)) : true) &&
-      (ports?.some((entry: Tree) => entry.protocol === "TCP" && (entry.port ?? port) === port) ??
+      (ports?.some(
+        (entry: Tree) => (entry.protocol ?? "TCP") === "TCP" && (entry.port ?? port) === port,
+      ) ??
         true);
     return (
       own.length === 0 ||
@@ -170,12 +176,13 @@ function isCoveredBy(end: Tree, peer: Peer): boolean {
   return (
     peer.namespace !== undefined &&
     (end.namespace ?? peer.namespace) === peer.namespace &&
+    has({ "kubernetes.io/metadata.name": peer.namespace }, end.namespaceLabels) &&
     has(peer.labels, end.labels)
   );
 }
 
 /** Whom a sentence such as "only from the namespace apps" lets in. */
-function isAdmittedBy(sentence: string, peer: Peer): boolean {
+export function isAdmittedBy(sentence: string, peer: Peer): boolean {
   const direct = sentence.replace(/from [^,]*? through .*/, (doors) =>
     doors.slice(0, doors.lastIndexOf("from ")),
   );
@@ -216,7 +223,10 @@ function connectProblems(cluster: Cluster, claims: Claims): readonly string[] {
 
 const chartNames: Readonly<Record<string, string>> = { "kafka-keeper": "zookeeper" };
 
-function graphProblems(cluster: Cluster, { graph, isOutboundClosed }: Claims): readonly string[] {
+export function graphProblems(
+  cluster: Cluster,
+  { graph, isOutboundClosed }: Claims,
+): readonly string[] {
   const rows: Tree[] = graph.target.reach.filter(
     ({ allowed, through }: Tree) => allowed && !through,
   );
@@ -271,7 +281,9 @@ export function kubernetesProblems(
   );
 
   // With `clients`, a note asks the user for the addresses and the namespace of whatever forwards.
-  const isNarrowed = /^only from (?!the namespace prod,)/.test(claims.access);
+  const isNarrowed = /^(?:only )?from (?!the namespace prod,|inside Kubernetes)/.test(
+    claims.access,
+  );
   const doors = forwarded(cluster).filter(
     ({ what, topic }) =>
       !(

@@ -101,7 +101,8 @@ describe("who can connect", () => {
   test("Helm's values alone have no policies", async () => {
     const body = "expose client 127.0.0.1:19530; target helm { service load-balancer }";
     expect((await run(body, "build --target helm")).output).toContain(
-      "# Access: from inside Kubernetes and from outside through the load balancer, without authentication\n",
+      "# Access: from inside Kubernetes and from outside through the load balancer, without authentication. " +
+        "Unprotected: port 9091 of Milvus, etcd and minio, from inside Kubernetes\n",
     );
     expect((await run(body, "build --target helm --out .")).files["values.yaml"]).toContain(
       "# Access: only from the namespace prod, without authentication\n",

@@ -158,15 +158,20 @@ function randomOf(seed: number): () => number {
 }
 
 /** Each list is dealt like a deck of cards, so that few samples have every entry. */
-export function samplesFor(target: TargetName, count: number, seed = 1): readonly Sample[] {
+function createDealer(seed: number) {
   const random = randomOf(seed);
   const decks = new Map<readonly unknown[], unknown[]>();
-  const deal = <T>(list: readonly T[]): T => {
+  return <T>(list: readonly T[]): T => {
     const deck = decks.get(list)?.length ? (decks.get(list) as T[]) : [...list];
     decks.set(list, deck);
     return deck.splice(Math.floor(random() * deck.length), 1)[0] as T;
   };
-  const modes = ["standalone", "distributed"];
+}
+
+const modes = ["standalone", "distributed"];
+
+export function samplesFor(target: TargetName, count: number, seed = 1): readonly Sample[] {
+  const deal = createDealer(seed);
   const composeWaysOut = [...waysOut, { body: teiKey, block: "egress anywhere" }];
 
   return Array.from({ length: count }, (_, index) => {
@@ -190,6 +195,69 @@ export function samplesFor(target: TargetName, count: number, seed = 1): readonl
       ...parts,
     ]);
   });
+}
+
+const guards: readonly Part[] = [
+  {},
+  { body: "config { common.security.managementMetricsOnly true }" },
+];
+
+const sidePorts: readonly Part[] = [
+  {},
+  { body: "expose etcd 2379" },
+  { body: "expose etcd 127.0.0.1:2379" },
+  { body: "expose minio 9000" },
+  { body: "expose ROLE.metrics 9091" },
+  { body: "expose ROLE.metrics 127.0.0.1:9091" },
+  { body: "attu; expose attu 127.0.0.1:3000" },
+];
+
+const admissions: readonly Part[] = [
+  {},
+  { block: "network-policies off" },
+  { block: "clients namespace apps" },
+  { block: "clients namespace apps { pod-label app shop }; clients namespace elsewhere" },
+  { body: "expose client 127.0.0.1:19530", block: "clients namespace apps { to client }" },
+  { block: "clients namespace apps { to client }; clients namespace elsewhere { to etcd, attu }" },
+];
+
+const sharedNetworks: readonly Part[] = [
+  ...neighbours.slice(0, -1),
+  { block: 'join "apps" { members ROLE; ports client }' },
+  { block: 'join "apps" { members all; ports client }' },
+];
+
+const closed = "enabled: true, allowExternal: false";
+const ofApps = "{ kubernetes.io/metadata.name: apps }";
+const chartPolicies: readonly Part[] = [
+  "",
+  "etcd: { networkPolicy: { enabled: true } }",
+  `etcd: { networkPolicy: { ${closed} }, metrics: { enabled: true } }`,
+  `etcd: { networkPolicy: { ${closed}, ingressNSMatchLabels: ${ofApps}, ingressNSPodMatchLabels: { app: shop } } }`,
+  `etcd: { networkPolicy: { ${closed}, extraIngress: [{ from: [{ podSelector: {} }], ports: [{ port: 2379 }] }] } }`,
+  "minio: { networkPolicy: { enabled: true } }",
+  `minio: { networkPolicy: { ${closed} } }`,
+  "kafka: { networkPolicy: { enabled: true } }",
+  `kafka: { networkPolicy: { ${closed}, explicitNamespacesSelector: { matchLabels: ${ofApps} } } }`,
+  "kafka: { zookeeper: { networkPolicy: { enabled: true } } }",
+  `kafka: { zookeeper: { networkPolicy: { ${closed} } } }`,
+].map((values) => ({ values }));
+
+/** Returns programs with a login for Milvus and for MinIO, which vary the ways around those. */
+export function exposureSamples(target: TargetName, count: number, seed = 1): readonly Sample[] {
+  const deal = createDealer(seed);
+  const base = {
+    body: "authorization on { root secret login }; storage kafka, minio { credentials secret store }",
+  };
+  return Array.from({ length: count }, () =>
+    sampleOf(target, deal(modes), [
+      base,
+      deal(guards),
+      deal(sidePorts),
+      deal(target === "compose" ? sharedNetworks : admissions),
+      target === "helm" ? deal(chartPolicies) : {},
+    ]),
+  );
 }
 
 function sampleOf(target: TargetName, mode: string, parts: readonly Part[]): Sample {

@@ -436,6 +436,7 @@ test("each rule has a test, a code of its own and an explanation", async () => {
       "certificates",
       "members",
       "nodes",
+      "isolation",
       "drains",
     ].map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), "utf8")),
     ...inLogs.map(({ code }) => code),

@@ -1,7 +1,9 @@
 /** The property of test/compiler/networks, judged by the rendered chart. With UPDATE=1, it writes the record for that test. */
+
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { claimsOf } from "../../compiler/networks/claims.ts";
+import { exposureProblems } from "../../compiler/networks/exposure-judge.ts";
 import {
   problemsOnKubernetes,
   readRecord,
@@ -9,7 +11,7 @@ import {
   recordFile,
 } from "../../compiler/networks/kubernetes.ts";
 import { operatorObjects } from "../../compiler/networks/operator.ts";
-import { samplesFor } from "../../compiler/networks/programs.ts";
+import { exposureSamples, samplesFor } from "../../compiler/networks/programs.ts";
 import { workloadsOf } from "../../compiler/networks/workloads.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, objectsIn, renderDependencies, renderRelease } from "./render.ts";
@@ -44,6 +46,14 @@ withOracle("helm", findHelms, ([helm]) => {
     "%s",
     async (_, sample) => {
       expect(await problemsOnKubernetes(sample, chartOf)).toEqual([]);
+    },
+  );
+
+  const exposures = exposureSamples("helm", samples.length, Number(process.env.SEED ?? 2));
+  test.each(exposures.map((sample) => [Object.values(sample.files).join(" "), sample] as const))(
+    "exposures of %s",
+    async (_, sample) => {
+      expect(await exposureProblems(sample, (values) => renderRelease([values], helm))).toEqual([]);
     },
   );
 });

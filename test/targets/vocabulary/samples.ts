@@ -173,6 +173,7 @@ const others: Readonly<Record<string, string>> = {
     "tls mutual { certificate secret t; ca secret c }; attu { certificate secret «a|b» }",
   monitor: "«monitor»",
   "monitor alert": 'monitor { «alert "https://a.example.com/x"» }',
+  "monitor from pod-label": "monitor { from watchers { «pod-label app agent» } }",
   "monitor from": "monitor { «from watchers» }",
   "monitor label": 'monitor { «label "release" "stack"» }',
   backup: `«${backup()}»`,
@@ -215,6 +216,10 @@ const others: Readonly<Record<string, string>> = {
   registry: '«registry "r.example.com"»',
   "target compose project": "target compose { «project other» }",
   "target compose data": 'target compose { «data all "./volumes"» }',
+  "target compose join ports":
+    'target compose { join "apps" { members standalone; «ports client» } }',
+  "target compose network ports":
+    "target compose { network apps { members standalone; «ports client» } }",
   "target compose join members": 'target compose { «join "apps" { members all }» }',
   "target compose network members": "target compose { «network apps { members all }» }",
   "target compose service-name": 'target compose { «service-name standalone "milvus"» }',
@@ -255,6 +260,7 @@ const others: Readonly<Record<string, string>> = {
     "service source-ranges": 'service load-balancer { «source-ranges "192.0.2.0/24"» }',
     clients: "«clients namespace shop»",
     "clients address": 'clients namespace shop { «address "192.0.2.0/24"» }',
+    "clients to": "clients namespace shop { «to attu» }",
     "clients pod-label": "clients namespace shop { «pod-label app shop» }",
     "network-policies": "«network-policies off»",
     "user-ids": "«user-ids assigned»",

@@ -2,6 +2,7 @@
 
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import { listed } from "../../../base/text/lists.ts";
+import { portWords } from "../../catalog/listeners.ts";
 import type { ClientGroup } from "../../model/clients.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { type End, endText, entrancesTo, exposuresOf, type ReachTable } from "../../model/reach.ts";
@@ -10,7 +11,7 @@ import { addToBlock } from "../../syntax/edit.ts";
 import type { SharedLimits } from "../kubernetes/codes.ts";
 import type { Layout } from "../kubernetes/layout.ts";
 import { isForClients } from "../kubernetes/support-access.ts";
-import { cloudClasses, endsOf, portWords } from "./entrances.ts";
+import { cloudClasses, endsOf } from "./entrances.ts";
 
 interface Context {
   readonly input: Resolved;

@@ -1,8 +1,8 @@
 /** The rows for those who connect to a cluster on Kubernetes: clients, load balancers, routes and Prometheus. */
-import { exposableEndpoints } from "../../catalog/products.ts";
+import { portWords } from "../../catalog/listeners.ts";
 import type { ClientGroup } from "../../model/clients.ts";
 import { publicationPath } from "../../model/origins.ts";
-import { isLoopback, isMilvus, outsideEndpoint } from "../../model/queries.ts";
+import { isLoopback } from "../../model/queries.ts";
 import { anybody, type End, neededRow, own, type Port, type Reach } from "../../model/reach.ts";
 import type { Component, Endpoint } from "../../model/schema.ts";
 import { waysInOf } from "../../model/target-settings.ts";
@@ -53,18 +53,6 @@ function openingOf(
   if (isOnPublicAddress || hasDoor) return "everybody";
 
   return publications.length > 0 ? "namespace" : undefined;
-}
-
-/** Returns the words with which `to` can name a port, the usual one first. `client` includes REST. */
-export function portWords(component: Component, endpoint: string): readonly string[] {
-  const { group } = component;
-  const [usual] = exposableEndpoints(group);
-  const name = endpoint === outsideEndpoint ? usual : endpoint;
-  return [
-    ...(isMilvus(component) && (name === "client" || name === "rest") ? ["client"] : []),
-    ...(name === usual ? [group] : []),
-    `${group}.${name}`,
-  ];
 }
 
 export function endsOf(group: ClientGroup, ownNamespace: string): readonly End[] {

@@ -75,9 +75,15 @@ function consoleUsers(table: ReachTable): readonly string[] {
 
 /** Returns a phrase for each group of outsiders who reach other ports that need no secret. */
 function unprotectedTexts(table: ReachTable): readonly string[] {
-  const byName = groupBy(unprotectedExposuresOf(table), (exposure) =>
-    listenerNames([exposure]).join(),
+  // Where clients need no login, the internal ports give them nothing more.
+  const hasLogin = table.listeners.some(
+    ({ kind, protection }) => kind === "client" && protection !== "none",
   );
+  const shown = unprotectedExposuresOf(table).filter(
+    ({ listener }) => hasLogin || listener.kind !== "internal",
+  );
+
+  const byName = groupBy(shown, (exposure) => listenerNames([exposure]).join());
   const bySources = groupBy(byName, ([, exposures]) => {
     const rows = exposures.map(({ row }) => row);
     return listed(sourceTexts(rows, table));

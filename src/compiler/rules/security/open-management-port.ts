@@ -17,7 +17,7 @@ import { isSettled } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 
 const authorization = 'authorization on { root secret "root" }';
-const joined = 'target compose { join "apps" { members standalone } }';
+const exposed = "expose standalone.metrics 127.0.0.1:9091";
 const authorized = [
   'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
   "COMMON_SECURITY_DEFAULT_ROOT_PASSWORD: $ROOT_PASSWORD",
@@ -47,8 +47,8 @@ export const openManagementPort = defineRule({
     open: message`${"who"} can manage Milvus without a password, through port 9091`,
   },
   examples: {
-    wrong: `${authorization}; ${joined}`,
-    right: `${authorization}; ${joined}; config { common.security.managementMetricsOnly true }`,
+    wrong: `${authorization}; ${exposed}`,
+    right: `${authorization}; ${exposed}; config { common.security.managementMetricsOnly true }`,
   },
   check({ deployment, targets, tables, place, report }) {
     const guard = managementSwitchOf(deployment.milvusVersion);

@@ -67,6 +67,20 @@ export const insideCommands = {
   /** The script runs several of the commands below. */
   batch: ["sh", "-c", "COMMANDS"],
   fetch: ["curl", "--silent", "--include", "--max-time", "5", "--noproxy", "*", "URL"],
+  connect: [
+    "curl",
+    "-so",
+    "/dev/null",
+    "-w",
+    "%{http_code},%{time_connect}",
+    "--connect-timeout",
+    "1",
+    "--max-time",
+    "5",
+    "--noproxy",
+    "*",
+    "URL",
+  ],
   handshake: ["curl", "-skvI", "--stderr", "-", "--max-time", "5", "--noproxy", "*", "URL"],
   requests: ["curl", "--disable", "--silent", "--fail-early", "--config", "-"],
   space: ["df", "-Pk", "PATH…"],
@@ -92,6 +106,7 @@ export const insideCommands = {
   ],
   configuration: ["grep", "-Hsv", "^ *#", "--", "PATH…"],
   alarms: ["etcdctl", "--command-timeout=2s", "alarm", "list"],
+  connectFromEtcd: ["etcdctl", "--command-timeout=2s", "--endpoints", "URL", "member", "list"],
   values: ["etcdctl", "--command-timeout=2s", "get", "--prefix", "--print-value-only", "--", "KEY"],
   binaryValue: ["etcdctl", "--command-timeout=2s", "get", "--write-out=json", "--", "KEY"],
   firstKey: [

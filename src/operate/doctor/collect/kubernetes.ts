@@ -19,8 +19,10 @@ import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
 import { identityOf, nameOf, systemOf } from "../system.ts";
 import { kubernetesCommands } from "./commands.ts";
+import type { Exec } from "./inside/fetch.ts";
 import { type Collected, lookInside } from "./inside/inside.ts";
 import { isFromProgram } from "./inside/login.ts";
+import { observeIsolation } from "./isolation.ts";
 import { givesDoubt, type LogChoice, selectFailing, splitLogs } from "./needed-logs.ts";
 import {
   describeUnreadyNode,
@@ -87,7 +89,9 @@ export async function observeKubernetes(
       "the lock of a move or an upgrade",
       kubernetesCommands.locks,
     ),
-    writtenPolicies.length > 0 ? list(kubeObject, "networkpolicies") : undefined,
+    writtenPolicies.length > 0 || view === undefined
+      ? list(kubeObject, "networkpolicies")
+      : undefined,
     list(kinds.node, "nodes"),
   ]);
   const at = session.machine.now();
@@ -205,20 +209,23 @@ export async function observeKubernetes(
   const rootPassword =
     view && ownPods.length > 0 ? await readRootPassword(view, getSecret) : undefined;
 
-  const [secrets, client] = await Promise.all([
+  const exec: Exec = ({ name, pod }, words, options) =>
+    session.run(
+      options?.input ? kubernetesCommands.execWithInput : kubernetesCommands.exec,
+      [name, pod?.container ?? "", words],
+      options,
+    );
+  const [secrets, client, isolation] = await Promise.all([
     secretsOf(pods, session),
     lookInside(containers, view, {
-      exec: ({ name, pod }, words, options) =>
-        session.run(
-          options?.input ? kubernetesCommands.execWithInput : kubernetesCommands.exec,
-          [name, pod?.container ?? "", words],
-          options,
-        ),
+      exec,
       session,
       token,
       rootPasswordOf: ({ name }) =>
         ownPods.some(({ metadata }) => metadata.name === name) ? rootPassword : undefined,
     }),
+    policies &&
+      observeIsolation({ namespace, pods, containers, policies, writtenPolicies, exec, session }),
     ...firstReads,
     ...always.map(readLog),
   ]);
@@ -236,6 +243,7 @@ export async function observeKubernetes(
     files,
     containers: allPods && containers,
     objects,
+    isolation,
     procedure: procedureInNamespace({ locks, workloads: allWorkloads, claims }, release),
     notLookedAt: session.gaps,
   } as const;

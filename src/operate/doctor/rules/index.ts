@@ -27,9 +27,11 @@ import { stalledEtcd } from "./etcd/stalled-etcd.ts";
 import { absentSecret } from "./kubernetes/absent-secret.ts";
 import { evictedPod } from "./kubernetes/evicted-pod.ts";
 import { failedRelease } from "./kubernetes/failed-release.ts";
+import { foreignPolicy } from "./kubernetes/foreign-policy.ts";
 import { pendingClaim } from "./kubernetes/pending-claim.ts";
 import { refusedPod } from "./kubernetes/refused-pod.ts";
 import { stuckRollout } from "./kubernetes/stuck-rollout.ts";
+import { unenforcedPolicies } from "./kubernetes/unenforced-policies.ts";
 import { unpullableImage } from "./kubernetes/unpullable-image.ts";
 import { unschedulablePod } from "./kubernetes/unschedulable-pod.ts";
 import { publicRootPassword } from "./logins/public-root-password.ts";
@@ -162,6 +164,8 @@ export const systemRules: readonly SystemRule[] = [
   driftedRelease,
   driftedPod,
   driftedPolicy,
+  unenforcedPolicies,
+  foreignPolicy,
   unkeptData,
   unsafeWoodpeckerStore,
   incompleteObjects,

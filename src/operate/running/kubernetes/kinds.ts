@@ -88,6 +88,7 @@ export const scheduling = z.object({
 const podSpec = z.object({
   ...scheduling.shape,
   nodeName: text,
+  hostNetwork: maybe(z.boolean()),
   containers: maybe(z.array(container)),
   initContainers: maybe(z.array(container)),
   securityContext,

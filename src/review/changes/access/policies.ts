@@ -1,4 +1,7 @@
 /** Reads from NetworkPolicies who may connect to a workload, and where it may connect to. Only TCP counts. */
+import { listAdmissions } from "../../../compiler/catalog/charts/store-policies.ts";
+import { partName } from "../../../compiler/emit/charts/slots.ts";
+import type { End } from "../../../compiler/model/reach.ts";
 import { ofKind } from "../../../compiler/read/kubernetes/objects.ts";
 import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
@@ -29,9 +32,15 @@ export function readOpenings(workload: Workload, view: View): readonly Opening[]
     .flatMap((policy) => get(policy, "spec") ?? [])
     .filter((spec) => selectsPods(readSelector(get(spec, "podSelector")), workload, view));
 
-  return (["ingress", "egress"] as const).flatMap((direction) => {
+  const ofChart = readChartOpenings(workload, view);
+  const ofFiles = (["ingress", "egress"] as const).flatMap((direction) => {
     const isolating = specs.filter((spec) => isolates(spec, direction));
-    if (isolating.length === 0) return { direction, peer: anybody, ports: allPorts };
+    const isIsolatedByChart =
+      direction === "ingress" &&
+      Boolean(workload.values?.take("networkPolicy", "enabled")?.value) &&
+      ofChart.length > 0;
+    if (isolating.length === 0 && !isIsolatedByChart)
+      return { direction, peer: anybody, ports: allPorts };
 
     return isolating
       .flatMap((spec) => itemsAt(spec, direction))
@@ -44,6 +53,42 @@ export function readOpenings(workload: Workload, view: View): readonly Opening[]
         );
       });
   });
+  return [...ofFiles, ...ofChart];
+}
+
+/** The policy that a store's chart creates is not in the files, but its values are. */
+function readChartOpenings({ product, values }: Workload, { place }: View): readonly Opening[] {
+  if (product === undefined || values === undefined) return [];
+
+  // The ZooKeeper of Kafka's chart is no workload of its own.
+  const charts =
+    product === "kafka"
+      ? { kafka: values, zookeeper: values.part("zookeeper") }
+      : { [product]: values };
+  const admissions = Object.entries(charts).flatMap(([store, section]) =>
+    listAdmissions(store, {
+      read: (key) => section.take(...key.split("."))?.value,
+      fullName: partName(currentText(place.release), store),
+      namespace: currentText(place.namespace),
+    }),
+  );
+  return admissions.flatMap(({ from, ports }) => {
+    const ranges = ports.length === 0 ? [allPorts] : ports.map((port): Ports => [port, port]);
+    return ranges.map(
+      (range): Opening => ({ direction: "ingress", peer: convertEnd(from), ports: range }),
+    );
+  });
+}
+
+function convertEnd(end: End): Peer {
+  if (end.kind === "range") return { ...end, except: [] };
+  if (end.kind !== "pods") return anybody;
+
+  const conditions = (labels = {}): readonly string[] =>
+    Object.entries(labels).map((pair) => pair.join("="));
+  const namespace =
+    end.namespace === undefined ? end.namespaceLabels : { [namespaceLabel]: end.namespace };
+  return { kind: "pods", namespace: conditions(namespace), labels: conditions(end.labels) };
 }
 
 function isolates(spec: YamlNode, direction: Direction): boolean {

@@ -124,7 +124,13 @@ function readNetworks(workload: Workload, view: View, other: View): readonly Gra
     return { kind: "named", text: `each container on the network ${name}` };
   });
 
-  return [...applications, ...networks].map((peer) => createGrant(workload, peer));
+  const peers = [...applications, ...networks];
+  // A balancer forwards only some ports, while Milvus itself has all of them on its networks.
+  const internal = (servesClients(workload) ? peers : []).map((peer) => ({
+    ...createGrant(workload, peer, "on its internal ports"),
+    isForClients: false,
+  }));
+  return [...peers.map((peer) => createGrant(workload, peer)), ...internal];
 }
 
 /** `moved-address` reports the outage of a port that is no longer published. */

@@ -29,15 +29,17 @@ export interface Collected {
 /** A further process in a container with less memory than this could make the kernel end it. */
 const leastMemory = 128 * 2 ** 20;
 
+export function canRunCommands({ state, memoryLimit = leastMemory }: Container): boolean {
+  return state === "running" && memoryLimit >= leastMemory;
+}
+
 /** `view` tells under which names Milvus keeps its data. Returns a client of Milvus, if one was answered. */
 export async function lookInside(
   members: readonly Container[],
   view: View | undefined,
   access: Omit<Inside, "running">,
 ): Promise<Client | undefined> {
-  const running = members.filter(
-    ({ state, memoryLimit = leastMemory }) => state === "running" && memoryLimit >= leastMemory,
-  );
+  const running = members.filter(canRunCommands);
   const inside: Inside = { ...access, exec: inBatches(access.exec), running };
   const withRole = (...roles: readonly string[]): Container[] =>
     running.filter((one) => roles.includes(identityOf(one).role));
