@@ -28,8 +28,8 @@ export const singleMember = defineRule({
     queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
   },
   examples: {
-    wrong: `${distributed}; storage kafka(3), etcd(1), minio(4) { credentials secret "minio" } >`,
-    right: `${distributed}; storage kafka(3), etcd(3), minio(4) { credentials secret "minio" } >`,
+    wrong: `${distributed}; storage kafka(3), etcd(1), minio(6) { credentials secret "minio" } >`,
+    right: `${distributed}; storage kafka(3), etcd(3), minio(6) { credentials secret "minio" } >`,
   },
   check({ deployment, origins, targets, place, report }) {
     // With a goal, `unmet-survival` decides.
