@@ -1,6 +1,9 @@
 /** The pages that the site adds to docs/, or shows in another form. `npm run site` writes them, and Git has none. */
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, posix } from "node:path";
+import { pictureOf } from "../../src/compiler/graph/picture/picture.ts";
+import { pictureSvg } from "../../src/compiler/graph/picture/svg.ts";
+import { compile } from "../../src/index.ts";
 import redirects from "../../website/redirects.json" with { type: "json" };
 import { pagePaths, sitePath } from "../manual-layout.ts";
 import { fenced, page } from "./pages.ts";
@@ -23,6 +26,7 @@ export async function generate(): Promise<Record<string, string>> {
   return {
     ...Object.fromEntries(pages),
     "README.md": frontPage(),
+    "opening.svg": await drawFirstProgram(read("README.md")),
     "examples.md": examplesPage(),
     "reference/rules.md": read("docs/reference/rules.md").replace(
       /`([a-z\d-]+)`(?= \|)/g,
@@ -32,15 +36,30 @@ export async function generate(): Promise<Record<string, string>> {
   };
 }
 
-/** The README without the part for contributors. style.css puts its opening beside the picture that ends it. */
+async function drawFirstProgram(markdown: string): Promise<string> {
+  const text = /```mvs\n(.*?)```/s.exec(markdown)?.[1];
+  if (text === undefined) throw new Error("the front page has no program to draw");
+
+  const { resolved } = await compile([{ name: "cluster.mvs", text }], {});
+  return pictureSvg(resolved.map((cluster) => pictureOf(cluster)));
+}
+
+/**
+ * The README without the part for contributors. Its opening ends with the row of links, and style.css puts the picture
+ * of the opening's program beside it.
+ */
 function frontPage(): string {
+  const picture = "![The roles and stores of the one-line cluster](./opening.svg)";
   const readme = withSiteLinks(read("README.md"), "README.md")
     .replace(/^## (?:Work on milvusc|Try it in a browser)$.*?(?=^## |(?!.))/gms, "")
     .replace(
       "[Playground](#try-it-in-a-browser)",
       '<a href="playground/index.html" target="_self">Playground</a>',
     )
-    .replace(/(.*?)^(!\[.*?)$/ms, '<div class="opening"><div>\n\n$1</div>\n\n$2\n\n</div>')
+    .replace(
+      /.*?^\[Install\].*?\n\n/ms,
+      `<div class="opening"><div>\n\n$&</div>\n\n${picture}\n\n</div>\n\n`,
+    )
     // The grammar of a shell session paints all output in one colour.
     .replaceAll("```console", "```text");
   return `---\naside: false\npageClass: front\n---\n\n${readme}`;

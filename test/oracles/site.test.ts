@@ -117,8 +117,14 @@ withOracle("site", findBrowser, (command) => {
 
     test("the first screen shows the picture", { timeout: 120_000 }, async ({ onTestFinished }) => {
       const page = await open(onTestFinished);
-      const box = await page.locator("main img").boundingBox();
+      const picture = page.locator(".opening img");
+      const box = await picture.boundingBox();
       expect(box.y + box.height).toBeLessThan(height);
+
+      const program = await page.locator(".opening .language-mvs code").innerText();
+      const svg = readFileSync(fileOf(await picture.getAttribute("src")), "utf8");
+      const storesIn = (text) => new Set(text.match(/etcd|minio|seaweedfs|kafka|pulsar/g));
+      expect(storesIn(svg)).toEqual(storesIn(program));
     });
 
     test.for([
