@@ -18,7 +18,12 @@ export function keyClients(report: BindReport, body: Body, later: Bound): Bound 
       see: [{ span: earlier.words, message: "first here" }],
       severity: "warning",
       help: "To admit both groups, add `to client` to this block. Otherwise, write the labels in one block.",
-      fixes: [unsafeFix("admit both groups", ...addToBlock(later.words, "to client"))],
+      fixes: [
+        {
+          ...unsafeFix("admit both groups", ...addToBlock(later.words, "to client")),
+          warning: "A pod then needs the labels of only one block.",
+        },
+      ],
     });
   return { ...later, key: earlier.key };
 }

@@ -94,7 +94,9 @@ function checkPorts(group: ClientGroup, { input, layout, table, limits }: Contex
 
   const help = "Add `to client` to its block. On Compose, the port stays on the loopback address.";
   const edits = addToBlock(input.origins.placeOf(at), "to client");
-  const fixes = edits.length === 0 ? [] : [unsafeFix("admit them to the client port", ...edits)];
+  const warning = `On Kubernetes, the client port then admits ${listed(sources)}, in place of the cluster's namespace.`;
+  const fix = { ...unsafeFix("admit them to the client port", ...edits), warning };
+  const fixes = edits.length === 0 ? [] : [fix];
   limits.dropped("closed", at, {}, help, fixes);
 }
 

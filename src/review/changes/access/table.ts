@@ -12,7 +12,7 @@ import { dialsOf } from "../../../compiler/rules/addresses/clients.ts";
 import { servesClients } from "../../../compiler/rules/listening.ts";
 import { objectsOf } from "../../../compiler/rules/pods.ts";
 import { areConnected } from "../../../compiler/rules/view-queries.ts";
-import { anybody, coversPorts, type Grant, type Peer, type Ports } from "./grants.ts";
+import { anybody, coversPorts, describePeer, type Grant, type Peer, type Ports } from "./grants.ts";
 import { readOpenings } from "./policies.ts";
 import { readLabels, selectsPods } from "./selectors.ts";
 
@@ -103,8 +103,26 @@ function readSourceRanges(service: YamlNode | undefined): readonly Peer[] {
   );
 }
 
-/** On Compose: the applications in the files, and the networks on which there may be others. */
+/** A client of both sides may reach Milvus itself on one, and on the other only a balancer with fewer ports. */
 function readNetworks(workload: Workload, view: View, other: View): readonly Grant[] {
+  const peers = listNetworkPeers(workload, view, other);
+  const grants = peers.map((peer) => createGrant(workload, peer));
+  if (!servesClients(workload)) return grants;
+
+  const otherClients = other.workloads
+    .filter((entrance) => chooseKey(entrance) === clientKey)
+    .flatMap((entrance) => listNetworkPeers(entrance, other, view).map(describePeer));
+  const internal = peers
+    .filter((peer) => otherClients.includes(describePeer(peer)))
+    .map((peer) => ({
+      ...createGrant(workload, peer, "on its internal ports"),
+      isForClients: false,
+    }));
+  return [...grants, ...internal];
+}
+
+/** On Compose: the applications in the files, and the networks on which there may be others. */
+function listNetworkPeers(workload: Workload, view: View, other: View): readonly Peer[] {
   const clientNames = dialsOf(other).map(({ client }) => client.name);
   const applications = (chooseKey(workload) === clientKey ? dialsOf(view) : [])
     .filter(({ client }) => view.neighbours.includes(client) && clientNames.includes(client.name))
@@ -124,13 +142,7 @@ function readNetworks(workload: Workload, view: View, other: View): readonly Gra
     return { kind: "named", text: `each container on the network ${name}` };
   });
 
-  const peers = [...applications, ...networks];
-  // A balancer forwards only some ports, while Milvus itself has all of them on its networks.
-  const internal = (servesClients(workload) ? peers : []).map((peer) => ({
-    ...createGrant(workload, peer, "on its internal ports"),
-    isForClients: false,
-  }));
-  return [...peers.map((peer) => createGrant(workload, peer)), ...internal];
+  return [...applications, ...networks];
 }
 
 /** `moved-address` reports the outage of a port that is no longer published. */
