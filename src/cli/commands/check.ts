@@ -67,7 +67,7 @@ export const check: Command = {
       summary:
         "with --fix-yaml: also change versions and close ports. " +
         "With --fix: also add the replicas and the healing that `survive` needs, and each missing `root-path`, " +
-        "which makes a cluster with data start empty. " +
+        "which makes a cluster with data start empty. Also admit each `clients` that has no effect. " +
         "With --fix and --as production: also write the stores, logins and sizes that production needs",
     },
     {
