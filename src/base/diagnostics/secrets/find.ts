@@ -55,6 +55,14 @@ const reference =
 /** `Credential=$KEY/$scope` signs an S3 request in a script. Under another name, it may be a password. */
 const signatureScope = /^\$+[A-Z_]+\/\$+\w+$/;
 
+/** How the cause begins in an error such as `open tls.key: permission denied`. Any other word may be the secret. */
+const errorCause = new RegExp(
+  "^(?:(?:permission|access) denied|no such (?:file|host)|(?:is|not) a directory|operation not permitted|" +
+    "read-only file system|input/output error|too many open files|context (?:deadline exceeded|canceled)|" +
+    "connection (?:refused|reset)|dial tcp |(?:failed|unable) to |(?:open|read|stat) /)",
+  "i",
+);
+
 export const secretsIn = once((source: SourceFile): readonly SecretRange[] => [
   ...namedValues(source),
   ...otherSecrets
@@ -124,6 +132,9 @@ function namedValues({ name: file, text }: SourceFile): readonly SecretRange[] {
     }
     const fillsLine =
       groups.space === undefined && /^[ \t]*(?:- +|export )?(?:name: +)?["']?[\w./-]*$/.test(line);
+    const isInError = groups.colon !== undefined && (!fillsLine || name.startsWith("/"));
+    if (isInError && errorCause.test(text.slice(start, start + 40))) continue;
+
     const kind = nameKind === "login" ? "private" : "password";
     const end = valueEnd(text, start, fillsLine ? line.search(/[^\s-]|$/) : undefined);
     if (name === "Credential" && signatureScope.test(text.slice(start, end))) continue;
