@@ -134,20 +134,30 @@ function sizeOf(
   );
 }
 
+/** Returns the folders to which the keys make this role write. */
+export function listConfiguredFolders(
+  role: string,
+  values: KeyValues,
+): readonly (Folder & { readonly path: string })[] {
+  return folders.flatMap((folder) => {
+    const { key, roles = [role], enabledBy } = folder;
+    const isOn =
+      enabledBy === undefined
+        ? values.has(key)
+        : values.has(enabledBy) && isTrue(values.get(enabledBy));
+    if (!isOn || !(role === "standalone" || roles.includes(role))) return [];
+    return { ...folder, path: absolutePath(values.get(key) ?? "") };
+  });
+}
+
 function writableFolders(
   component: Component,
   values: KeyValues,
 ): Component["confinement"]["writable"] {
   const { role, confinement } = component;
   const byPath = new Map(confinement.writable?.map((one) => [one.path, one]));
-  for (const folder of folders) {
-    const { key, roles = [role], enabledBy } = folder;
-    const isOn =
-      enabledBy === undefined
-        ? values.has(key)
-        : values.has(enabledBy) && isTrue(values.get(enabledBy));
-    if (!isOn || !(role === "standalone" || roles.includes(role))) continue;
-    const path = absolutePath(values.get(key) ?? "");
+  for (const folder of listConfiguredFolders(role, values)) {
+    const { path } = folder;
     if (ofImage.test(path)) continue;
     const earlier = byPath.get(path) ?? emptyFolder(path, 0);
     byPath.set(path, {

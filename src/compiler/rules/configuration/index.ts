@@ -17,4 +17,5 @@ export { unmountedFile } from "./unmounted-file.ts";
 export { unreachableBrokerAddress } from "./unreachable-broker-address.ts";
 export { unsupportedTls } from "./unsupported-tls.ts";
 export { unusedQueueKey } from "./unused-queue-key.ts";
+export { unwritablePath } from "./unwritable-path.ts";
 export { wrongConfigFolder } from "./wrong-config-folder.ts";

@@ -1,0 +1,89 @@
+import { uniqueBy } from "../../../base/text/lists.ts";
+import { originOf } from "../../catalog/image-traits.ts";
+import { logFolderKey } from "../../catalog/keys/log-files.ts";
+import { listConfiguredFolders } from "../../catalog/keys/needs.ts";
+import { lineOf } from "../../catalog/version.ts";
+import { get } from "../../read/node.ts";
+import { isWithin } from "../../read/paths.ts";
+import { currentText, resolvedOf } from "../../read/value.ts";
+import { settingOf } from "../../read/view.ts";
+import { imageName, milvusComponents } from "../queries.ts";
+import { defineRule, message } from "../rule.ts";
+import { keyPath, keyValuesOf } from "./conflicting-config-keys.ts";
+
+/** What the image gives to its user, and what any user may write to. */
+const openFolders = ["/milvus", "/var/lib/milvus", "/tmp", "/var/tmp", "/dev/shm"];
+
+function isOpen(path: string, mounts: readonly { readonly path: string }[]): boolean {
+  return [...openFolders, ...mounts.map((mount) => mount.path)].some((folder) =>
+    isWithin(path, folder),
+  );
+}
+
+const service = ["image: milvusdb/milvus:v3.0.6", "volumes: [/var/lib/milvus]"];
+
+export const unwritablePath = defineRule({
+  code: "unwritable-path",
+  severity: "warning",
+  summary: "a configuration key names a folder that Milvus' user cannot create",
+  why: "From 3.0 on, Milvus does not run as root. Its log files are then missing, or what needs the folder fails.",
+  help: "Name a folder below /var/lib/milvus.",
+  source: "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile",
+  messages: {
+    closed: message`Milvus runs as user ${"user"}, who cannot write to "${"path"}", which "${"key"}" names`,
+  },
+  examples: {
+    wrong: `milvus 3.0.6; config { ${logFolderKey} "/var/log/milvus" }`,
+    right: "milvus 3.0.6; log-files { }",
+  },
+  check(context) {
+    const { deployment, targets, report } = context;
+    const { milvusVersion, logFiles } = deployment;
+    const user = lineOf(milvusVersion).imageUser?.uid;
+    // The manifests mount a folder at each such path.
+    const hasOnlyManifests = targets.length > 0 && targets.every((target) => target === "k8s");
+    if (user === undefined || hasOnlyManifests) return;
+
+    const folders = milvusComponents(deployment)
+      .filter(({ image }) => imageName(image) === "milvus")
+      .flatMap(({ role }) => listConfiguredFolders(role, keyValuesOf(deployment)));
+    for (const { key, path } of uniqueBy(folders, (folder) => folder.key)) {
+      if (isOpen(path, logFiles ? [logFiles] : [])) continue;
+      report("closed", {
+        at: keyPath(context, key),
+        params: { user, path, key },
+        ...(key === logFolderKey && {
+          help: "Remove the key, and write `log-files { }`, which keeps the logs in a volume.",
+        }),
+      });
+    }
+  },
+  yaml: {
+    via: "view",
+    help: "Name a folder below /var/lib/milvus, or mount one that belongs to that user.",
+    examples: {
+      wrong: { standalone: [...service, "LOG_FILE_ROOTPATH: /var/log/milvus"] },
+      right: { standalone: [...service, "LOG_FILE_ROOTPATH: /var/lib/milvus/logs"] },
+    },
+    check({ view, version, roles, report }) {
+      const user = version && lineOf(version).imageUser?.uid;
+      if (!user || view.target !== "compose") return;
+
+      const values = {
+        has: (key: string) => settingOf(view, key) !== undefined,
+        get: (key: string) => resolvedOf(settingOf(view, key)),
+      };
+      const closed = roles
+        .filter(
+          ({ image, node }) => originOf(currentText(image)) === "milvus" && !get(node, "user"),
+        )
+        .flatMap(({ component, mounts }) =>
+          listConfiguredFolders(component, values).filter(({ path }) => !isOpen(path, mounts)),
+        );
+      for (const { key, path } of uniqueBy(closed, (folder) => folder.key)) {
+        const at = settingOf(view, key)?.at;
+        if (at) report("closed", { at, params: { user, path, key } });
+      }
+    },
+  },
+});
