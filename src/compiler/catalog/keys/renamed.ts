@@ -12,11 +12,15 @@ export function newNameOf(version: string, key: string): string | undefined {
   return known !== undefined && isReadBy(version, known) ? known.name : undefined;
 }
 
+/** The keys that protect port 9091. Each release series ignores those of the others. */
+export const managementKeys: readonly string[] = lines.flatMap(
+  ({ managementSwitch }) => managementSwitch?.key ?? [],
+);
+
 /** Returns the key that protects port 9091 in this release, if `key` does that in another series. */
 export function managementKeyFor(version: string, key: string): string | undefined {
   const own = managementSwitchOf(version)?.key;
-  const isSwitch = lines.some(({ managementSwitch }) => managementSwitch?.key === key);
-  return isSwitch && own !== key ? own : undefined;
+  return managementKeys.includes(key) && own !== key ? own : undefined;
 }
 
 /** Whether the old name wins although the new one, `key`, is set to `value`. Milvus takes a default for "not set". */

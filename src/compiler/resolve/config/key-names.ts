@@ -49,13 +49,14 @@ export function knownKey(
   const passedOn: ConfigurationKey = { name: written, type: "string-list" };
   const managementKey = managementKeyFor(milvusVersion, written);
   if (managementKey !== undefined) {
+    const rename = { name: managementKey, only: canRename(at, managementKey, line.name) };
     report("invalid-config", "management", {
       at,
       params,
-      fixes: setting === undefined ? [] : nearestFix(at, { name: managementKey, only: false }),
+      fixes: setting === undefined ? [] : nearestFix(at, rename),
       severity: "warning",
       why: "That key belongs to another release series, so Milvus ignores it.",
-      help: `Remove it. In this series, only \`${managementKey}\` protects the port.`,
+      help: `Replace it with \`${managementKey}\`, which protects the port in this series.`,
     });
     return passedOn;
   }
@@ -78,6 +79,13 @@ export function knownKey(
 function searchKeys(written: string, line: string): string | undefined {
   if (written === "file") return 'A file needs no braces: `config file "FILE"`.';
   return written.includes(".") ? undefined : describeKeysWith(written, line);
+}
+
+/** A file with another series, or with no version, may have clusters that still need the old key. */
+function canRename({ source: { text } }: Span, newKey: string, series: string): boolean {
+  const code = text.replace(/(?<!\S)\/\/.*/g, "");
+  const writtenSeries = new Set(code.match(/(?<=\bmilvus\s+"?v?)\d+\.\d+/g));
+  return writtenSeries.size === 1 && writtenSeries.has(series) && !code.includes(newKey);
 }
 
 function sectionHelp(section: string, line: string): string {

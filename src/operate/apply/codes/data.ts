@@ -16,9 +16,12 @@ export const dataRefusals = {
     help: 'Pull the commit that has the move. To give those rows up, write `allow data-left-behind "REASON"`.',
   },
   "dropped-protection": {
-    summary: "the program turns off authentication or TLS in a production cluster",
+    summary:
+      "the program turns off authentication, TLS or the protection of port 9091 in a production cluster",
     why: "A run from an old commit would open the cluster to everybody who reaches it.",
-    help: 'Pull the newest commit. If you mean it, write `allow dropped-protection "REASON"`, which counts once.',
+    help:
+      "Pull the newest commit. For port 9091, write the key of the new release series. " +
+      'If you mean it, write `allow dropped-protection "REASON"`, which counts once.',
   },
   "data-in-use": {
     summary: "a Milvus or a store outside the Compose project mounts the same folder or volume",

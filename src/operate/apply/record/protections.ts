@@ -1,17 +1,27 @@
-/** Finds the protections of the client port that a run turns off. An old commit is enough to do that. */
+/** Finds the protections that a run turns off. An old commit is enough to do that. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
+import {
+  isAtLeast,
+  lineName,
+  lineOf,
+  managementSwitchOf,
+} from "../../../compiler/catalog/version.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import type { Refusal } from "../codes/index.ts";
 import { isUsedUp } from "./allows.ts";
 import type { Summary } from "./format.ts";
 import type { History } from "./history.ts";
 
+const managementPort = "the protection of port 9091";
+
 const consequences = {
   authentication: "Clients need no login.",
   TLS: "Passwords and data are sent unencrypted.",
   "mutual TLS": "Clients need no certificate.",
+  [managementPort]: "That port accepts management requests without a password.",
 } as const;
 
 export type Protection = keyof typeof consequences;
@@ -19,7 +29,33 @@ export type Protection = keyof typeof consequences;
 /** Returns what the cluster had when it last ran, and the program lacks. */
 export function findDroppedProtections({ last, wanted }: History): readonly Protection[] {
   const remaining = listProtections(wanted);
-  return listProtections(last).filter((protection) => !remaining.includes(protection));
+  const dropped = listProtections(last).filter((protection) => !remaining.includes(protection));
+  return losesManagementKey(last, wanted) ? [...dropped, managementPort] : dropped;
+}
+
+/** Within a series, people remove the key on purpose, as for a switch of the queue. Only its renaming is a trap. */
+function losesManagementKey(last: Summary, wanted: Summary): boolean {
+  if (last.milvus === undefined || wanted.milvus === undefined) return false;
+  const [oldKey, newKey] = [last.milvus, wanted.milvus].map(
+    (version) => managementSwitchOf(version)?.key,
+  );
+  if (oldKey === undefined || (newKey && isTrue(wanted.settings[newKey]))) return false;
+
+  // A record from before 0.15 lacks these keys.
+  const wasProtected = isTrue(last.settings[oldKey] ?? wanted.settings[oldKey]);
+  const hasIgnoredKey = managementKeys.some((key) => isTrue(wanted.settings[key]));
+  const isNewerSeries = !isAtLeast(last.milvus, `${lineName(wanted.milvus)}.0`);
+  return wasProtected && (hasIgnoredKey || isNewerSeries);
+}
+
+function adviseOnManagementKey(version: string): string {
+  const guard = lineOf(version).managementSwitch;
+  if (guard === undefined) return `Milvus ${version} cannot protect that port.`;
+
+  const statement = `\`config { ${guard.key} true }\``;
+  return managementSwitchOf(version)
+    ? `Milvus ${version} has another key for it. Write ${statement} in place of the old key.`
+    : `Milvus ${version} cannot protect that port. Use ${guard.since} or later, with ${statement}.`;
 }
 
 function listProtections({ settings }: Summary): readonly Protection[] {
@@ -33,7 +69,7 @@ function listProtections({ settings }: Summary): readonly Protection[] {
 
 /** Returns a refusal in production, unless a new `allow` accepts it. An old commit may lack `environment` too. */
 export function refuseDroppedProtections(
-  { environment, allowances }: Deployment,
+  { environment, allowances, milvusVersion }: Deployment,
   history: History,
 ): readonly Refusal[] {
   const dropped = findDroppedProtections(history);
@@ -49,7 +85,14 @@ export function refuseDroppedProtections(
       code: "dropped-protection",
       reason: `the program turns off ${listed(dropped)} in a production cluster${usedUp}`,
       remedy: [
-        "If your checkout is out of date, pull the newest commit. If you mean it, write into the cluster:",
+        ...(dropped.includes(managementPort)
+          ? [
+              adviseOnManagementKey(milvusVersion),
+              "To go on without the protection, write into the cluster:",
+            ]
+          : [
+              "If your checkout is out of date, pull the newest commit. If you mean it, write into the cluster:",
+            ]),
         '  allow dropped-protection "REASON"',
       ],
     },

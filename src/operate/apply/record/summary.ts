@@ -4,6 +4,7 @@
  */
 import { contentHash } from "../../../base/text/hash.ts";
 import { normalizeKey, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
 import { currentText, known, type Value } from "../../../compiler/read/value.ts";
 import {
   type Mount,
@@ -31,6 +32,7 @@ import type { Survey } from "./records.ts";
 const publicKeys = [
   "common.security.authorizationEnabled",
   "common.security.tlsMode",
+  ...managementKeys,
   "common.entityExpiration",
   "rootCoord.dmlChannelNum",
   "minio.region",
