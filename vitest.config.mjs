@@ -22,6 +22,7 @@ const slow = [
   "compiler/rules/{pasted,production-patch}",
   "compiler/rules/{advice,alone,installers,output}",
   "compiler/survival/goal",
+  "operate/doctor/timeouts",
   "compiler/syntax/limits",
   "docs/recipe*",
   "operate/apply/{apply,destroy,procedures,properties,record,summary}",

@@ -49,8 +49,15 @@ export function inspected(
   };
 }
 
-/** Observes with a machine whose programs answer by `answer(words, input)`: a text, JSON, or how the program ended. */
-export async function observeWith(answer, words = [], { machine: own, logs, ...options } = {}) {
+/**
+ * Observes with a machine whose programs answer by `answer(words, input)`: a text, JSON, or how the program ended.
+ * `intercept(answer, words)` may replace an answer.
+ */
+export async function observeWith(
+  answer,
+  words = [],
+  { machine: own, logs, intercept, ...options } = {},
+) {
   const calls = [];
   let now = clock;
   const machine = {
@@ -70,7 +77,8 @@ export async function observeWith(answer, words = [], { machine: own, logs, ...o
     realPath: (path) => path,
     async run(program, given, { onLine, input }) {
       calls.push([program, ...given]);
-      const found = answer([program, ...given], input) ?? "";
+      const usual = answer([program, ...given], input) ?? "";
+      const found = intercept ? intercept(usual, [program, ...given]) : usual;
       if (found.status !== undefined) return { output: "", errors: "", ...found };
       const output = typeof found === "string" ? found : JSON.stringify(found);
       for (const line of onLine ? output.split("\n") : []) onLine(line);

@@ -3,6 +3,8 @@
 import { counted, listed } from "../../../base/text/lists.ts";
 import type { Diagnosis } from "../diagnosis.ts";
 import type { Observations } from "../observations.ts";
+import { identityOf } from "../system.ts";
+import { partsQuestion } from "./healing.ts";
 
 const unreadyStates: Readonly<Record<Exclude<Diagnosis["status"], "ready">, string>> = {
   failing: "the cluster has a fault",
@@ -26,7 +28,21 @@ export function findObjection(diagnosis: Diagnosis, seen: Observations): string 
   if (warnings.length > 0)
     return `the doctor warns of ${listed([...new Set(warnings.map(({ code }) => code))])}`;
 
-  return describeMissingPods(seen);
+  return describeMissingPods(seen) ?? describeUncomparedDisks(seen);
+}
+
+/** A store can be too large to compare. It passes all the same if each member says that it has healed itself. */
+function describeUncomparedDisks({
+  containers = [],
+  notLookedAt,
+}: Observations): string | undefined {
+  const gap = notLookedAt.find(({ what }) => what === partsQuestion);
+  if (gap === undefined) return undefined;
+
+  const hasHealed = containers
+    .filter((container) => identityOf(container).role === "objects")
+    .every(({ healStatus }) => healStatus?.startsWith("done"));
+  return hasHealed ? undefined : `the doctor could not see ${gap.what}`;
 }
 
 /** Milvus also works while a member of a store is being deleted, or does not yet pass its probe. */

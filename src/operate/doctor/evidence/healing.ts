@@ -4,6 +4,9 @@ import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
 import type { Container, Gap } from "../observations.ts";
 import { nameOf, type System } from "../system.ts";
 
+/** The subject of the gap that a partial comparison of the disks leaves. */
+export const partsQuestion = "whether each member of the object store has all objects";
+
 export function healsItself({ variables }: Container): boolean {
   return healVariables.script in variables;
 }

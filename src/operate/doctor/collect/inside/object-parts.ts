@@ -5,7 +5,7 @@ import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { healFiles, isOneErasureSet } from "../../../../compiler/catalog/stores/healing.ts";
 import { parityOf } from "../../../../compiler/catalog/stores/object-stores.ts";
 import { expandRanges } from "../../../../compiler/read/cluster/commands.ts";
-import { healsItself } from "../../evidence/healing.ts";
+import { healsItself, partsQuestion } from "../../evidence/healing.ts";
 import type { Container } from "../../observations.ts";
 import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
@@ -18,8 +18,6 @@ interface Listing {
   readonly objects: ReadonlySet<string>;
   readonly isWhole: boolean;
 }
-
-const what = "whether each member of the object store has all objects";
 
 /** So many paths fit into one command line, also on Windows. */
 const mostRechecked = 100;
@@ -40,7 +38,7 @@ export async function compareDisks(inside: Inside): Promise<void> {
   );
   for (const store of groupBy(members, (member) => drivesOf(member).join()).values()) {
     const why = await compareStore(inside, store);
-    if (why !== undefined) inside.session.gaps.push({ what, why });
+    if (why !== undefined) inside.session.gaps.push({ what: partsQuestion, why });
   }
 }
 

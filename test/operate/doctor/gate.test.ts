@@ -1,0 +1,98 @@
+/** `doctor --strict` and `--timeout`. */
+import { expect, test } from "vitest";
+import { describeService } from "../../../src/operate/apply/flow/finding.ts";
+import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
+import { findObjection } from "../../../src/operate/doctor/evidence/gate.ts";
+import { partsQuestion } from "../../../src/operate/doctor/evidence/healing.ts";
+import { milvusc } from "../../support/command-line.ts";
+import { examine } from "./cluster.ts";
+import { reply } from "./milvus.ts";
+import { savedText } from "./support.ts";
+
+test.each([
+  ["ready.requests", {}, 0, 0, /^$/],
+  ["ready.requests", { ranOutOfTime: true }, 0, 1, /ran out of time/],
+  ["ready.requests", { containers: undefined }, 2, 2, /^$/],
+  ["ready.inside", {}, 0, 0, /^$/],
+  [
+    "ready.requests",
+    { notLookedAt: [{ what: partsQuestion, why: "too many" }] },
+    0,
+    1,
+    /has all objects/,
+  ],
+  ["running.login", {}, 0, 1, /could not confirm/],
+  ["stopped", {}, 0, 1, /is stopped/],
+  ["0.4/absent", {}, 0, 1, /has not been started/],
+  ["denied-writes", {}, 1, 1, /^$/],
+])(
+  "%s with %j exits with %i, and under --strict with %i",
+  async (name, change, usual, strict, reason) => {
+    const files = { "a.json": JSON.stringify({ ...JSON.parse(savedText(name)), ...change }) };
+    const run = (...more) =>
+      milvusc(["doctor", "--from", "a.json", "--format=json", ...more], { files });
+    const { exit, output } = await run();
+    expect(exit).toBe(usual);
+    expect(await run("--strict")).toMatchObject({
+      exit: strict,
+      output,
+      errors: expect.stringMatching(reason),
+    });
+  },
+);
+
+test.each([
+  [2, ["a", "b"], [], undefined],
+  [1, ["a", "b"], [], "minio has 1 of 2 pods ready"],
+  [2, ["a", "a"], [], "minio has 1 of 2 pods ready"],
+  [2, ["a", "b"], [{ what: "deployments" }], "the deployments could not be listed"],
+])(
+  "a Milvus that works, with %i ready members, the pods %j and the gaps %j",
+  (ready, pods, notLookedAt, objection) => {
+    const objects = { workloads: [{ name: "minio", wanted: 2, ready }] };
+    const containers = pods.map((name) => ({ name, service: "minio" }));
+    const diagnosis = { status: "ready", diagnostics: [{ severity: "note" }], notLookedAt };
+    expect(findObjection(diagnosis, { objects, containers, notLookedAt })).toBe(objection);
+  },
+);
+
+test("a ready cluster with a warning does not pass", async () => {
+  const diagnosis = await examine({
+    standalone: { RestartCount: 1, Created: "2026-02-01T00:00:00Z" },
+  });
+  expect(diagnosis.status).toBe("ready");
+  expect(findObjection(diagnosis, diagnosis.seen)).toBe("the doctor warns of unexplained-restart");
+});
+
+test.each([
+  [undefined, [10, 10, 4]],
+  [240, [100, 100, 40]],
+  [12, [10, 2]],
+])("with a timeout of %s seconds, commands that hang get %j", async (timeout, expected) => {
+  const given = [];
+  const machine = {
+    now: () => given.reduce((sum, seconds) => sum + seconds, 0),
+    run: async (_program, _words, { seconds }) => given.push(seconds) && { status: "late" },
+  };
+  const session = createSessions(machine, () => {}, timeout)("docker", []);
+  for (let count = 0; count < 5; count += 1) await session.run(["ps"]);
+  expect(given).toEqual(expected);
+});
+
+test.each([
+  [["--timeout", "soon"], "--timeout takes a time"],
+  [["--timeout", "1m", "--from", "a.json"], "--from cannot be combined with --timeout"],
+])("%j is refused", async (words, reason) => {
+  expect(await milvusc(["doctor", ...words])).toMatchObject({
+    exit: 2,
+    errors: expect.stringContaining(reason),
+  });
+});
+
+test.each([
+  [{ "--config -": { status: "late" } }, "could not see"],
+  [{ "9091/healthz": reply(500, "Abnormal") }, "is not serving"],
+])("with a store that is down and %j, `apply` says: %s", async (answers, sentence) => {
+  const diagnosis = await examine({ answers: { ...answers, "/minio/health/cluster": reply(503) } });
+  expect(describeService(diagnosis)).toContain(sentence);
+});
