@@ -118,6 +118,11 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ],
   ],
   "too-many-open-files": [["server", "Too many open files", milvus(25798, 34514)]],
+  "unreadable-file": [
+    ["server", ".key: permission denied", "golang/go crypto/tls"],
+    ["server", ".crt: permission denied", "golang/go crypto/tls"],
+    ["server", ".pem: permission denied", "golang/go crypto/tls"],
+  ],
   "unwritable-folder": [
     ["server", ": permission denied", seen, "2.3, 3.0"],
     ["server", "read-only file system", "golang/go syscall"],

@@ -40,6 +40,8 @@ export class World {
     () => undefined;
   /** No real script runs here. A test that reaches one sets this. */
   startScript;
+  /** The owner and mode of files, by absolute path. All others are open to everybody. */
+  owners = {};
   #processId = 100;
 
   constructor(text, files = {}) {
@@ -134,6 +136,7 @@ export class World {
         helm: this.helm,
         docker: this.docker,
         podman: this.podman,
+        ls: this.ls,
       }[name];
       if (tool === undefined) return { status: "missing", output: "", errors: "" };
       let ended = failed;
@@ -161,7 +164,7 @@ export class World {
         !path.startsWith("/other") &&
         !this.docker.folders.has(path)
           ? null
-          : {},
+          : { mode: 0o777, ...this.owners[path] },
       ...Object.fromEntries(
         ["flags", "pageSize", "listeners", "spaceAt", "hasFiles", "filledSince"].map((fact) => [
           fact,

@@ -42,6 +42,13 @@ export const prerequisiteRefusals = {
     why: "The new containers would not start, or clients could not connect.",
     help: "Correct the value that the refusal names, and apply again.",
   },
+  "inaccessible-mount": {
+    summary: "Milvus' user may not read a mounted file, or may not write to a mounted folder",
+    why: "From 3.0 on, Milvus runs as user 999. It does not start without its TLS key.",
+    help:
+      "Run the printed `chgrp` and `chmod`, or admit the user with `setfacl`. " +
+      "Do not mount what Milvus does not need. In an override file, give `:ro` to a folder that it only reads.",
+  },
   "unknown-root-password": {
     summary: "`--set-root-password` does not know the present password of root",
     why: "Milvus changes a password only for somebody who knows the present one.",

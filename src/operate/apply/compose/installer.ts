@@ -25,6 +25,7 @@ import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./c
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
 import { planDestruction } from "./destruction.ts";
+import { checkFileAccess } from "./file-access.ts";
 import { listImages } from "./images.ts";
 import { ProjectLock } from "./lock.ts";
 import { planProject } from "./plan.ts";
@@ -124,7 +125,15 @@ export class Compose implements Installer {
   }
 
   async check(): Promise<Findings> {
-    return this.#comparison ? await checkHost(this.#project, this.#comparison) : noFindings;
+    if (this.#comparison === undefined) return noFindings;
+
+    const ofHost = await checkHost(this.#project, this.#comparison);
+    const ofFiles = await checkFileAccess(this.#project, this.#comparison, this.#host);
+    return {
+      refusals: [...ofHost.refusals, ...ofFiles.refusals],
+      warnings: [...ofHost.warnings, ...ofFiles.warnings],
+      unchecked: [...ofHost.unchecked, ...ofFiles.unchecked],
+    };
   }
 
   async tryOut(): Promise<Findings> {

@@ -3,7 +3,7 @@
 import type { Machine } from "../../../base/host/machine.ts";
 import { isWithin } from "../../../compiler/read/paths.ts";
 import { idsAtOnce } from "../../running/docker/engine.ts";
-import { Info, isSnap, runsOn } from "../../running/docker/info.ts";
+import { Info, isRootless, isSnap, runsOn } from "../../running/docker/info.ts";
 import { type Inspected, InspectedList, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { MachineFacts, Observations } from "../observations.ts";
 import { identityOf } from "../system.ts";
@@ -49,10 +49,7 @@ export async function surveyEngine(
       isContextNamed: context === undefined ? undefined : true,
       version: info.ServerVersion || info.version?.Version,
       isSnap: isSnap(info) || undefined,
-      isRootless:
-        info.host?.security?.rootless ||
-        info.SecurityOptions?.some((one) => /rootless|userns/.test(one)) ||
-        undefined,
+      isRootless: isRootless(info) || undefined,
     },
     all,
     listeners,

@@ -56,6 +56,7 @@ import { fullDisk } from "./resources/full-disk.ts";
 import { growingLog } from "./resources/growing-log.ts";
 import { outOfMemory } from "./resources/out-of-memory.ts";
 import { tooManyOpenFiles } from "./resources/too-many-open-files.ts";
+import { unreadableFile } from "./resources/unreadable-file.ts";
 import { unwritableFolder } from "./resources/unwritable-folder.ts";
 import { divergentRole } from "./start/divergent-role.ts";
 import { hiddenConfiguration } from "./start/hidden-configuration.ts";
@@ -111,6 +112,7 @@ export const systemRules: readonly SystemRule[] = [
   evictedPod,
   fullDisk,
   outOfMemory,
+  unreadableFile,
   unwritableFolder,
   tooManyOpenFiles,
   etcdQuotaExceeded,

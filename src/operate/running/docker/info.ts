@@ -39,6 +39,14 @@ export function isPodman(info: Info): boolean {
   return info.host !== undefined;
 }
 
+/** Returns whether the users of a container have other numbers on the host. */
+export function isRootless({ host, SecurityOptions }: Info): boolean {
+  return (
+    host?.security?.rootless === true ||
+    SecurityOptions?.some((option) => /rootless|userns/.test(option)) === true
+  );
+}
+
 /** Returns whether the engine is Ubuntu's snap. */
 export function isSnap(info: Info): boolean {
   return (

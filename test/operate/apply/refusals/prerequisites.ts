@@ -225,6 +225,18 @@ export const prerequisiteExamples: readonly Example[] = [
       ),
   },
   {
+    code: "inaccessible-mount",
+    when: "only its owner may read the certificate of a store",
+    program: program("compose", 'config { minio.ssl.tlsCACert file secret "store" "ca.crt" }', {
+      version: "3.0.6",
+    }),
+    prepare(world) {
+      describeEngine(world, { Name: "laptop" });
+      world.clone(world.read(".", "cluster.mvs"), { "deploy/secrets/store/ca.crt": "a" });
+      world.owners["/work/deploy/secrets/store/ca.crt"] = { mode: 0o600 };
+    },
+  },
+  {
     code: "docker-snap",
     when: "Ubuntu's installer has added Docker",
     program: compose,

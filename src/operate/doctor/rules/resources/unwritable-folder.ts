@@ -13,9 +13,10 @@ import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.
 import { absolutePath } from "../../running.ts";
 import { isStore, type Member, nameOf, type System } from "../../system.ts";
 import { denialByDisk, denialsOfDisk } from "../stores/queries.ts";
+import { findUnreadablePath } from "./unreadable-file.ts";
 
 /** The user that a service of the files runs as, if that is known and not root. */
-function userOf(
+export function userOf(
   { node, product }: Workload,
   { milvus }: View,
 ): readonly [user: number, group: number] | undefined {
@@ -123,7 +124,9 @@ export const unwritableFolder = defineSystemRule({
       });
       return;
     }
-    const found = loggedByUnready(system, "unwritable-folder");
+    const found = loggedByUnready(system, "unwritable-folder").filter(
+      (sighting) => findUnreadablePath(sighting) === undefined,
+    );
     const isWell = (name: string): boolean =>
       system.members.some(({ service, condition }) => service === name && condition === "ready");
     const closed = closedFolders(system).filter(({ workload }) => !isWell(workload.name));
