@@ -1,6 +1,7 @@
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import { isLikeMinio } from "../../catalog/products.ts";
 import { findHealObstacle } from "../../catalog/stores/healing.ts";
+import type { Deployment } from "../../model/schema.ts";
 import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { type FixMaker, fixAt, withSettings } from "../fixes.ts";
@@ -19,30 +20,28 @@ const example = (setting: string): string =>
 export const manualHealing = defineRule({
   code: "manual-healing",
   severity: "warning",
-  summary: "`survive` holds only if somebody heals the object store after each absence of a node",
+  summary: "somebody must heal the object store whenever a member was away",
   why:
     "A member of MinIO or Silo that returns does not catch up. After a node upgrade, many files lack parts, " +
     "and the loss of one node's disks destroys them.",
   help: "Write `heal on` in the block of the store.",
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
-    manual: message`the goal holds only if you heal ${"store"} by hand whenever a node was away`,
+    production: message`a member of ${"store"} that was away does not catch up until you heal it by hand`,
+    goal: message`the goal holds only if you heal ${"store"} by hand whenever a node was away`,
   },
   examples: { wrong: example(""), right: example("; heal on") },
   check({ deployment, targets, written, report }) {
-    const loss = deployment.survival;
     const store = deployment.components.find(({ product }) => isLikeMinio(product));
-    // A lost process comes back with its disk.
-    if (loss === undefined || loss.unit === "process" || store === undefined || store.heals) return;
-
-    // While the goal is unmet, its errors come first.
-    const isMet = judgedTargets(targets).some(
-      (target) => counterexamples(topologyOf(deployment, target), loss).length === 0,
-    );
-    if (!isMet) return;
+    if (store === undefined || store.count === 1 || store.heals) return;
 
     const { name, product, count } = store;
     const turnedOff = written(["components", name, "heals"]);
+    const obstacle = findHealObstacle(store);
+    const isForGoal = restsOnHealing(deployment, targets);
+    const isWorthNote = deployment.environment === "production" && !turnedOff && !obstacle;
+    if (!isForGoal && !isWorthNote) return;
+
     const setting = {
       statement: `storage ${product}(${count})`,
       words: written(["components", name]),
@@ -54,13 +53,27 @@ export const manualHealing = defineRule({
         warning: `The members of ${name} restart once, in turn.`,
       },
     ];
-    report("manual", {
+    report(isForGoal ? "goal" : "production", {
+      severity: isForGoal ? "warning" : "note",
       at: turnedOff ?? ["dependencies", "objects"],
       component: name,
       harm: "data",
       params: { store: name },
-      ...(findHealObstacle(store) ? { help: byHand } : { fixes: fixAt(written([]), turnOn) }),
+      ...(obstacle ? { help: byHand } : { fixes: fixAt(written([]), turnOn) }),
     });
   },
-  yaml: { via: "never", reason: "It is about the statement `survive`." },
+  yaml: {
+    via: "never",
+    reason: "It is about the statements `survive` and `heal`. The doctor compares the disks.",
+  },
 });
+
+/** Returns whether a goal includes lost disks, and is otherwise met. While it is not, its errors come first. */
+function restsOnHealing(deployment: Deployment, targets: readonly string[]): boolean {
+  const loss = deployment.survival;
+  if (loss === undefined || loss.unit === "process") return false;
+
+  return judgedTargets(targets).some(
+    (target) => counterexamples(topologyOf(deployment, target), loss).length === 0,
+  );
+}
