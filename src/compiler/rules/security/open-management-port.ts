@@ -25,6 +25,7 @@ const authorized = [
 
 /** Who reaches the port. If these are only the cluster's own containers, the finding is a note. */
 const own = "the other containers of the project";
+const pastPolicies = "if no network policy is enforced, other pods";
 const pods = "other pods";
 const published = "clients of the published port";
 
@@ -50,7 +51,7 @@ export const openManagementPort = defineRule({
     wrong: `${authorization}; ${exposed}`,
     right: `${authorization}; ${exposed}; config { common.security.managementMetricsOnly true }`,
   },
-  check({ deployment, targets, tables, place, report }) {
+  check({ deployment, targets, environment, tables, place, report }) {
     const guard = managementSwitchOf(deployment.milvusVersion);
     if (!deployment.authorization || guard === undefined) return;
     const values = keyValuesOf(deployment);
@@ -69,11 +70,15 @@ export const openManagementPort = defineRule({
     const audiences = tables().flatMap((table) => {
       const exposure = exposuresOf(table).find(({ listener }) => isOpen(listener));
       if (exposure !== undefined) return audienceOf(exposure.row, deployment);
-      const isOnCompose = table.platform === "docker" && targets.includes("compose");
-      return isOnCompose && table.listeners.some(isOpen) ? own : [];
+      if (!targets.includes(table.target) || !table.listeners.some(isOpen)) return [];
+      if (table.platform === "docker") return own;
+      return environment === "production" ? pastPolicies : [];
     });
     for (const who of new Set(audiences))
-      report("open", { ...finding(who), ...(who === own && { severity: "note" }) });
+      report("open", {
+        ...finding(who),
+        ...([own, pastPolicies].includes(who) && { severity: "note" }),
+      });
   },
   yaml: {
     via: "view",
