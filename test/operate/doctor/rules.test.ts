@@ -127,6 +127,11 @@ const cases = [
   ["error shadowed-store", stranger("minio")],
   [undefined, stranger("s3")],
   [undefined, stranger("minio", "shop_default")],
+  [
+    "warning unsynced-folder",
+    ({ milvus }) => Object.assign(milvus, { unsyncedFolders: ["/var/lib/milvus/nats"] }),
+  ],
+  [undefined, ({ milvus }) => Object.assign(milvus, { unsyncedFolders: [] })],
   ["error out-of-memory", crawl(0.96)],
   [undefined, crawl(0.95)],
   ["error full-disk", leave(9.9 * gibibyte)],

@@ -115,3 +115,9 @@ test("no field that a saved file lacks makes a rule throw", async () => {
       expect((await doctor(JSON.stringify({ ...seen, ...change }))).subject).toContain("doctor-");
   }
 });
+
+test("after a power cut, the report names the lost file and the store that did not sync", async () => {
+  const { output } = await from("missing-objects.power-cut");
+  expect(output).toMatch(/cannot find the file files\/stats_log(?:\/\d+){5}\n/);
+  expect(output).toContain("minio is not known to sync");
+});

@@ -86,6 +86,7 @@ export const insideCommands = {
   space: ["df", "-Pk", "PATH…"],
   inodes: ["df", "-Pi", "PATH…"],
   mounts: ["cat", "/proc/self/mounts"],
+  attributes: ["lsattr", "-d", "PATH…"],
   list: ["ls", "-A", "--", "PATH…"],
   listWithTimes: ["ls", "-l", "--time-style=+%s", "--", "PATH…"],
   read: ["cat", "--", "PATH"],

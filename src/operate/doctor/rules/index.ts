@@ -91,6 +91,7 @@ import { skewedClock } from "./stores/skewed-clock.ts";
 import { uncheckedData } from "./stores/unchecked-data.ts";
 import { unreadyMember } from "./stores/unready-member.ts";
 import { unsafeWoodpeckerStore } from "./stores/unsafe-woodpecker-store.ts";
+import { unsyncedFolder } from "./stores/unsynced-folder.ts";
 import { unwritableLog } from "./stores/unwritable-log.ts";
 
 export const systemRules: readonly SystemRule[] = [
@@ -170,6 +171,7 @@ export const systemRules: readonly SystemRule[] = [
   foreignPolicy,
   unkeptData,
   unsafeWoodpeckerStore,
+  unsyncedFolder,
   incompleteObjects,
   healingMember,
   uncheckedData,

@@ -11,6 +11,7 @@ import { askEmbeddedEtcd, askEtcd, askObjectStore, askPort } from "./ask-stores.
 import { inBatches } from "./batch.ts";
 import { compareContents, databasesIn } from "./contents.ts";
 import type { Inside } from "./fetch.ts";
+import { readFolderSync } from "./folder-sync.ts";
 import { compareDisks, readHealStatus } from "./object-parts.ts";
 import { probeStores } from "./probe-stores.ts";
 import type { Client } from "./rest-api.ts";
@@ -71,6 +72,7 @@ export async function lookInside(
     askedMilvus,
     compareContents(inside, etcd, view),
     ...withRole("milvus", "objects", "queue").map((one) => readDisks(inside, one)),
+    ...withRole("milvus", "objects").map((server) => readFolderSync(inside, server, view)),
     ...asked,
   ]);
   if (etcd) etcd.etcd = { ...etcd.etcd, ...keys };

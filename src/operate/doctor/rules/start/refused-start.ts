@@ -1,5 +1,6 @@
 import { dataCheckPrefix, type Verdict, verdictsOf } from "../../evidence/data-check.ts";
 import { stateOf } from "../../evidence/evidence.ts";
+import { describeUnsyncedObjects } from "../../evidence/power-cut.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, type Member, milvusOf } from "../../system.ts";
@@ -15,6 +16,12 @@ function refusalOf(member: Member): (Verdict & { readonly member: Member }) | un
     : undefined;
 }
 
+const help =
+  "Do what the data check says. Usually a folder, a volume or a value in `.env` has changed: undo that.";
+
+/** The refusals in which the object store has less than etcd expects. */
+const lackingObjects = /\blacks?\b|older than etcd/;
+
 export const refusedStart = defineSystemRule({
   code: "refused-start",
   severity: "error",
@@ -26,7 +33,7 @@ export const refusedStart = defineSystemRule({
     '`service "data-check" didn\'t complete successfully`',
   ],
   why: "The stores are not the ones that Milvus last ran with. Milvus would start without its data, or delete it.",
-  help: "Do what the data check says. Usually a folder, a volume or a value in `.env` has changed: undo that.",
+  help,
   source: "milvusc explain data-check",
   messages: { refused: message`the data check refuses to start Milvus${"cause"}` },
   check(system, report) {
@@ -42,9 +49,14 @@ export const refusedStart = defineSystemRule({
     const lines = found?.lines ?? member.lastLines ?? [];
     const cause =
       found?.entry.text.replace(/^.*?(?:not started|stopped)/, "").replace(/\.$/, "") ?? "";
+
+    const powerCut = lackingObjects.test(cause) ? describeUnsyncedObjects(system) : [];
     report("refused", {
       at: serviceSpanOf(member),
-      seen: [`${stateOf(member, system)}:`, ...lines],
+      seen: [`${stateOf(member, system)}:`, ...lines, ...powerCut],
+      ...(powerCut.length > 0 && {
+        help: `${help} After a power cut, see \`milvusc explain power-cuts\`.`,
+      }),
       commands: [logs(system, member)],
       params: { cause },
     });

@@ -1,0 +1,19 @@
+/** Whether a power cut can explain files that the object store lacks. */
+import { durabilityOf, findWrongSwitch } from "../../../compiler/catalog/stores/durability.ts";
+import type { Member, System } from "../system.ts";
+
+/** Returns a line of evidence, or none if the store was seen to sync. No container tells how its host went down. */
+export function describeUnsyncedObjects({ members }: System): readonly string[] {
+  const store = members.find((member) => member.role === "objects" && !isSeenToSync(member));
+  if (store === undefined) return [];
+  return [
+    `${store.component} is not known to sync before it answers, so a power cut can take its newest files`,
+  ];
+}
+
+function isSeenToSync({ product = "", variables, unsyncedFolders }: Member): boolean {
+  if (durabilityOf(product)?.folder !== undefined) return unsyncedFolders?.length === 0;
+
+  const readVariable = (name: string): string | undefined => variables[name];
+  return findWrongSwitch({ product, isStandalone: false, readVariable }) === undefined;
+}
