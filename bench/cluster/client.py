@@ -28,6 +28,15 @@ def vector_of(key: int) -> list[float]:
     return [generator.random() for _ in range(DIMENSIONS)]
 
 
+def columns_of(keys: Sequence[int]) -> list[schema.FieldData]:
+    numbers = [number for key in keys for number in vector_of(key)]
+    vectors = {"dim": DIMENSIONS, "float_vector": {"data": numbers}}
+    return [
+        schema.FieldData(field_name="id", type=schema.Int64, scalars={"long_data": {"data": keys}}),
+        schema.FieldData(field_name="vector", type=schema.FloatVector, vectors=vectors),
+    ]
+
+
 def pairs(**values: object) -> list[common.KeyValuePair]:
     return [common.KeyValuePair(key=key, value=str(value)) for key, value in values.items()]
 
@@ -87,12 +96,7 @@ class Client:
         self.call("CreateCollection", collection_name=collection, schema=definition, shards_num=shards)
 
     def insert(self, collection: str, keys: Sequence[int], partition: str = "") -> None:
-        numbers = [number for key in keys for number in vector_of(key)]
-        vectors = {"dim": DIMENSIONS, "float_vector": {"data": numbers}}
-        columns = [
-            schema.FieldData(field_name="id", type=schema.Int64, scalars={"long_data": {"data": keys}}),
-            schema.FieldData(field_name="vector", type=schema.FloatVector, vectors=vectors),
-        ]
+        columns = columns_of(keys)
         self.call("Insert", collection_name=collection, partition_name=partition, fields_data=columns, num_rows=len(keys))
 
     def flush(self, collection: str) -> None:

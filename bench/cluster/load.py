@@ -1,11 +1,11 @@
-"""Measures inserts and searches of single rows, by clients that wait for each answer."""
+"""Measures inserts and searches of single rows, by clients that wait for each answer, and a bulk load."""
 import itertools
 import time
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median
 from typing import Callable
 
-from client import Client, retry
+from client import Client, columns_of, retry
 from rounds import Figures
 
 COLLECTION = "bench"
@@ -13,6 +13,8 @@ SECONDS = 4
 # Searches use all cores, so a shorter time would depend on whether a health check or the data check falls into it.
 SEARCH_SECONDS = 20
 SEARCHED_ROWS = 10_000
+BATCHES = 40
+BATCH_ROWS = 5_000
 keys = itertools.count()
 
 
@@ -20,10 +22,10 @@ def insert_row(client: Client) -> None:
     client.insert(COLLECTION, [next(keys)])
 
 
-def wait_for_insert(address: str, is_new: bool = False) -> None:
+def wait_for_insert(address: str, is_new: bool = False, password: str = "") -> None:
     def attempt() -> None:
         # A kept connection would add gRPC's growing pauses between its attempts.
-        with Client(address, timeout=10) as client:
+        with Client(address, password, timeout=10) as client:
             if is_new:
                 client.create(COLLECTION)
             insert_row(client)
@@ -31,11 +33,13 @@ def wait_for_insert(address: str, is_new: bool = False) -> None:
     retry(attempt)
 
 
-def measure_requests(address: str, name: str, request: Callable[[Client], None], crowded: int = SECONDS) -> Figures:
+def measure_requests(
+    address: str, name: str, request: Callable[[Client], None], crowded: int = SECONDS, password: str = ""
+) -> Figures:
     """`crowded` is the number of seconds with 16 clients."""
 
     def time_requests(seconds: int) -> list[float]:
-        with Client(address) as client:
+        with Client(address, password) as client:
             request(client)
             times = [time.monotonic()]
             while times[-1] < times[0] + seconds:
@@ -52,8 +56,21 @@ def measure_requests(address: str, name: str, request: Callable[[Client], None],
     return figures
 
 
-def measure_inserts(address: str) -> Figures:
-    return measure_requests(address, "insert", insert_row)
+def measure_inserts(address: str, password: str = "") -> Figures:
+    return measure_requests(address, "insert", insert_row, password=password)
+
+
+def measure_bulk_load(address: str, password: str = "") -> Figures:
+    # All batches are the same, because Python makes rows more slowly than Milvus stores them.
+    batch = columns_of(range(BATCH_ROWS))
+
+    with Client(address, password) as client:
+        start = time.monotonic()
+        for _ in range(BATCHES):
+            client.call("Insert", collection_name=COLLECTION, fields_data=batch, num_rows=BATCH_ROWS)
+        inserted = time.monotonic()
+        client.flush(COLLECTION)
+        return {"bulk load, s": inserted - start, "bulk load and flush, s": time.monotonic() - start}
 
 
 def load_searched_rows(address: str) -> None:

@@ -8,6 +8,7 @@ from typing import Sequence
 from rounds import MILVUSC, Figures, build_starter, prepare_images, run
 
 ADDRESS = "127.0.0.1:19864"
+PROJECT_NAME = f"milvusc-bench-{os.getpid()}"
 
 
 def read_compose_file(file: Path) -> dict:
@@ -41,7 +42,7 @@ class Project:
         self.compose("down", "--volumes", "--timeout", "0")
 
     def compose(self, *words: str) -> str:
-        return run("docker", "compose", "-p", f"milvusc-bench-{os.getpid()}", "-f", self.file, *words)
+        return run("docker", "compose", "-p", PROJECT_NAME, "-f", self.file, *words)
 
     def measure_idling(self, seconds: float) -> Figures:
         processes = run("docker", "inspect", "-f", "{{.State.Pid}}", *self.compose("ps", "-q").split()).split()
