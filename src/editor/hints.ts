@@ -32,7 +32,7 @@ export function hints(analysis: Analysis, start: number, end: number): Hint[] {
 /** Shows the default `storage` products after the cluster's opening `<`. */
 function clusterHint({ body }: ast.Cluster, resolved: Resolved): Hint | undefined {
   const stores = defaultsAmong(clusterValues(resolved.deployment), resolved).filter(({ name }) =>
-    name.startsWith("storage."),
+    /^storage\.\w+$/.test(name),
   );
   const text = stores.length === 0 ? "" : `storage ${stores.map((one) => one.text).join(", ")}`;
   return hintAt({ ...body, end: body.start + 1 }, text, stores, resolved);

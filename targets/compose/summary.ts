@@ -23,7 +23,7 @@ const codes = defineCodes({
       notSingle: message`${"subject"} is not one ${"kind"}, so it cannot have one name`,
       reservedName: message`the name "${"name"}" is reserved for Docker or milvusc`,
       brokerPort: message`${"component"} needs one fixed host port, which it tells its clients`,
-      newNetwork: message`Compose creates the network PROJECT_${"network"}, so containers on ${"network"} cannot connect`,
+      newNetwork: message`Compose creates PROJECT_${"network"}, so containers on ${"network"} cannot connect`,
       members: message`network ${"network"} has no members`,
       twice: message`two networks have the name "${"name"}"`,
       volumes: message`"data ${"subject"}" has no effect: there is no volume to place`,

@@ -208,7 +208,8 @@ function checkSharedNetworks(
         "members",
         path,
         { network: key },
-        `Add \`members ${accessRole(deployment)}\` to it. For a network that exists, also write \`join\` in place of \`network\`.`,
+        `Add \`members ${accessRole(deployment)}\` to it. ` +
+          "For a network that exists, also write `join` in place of `network`.",
       );
     // Compose gives this name to another project's default network.
     else if (name === undefined && key.endsWith("_default"))

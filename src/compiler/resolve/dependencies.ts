@@ -80,7 +80,9 @@ function deployedDependency(
   if (written === undefined || product === undefined) return undefined;
   const at = written.span;
   if (product.externalOnly) {
-    const help = `Replace it with \`external ${name} "HOST:443" { bucket BUCKET }\`. See \`milvusc explain object-stores\`.`;
+    const help =
+      `Replace it with \`external ${name} "HOST:443" { bucket BUCKET }\`. ` +
+      "See `milvusc explain object-stores`.";
     report("unknown-product", "external", { at, params: { name }, help });
     return undefined;
   }
@@ -144,7 +146,8 @@ export function readExternal(
 ): ExternalChoice | undefined {
   if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
     const words = textOfSpan(bound.words);
-    const help = `Write \`${words === "to" ? "to s3" : words} "${product.name === "gcs" ? "storage.googleapis.com:443" : "HOST:PORT"}"\`.`;
+    const address = product.name === "gcs" ? "storage.googleapis.com:443" : "HOST:PORT";
+    const help = `Write \`${words === "to" ? "to s3" : words} "${address}"\`.`;
     context.report("invalid-arguments", "address", {
       at: bound.words,
       params: { name: words },

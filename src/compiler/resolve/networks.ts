@@ -154,7 +154,8 @@ function adviseMembers({ mode }: DeployContext, network: Bound): string {
   const client = mode === "standalone" ? mode : "proxy";
   const join = `target compose { join ${textArgument(network, "name")} { members ${client} } }`;
   return (
-    `For a new network, add the block \`{ members all }\`. For a Docker network that exists, replace it with \`${join}\`. ` +
+    "For a new network, add the block `{ members all }`. " +
+    `For a Docker network that exists, replace it with \`${join}\`. ` +
     "The stores are private without any `network`."
   );
 }

@@ -11,7 +11,7 @@ import type { Component, Deployment, Publication } from "../model/schema.ts";
 import { withSetting, withStatements } from "../syntax/edit.ts";
 import { isWithin, locate, withBlock } from "../syntax/find.ts";
 import { removal, removalOfAll } from "../syntax/remove.ts";
-import { inGroup } from "./queries.ts";
+import { inGroup, statementOf } from "./queries.ts";
 
 export { isWithin, withBlock, withSetting, withStatements };
 
@@ -113,6 +113,19 @@ export interface ComponentSetting {
   readonly setting: string;
   /** The resource group that holds the statement. */
   readonly group?: string | undefined;
+}
+
+/**
+ * Returns the statement in whose block a store gets a further setting. Only a child repeats the number of members,
+ * because other rules may advise another one. `words` is the store's statement, and `name` that of the cluster.
+ */
+export function storeHead(
+  deployment: Deployment,
+  product: string,
+  words: Span | undefined,
+  name: Span,
+): string {
+  return words && isWithin(words, name) ? `storage ${product}` : statementOf(deployment, product);
 }
 
 /** Adds each setting to its component's statement. Creates the statement if it is missing or inherited. */

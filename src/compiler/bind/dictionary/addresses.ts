@@ -1,4 +1,4 @@
-/** Corrects the addresses of `external` that are written as for another tool: as a list, as a URL, or without a port. */
+/** Corrects addresses that are written as for another tool: as a list, as a URL, or without a port. */
 import { own } from "../../../../grammar/entry.ts";
 import { quoted } from "../../syntax/tokens.ts";
 

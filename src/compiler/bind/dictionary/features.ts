@@ -51,7 +51,9 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| users roles rbac grant",
     in: "authorization",
-    note: "Remove it. A program sets only root's password. Create other users with a client: see `milvusc explain passwords`.",
+    note:
+      "Remove it. A program sets only root's password. " +
+      "Create other users with a client: see `milvusc explain passwords`.",
   },
   {
     words: "| databases collections schema partitions",
@@ -61,7 +63,9 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| encryption encrypt",
     in: `${general} storage external`,
-    note: "`tls server { certificate secret NAME }` encrypts clients' connections. Encrypt stored data in the disks or the bucket.",
+    note:
+      "`tls server { certificate secret NAME }` encrypts clients' connections. " +
+      "Encrypt stored data in the disks or the bucket.",
   },
   {
     words: "| upgrade update rollout",
@@ -81,7 +85,9 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| extends inherits base like include",
     in: "cluster",
-    note: 'Name the parent before the body: `cluster NAME distributed extends PARENT <`. `import "FILE"` above it reads another file.',
+    note:
+      "Name the parent before the body: `cluster NAME distributed extends PARENT <`. " +
+      '`import "FILE"` above it reads another file.',
   },
   {
     words: "| replication replicate replicaOf failover",

@@ -1,9 +1,8 @@
 /** Checks the default in `config { KEY env NAME "VALUE" }` by the rules for `config { KEY VALUE }`. */
-import { findKey } from "../../catalog/configuration.ts";
+import { findKey, type KeyType } from "../../catalog/configuration.ts";
 import type { Resolved } from "../../model/origins.ts";
 import { isMilvus } from "../../model/queries.ts";
-import type { Configuration, Deployment } from "../../model/schema.ts";
-import { readScalar } from "../../resolve/config/config-values.ts";
+import type { Configuration, Deployment, Scalar } from "../../model/schema.ts";
 import { literalOf } from "../queries.ts";
 import type { Finding } from "../rule.ts";
 
@@ -55,9 +54,17 @@ function listDefaults({ deployment, origins }: Resolved): readonly KeyDefault[] 
     const [section, key] = (origin?.kind === "derived" && origin.from[0]) || [];
     if (section !== "configuration" || key === undefined) return [];
 
-    const known = findKey(deployment.milvusVersion, key)?.key;
-    return { variable: name, setting: { key, value: (known && readScalar(known, text)) ?? text } };
+    const type = findKey(deployment.milvusVersion, key)?.key.type;
+    return { variable: name, setting: { key, value: toScalar(text, type) } };
   });
+}
+
+/** `invalid-config` has already checked that the text has this type. */
+function toScalar(text: string, type: KeyType | undefined): Scalar {
+  if (type === "bool") return text === "true";
+
+  const mayBeNumber = type === "int" || type === "float" || type === "duration";
+  return mayBeNumber && Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
 function withDefaults(deployment: Deployment, defaults: readonly KeyDefault[]): Deployment {

@@ -2,7 +2,7 @@ import { type Durability, printFolderSync } from "../../catalog/stores/durabilit
 import { findUnsyncedServer, type UnsyncedServer } from "../../read/cluster/sync.ts";
 import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
 import { withoutObjects } from "../examples.ts";
-import { atVariable, edit, fixAt, withSettings, write } from "../fixes.ts";
+import { atVariable, edit, fixAt, storeHead, withSettings, write } from "../fixes.ts";
 import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
 import { serversOf } from "../view-queries.ts";
 
@@ -74,9 +74,12 @@ export const unsyncedStore = defineRule({
   },
 });
 
-function adviseOnProgram(finding: UnsyncedStore, { written, place }: Context): RulePlace {
+function adviseOnProgram(
+  finding: UnsyncedStore,
+  { deployment, written, place }: Context,
+): RulePlace {
   const { store, server, durability, wrongSwitch, obstacle } = finding;
-  const { kind, product, members } = store;
+  const { kind, product } = store;
   const setting = written(["dependencies", kind, "syncs"]);
   const at = setting ?? place(["dependencies", kind]);
 
@@ -95,8 +98,9 @@ function adviseOnProgram(finding: UnsyncedStore, { written, place }: Context): R
         `Then write \`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
     };
 
-  const statement = `storage ${product}${members > 1 ? `(${members})` : ""}`;
-  const addition = { statement, words: written(["dependencies", kind]), setting: "sync on" };
+  const words = written(["dependencies", kind]);
+  const statement = storeHead(deployment, product, words, place([]));
+  const addition = { statement, words, setting: "sync on" };
   const add = edit("write `sync on`", (cluster) => withSettings(cluster, [addition]));
   const advice = setting ? "Replace it with `sync on`." : `Write \`${statement} { sync on }\`.`;
   return {

@@ -8,8 +8,7 @@ import {
 } from "../../catalog/stores/store-releases.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
-import { edit, isWithin, withSettings, write } from "../fixes.ts";
-import { statementOf } from "../queries.ts";
+import { edit, storeHead, withSettings, write } from "../fixes.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 
@@ -117,10 +116,8 @@ export const knownDataLoss = defineRule({
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
 
-      // Only a child repeats the number of members. Other rules may advise another one.
       const words = written(["components", name]);
-      const isOwn = words !== undefined && isWithin(words, place([]));
-      const statement = isOwn ? `storage ${product}` : statementOf(deployment, product);
+      const statement = storeHead(deployment, product, words, place([]));
       const setting = `image "${known.fixedImage}"`;
       const help = isWritten
         ? known.finding.help

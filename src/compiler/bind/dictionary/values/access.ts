@@ -225,7 +225,9 @@ export const accessRows: readonly ValueRow[] = [
     { words: "tls", when: /^(?:on )?(?:internal|everywhere|all)\b/ },
   ].map((row) => ({
     ...row,
-    note: "`tls` is for clients and for `external` stores. For the traffic within the cluster, see `milvusc explain security`.",
+    note:
+      "`tls` is for clients and for `external` stores. " +
+      "For the traffic within the cluster, see `milvusc explain security`.",
   })),
   ...Object.entries({
     "access-key": "user username access id accessKeyId",

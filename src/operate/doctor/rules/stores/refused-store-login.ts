@@ -15,7 +15,8 @@ export const refusedStoreLogin = defineSystemRule({
   help:
     "Give Milvus the store's credentials: MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY must equal MinIO's " +
     "MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. For another store, check the key and its rights on the bucket. " +
-    "For etcd, set ETCD_AUTH_ENABLED, ETCD_AUTH_USER_NAME and ETCD_AUTH_PASSWORD, or `credentials` in `external etcd`. " +
+    "For etcd, set ETCD_AUTH_ENABLED, ETCD_AUTH_USER_NAME and ETCD_AUTH_PASSWORD, " +
+    "or `credentials` in `external etcd`. " +
     "See `milvusc explain passwords`.",
   source: "milvus-io/milvus#49200",
   messages: { refused: message`${"store"} refuses the credentials of Milvus` },
