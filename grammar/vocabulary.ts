@@ -87,7 +87,8 @@ export const statements = {
             'then Milvus. The commands are under "Change a Secret" in `milvusc explain passwords`.',
         ]),
         sync: entry(
-          "write to disk before answering, so that a power cut loses no acknowledged row. `off` leaves the store as its image has it",
+          "write to disk before answering, so that a power cut loses no acknowledged row. " +
+            "`off` leaves the store as its image has it",
           "on | off",
           { default: "on for Kafka, Pulsar, RocksMQ and SeaweedFS, and off for the other stores" },
         ),

@@ -46,8 +46,8 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
     ...deployment.dependencies
       .filter(({ product, placement }) => placement !== "external" && durabilityOf(product)?.sync)
       .map(
-        ({ kind, syncs }): Row => [
-          `storage.${kind}.sync`,
+        ({ kind, product, syncs }): Row => [
+          `${product}.sync`,
           ["dependencies", kind, "syncs"],
           syncs ? "on" : "off",
         ],

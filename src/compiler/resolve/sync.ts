@@ -76,12 +76,12 @@ export function withSyncedFolders(
     .flatMap(({ selected }) => listFolders(selected.product.name, milvus, config));
   if (folders.length === 0) return milvus;
 
-  // Only its owner may change a folder, so Milvus' user creates it. `chattr` is slow only on files that it has done before.
+  // Only its owner may change a folder, so Milvus' user creates it.
+  // `chattr` is slow only on files that it has done before.
   const script = `# The kernel syncs each write below these folders. If it cannot, Milvus starts anyway.
 mkdir -p ${folders.join(" ")}
 timeout 20 ${printFolderSync(folders)}
-exec ${milvus.command?.join(" ")}
-`;
+exec ${milvus.command?.join(" ")}`;
   // Unlike sh, bash passes on variables with dots.
   return { ...milvus, command: ["bash", "-c", script] };
 }

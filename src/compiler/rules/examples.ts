@@ -21,6 +21,9 @@ export const distributed =
   `cluster a distributed < milvus 2.6.27; environment production; ${login}; ` +
   "workload { vectors 1M; dim 768 }";
 
+/** The settings with which a MinIO of several members has no finding. */
+export const safeMinio = 'sync on; heal on; credentials secret "minio"';
+
 /**
  * Expands an example into a full program, adding the cluster name, mode and version where missing.
  * The version is not the default, because examples also name images and patches.

@@ -38,7 +38,7 @@ test("a file with five mistakes has five diagnostics", () => {
   const checked = compileText(`cluster prod distributed <
   milvus 2.6.27; environment production;
   storage rocksmq, etcd(4) { image "quay.io/coreos/etcd:v3.5.35" },
-  minio(4) { credentials secret "m" }; attu;
+  minio(4) { credentials secret "m"; sync on; heal on }; attu;
   expose client 127.0.0.1:3000; expose attu 127.0.0.1:3000;
   network front { members proxy, attu };
   network back internal { members all except proxy, attu };

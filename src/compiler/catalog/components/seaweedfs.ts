@@ -136,7 +136,8 @@ export const seaweedfs: Product = objectServer({
       },
       60,
     ),
-    // Started as root, the entry point gives /data to the user 1000, and becomes that user. `chattr` needs FOWNER.
+    // Started as root, the entry point gives /data to the user 1000, and becomes that user.
+    // `chattr` needs FOWNER.
     capabilities: [
       "CHOWN",
       "DAC_OVERRIDE",

@@ -65,7 +65,7 @@ export function findUnsyncedServer(
   return undefined;
 }
 
-/** Returns whether a command, a hook or the health check of the server runs `chattr +S` on all of the store's folders. */
+/** Returns whether the server's command, hook or health check runs `chattr +S` on all of the store's folders. */
 export function syncsFolders(store: Store, server: Workload): boolean {
   const synced = listTexts(server.node).flatMap(listSyncedFolders);
   const isSynced = (path: string): boolean =>

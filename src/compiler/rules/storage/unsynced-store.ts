@@ -116,7 +116,8 @@ function adviseOnYaml(finding: UnsyncedServer, target: string): string {
   if (target !== "compose") return `${adviseMountOption(durability)} Then allow this finding.`;
 
   const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
-  return `With Compose 2.30 or later, add \`post_start: [{ command: [sh, -c, ${JSON.stringify(script)}] }]\` to the service.`;
+  const hook = `post_start: [{ command: [sh, -c, ${JSON.stringify(script)}] }]`;
+  return `With Compose 2.30 or later, add \`${hook}\` to the service.`;
 }
 
 function adviseMountOption({ mountOption }: Durability): string {

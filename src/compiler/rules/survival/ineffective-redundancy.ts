@@ -2,7 +2,7 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import { isKubernetes } from "../../model/queries.ts";
 import { counterexamples, domainsOf, type Loss } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
-import { distributed } from "../examples.ts";
+import { distributed, safeMinio } from "../examples.ts";
 import { edit } from "../fixes.ts";
 import { lacksMemory } from "../resources/workload-exceeds-memory.ts";
 import { defineRule, message } from "../rule.ts";
@@ -12,7 +12,7 @@ import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } f
 
 const example = (members: number): string =>
   `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), ` +
-  `minio(${members}) { spread zone; credentials secret "minio" }; ` +
+  `minio(${members}) { spread zone; ${safeMinio} }; ` +
   "target k8s { } >";
 
 export const ineffectiveRedundancy = defineRule({

@@ -31,7 +31,7 @@ export const manualHealing = defineRule({
     goal: message`the goal holds only if you heal ${"store"} by hand whenever a node was away`,
   },
   examples: { wrong: example(""), right: example("; heal on") },
-  check({ deployment, targets, written, report }) {
+  check({ deployment, targets, environment, written, report }) {
     const store = deployment.components.find(({ product }) => isLikeMinio(product));
     if (store === undefined || store.count === 1 || store.heals) return;
 
@@ -39,7 +39,7 @@ export const manualHealing = defineRule({
     const turnedOff = written(["components", name, "heals"]);
     const obstacle = findHealObstacle(store);
     const isForGoal = restsOnHealing(deployment, targets);
-    const isWorthNote = deployment.environment === "production" && !turnedOff && !obstacle;
+    const isWorthNote = environment === "production" && !turnedOff && !obstacle;
     if (!isForGoal && !isWorthNote) return;
 
     const setting = {

@@ -2,7 +2,7 @@ import { uniqueBy } from "../../../base/text/lists.ts";
 import { lineOf } from "../../catalog/version.ts";
 import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
-import { distributed } from "../examples.ts";
+import { distributed, safeMinio } from "../examples.ts";
 import { addStatements, write } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { listed } from "../queries.ts";
@@ -29,11 +29,11 @@ export const singleReplica = defineRule({
   },
   examples: {
     wrong:
-      `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { credentials secret "minio" }; ` +
+      `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { ${safeMinio} }; ` +
       "mixcoord x2; proxy x1; querynode x4; streamingnode x2 >",
     right:
       `${distributed}; mixcoord x2; proxy x2; querynode x2; streamingnode x2; ` +
-      'storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { credentials secret "minio" } >',
+      `storage kafka(3) { disk 96Gi }, etcd(3), minio(4) { ${safeMinio} } >`,
   },
   check({ deployment, targets, written, place, report }) {
     const { milvusVersion, mode, survival } = deployment;

@@ -4,7 +4,7 @@ import { safeMembers } from "../../catalog/catalog.ts";
 import { productOf } from "../../catalog/products.ts";
 import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Dependency } from "../../model/schema.ts";
-import { distributed } from "../examples.ts";
+import { distributed, safeMinio } from "../examples.ts";
 import { addStatements, edit, replaced } from "../fixes.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import { firstComponent, listed } from "../queries.ts";
@@ -28,8 +28,8 @@ export const singleMember = defineRule({
     queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
   },
   examples: {
-    wrong: `${distributed}; storage kafka(3), etcd(1), minio(6) { credentials secret "minio" } >`,
-    right: `${distributed}; storage kafka(3), etcd(3), minio(6) { credentials secret "minio" } >`,
+    wrong: `${distributed}; storage kafka(3) { disk 96Gi }, etcd(1), minio(6) { ${safeMinio} } >`,
+    right: `${distributed}; storage kafka(3) { disk 96Gi }, etcd(3), minio(6) { ${safeMinio} } >`,
   },
   check({ deployment, origins, targets, place, report }) {
     // With a goal, `unmet-survival` decides.

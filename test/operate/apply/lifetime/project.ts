@@ -25,7 +25,7 @@ class Engine extends Docker {
     return this.containers.filter(
       ({ Config }) =>
         Config.Labels["com.docker.compose.project"] === this.project &&
-        Config.Cmd?.includes("standalone"),
+        Config.Cmd?.join(" ").endsWith("milvus run standalone"),
     );
   }
 
