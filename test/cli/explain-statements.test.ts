@@ -92,6 +92,8 @@ describe("writing a default value changes nothing", () => {
     "external credentials keys":
       'external s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } }',
     monitor: "monitor { … }",
+    "target compose join ports": 'target compose { join "apps" { members standalone; … } }',
+    "target compose network ports": "target compose { network apps { members standalone; … } }",
     "backup to credentials keys":
       'backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } } }',
     workload: "workload { vectors 1M; dim 128; … }",

@@ -143,7 +143,7 @@ describe("the next steps", () => {
       expect(local.errors).toContain(
         `kubectl --namespace a port-forward service/${service} 19531\n`,
       );
-      expect(local.errors).toContain("write `expose client 19531`, without an address");
+      expect(local.errors).toContain("write `clients namespace NAME { to client }`");
       expect((await built("19531")).errors).toContain(
         `//${service}.a:19531, from inside Kubernetes, without authentication\n`,
       );

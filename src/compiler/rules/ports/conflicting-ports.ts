@@ -1,3 +1,4 @@
+import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { valueInRole } from "../../catalog/listeners.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isAtLeast } from "../../catalog/version.ts";
@@ -28,7 +29,9 @@ export const conflictingPorts = defineRule({
   check(context) {
     const { deployment, nameOf, report } = context;
     const serving = componentsByName(deployment).get(accessRole(deployment));
-    if (serving === undefined) return;
+    const known = findKey(deployment.milvusVersion, restKey)?.key;
+    // Left to `unavailable-config-key`.
+    if (serving === undefined || (known && !isReadBy(deployment.milvusVersion, known))) return;
 
     const restPort = Number(valueInRole(restKey, serving, deployment));
     // Without TLS, gRPC and REST share the client port on purpose.

@@ -10,12 +10,12 @@ import { findPublished } from "./published.ts";
 
 const lesserRisks: Partial<Record<Protection, Pick<RulePlace, "severity" | "why">>> = {
   "metrics-only": {
-    severity: "note",
     why: "The port serves only metrics, which show the names of databases and collections.",
+    severity: "note",
   },
   login: {
-    severity: "warning",
     why: "Anyone who reaches the port can read the metrics, and try passwords of root.",
+    severity: "warning",
   },
 };
 
