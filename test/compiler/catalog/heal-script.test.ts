@@ -42,7 +42,7 @@ function run(changes = "", call = "main") {
 
 test("a member is ready only after it has healed what it lacks, and then compares again", () => {
   expect(run().split("\n")).toEqual([
-    "waiting: the server is starting",
+    "waiting: its server has not joined the others",
     "waiting: the members are reconnecting their disks",
     "healing: it compares its disk with the store",
     "healing: 1 of the first 2 objects had to be healed",
@@ -78,13 +78,13 @@ test.each([
   [
     "a peer stays away, and returns later",
     "end=500; reached() { echo $((SECONDS < 400 ? 3 : 4)); }",
-    /it reaches 3 of the members\n.*\nready\n.*reconnecting.*\ndone/s,
+    /it reaches 3 of 4 members\n.*\nready\n.*reconnecting.*\ndone/s,
   ],
-  ["its server does not start", "reached() { :; }", /none of the members\nready\n$/],
+  ["its server does not start", "reached() { :; }", /has not joined the others\nready\n$/],
   [
     "its network was cut",
     "end=300; reached() { echo $((SECONDS > 100 && SECONDS < 200 ? 1 : 4)); }",
-    /\nready\n.*it reaches 1 of the members.*\ndone: [^\n]*\nready/s,
+    /\nready\n.*it reaches 1 of 4 members.*\ndone: [^\n]*\nready/s,
   ],
 ])("a member becomes ready if %s", (_, changes, expected) => {
   expect(run(changes)).toMatch(expected);

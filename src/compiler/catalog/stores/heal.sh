@@ -26,28 +26,26 @@ log_in() {
 read_layout() {
   local info drive='"endpoint":"http://([^/"]+)([^"]+)"(.*)'
   info=$(timeout 60 mc admin info --json "$1")
-  [[ $info =~ \"onlineDisks\":([0-9]+) ]] || return
+  [[ $info =~ \"onlineDisks\":([1-9][0-9]*) ]] || return
   online=${BASH_REMATCH[1]} members=()
   while [[ $info =~ $drive ]]; do
     members+=("${BASH_REMATCH[1]}")
     disk=${BASH_REMATCH[2]} info=${BASH_REMATCH[3]}
   done
-  ((online > 0))
-}
-
-reaches_all() {
-  read_layout "$1" && ((online == ${#members[@]}))
 }
 
 # Until a member has learnt our new address, it goes on writing without us.
 are_all_connected() {
   local member
-  if ! reaches_all own; then
-    report "waiting: it reaches ${online:-none} of the members"
+  if ! read_layout own; then
+    report "waiting: its server has not joined the others"
+    return 1
+  elif ((online < ${#members[@]})); then
+    report "waiting: it reaches $online of ${#members[@]} members"
     return 1
   fi
   for member in "${members[@]}"; do
-    log_in peer "$member" && reaches_all peer && continue
+    log_in peer "$member" && read_layout peer && ((online == ${#members[@]})) && continue
     report "waiting: ${member%%[.:]*} does not reach all members"
     return 1
   done
@@ -126,7 +124,7 @@ compare_disk() {
   if heal_listed < <(mc find own && echo end); then
     due=$((SECONDS + interval + 50 * (SECONDS - start)))
   else
-    due=$((SECONDS + 60 + SECONDS - start))
+    due=$((SECONDS + 60 + 5 * (SECONDS - start)))
   fi
 }
 
@@ -140,7 +138,7 @@ serve_if_alone() {
   until [[ -e $folder/ready ]]; do
     if can_serve localhost && ! can_serve "$HEAL_SERVICE"; then misses=$((misses + 1)); else misses=0; fi
     ((misses < 3)) || touch "$folder/ready"
-    ((misses > 0)) || sleep 2
+    sleep 1
   done
 }
 
@@ -160,7 +158,7 @@ main() {
   rm -rf "$folder"
   mkdir -p "$folder"
   trap 'report "failed: the script has ended"; touch "$folder/ready"' EXIT
-  report "waiting: the server is starting"
+  report "waiting: its server has not joined the others"
   log_in own localhost:9000 || exit
   catch_up
 

@@ -65,6 +65,7 @@ function healScript({ variables, storePort = objectPort }: Member): string {
     "set -eo pipefail",
     "export MC_CONFIG_DIR=/tmp/mc",
     `printf "%s\\n" ${login.join(" ")} | mc alias set own http://localhost:${storePort}`,
-    "mc admin heal --recursive --force --quiet own | tail -n 1",
+    // In a pipe, mc asks for no confirmation. Older releases have no `--force`.
+    "mc admin heal --recursive --quiet own | tail -n 1",
   ].join("; ");
 }
