@@ -262,7 +262,8 @@ def parse_options() -> argparse.Namespace:
     options = parser.parse_intermixed_args()
 
     if "unattended" in options.events:
-        options.events = [step for event in options.events for step in (UNATTENDED if event == "unattended" else [event])]
+        index = options.events.index("unattended")
+        options.events[index : index + 1] = UNATTENDED
         options.compare_last, options.flush = True, options.flush or 15
 
     if "KUBECONFIG" not in os.environ:

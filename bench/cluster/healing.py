@@ -55,7 +55,7 @@ def ask_doctor(doctor: Doctor) -> dict:
 
 
 def restart(namespace: Namespace, member: Pod) -> dict:
-    """Returns the time until the member is ready and has healed, and the most memory of its processes without caches."""
+    """Returns the time until the member is ready and has healed, and its peak of memory without caches."""
     namespace.kubectl("delete", "pod", member.name)
     start, peak = time.monotonic(), 0
     while time.monotonic() - start < LIMIT_SECONDS:

@@ -42,7 +42,7 @@ const advice: Partial<Record<Assumption, { readonly why: string; readonly step: 
     step: "Check the placement with `milvusc doctor`.",
   },
   healing: {
-    why: "The chart's members are ready while they still heal. Disks that are lost in those minutes can take files along.",
+    why: "The chart's members are ready while they still heal. A disk that fails meanwhile can lose files.",
     step: "Run `milvusc doctor --strict` before you drain or replace the next node.",
   },
   taints: {

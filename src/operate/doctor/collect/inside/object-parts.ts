@@ -1,4 +1,4 @@
-/** Compares the disks of MinIO's members. It reads only the names of folders, because reading an object would heal it. */
+/** Compares the disks of MinIO's members. It reads only the names of folders, because a read heals its object. */
 
 import { counted, groupBy } from "../../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
