@@ -297,6 +297,7 @@ const others: Readonly<Record<string, string>> = {
     "claims journal": "«claims { journal 7Gi }»",
     "claims ledgers": "«claims { ledgers 7Gi }»",
     "claims zookeeper": "«claims { zookeeper 7Gi }»",
+    "pulsar-limits": "pulsar-limits «off|on»",
     zookeepers: "«zookeepers 5»",
   }),
   ...inBlock(`${tls};`, {

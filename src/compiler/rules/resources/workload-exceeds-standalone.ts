@@ -14,7 +14,7 @@ export const workloadExceedsStandalone = defineRule({
   },
   examples: {
     wrong: "workload { vectors 200M; dim 768 }",
-    right: "workload { vectors 5M; dim 768 }",
+    right: "workload { vectors 2M; dim 768 }",
   },
   check({ deployment, report }) {
     const scale = sizingOf(deployment)?.scale;
