@@ -31,7 +31,6 @@ import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
 import { unexplainedChange } from "./kinds/unexplained.ts";
-import { explainNewDefaults } from "./new-defaults.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
 import { withMissingPause } from "./pauses.ts";
@@ -54,6 +53,7 @@ import {
   unseenChartChange,
 } from "./unread.ts";
 import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
+import { explainNewDefaults } from "./update-restarts.ts";
 
 /** The changes of one cluster for one target. */
 export interface Difference {

@@ -1,9 +1,5 @@
-/**
- * Finds the restarts that an update of milvusc causes. The program is unedited then, so the user needs the cause, and
- * the way to keep the old value.
- */
+/** The defaults that a release of milvusc has changed: which components each reaches, and how it is announced. */
 
-import { listed } from "../../base/text/lists.ts";
 import { environmentName } from "../../compiler/catalog/configuration.ts";
 import { isTrue } from "../../compiler/catalog/keys/values.ts";
 import {
@@ -17,12 +13,10 @@ import {
 } from "../../compiler/catalog/milvus/corrections.ts";
 import { pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
 import { findOwnRetention, findQueue } from "../../compiler/catalog/stores/retention.ts";
-import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
 import { settingOf, type View } from "../../compiler/read/view.ts";
-import { type ComponentChange, namesOf } from "./components.ts";
-import type { Change } from "./kind.ts";
+import type { ComponentChange } from "./components.ts";
 import type { Comparison } from "./pair.ts";
 
 interface NewDefault {
@@ -41,7 +35,7 @@ interface NewDefault {
 
 const overrideHelp = "To keep the old value, add the override in `milvusc explain compatibility`.";
 
-const newDefaults: readonly NewDefault[] = [
+export const newDefaults: readonly NewDefault[] = [
   ...corrections.map(describeCorrection),
   {
     since: "0.14.0",
@@ -171,7 +165,10 @@ function describeRetention(queue: string, oldValue: string, labels: readonly str
 }
 
 function describeSync(change: string, product: string): string {
-  return `${change}, to keep rows in a power cut. To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`;
+  return (
+    `${change}, to keep rows in a power cut. ` +
+    `To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`
+  );
 }
 
 function describeFolderSync(title: string, labels: readonly string[]): NewDefault {
@@ -260,71 +257,3 @@ function mentions(workloads: ComponentChange["before"], word: string): boolean {
 function gains({ before, after }: ComponentChange, word: string): boolean {
   return !mentions(before, word) && mentions(after, word);
 }
-
-/** An edit of one of these decides which defaults apply, and restarts Milvus anyway. */
-function changesConditions({ before, after, changedStores }: Comparison): boolean {
-  const isOtherLogin = ["minio.useIAM", "minio.region"].some(
-    (key) => settingOf(before, key)?.text !== settingOf(after, key)?.text,
-  );
-  return before.milvus.text !== after.milvus.text || changedStores.length > 0 || isOtherLogin;
-}
-
-export interface ExplainedChanges {
-  readonly changes: readonly Change[];
-  readonly warnings: readonly string[];
-}
-
-/**
- * Returns a warning for each new default, and the changes with the update as their cause. `oldRelease` is the milvusc
- * that wrote the old files. What is installed does not tell it, so there a missing default shows an older release.
- */
-export function explainNewDefaults(
-  changes: readonly Change[],
-  comparison: Comparison,
-  program: Resolved | undefined,
-  oldRelease?: string,
-): ExplainedChanges {
-  if (program === undefined || (oldRelease === undefined && changesConditions(comparison)))
-    return { changes, warnings: [] };
-
-  const restarted = comparison.components.filter(({ replaced }) => replaced.length > 0);
-  const arrivals = newDefaults
-    .filter(({ since }) => oldRelease === undefined || !isAtLeast(oldRelease, since))
-    .map((newDefault) => ({
-      ...newDefault,
-      components: restarted.filter((component) =>
-        newDefault.reaches(component, comparison, program),
-      ),
-    }))
-    .filter(({ components }) => components.length > 0);
-
-  const isExplained = (component: ComponentChange, label: string): boolean =>
-    arrivals.some(
-      ({ components, labels }) => components.includes(component) && labels.includes(label),
-    );
-  const unedited = restarted
-    .filter(
-      (component) =>
-        component.what.length > 0 && component.what.every((label) => isExplained(component, label)),
-    )
-    .map(({ replaced }) => namesOf(replaced));
-
-  return {
-    changes: changes.map((change) =>
-      restartCodes.includes(change.code) && unedited.includes(change.object)
-        ? {
-            ...change,
-            message: `${change.message} with the update of milvusc`,
-            consequence: "restarted with the update of milvusc",
-            causes: [],
-          }
-        : change,
-    ),
-    warnings: arrivals.map(({ since, components, text }) => {
-      const names = listed(components.map(({ name }) => name));
-      return `the update to milvusc ${since} restarts ${names} once: ${text}`;
-    }),
-  };
-}
-
-const restartCodes = ["replaced-together", "rolling-restart"];
