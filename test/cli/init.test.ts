@@ -64,7 +64,10 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);
     const hasGoal = mode === "distributed" && target !== "compose";
     expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
-    const ofChart = hasGoal && target !== "k8s" && /only prefers to spread minio,.*: 1 note\n$/s;
+    const ofChart =
+      hasGoal &&
+      target !== "k8s" &&
+      /cannot hold a drain.*only prefers to spread minio,.*: 2 notes\n$/s;
     const note = isEtcdUnconfined ? /"cap_drop".*: 1 note\n$/s : ofChart;
     expect(await check(text)).toMatchObject({
       exit: 0,

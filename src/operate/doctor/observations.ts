@@ -9,6 +9,7 @@ import { Isolation } from "./isolation.ts";
 import { Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
+import { Write } from "./tried-write.ts";
 
 const text = z.string();
 const number = z.number();
@@ -57,24 +58,6 @@ const Reads = z.object({
   failures: z.array(Gap),
   /** The first request that Milvus refused, or for which there was no time, and why. */
   unknown: maybe(text),
-});
-
-const WriteStep = z.object({
-  name: z.enum(["create", "insert", "flush", "load", "search", "drop"]),
-  /** `skipped`: this version lacks the request. `unknown`: it was refused, for example for lack of a privilege. */
-  outcome: z.enum(["passed", "skipped", "failed", "unknown", "standby"]),
-  text: maybe(text),
-});
-
-/** What `--write` did. */
-const Write = z.object({
-  /** Why it did nothing, as a clause. */
-  obstacle: maybe(text),
-  steps: z.array(WriteStep),
-  /** The leftovers of earlier runs that it dropped. */
-  dropped: texts,
-  /** Its own collection, if that may still exist. */
-  leftover: maybe(text),
 });
 
 /** A Service of Kubernetes for the clients of Milvus. */
@@ -381,8 +364,7 @@ export type Procedure = z.infer<typeof Procedure>;
 export type Reads = z.infer<typeof Reads>;
 export type Route = z.infer<typeof Route>;
 export type StoreProbe = z.infer<typeof StoreProbe>;
-export type Write = z.infer<typeof Write>;
-export type WriteStep = z.infer<typeof WriteStep>;
+export type { Write, WriteStep } from "./tried-write.ts";
 
 /** Returns the observations of a saved file, or a clause that says why it has none. */
 export function parseObservations(saved: string): Observations | string {

@@ -72,7 +72,7 @@ describe("mapped data", () => {
     ["workload { vectors 100M; dim 768; index ivf_sq8 }", 6, 60],
     ["workload { vectors 100M; dim 768; index ivf_rabitq }", 1, 358],
   ])("of %s is on %i disks of %iGi", (body, count, size) => {
-    const { component, variables, reported } = distributed(body);
+    const { component, variables, reported } = distributed(`${body}; storage minio { disk 2Ti }`);
     expect(component("querynode")).toMatchObject({ count, volumes: [{ sizeBytes: size * gib }] });
     expect(variables("querynode").LOCAL_STORAGE_SIZE).toBe(String(size));
     expect(reported).toBe("");
@@ -83,7 +83,9 @@ describe("mapped data", () => {
     ["memory 8Gi", ["warning workload-exceeds-memory"]],
     ["memory 48Gi; disk 50Gi", ["warning workload-exceeds-memory"]],
   ])("on four nodes with %s is no error in production", (sizes, expected) => {
-    const { codes } = distributed(`environment production; ${mapped}; querynode x4 { ${sizes} }`);
+    const { codes } = distributed(
+      `environment production; ${mapped}; querynode x4 { ${sizes} }; storage minio { disk 2Ti }`,
+    );
     expect(codes.filter((code) => code.includes("workload"))).toEqual(expected);
   });
 

@@ -8,7 +8,7 @@ const mostKeys = 3;
 export function describeKeysWith(word: string, line: string): string | undefined {
   const plain = plainWord(word);
   // A short word is part of too many others.
-  if (plain.length < 4) return undefined;
+  if (plain.length < 4 || !/^[a-z]/i.test(word)) return undefined;
 
   const keys = keyNames(line)
     .filter((key) => key.toLowerCase().replaceAll(".", "").includes(plain))

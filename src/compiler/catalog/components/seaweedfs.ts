@@ -89,9 +89,9 @@ function endpoints({ monitor }: ClusterContext): Endpoint[] {
  * Milvus waits for the health check, so this comes before its first write, and the image keeps its own entry point. The
  * file is made first: a `chattr` that is slow fails one check at most. Alpine's BusyBox has the tool since 3.16.
  */
-const syncOnce = `# The kernel syncs each write below ${dataPath}. If the file system cannot, SeaweedFS runs anyway.
-[ -e "$written.sync" ] || { touch "$written.sync"; ${printFolderSync([dataPath])}; sync -f ${dataPath}; }
-`;
+const syncOnce = `
+# The kernel syncs each write below ${dataPath}. If the file system cannot, SeaweedFS runs anyway.
+[ -e "$written.sync" ] || { touch "$written.sync"; ${printFolderSync([dataPath])}; sync -f ${dataPath}; }`;
 
 /**
  * For 15 seconds after a restart, SeaweedFS answers its health path and refuses writes. /tmp outlives a restart, so the
@@ -104,8 +104,8 @@ curl -sS localhost:${server.port} | grep -q AccessDenied ||
   { echo "S3 does not answer, or asks for no credentials"; exit 1; }
 # Write once after each start. A full disk passes, because it can still be read.
 written=/tmp/written-$(cut -d' ' -f22 /proc/1/stat)
-[ ! -e "$written" ] || exit 0
-${objects.syncs ? syncOnce : ""}if echo ready | curl -fsS -m 3 -T - localhost:${filerPort}/health-check; then touch "$written"
+[ ! -e "$written" ] || exit 0${objects.syncs ? syncOnce : ""}
+if echo ready | curl -fsS -m 3 -T - localhost:${filerPort}/health-check; then touch "$written"
 else df -P ${dataPath} | grep -E ' (99|100)% '; fi`,
 });
 

@@ -137,7 +137,8 @@ function describeRemedy(server: Workload, { names, value, writtenName }: WrongSw
 
   const needsScript = product === "pulsar" && !appliesVariables(server);
   return needsScript
-    ? `Set the variable \`${variable}\`, and run \`bin/apply-config-from-env.py conf/standalone.conf\` before Pulsar starts.`
+    ? `Set the variable \`${variable}\`, and run ` +
+        `\`bin/apply-config-from-env.py conf/standalone.conf\` before Pulsar starts.`
     : `Set the variable \`${variable}\` for each server of the store.`;
 }
 

@@ -164,7 +164,7 @@ async function hasAccessList({ engine }: Project, path: string): Promise<boolean
   return /^.{4}r.{5}\+/.test(output);
 }
 
-/** Milvus may never open another file than its certificates, so such a file stops only the run that changes the user. */
+/** Milvus may open only its certificates, so another file stops only the run that changes the user. */
 function breaksMilvus(
   { service, mount }: Denial,
   { built }: Project,

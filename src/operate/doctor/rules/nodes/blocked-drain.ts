@@ -93,7 +93,9 @@ function chooseRemedy(
   const uncordon = [toolStep(system, `uncordon ${nodes.map(shellWord).join(" ")}`)];
   if (nodes.length > 1 || absent.length > evicted.length)
     return {
-      help: "Stop the drain, and uncordon. Drain one node at a time, and only while all pods run and the other nodes have room.",
+      help:
+        "Stop the drain, and uncordon. " +
+        "Drain one node at a time, and only while all pods run and the other nodes have room.",
       commands: uncordon,
     };
 
@@ -109,7 +111,9 @@ function chooseRemedy(
     (isStore(member) || member.component === "standalone") && claimsOf(member, system).length === 0;
   if (held.some(hasDataInPod))
     return {
-      help: "Stop the drain, and uncordon the node. The doctor sees no PVC of the pod, so an eviction may delete its data.",
+      help:
+        "Stop the drain, and uncordon the node. " +
+        "The doctor sees no PVC of the pod, so an eviction may delete its data.",
       commands: uncordon,
     };
 

@@ -12,7 +12,9 @@ export const missingObjects = defineSystemRule({
   mayBeEffect: true,
   summary: "the metadata names files that the object store does not have",
   symptoms: ["a collection never finishes loading"],
-  why: "Milvus has another bucket, prefix or volume than before, somebody deleted files, or a power cut came before they were on disk.",
+  why:
+    "Milvus has another bucket, prefix or volume than before, somebody deleted files, " +
+    "or a power cut came before they were on disk.",
   help:
     "Stop Milvus. Give it the former bucket, prefix and volume again, or restore a backup. " +
     "After a power cut, see `milvusc explain power-cuts` to get the other rows back.",
