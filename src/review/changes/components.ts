@@ -8,7 +8,7 @@
 import { podSettings } from "../../../grammar/pod-fields.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
-import { changedPaths, fieldsOf, isSame } from "../../compiler/read/fields.ts";
+import { changedPaths, compareValues, fieldsOf, isSame } from "../../compiler/read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { chartVariables } from "../../compiler/rules/view-queries.ts";
@@ -63,7 +63,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
   const counts = (all: readonly Workload[]) => Object.fromEntries(countsOf(all));
   if (replaced.length === 0 && isSame(counts(old), counts(now))) return [];
   const paths = replaced.flatMap(([one, other]) =>
-    other === undefined ? [] : changedPaths(withDefaultVariables(one), withDefaultVariables(other)),
+    other === undefined ? [] : findChangedPaths(one, other),
   );
   // Init containers copy the main container's image and resources, so such changes need no label of their own.
   const withoutInitCopies = paths.filter(
@@ -74,9 +74,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
   const isImageOnlyRenamed =
     pairs.every(([one, other]) => isSameImage(one.image, other?.image)) &&
     pairs.some(([one, other]) => !isSameResolved(one.image, other?.image));
-  // The first limit of a Compose service also adds its `deploy` section. The label of the limit is enough.
-  const withoutDeploySection = withoutInitCopies.filter(([key]) => key !== "deploy section");
-  const what = ([withoutDeploySection, withoutInitCopies].find((some) => some.length > 0) ?? paths)
+  const what = (withoutInitCopies.length > 0 ? withoutInitCopies : paths)
     .map(labelOfPath)
     .map((word) =>
       isImageOnlyRenamed && /^images?$|^repository$/.test(word) ? sameImageLabel : word,
@@ -94,6 +92,13 @@ function compareComponent(name: string, before: View, after: View): readonly Com
         [...old, ...now].every(({ isTask }) => isTask),
     },
   ];
+}
+
+/** An empty section, such as `deploy: {}`, is named only if nothing else changes. */
+function findChangedPaths(before: Workload, after: Workload): readonly (readonly string[])[] {
+  const [old, now] = [before, after].map(withDefaultVariables);
+  const paths = changedPaths(old, now);
+  return paths.length > 0 ? paths : compareValues(old, now).map(({ path }) => path);
 }
 
 /** A written list replaces the chart's own variables, so a list that repeats them does not change them. */
@@ -192,6 +197,7 @@ const labelsByKey: Readonly<Record<string, string>> = {
   configuration: "configuration",
   "app.kubernetes.io/version": "image",
 };
+const mountKeys = ["volumes", "devices", "configs", "secrets"];
 const environmentKeys = ["environment", "env", "extraEnv", "extraEnvVars"];
 
 /** These keys say nothing without the one above them: `hpa.enabled`, `persistence.name`. */
@@ -201,6 +207,7 @@ const vagueKey = /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|
 function labelOfPath(path: readonly string[]): string {
   const [field, label = ""] = path;
   if (field === "labels" && !Object.hasOwn(labelsByKey, label)) return `label ${label}`.trim();
+  if (field && mountKeys.includes(field)) return field;
   for (const [index, level] of path.entries()) {
     if (environmentKeys.includes(level)) return path[index + 1] ?? "environment";
     const word = Object.hasOwn(labelsByKey, level) ? labelsByKey[level] : undefined;

@@ -49,20 +49,8 @@ export function describeDifferences(
   after: Workload,
   emitted: Fields,
 ): readonly FieldChange[] {
-  const [old, now] = [before, after].map(simplify) as [Fields, Fields];
-
-  // A value from `.env` or from a file of the user may be a secret under any name.
-  const isFilledIn = ([name, value]: [string, unknown]): boolean =>
-    !/^no_proxy$/i.test(name) &&
-    String(fieldsOf(emitted.environment)[name]).replaceAll("$$", "$") !== value;
-  const hidden = {
-    environment: Object.fromEntries(
-      Object.entries(fieldsOf(now.environment))
-        .filter(isFilledIn)
-        .map(([name]) => [name, "hidden"]),
-    ),
-    ...(String([emitted.entrypoint, emitted.command]).includes("${") && { command: "hidden" }),
-  };
+  const [old, now] = [before, after].map(arrangeForPlan) as [Fields, Fields];
+  const hidden = findHidden(fieldsOf(after.node?.value), emitted, old, now);
   const fields = inObject(after.name, changedFields(...withoutMovedSettings(old, now), hidden));
 
   // The command writes user.yaml, so it changes with the first key of `config`, and with the last.
@@ -72,6 +60,39 @@ export function describeDifferences(
   return fields.map((field) =>
     field.path[0] === "command" && hadFile !== hasFile ? { ...field, isSideEffect: true } : field,
   );
+}
+
+/** Returns the values that come from `.env` or from a file of the user. They may be secrets under any name. */
+function findHidden(written: Fields, emitted: Fields, old: Fields, now: Fields): Fields {
+  const hideFilledIn = (key: string, values: Fields): Fields =>
+    Object.fromEntries(
+      Object.entries(values)
+        .filter(([name]) => !/^no_proxy$/i.test(name))
+        .filter(
+          ([name, value]) => String(fieldsOf(emitted[key])[name]).replaceAll("$$", "$") !== value,
+        )
+        .map(([name]) => [name, "hidden"]),
+    );
+  // A line that has left a file is only in the container.
+  const onBothSides = (key: string): Fields => ({ ...fieldsOf(old[key]), ...fieldsOf(now[key]) });
+
+  const fieldsWithVariables = compareValues(
+    undefined,
+    without(written, "ports", "volumes", "networks"),
+  )
+    .filter(({ after }) => String(after).replaceAll("$$", "").includes("$"))
+    .map(({ path: [key = ""] }) => (key === "entrypoint" ? "command" : key));
+  return {
+    ...Object.fromEntries(fieldsWithVariables.map((key) => [key, now[key]])),
+    environment: hideFilledIn(
+      "environment",
+      written.env_file ? onBothSides("environment") : fieldsOf(now.environment),
+    ),
+    ...(written.label_file !== undefined && {
+      labels: hideFilledIn("labels", onBothSides("labels")),
+    }),
+    ...(String([emitted.entrypoint, emitted.command]).includes("${") && { command: "hidden" }),
+  };
 }
 
 /** One version of Milvus gets a setting as a variable, and another in user.yaml. The same value is no change. */
@@ -107,18 +128,9 @@ function readSettings({ environment }: Fields): Fields {
   return Object.fromEntries(values.map(({ path, after }) => [path.join("."), after]));
 }
 
-/** Returns a service in one spelling, whether it comes from a file or from a container. */
-function simplify({
-  node,
-  definition,
-  count,
-  variables,
-  ports,
-  mounts,
-  networks,
-}: Workload): Fields {
-  const service = fieldsOf(node?.value);
-  const environment = [...variables].map(([name, { value }]) => [name, currentText(value)]);
+/** Returns the canonical service with a key for each port, mount and network, so that each gets its own line. */
+function arrangeForPlan({ definition, count, ports, mounts, networks }: Workload): Fields {
+  const service = fieldsOf(definition);
   const publications = ports.map(({ address, published, target }) =>
     [currentText(address), currentText(published), target].filter(Boolean).join(":"),
   );
@@ -131,16 +143,13 @@ function simplify({
   });
 
   return {
-    ...without(service, "configs", "definition", "entrypoint"),
+    ...without(service, "configs", "definition", "entrypoint", "networkDefinitions"),
     // The engine shows both as one command.
     command: [service.entrypoint ?? [], service.command ?? []].flat(),
     scale: count,
     labels: without(fieldsOf(service.labels), checksumLabel),
     // The variable is there twice, in both spellings.
-    environment: without(
-      { ...fieldsOf(fieldsOf(definition).environment), ...Object.fromEntries(environment) },
-      "no_proxy",
-    ),
+    environment: without(fieldsOf(service.environment), "no_proxy"),
     ports: Object.fromEntries(publications.map((port) => [port, {}])),
     volumes: Object.fromEntries(volumes),
     networks: Object.fromEntries(aliases),

@@ -89,9 +89,10 @@ export function describeRedeclared(wanted: View, { volumes }: Inventory): readon
     const fields = declarations.get(Name)?.fields;
     if (fields === undefined || Labels?.[projectLabel] === undefined) return false;
 
-    // A list of labels in an override file is not merged with ours, so only the options are compared then.
-    const labels = Array.isArray(fields.labels) ? Labels : fields.labels;
-    return !isSame([Labels, Options].map(comparable), [labels, fields.driver_opts].map(comparable));
+    return !isSame(
+      [Labels, Options].map(comparable),
+      [fields.labels, fields.driver_opts].map(comparable),
+    );
   };
   return volumes
     .filter(({ Name }) => ofStores.some(({ source }) => currentText(source) === Name))

@@ -32,8 +32,7 @@ export function findRedeclared({ before, after, kept }: Comparison): readonly Fo
 
   return [...new Set(names)].flatMap((name) => {
     const [old, now] = [declarationsOf(before).get(name), declarationsOf(after).get(name)];
-    if (old === undefined || now === undefined || (now.fields.external ?? "false") !== "false")
-      return [];
+    if (old === undefined || now === undefined || now.fields.external) return [];
 
     const changed = ["driver_opts", "labels"].filter(
       (field) => !isSame(old.fields[field] ?? {}, now.fields[field] ?? {}),

@@ -109,10 +109,7 @@ function pairStatements(
   keyword: "option" | "label",
 ): Maybe[] {
   const node = get(volume, keyword === "option" ? "driver_opts" : "labels");
-  const pairs = [
-    ...entriesAt(node).map(([name, value]) => [name, textAt(value)]),
-    ...itemsAt(node).map(({ value }) => String(value).split(/=(.*)/s)),
-  ];
+  const pairs = entriesAt(node).map(([name, value]) => [name, textAt(value)]);
 
   return pairs.map(([name = "", text = ""]) => {
     const written = interpolate(text, node?.at, new Map());

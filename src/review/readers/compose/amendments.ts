@@ -130,4 +130,4 @@ function rebase(
 }
 
 const mountSource = /^\/services\/[^/]+\/volumes(?:\/source)?$/;
-const otherPath = /^\/\w+\/[^/]+\/(?:env_file|env_file\/path|file|driver_opts\/device)$/;
+const otherPath = /^\/\w+\/[^/]+\/(?:label_file|env_file|env_file\/path|file|driver_opts\/device)$/;

@@ -11,6 +11,7 @@ import {
   type YamlNode,
 } from "../../../compiler/read/node.ts";
 import { anything, either, fields, list, mapOf, scalar } from "../../../compiler/read/shape.ts";
+import { expandShapes, serviceForms, topLevelForms } from "./canonical.ts";
 import type { ProjectFiles } from "./files.ts";
 
 const words = either("text or a list of words", scalar, list(scalar));
@@ -51,7 +52,7 @@ export function expandFiles(
 ): readonly YamlNode[] {
   return documents
     .flatMap((document) => withIncluded(document, files))
-    .map((document) => withExtendedServices(document, files));
+    .map((document) => withExtendedServices(expandShapes(document, topLevelForms), files));
 }
 
 /** Returns one tree, in which a later document wins. */
@@ -110,10 +111,7 @@ function extended(
   depth: number,
 ): YamlNode {
   if (service.fields === undefined) return service;
-  const own = withFields(
-    service,
-    entriesAt(service).map(([key, node]): Entry => [key, longForm(key, node)]),
-  );
+  const own = expandShapes(service, serviceForms);
 
   const name = textAt(service, "extends") ?? textAt(service, "extends", "service");
   const file = get(service, "extends", "file");
@@ -123,23 +121,6 @@ function extended(
 
   const inherited = extended(base, home, files, depth + 1);
   return withFields(service, entriesAt(overridden(inherited, withoutKey(own, "extends"), "")));
-}
-
-function longForm(key: string, node: YamlNode): YamlNode {
-  if ((key === "env_file" || key === "tmpfs") && typeof node.value === "string")
-    return { ...listNode([node], node.at, node.keyAt), tag: node.tag };
-  if (
-    node.items === undefined ||
-    // `- NAME: value` stays as it is, to be reported.
-    node.items.some(({ fields, items }) => fields ?? items) ||
-    !["environment", "labels", "networks", "depends_on"].includes(key)
-  )
-    return node;
-  const pairs = node.items.map(({ value, at }): Entry => {
-    const [name = "", ...rest] = String(value).split("=");
-    return [name, { value: rest.length === 0 ? null : rest.join("="), at, keyAt: at }];
-  });
-  return withFields(node, pairs);
 }
 
 /** Maps are merged and lists are joined, except for commands (compose-spec 13-merge.md). */

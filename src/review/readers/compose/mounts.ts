@@ -50,9 +50,17 @@ interface LongMount {
   readonly target: Value | undefined;
   readonly isReadOnly: boolean | undefined;
   readonly label?: string | undefined;
+  /** Those of the short form, such as `ro` and `z`. */
+  readonly modes?: readonly string[];
 }
 
-function longMount(node: YamlNode, project: Project): LongMount {
+/** `docker compose config --no-interpolate` calls a path that starts with a variable a volume. */
+export function isFolderMount({ type = "volume", source }: LongMount): boolean {
+  const isPath = !/^(?:\w[\w.-]*)?$/.test(currentText(source));
+  return type === "bind" || (type === "volume" && isPath);
+}
+
+export function longMount(node: YamlNode, project: Project): LongMount {
   const text = textAt(node);
   if (text === undefined) {
     const [source, target] = [valueAt(project, node, "source"), valueAt(project, node, "target")];
@@ -73,7 +81,7 @@ function longMount(node: YamlNode, project: Project): LongMount {
   if (target === undefined) return { source: undefined, target: source, isReadOnly: false };
   const modes = currentText(mode).split(",");
   const label = modes.find((one) => one === "z" || one === "Z");
-  return { source, target, isReadOnly: modes.includes("ro"), label };
+  return { source, target, isReadOnly: modes.includes("ro"), label, modes };
 }
 
 function volumeMount(node: YamlNode, project: Project): Mount {

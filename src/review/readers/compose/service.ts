@@ -2,7 +2,7 @@
 
 import { parseDuration } from "../../../compiler/model/quantity.ts";
 import { serviceLabel } from "../../../compiler/model/service-names.ts";
-import { readVariables, splitAtColons } from "../../../compiler/project/variables.ts";
+import { splitAtColons } from "../../../compiler/project/variables.ts";
 import { identify, splitWords, withoutScript } from "../../../compiler/read/cluster/commands.ts";
 import { withoutCheck, withoutCheckSettings } from "../../../compiler/read/cluster/data-check.ts";
 import { withoutHealing } from "../../../compiler/read/cluster/healing.ts";
@@ -31,9 +31,11 @@ import type {
   Workload,
 } from "../../../compiler/read/view.ts";
 import { withoutAdditions, withoutLogScript, withoutSettingsScript } from "./additions.ts";
-import { bytesOf, definitionOf } from "./definition.ts";
-import { hostPath, mountsOf } from "./mounts.ts";
-import { baseOf, declared, interpolated, loadFile, type Project, valueAt } from "./project.ts";
+import { definitionOf } from "./definition.ts";
+import { bytesOf, longestRange } from "./forms.ts";
+import { mountsOf } from "./mounts.ts";
+import { declared, interpolated, type Project, valueAt } from "./project.ts";
+import { readVariableFiles, type VariableFiles } from "./variable-files.ts";
 
 export function readService(name: string, node: YamlNode, project: Project): Workload {
   const value = (...path: readonly string[]) => valueAt(project, node, ...path);
@@ -96,6 +98,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const hosts = [get(node, "container_name"), get(node, "hostname"), ...aliases].map((one) =>
     currentText(valueAt(project, one)),
   );
+  const envFiles = readVariableFiles(itemsAt(node, "env_file"), project);
   const workload = {
     name,
     ...identity,
@@ -107,7 +110,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     command,
     ...withoutCheckSettings({
       variables: withoutAdditions(
-        variablesOf(name, node, project),
+        variablesOf(name, node, envFiles, project),
         written !== whole,
         identity.product === "milvus",
       ),
@@ -128,7 +131,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
     isRolling: false,
     isTask: mayEnd && identity.product === undefined,
   };
-  return { ...workload, definition: definitionOf(workload, project) };
+  return { ...workload, definition: definitionOf(workload, envFiles, project) };
 }
 
 /** A service that is built here is Milvus if its name and its variables say so. */
@@ -146,32 +149,13 @@ function wordsOf(node: YamlNode | undefined, project: Project): readonly Value[]
 function variablesOf(
   workload: string,
   node: YamlNode,
+  envFiles: VariableFiles,
   project: Project,
 ): ReadonlyMap<string, Variable> {
-  const variables = new Map<string, Variable>();
-  for (const item of itemsAt(node, "env_file")) {
-    const [path, base] = [
-      valueAt(project, get(item, "path") ?? item) ?? known(""),
-      baseOf(project, item),
-    ];
-    const file = loadFile(
-      project.root.at.source,
-      project.given,
-      base ? hostPath(path, base) : path,
-    );
-    // Compose reads these files last, so they have only the variables of the whole project.
-    if (!("why" in file))
-      for (const [name, variable] of readVariables(file, project.environment))
-        variables.set(name, { ...variable, isShared: true });
-    else if (!file.isMissing || flagAt(item, "required") !== false)
-      project.unread.push({
-        why: `the env_file ${file.why}`,
-        cause: file.cause,
-        at: item.at,
-        workload,
-        hides: "settings",
-      });
-  }
+  for (const { why, cause, at } of envFiles.unread)
+    project.unread.push({ why: `the env_file ${why}`, cause, at, workload, hides: "settings" });
+
+  const variables = new Map(envFiles.variables);
   for (const [name, one] of entriesAt(node, "environment")) {
     const at = one.keyAt ?? one.at;
     // A name without a value passes the variable of the shell on.
@@ -185,8 +169,6 @@ function variablesOf(
     variables.set(name, { value: interpolated(project, text, at), at });
   return variables;
 }
-
-const longestRange = 100;
 
 function portsOf(node: YamlNode, project: Project): readonly Port[] {
   const text = textAt(node);
@@ -268,12 +250,8 @@ function extraHosts(
   node: YamlNode | undefined,
   project: Project,
 ): NonNullable<Workload["hostsFile"]> {
-  const lines = [
-    ...itemsAt(node).map((one) => [textAt(one) ?? "", one.at] as const),
-    ...entriesAt(node).map(([host, one]) => [`${host}=${textAt(one)}`, one.at] as const),
-  ];
-  return lines.flatMap(([line, at]) => {
-    const [host = "", address = ""] = line.split(/[:=](.*)/);
+  return itemsAt(node).flatMap(({ value, at }) => {
+    const [host = "", address = ""] = String(value).split(/[:=](.*)/);
     return address === "host-gateway" ? [] : [[host, interpolated(project, address, at)] as const];
   });
 }

@@ -1,0 +1,32 @@
+/** `diff` reports a new container where Compose makes one. test/oracles/compose-hash.test.ts asks Compose itself. */
+import { expect, test } from "vitest";
+import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { diffOfSides, isReplacedIn, writtenEdits } from "../../oracles/compose-edits.ts";
+
+test.each(writtenEdits)("$title", async ({ sides, isReplaced }) => {
+  expect(isReplacedIn(await diffOfSides(sides()))).toBe(isReplaced);
+});
+
+test.each(["env_file", "label_file"])(
+  "an edit of the %s of a store without a volume puts data at risk, and shows no value",
+  async (key) => {
+    const text = yamlOf({ minio: ["volumes:", `${key}: store.env`] });
+    const { exit, data, output } = await diffOfSides(
+      ["walnut", "hazel"].map((word) => ({
+        "compose.yaml": `name: shop\n${text.replaceAll("[./", "[/")}`,
+        "store.env": `TREE=${word}`,
+      })),
+    );
+    expect([exit, data]).toEqual([1, ["recreated-store"]]);
+    expect(output).toContain("TREE");
+    expect(output).not.toMatch(/walnut|hazel/);
+  },
+);
+
+test("the labels of a volume are the same as a list and as a map", async () => {
+  const text = yamlOf({ minio: "volumes: [objects:/data]" }).replaceAll("[./", "[/");
+  const sides = ["[backup=daily]", "{ backup: daily }"].map((labels) => ({
+    "compose.yaml": `name: shop\n${text}volumes: { objects: { labels: ${labels} } }`,
+  }));
+  expect(await diffOfSides(sides)).toMatchObject({ exit: 0, codes: [] });
+});
