@@ -1,9 +1,11 @@
 /** `milvusc explain`: describes statements, diagnostic codes and the origins of values, and prints the manual. */
+
 import { productNames } from "../../compiler/catalog/products.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
 import { clustersOf } from "../compiler.ts";
 import { defaultPrograms } from "../default-program.ts";
+import { explainWithdrawnImage } from "../explain/image.ts";
 import { explainLogLine } from "../explain/log-line.ts";
 import { overview, pageText } from "../explain/page.ts";
 import { isForeignWord, searchText } from "../explain/search.ts";
@@ -67,7 +69,8 @@ async function explainOperands(call: Call): Promise<number> {
   if (first === undefined) return print(call.has("all") ? topicList() : overview());
   if (call.has("all"))
     throw new UsageError("--all takes no name", `Use \`milvusc explain ${first}\`.`);
-  const ofLogLine = explainLogLine(operands.join(" "));
+  const line = operands.join(" ");
+  const ofLogLine = explainWithdrawnImage(line) ?? explainLogLine(line);
   if (ofLogLine !== undefined) return print(ofLogLine);
   const texts = [topicOrPhrase(operands), second === undefined ? pageText(first) : undefined];
   // All products share one statement, so the manual says what is special about each.

@@ -2,6 +2,7 @@
 
 import type { Result } from "../../base/diagnostics/diagnostic.ts";
 import type { Load, SourceFile, Span } from "../../base/text/source.ts";
+import type { ChartLimit } from "../catalog/charts/assumed.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import type { Section } from "./kubernetes/section.ts";
 import type { YamlFile, YamlNode } from "./node.ts";
@@ -56,6 +57,8 @@ export interface Given {
   /** Used if the image has no version. */
   readonly milvus?: string | undefined;
   readonly chart?: string | undefined;
+  /** From the file that installs the chart. It counts if nothing names the exact version. */
+  readonly chartLimit?: ChartLimit | undefined;
   /** By service: the variables or keys that its start script sets, as its owner states them. It sets nothing else. */
   readonly scripts?: ReadonlyMap<string, Readonly<Record<string, string>>> | undefined;
   /** Services that do not belong to the cluster, although Milvus dials them. */
@@ -103,6 +106,8 @@ export interface View {
   readonly chart?: Value | undefined;
   /** Neither the files nor `Given.chart` name it. */
   readonly isChartAssumed?: boolean;
+  /** Set if the assumed chart is the newest that its repository and a range of versions allow. */
+  readonly chartLimit?: ChartLimit | undefined;
   /** Set if the catalog lacks the named chart: the version whose keys and defaults stand in, without its images. */
   readonly nearestChart?: string | undefined;
   /** The values are those of a chart that has Milvus' chart as a dependency, and deploys more. */

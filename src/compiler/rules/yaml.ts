@@ -58,10 +58,6 @@ export interface Wording {
   readonly key: (name: string) => string;
   /** How to keep a password out of the file. */
   readonly secret: string;
-  /** The image of the affected component. */
-  readonly image: string;
-  /** How many members it has, if it is a store. */
-  readonly members: number;
   /** The Milvus version, or the default one. */
   readonly version: string;
 }

@@ -36,6 +36,10 @@ export async function findingsOfCheck(
     knownCodes: [],
   });
   return found.flatMap((one) => {
+    // Compose creates no container if it cannot pull one of the images.
+    if (one.code === "unavailable-image" && status === "absent")
+      return safeguarded(one, { effect: "replaces", steps: [] }, system);
+
     const isBrokenFile = one.code === "invalid-config-file";
     const isWanted = isBrokenFile || (!works && (isError(one) || errors.length > 0));
     const isUndecidable =

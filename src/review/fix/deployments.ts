@@ -35,14 +35,36 @@ export interface State extends Deployment {
   readonly paths: ReadonlySet<string | undefined>;
 }
 
-export function readState(deployment: Deployment, texts: Texts): State {
+/** Equal texts are one source, so that all deployments that share a file parse it once. */
+const sourcesByText = once((_original: SourceFile) => new Map<string, SourceFile>());
+
+function withText(source: SourceFile, text: string): SourceFile {
+  const edited = sourcesByText(source).get(text) ?? { name: source.name, text };
+  sourcesByText(source).set(text, edited);
+  return edited;
+}
+
+/** Returns a function that reads a deployment once for each content of its own files. */
+export function createStateReader(deployment: Deployment): (texts: Texts) => State {
+  const original = readState(deployment, new Map());
+  const states = new Map([["[]", original]]);
+
+  return once((texts: Texts) => {
+    const key = JSON.stringify([...texts].filter(([path]) => original.paths.has(path)));
+    const state = states.get(key) ?? readState(deployment, texts);
+    states.set(key, state);
+    return state;
+  });
+}
+
+function readState(deployment: Deployment, texts: Texts): State {
   const { reader, given } = deployment.reading;
   const paths = new Set<string | undefined>();
   const edited = once((source: SourceFile): SourceFile => {
     const path = deployment.run.sources.pathOf(source);
     paths.add(path);
     const text = path === undefined ? undefined : texts.get(path);
-    return text === undefined ? source : { name: source.name, text };
+    return text === undefined ? source : withText(source, text);
   });
   const load: Load = (name, from) => {
     const file = given.load?.(name, from) ?? { problem: "missing", text: "no such file" };
@@ -87,45 +109,56 @@ export const findingsOf = once(
       : [],
 );
 
+export interface Surroundings {
+  readonly deployments: readonly Deployment[];
+  readonly kustomizations: readonly SourceFile[];
+}
+
 /** Returns the checked deployments and those around them, such as a variant, or a file that includes one of them. */
-export async function withDeploymentsAround(
+export async function findSurroundings(
   checked: readonly CheckedDeployment[],
-): Promise<readonly Deployment[]> {
+): Promise<Surroundings> {
   const runByFolder = new Map(
     checked.map((deployment) => [folderAround(deployment), deployment.run]),
   );
-  const around: Deployment[] = [];
-  for (const [folder, run] of runByFolder) around.push(...(await findDeploymentsIn(folder, run)));
+  const folders: Surroundings[] = [];
+  for (const [folder, run] of runByFolder) folders.push(await searchFolder(folder, run));
+  const around = folders.flatMap(({ deployments }) => deployments);
 
   const keyOf = ({ reading, run }: Deployment): string =>
     reading.files
       .map(({ source, documents }) => `${run.sources.pathOf(source)} ${documents[0]?.at.start}`)
       .join("\n");
   const known = new Set(checked.map(keyOf));
-  return [
-    ...checked,
-    ...uniqueBy(around, keyOf).filter((deployment) => !known.has(keyOf(deployment))),
-  ];
+  const others = uniqueBy(around, keyOf).filter((deployment) => !known.has(keyOf(deployment)));
+  return {
+    deployments: [...checked, ...others],
+    kustomizations: folders.flatMap(({ kustomizations }) => kustomizations),
+  };
 }
 
-async function findDeploymentsIn(folder: string, outer: CheckRun): Promise<readonly Deployment[]> {
+async function searchFolder(folder: string, outer: CheckRun): Promise<Surroundings> {
   const { host } = outer;
   const [sources, projects] = [new Sources(host, folder), new Projects(host)];
   const run = { ...outer, sources, projects, chosenBy: "search" as const };
 
   const listing = await walk(host, folder, projects, (below) => trackedBelow(host, below));
-  const { groups } = discover(host, listing, projects);
+  const kustomizations: SourceFile[] = [];
+  const { groups } = discover(host, listing, projects, (source) => {
+    if (/kustomization\.ya?ml$/.test(source.name)) kustomizations.push(source);
+  });
   const opened = new Map(
     sources.open(groups.flat(), folder).map((source) => [source.name, source]),
   );
   const optionsOf = (source: SourceFile) => fileOptionsOf(source, run);
-  const deployments = await findDeployments(
+  const found = await findDeployments(
     groups.map((group) => group.flatMap((name) => opened.get(name) ?? [])),
     { entries: targetEntries, merge: false, load: sources.load, optionsOf },
   );
 
-  return deployments.flatMap(({ state, reading, whole, sources: [main] }) => {
+  const deployments = found.flatMap(({ state, reading, whole, sources: [main] }) => {
     const complete = whole ?? (state === "read" ? reading : undefined);
     return complete ? { reading: complete, run, environment: optionsOf(main).environment } : [];
   });
+  return { deployments, kustomizations };
 }

@@ -92,9 +92,8 @@ export function serviceEdit(
   at: Span,
   ...edits: readonly Edit[]
 ): FieldEdit {
-  // Compose keeps the container if only `depends_on` changes.
-  const replaces = key === "depends_on" ? [] : [service];
-  return { path: ["services", service.name, key], replaces, at, edits };
+  // Compose 2.26 replaces the container even if only `depends_on` changes.
+  return { path: ["services", service.name, key], replaces: [service], at, edits };
 }
 
 /** Returns the edits that give a map these values, at any depth. */

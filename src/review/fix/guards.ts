@@ -164,7 +164,11 @@ export function refuseLostNeighbour(
 function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly Disk[] }[]): void {
   const losses = holders.flatMap(({ workload, disks }) => {
     const reason = describeLoss(workload, disks);
-    return reason ? { name: workload.name, reason } : [];
+    if (reason) refuseMountOverMilvus(workload);
+
+    // `for` takes one word, and the name of a manifest has its kind too.
+    const name = workload.name.includes(" ") ? workload.component : workload.name;
+    return reason ? { name, reason } : [];
   });
   if (losses[0] === undefined) return;
 
@@ -174,6 +178,14 @@ function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly
   throw new Unfixable(
     `${losses[0].reason}; for disposable data outside production, add ${listed(comments)}`,
   );
+}
+
+/** Such a mount shows that the data is not disposable. */
+function refuseMountOverMilvus({ name, product, mounts }: Workload): void {
+  if (product === "milvus" && mounts.some((mount) => isLasting(mount) && mount.path === "/milvus"))
+    throw new Unfixable(
+      `the volume of ${name} is at /milvus, but its data is in /var/lib/milvus: see \`milvusc explain hidden-config\``,
+    );
 }
 
 function describeLoss(workload: Workload, disks: readonly Disk[]): string | undefined {

@@ -1,17 +1,15 @@
 /** Lists the withdrawn images that are left after the fixes, also in files that no rule reads. */
+
 import { trackedBelow } from "../../base/host/git.ts";
 import type { Host } from "../../base/host/host.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { findWithdrawal } from "../../compiler/catalog/stores/withdrawn-images.ts";
-import { get } from "../../compiler/read/node.ts";
-import { currentText } from "../../compiler/read/value.ts";
-import type { View, Workload } from "../../compiler/read/view.ts";
+import { listWithdrawnImages, type PulledImage } from "../../compiler/read/images.ts";
 import { Projects } from "../repository/files/projects.ts";
 import { walk } from "../repository/files/walk.ts";
 import type { FixedYaml } from "./fix.ts";
 import { isSameSpan } from "./fixer.ts";
-import { fixersByTarget } from "./fixers/index.ts";
 
 export interface LeftImage {
   readonly image: string;
@@ -27,15 +25,7 @@ export async function listLeftImages(
   fixed: FixedYaml,
 ): Promise<readonly LeftImage[]> {
   const ofServices = fixed.views.flatMap((view) =>
-    [...view.workloads, ...view.neighbours].flatMap((service) => {
-      const image = currentText(service.image);
-      if (!findWithdrawal(image) || get(service.node, "build")) return [];
-      return {
-        image,
-        at: service.image?.at ?? service.at,
-        reason: findReason(fixed, view, service),
-      };
-    }),
+    listWithdrawnImages(view).map((pulled) => ({ ...pulled, reason: findReason(fixed, pulled) })),
   );
 
   const isListed = ({ image, at }: LeftImage): boolean =>
@@ -52,21 +42,15 @@ export async function listLeftImages(
   );
 }
 
-function findReason({ unfixed }: FixedYaml, view: View, service: Workload): string {
-  const image = currentText(service.image);
+function findReason({ unfixed }: FixedYaml, { image, at, workload }: PulledImage): string {
   const alike = unfixed.filter(
     ({ finding }) => finding.code === "unavailable-image" && finding.message.includes(`${image} `),
   );
-  const at = service.image?.at ?? service.at;
   const own = alike.find(({ finding }) => isSameSpan(finding.primary, at));
   if (own) return own.reason;
 
-  if (service.image?.at === undefined)
-    return "it is the default of the assumed chart, so write the image that you run";
-  if (!fixersByTarget[view.target]) return withAdvice("manifests get no fixes", image);
-
   // The members of a store share one finding.
-  const ofStore = alike.find(({ finding }) => finding.component === service.component);
+  const ofStore = alike.find(({ finding }) => finding.component === workload.component);
   return ofStore?.reason ?? "its finding is accepted, or its service was not checked";
 }
 

@@ -1,5 +1,7 @@
 /** Compares a deployment before and after some fixes. Each check throws `Unfixable` with its reason. */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { once } from "../../base/text/once.ts";
 import { changedPaths, isSame } from "../../compiler/read/fields.ts";
 import { get } from "../../compiler/read/node.ts";
 import { currentText } from "../../compiler/read/value.ts";
@@ -25,8 +27,17 @@ export interface Trial {
   readonly platform: Platform;
 }
 
+/** By the state before, and then by that after. Deployments that share a file ask for the same trials. */
+const comparisonsFrom = once((_before: State) => new Map<State, readonly ComparedViews[]>());
+
 /** Returns what `diff` finds for each cluster. No `allow` counts here. */
-export function compareClusters({ before, after, platform }: Trial): readonly ComparedViews[] {
+export function compareClusters(trial: Trial): readonly ComparedViews[] {
+  const compared = comparisonsFrom(trial.before).get(trial.after) ?? compareStates(trial);
+  comparisonsFrom(trial.before).set(trial.after, compared);
+  return compared;
+}
+
+function compareStates({ before, after, platform }: Trial): readonly ComparedViews[] {
   // A fix edits no mounted file and no Dockerfile, so their texts need no comparison.
   const read = (): undefined => undefined;
 
@@ -57,9 +68,14 @@ function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
   refuseLostContainer(comparison.after, listReplaced(compared), isDisposable);
 
   // A store that is recreated has passed the guard above, so its data is disposable.
+  // No fix removes anything from the files, so what stays in effect is meant to.
   const risk = changes
-    .filter(({ code }) => code !== recreatedStore.code)
+    .filter(({ code }) => code !== recreatedStore.code && code !== "left-in-place")
     .find(({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep);
+  if (risk?.code === "unsafe-store-restart")
+    throw new Unfixable(
+      `\`diff\` would report ${risk.code}: make the edit yourself, and stop Milvus before you deploy it`,
+    );
   if (risk) throw new Unfixable(`\`diff\` would report ${risk.code}: ${risk.message}`);
   if (seriesUpgrade(comparison)) throw new Unfixable("Milvus would change its release series");
 }

@@ -4,6 +4,10 @@ import { positionAt } from "../../base/text/lines.ts";
 import { groupBy, listed } from "../../base/text/lists.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
+import { adviseSuccessor } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { findSuccessor, listWithdrawnImages } from "../../compiler/read/images.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { membersOf } from "../../compiler/rules/view-queries.ts";
 import type { Script, ScriptPart } from "../changes/procedures/script.ts";
 import { untilFailure } from "../changes/shell.ts";
 import type { Step } from "../changes/step.ts";
@@ -109,4 +113,16 @@ export function linesOf(notes: readonly Note[]): string[] {
 export function section(title: string, lines: readonly string[]): string[] {
   const all = [`${title}:`, ...lines].map((line) => line.replace(/\p{Cc}/gu, "\ufffd"));
   return lines.length === 0 ? [] : [`${all.join("\n  ")}\n`];
+}
+
+/** Returns a note for each withdrawn image that the program keeps, with the way to replace it. */
+export function describeWithdrawn(view: View, howToChange: string): readonly string[] {
+  const notes = listWithdrawnImages(view).map((withdrawn) => {
+    const { image, workload, withdrawal } = withdrawn;
+    const members = membersOf(view, workload);
+    const successor = findSuccessor(view, withdrawn, members);
+    const fix = successor ? ` ${howToChange}` : "";
+    return `${image} cannot be pulled: ${withdrawal.because}. ${adviseSuccessor(image, members, successor)}${fix}`;
+  });
+  return [...new Set(notes)];
 }

@@ -9,7 +9,14 @@ import type { Note, Obstacle } from "./draft.ts";
 import type { Edit, Importer } from "./importer.ts";
 import type { Attempt, ImportResult } from "./plan.ts";
 import { type Proven, proveProgram } from "./proven.ts";
-import { inFolder, linesOf, type Report, renderReport, switchScript } from "./report.ts";
+import {
+  describeWithdrawn,
+  inFolder,
+  linesOf,
+  type Report,
+  renderReport,
+  switchScript,
+} from "./report.ts";
 import { movedClients } from "./statements/ports.ts";
 import { shortened, summarizeChanges, summarizeLosses, summarizeStays } from "./summary.ts";
 
@@ -156,7 +163,10 @@ function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): Imp
       ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
     ],
     folder: files.folder,
-    advice: program.advice,
+    advice: [
+      ...program.advice,
+      ...describeWithdrawn(after, "After the switch, write that as `image` in the program."),
+    ],
     handover: ending.handover,
     next: ending.next,
     isBrief: plan.isBrief === true,

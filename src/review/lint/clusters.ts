@@ -102,9 +102,11 @@ export function checkClusters(
       why: `only ${mostClusters} of ${clusters} clusters are read`,
       at: first.root.at,
     });
-  // A finding at the same words says more than the note would.
+  // A finding at the same words says more than the note would. A default image has no words of its own.
   const reported = new Set(
-    log.diagnostics.filter((one) => isError(one) || one.harm).map(({ primary }) => primary),
+    log.diagnostics
+      .filter((one) => isError(one) || (one.harm && one.code !== "unavailable-image"))
+      .map(({ primary }) => primary),
   );
   return applyAllows(
     [

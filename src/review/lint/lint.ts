@@ -13,6 +13,7 @@ import type { FileFacts, FindPlan, FoundDeployment } from "../../compiler/read/f
 import type { Installation } from "../../compiler/read/kubernetes/embedded.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { checkMainApplication } from "./application.ts";
+import { markChartAssumptions } from "./assumed-chart.ts";
 import { objectsBeside } from "./beside.ts";
 import {
   type ClusterPlan,
@@ -51,6 +52,8 @@ export interface LintResult {
   readonly found?: FoundDeployment;
   /** The files deploy Milvus with a chart that is not its own. */
   readonly isOtherChart?: true;
+  /** The file exceeds a limit, so nothing is known about it. */
+  readonly isOversized?: boolean | undefined;
   /** The values.yaml of a parent chart, if the sources are laid over it. */
   readonly base?: SourceFile | undefined;
   /** The release that these values are a part of. Helmfile can give one release several maps of values. */
@@ -136,7 +139,9 @@ function findingsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {
   if (view === undefined || reading === undefined) return found.diagnostics;
   // A finding in one file may quote a value of a Secret in another.
   const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
-  return checkClusters(view, reading.reader, clusterPlanOf(found, plan)).map((one) =>
+  const clusterPlan = clusterPlanOf(found, plan);
+  const findings = checkClusters(view, reading.reader, clusterPlan);
+  return markChartAssumptions(findings, view, reading.reader, clusterPlan).map((one) =>
     withSafeWords(one, sources),
   );
 }

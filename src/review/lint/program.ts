@@ -8,11 +8,11 @@ import { environmentName } from "../../compiler/catalog/configuration.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
 import { lineName, lineOf, stableVersion } from "../../compiler/catalog/version.ts";
 import { check } from "../../compiler/compile.ts";
-import { currentText, known, resolvedOf, type Value } from "../../compiler/read/value.ts";
+import { known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import { settingOf, type Unread, type View } from "../../compiler/read/view.ts";
 import { fileRules } from "../../compiler/rules/file-rules.ts";
 import { rules } from "../../compiler/rules/index.ts";
-import { isCopiedKey, likelyVersion, membersOf } from "../../compiler/rules/view-queries.ts";
+import { isCopiedKey, likelyVersion } from "../../compiler/rules/view-queries.ts";
 import type { LintContext, ViaProgram, Wording } from "../../compiler/rules/yaml.ts";
 import { type Decompiled, decompile, resolveProgram } from "../import/decompile.ts";
 import { ledBy, unrepresented, withoutDefaults, withValuesAsVariables } from "./decompiled.ts";
@@ -238,8 +238,6 @@ function wordingFor({ component }: Diagnostic, context: LintContext): Wording {
     key: (name) =>
       section ? `\`${name}\` in \`${section}\`` : `the variable ${environmentName(name)}`,
     secret: view.place.namespace === undefined ? "variables in .env" : "a Secret",
-    image: currentText(workload?.image),
-    members: workload ? membersOf(view, workload) : 1,
     version: likelyVersion(context) ?? stableVersion,
   };
 }

@@ -3,6 +3,7 @@
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
+import { chartRepository } from "../../compiler/catalog/charts/index.ts";
 import { isNewerChart, isNewerThanCatalog } from "../../compiler/catalog/version.ts";
 import { type Unread, unreadClausesOf } from "../../compiler/read/view.ts";
 import { dialledHosts } from "../../compiler/rules/dialled.ts";
@@ -35,8 +36,14 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
           },
         ]
       : [];
+  const archive = {
+    why: `the chart's repository is archived, so milvusc assumes chart ${chart?.text}`,
+    at,
+    help: `Name your chart with --chart. Newer charts are at ${chartRepository}.`,
+  };
 
   return [
+    ...(view.chartLimit?.isArchived ? [archive] : []),
     ...newChart,
     ...(version === undefined ? [release] : []),
     ...unread.filter(({ hides }) => hides !== "clusters" || clusters === 1),

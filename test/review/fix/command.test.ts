@@ -11,6 +11,7 @@ const fixAll = (files, ...words) => check(files, "--fix-yaml", "--unsafe-fixes",
 const noRestart = yamlOf({ etcd: "restart:" });
 const oldMilvus = "image: milvusdb/milvus:v2.5.4";
 const minioTag = "RELEASE.2024-12-18T13-15-44Z";
+const ownImage = `image: { repository: milvusdb/minio, tag: ${minioTag} }`;
 const unchecked = (store, ...lines) => ({
   [store]: ["healthcheck:", ...lines],
   standalone: "depends_on: [etcd, minio]",
@@ -102,10 +103,15 @@ test.each([
     "2.3.10",
     "2.6.5",
   ],
-  ["the chart's tag", values('image: { all: { tag: "v2.5.4" } }'), "2.5.4", "2.5.27"],
+  [
+    "the chart's tag",
+    values('image: { all: { tag: "v2.5.4" } }', `minio: { ${ownImage} }`),
+    "2.5.4",
+    "2.5.27",
+  ],
   [
     "the tag in a parent chart's values",
-    "milvus:\n  cluster: { enabled: true }\n  image: { all: { tag: v2.5.4 } }\n",
+    `milvus:\n  cluster: { enabled: true }\n  image: { all: { tag: v2.5.4 } }\n  minio: { ${ownImage} }\n`,
     "2.5.4",
     "2.5.27",
   ],
@@ -122,10 +128,19 @@ test.each([
     /$/,
     `minio:\n  image:\n    repository: milvusdb/minio\n    tag: ${minioTag}\n`,
   ],
-  ["a store's Service", values("minio: { service: { type: NodePort } }"), "NodePort", "ClusterIP"],
+  [
+    "a store's Service",
+    values(`minio: { ${ownImage}, service: { type: NodePort } }`),
+    "NodePort",
+    "ClusterIP",
+  ],
   [
     "the operator's image",
-    resource("mode: cluster", `components: { ${oldMilvus} }`),
+    resource(
+      "mode: cluster",
+      `components: { ${oldMilvus} }`,
+      `dependencies: { storage: { inCluster: { values: { ${ownImage} } } } }`,
+    ),
     "2.5.4",
     "2.5.27",
   ],
@@ -166,6 +181,11 @@ test.each([
     "do not show that minio",
     { minio: ["restart:", "command:", "entrypoint: /a.sh", "volumes: [./a.sh:/a.sh]"] },
   ],
+  [
+    "no service has a restart policy",
+    { etcd: "restart:", minio: "restart:", standalone: "restart:" },
+  ],
+  ["explain hidden-config", { etcd: "restart:", standalone: "volumes: [./milvus:/milvus]" }],
   ["turned off on purpose", { etcd: 'restart: "no"' }],
   ["turned off on purpose", { standalone: "healthcheck: { disable: true }" }],
   ["chosen on purpose", { standalone: "ports: [192.0.2.1:9091:9091]" }],
@@ -279,6 +299,7 @@ test.each([
   [["command: serve --files=http://$HOST_IP:9000"], false],
   [["extra_hosts: [outer:host-gateway]", "FILES: outer:9000"], false],
   [["env_file: missing.env"], false],
+  [["image: postgres:17", "env_file: missing.env"], true],
   [[`S3_URL: \${S3_URL:-http://minio:9000}`], true],
   [["MINIO_HOST: minio", "MINIO_PORT: 9000", "MINIO_SECRET_KEY: $KEY"], true],
   [["DB_URL: postgres://$NAME:$WORD@$HOST_IP:5432", "MODEL_URL: $MODEL_URL"], true],
@@ -317,3 +338,34 @@ test.each([
   const { errors } = await check({ "a.mvs": text });
   expect(errors.includes(`:v2.5.27${suffix}`), errors).toBe(exists);
 });
+
+test("a missing env_file does not keep a console or metrics open", async () => {
+  const text = yamlOf({
+    minio: ["command: minio server /data --console-address :9001", "ports: [9001:9001]"],
+    standalone: "ports: [9091:9091]",
+    app: ["image: a", "env_file: missing.env"],
+  });
+  const { files, errors } = await fixAll({ [main]: text });
+  expect(files[main].match(/127\.0\.0\.1:\d+/g), errors).toEqual([
+    "127.0.0.1:9001",
+    "127.0.0.1:9091",
+  ]);
+});
+
+test("in production, a stack without any restart policy gets them", async () => {
+  const text = yamlOf({ etcd: "restart:", minio: "restart:", standalone: "restart:" });
+  const { files } = await check({ [main]: text }, "--fix-yaml", "--as", "production");
+  expect(files[main].match(/restart: unless-stopped/g)).toHaveLength(3);
+});
+
+test.each([`interval: "\${EVERY:-30s}"`, "retries: $TRIES"])(
+  "Milvus waits for a store with %s, which stays",
+  async (field) => {
+    const health = `healthcheck: { test: mc ready local, ${field} }`;
+    const { files, errors } = await fixAll({
+      [main]: yamlOf({ minio: health, standalone: "depends_on: [etcd, minio]" }),
+    });
+    expect(files[main], errors).toContain("minio: { condition: service_healthy }");
+    expect(files[main]).toContain(health);
+  },
+);

@@ -87,6 +87,9 @@ function filesOf(choices) {
     }
     services[name] = { ...(style.anchor ? { "<<": common } : common), ...service };
   }
+  // Without it, a stack that has no restart policy would get none.
+  services.cache = { image: "redis:7", restart: "always" };
+
   const anchors = style.anchor && {
     "x-common": common,
     "x-ports": services.milvus.ports,

@@ -4,7 +4,7 @@ import {
   siloClientImage,
   siloImage,
 } from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
-import { manifests, resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { resource, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const main = "compose.yaml";
@@ -59,11 +59,6 @@ test.each([
   ["`mc alias set`", client("mc config host add s http://minio:9000 a b")],
   ["cannot use ZooKeeper", kafka("latest", "KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181")],
   ["is accepted", `# milvusc: allow unavailable-image "cached"\n${yamlOf(uploads(copied))}`],
-  ["assumed chart", values("cluster: { enabled: false }")],
-  [
-    "manifests get no fixes",
-    manifests("", "", manifests("milvusdb/milvus:v2.6.27", recent).replaceAll("milvus", "files")),
-  ],
 ])("the last lines say why an image is left: %s", async (reason, example) => {
   const files = { "milvus.yaml": yamlOf(example) };
   const ran = await fix(files, "milvus.yaml", "--unsafe-fixes");

@@ -71,9 +71,13 @@ export interface Chart {
   readonly defaultOf: (...path: readonly string[]) => string | number | boolean | undefined;
 }
 
+/** The oldest comes first. */
+export function listKnownCharts(): readonly string[] {
+  return read().charts.map(([chart]) => chart);
+}
+
 export function chartNamed(version: string): Chart {
-  const { charts } = read();
-  const known = charts.map(([chart]) => chart);
+  const known = listKnownCharts();
   const keysOf =
     known.findLast((chart) => compareVersions(chart, version) <= 0) ?? (known[0] as string);
   const find = finder(keysOf);

@@ -17,6 +17,9 @@ export const siloImage = imageOf("silo", "all");
 /** The fork of `mc` has the same entry point and a shell (pgsty/mc Dockerfile.goreleaser). */
 export const siloClientImage = imageOf("mc", "all");
 
+/** This chart has the same releases of MinIO and its client as those before, from quay.io (zilliztech/milvus-helm#316). */
+export const firstChartWithQuay = "5.0.28";
+
 const deleted = "MinIO's repositories on Docker Hub were deleted";
 const needsLogin = "quay.io refuses anonymous pulls";
 
@@ -48,15 +51,59 @@ const withdrawals: readonly Withdrawal[] = [
   },
   {
     // Bitnami still publishes `latest` of some other products.
-    from: /^(?:docker\.io\/)?bitnami\/(?:etcd|kafka|minio|zookeeper|[\w-]+:(?!latest))/,
+    from: /^(?:docker\.io\/)?bitnami\/(?:etcd|kafka|minio|zookeeper|bitnami-shell|[\w-]+:(?!latest))/,
     because: "Bitnami moved its versioned images",
-    to: (image) => image.replace(/^(?:docker\.io\/)?bitnami\//, "docker.io/bitnamilegacy/"),
+    to: findLegacyCopy,
     severity: "error",
   },
 ];
 
 export function findWithdrawal(image: string): Withdrawal | undefined {
   return withdrawals.find(({ from }) => from.test(image));
+}
+
+export function isSameRelease(image: string, successor: string): boolean {
+  return /\d/.test(releaseOf(image)) && releaseOf(image) === releaseOf(successor);
+}
+
+/** Returns the public copy of the same release, if the image is withdrawn and there is one. */
+export function findPublicCopy(image: string): string | undefined {
+  const successor = findWithdrawal(image)?.to(image, 1);
+  return successor && isSameRelease(image, successor) && !image.includes("@")
+    ? successor
+    : undefined;
+}
+
+/** Returns what to do about a withdrawn image, in full sentences. */
+export function adviseSuccessor(
+  image: string,
+  members: number,
+  successor = findWithdrawal(image)?.to(image, members),
+): string {
+  if (successor === undefined)
+    return (
+      "On a host that still has the image, push it to a registry of your own. " +
+      "For a cluster without data, choose another store: see `milvusc explain object-stores`."
+    );
+  if (isClientImage(image)) return `Change to ${successor}, and try your scripts with it.`;
+
+  return isSameRelease(image, successor)
+    ? `Change to ${successor}, a public copy of the same release.`
+    : `Copy the image into a registry of your own, or make a backup and change to ${successor}.`;
+}
+
+/** The defaults of charts before 5.0.1, and the copies to which that chart moved (zilliztech/milvus-helm#244). */
+const copiesOfChart: ReadonlyMap<string, string> = new Map([
+  ["kafka:3.1.0-debian-10-r52", "kafka:3.1.0"],
+  ["zookeeper:3.7.0-debian-10-r320", "zookeeper:3.7.0"],
+  ["kafka-exporter:1.4.2-debian-10-r182", "kafka-exporter-archived:1.4.2"],
+  ["kafka-exporter-archived:1.4.2-debian-10-r182", "kafka-exporter-archived:1.4.2"],
+  ["jmx-exporter:0.16.1-debian-10-r245", "jmx-exporter:0.16.1"],
+]);
+
+function findLegacyCopy(image: string): string {
+  const name = image.replace(/^(?:docker\.io\/)?bitnami\//, "");
+  return `docker.io/bitnamilegacy/${copiesOfChart.get(name) ?? name}`;
 }
 
 /** Whether an image has only MinIO's client, and so keeps no data. */

@@ -1,7 +1,9 @@
 /** Finds the deployments of Milvus among YAML files. `check`, `diff` and `import` all start here. */
+
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
+import type { ChartLimit } from "../../catalog/charts/assumed.ts";
 import type { YamlFile } from "../node.ts";
 import { readFiles } from "../read.ts";
 import type { Format, Unread, View } from "../view.ts";
@@ -101,6 +103,7 @@ function withChart({ sources, reading, view }: ReadUnit, search: Search): FoundD
   const [own] = sources;
   const options = search.optionsOf(own);
   let { chart } = options;
+  let chartLimit: ChartLimit | undefined;
   if (view.isChartAssumed) {
     const releases = releasesOf(own, search.releases, search.load);
     const other = releases.every(({ publisher }) => publisher === "other") && releases[0];
@@ -108,13 +111,15 @@ function withChart({ sources, reading, view }: ReadUnit, search: Search): FoundD
       return { state: "other-chart", sources, diagnostics: [], at: other.at };
     const [named, another] = new Set(releases.map((release) => release.chart));
     chart = (another ? undefined : named) ?? options.defaultChart;
+    const limits = uniqueBy(releases, (release) => release.chartLimit?.version);
+    if (limits.length === 1) chartLimit = limits[0]?.chartLimit;
   }
   const isLayer = view.hasParent && options.isFound && !search.merge;
   const base = isLayer ? baseValuesOf(own, search.load) : undefined;
   const found = { state: "read", sources, diagnostics: [], reading, view } as const;
-  if (base === undefined && chart === options.chart) return found;
+  if (base === undefined && chart === options.chart && !chartLimit) return found;
   const files = base ? [base, ...reading.files] : reading.files;
-  const given = { ...reading.given, chart };
+  const given = { ...reading.given, chart, chartLimit };
   return {
     ...found,
     reading: { ...reading, files, given },

@@ -72,7 +72,7 @@ async function readingOf(
     release.isNamed ? { chart: chart ?? "" } : {},
   );
   // There is no `load`: a Chart.yaml beside the file is not about these values.
-  const given = { milvus: options.milvus, chart };
+  const given = { milvus: options.milvus, chart, chartLimit: release.chartLimit };
   return format && { target: format.name, reader: await format.reader(), files, given };
 }
 

@@ -1,6 +1,7 @@
 /** Values of the Milvus chart inside another file: that of a tool that installs it, or of a chart further up. */
 
 import { type Span, spanOf, textOfSpan } from "../../../base/text/source.ts";
+import { type ChartLimit, findChartLimit } from "../../catalog/charts/assumed.ts";
 import {
   entriesAt,
   get,
@@ -22,6 +23,7 @@ export interface Embedded {
   readonly isNamed: boolean;
   /** Missing for a range such as `4.2.x`. */
   readonly chart?: string | undefined;
+  readonly chartLimit?: ChartLimit | undefined;
   readonly values: YamlFile | YamlProblem | undefined;
   /** Further values come from elsewhere. */
   readonly isPart: boolean;
@@ -195,6 +197,7 @@ function releaseIn(
     isNamed: isOfficial,
     publisher: isOfficial ? "milvus" : "unknown",
     chart: /^(?:milvus-)?(\d+\.\d+\.\d+)$/.exec(version)?.[1],
+    chartLimit: findChartLimit(from, version),
     values: hides && values && !(values instanceof YamlProblem) ? { ...values, hides } : values,
     isPart: !isOfficial || hasMore || parts.length > 1,
   }));

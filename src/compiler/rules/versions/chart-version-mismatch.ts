@@ -64,12 +64,13 @@ export const chartVersionMismatch = defineRule({
       wrong: values("# milvusc:place chart=4.2.58"),
       right: values("# milvusc:place chart=5.0.19"),
     },
-    check({ view: { chart, milvus, isChartAssumed }, version, report }) {
+    check({ view: { chart, milvus, isChartAssumed, chartLimit }, version, report }) {
+      const isOpen = isChartAssumed && chartLimit === undefined;
       const at = chart?.at ?? milvus.at;
       if (!version || !chart || !at || readVersion(chart.text).kind !== "version") return;
       const { name: line, charts } = lineOf(version);
       const params = { chart: chart.text, line, first: charts.first, last: charts.last };
-      const variant = isChartAssumed ? undefined : mismatchOf(chart.text, version);
+      const variant = isOpen ? undefined : mismatchOf(chart.text, version);
       // Many run an old Milvus on a later chart of the same kind. From 4.2.0 on, charts only mount user.yaml.
       const fails =
         variant === "old" ||
@@ -80,7 +81,7 @@ export const chartVersionMismatch = defineRule({
       if (variant && fails) report(variant, { at, params, dataWarning, severity: "warning" });
       else if (variant && compareVersions(chart.text, charts.first) < 0)
         report(variant, { at, params, dataWarning, severity: "note" });
-      else if (isChartAssumed && compareVersions(charts.last, firstWithStreaming) < 0)
+      else if (isOpen && compareVersions(charts.last, firstWithStreaming) < 0)
         report("unpinned", {
           at,
           params,

@@ -1,11 +1,22 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { releaseOf } from "../../catalog/images.ts";
+import { firstSiloOperator } from "../../catalog/charts/silo.ts";
+import { imageOf, releaseOf } from "../../catalog/images.ts";
 import { hasRelease } from "../../catalog/stores/store-releases.ts";
-import { findWithdrawal, isClientImage, siloImage } from "../../catalog/stores/withdrawn-images.ts";
+import {
+  adviseSuccessor,
+  findPublicCopy,
+  findWithdrawal,
+  siloImage,
+} from "../../catalog/stores/withdrawn-images.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
-import { get } from "../../read/node.ts";
-import { currentText } from "../../read/value.ts";
-import type { Workload } from "../../read/view.ts";
+import { settingsNamed } from "../../model/target-settings.ts";
+import {
+  findSuccessor,
+  listPulledImages,
+  listWithdrawnImages,
+  type WithdrawnImage,
+} from "../../read/images.ts";
+import type { View } from "../../read/view.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { membersOf } from "../view-queries.ts";
@@ -29,36 +40,43 @@ const misspelled: readonly (readonly [RegExp, string, string])[] = [
     "one image serves all roles",
   ],
   [/^(milvusdb\/milvus:v[23]\.\d+)(?:\.x+)?$/i, "$1.PATCH", "a tag names a whole release"],
+  [
+    /^milvusdb\/minio:RELEASE\.2023-03-20.*/,
+    imageOf("minio", "2.4"),
+    "no copy of this release is known",
+  ],
 ];
 
-function helpFor(image: string, members: number): string {
-  const there = findWithdrawal(image)?.to(image, members);
-  if (isClientImage(image)) return `Change to ${there}, and try your scripts with it.`;
-  if (there !== undefined)
-    return `Copy the image into a registry of your own, or make a backup and change to ${there}.`;
+function helpFor(view: View, withdrawn: WithdrawnImage): string {
+  const { image, workload, valuesPath, possibleTags } = withdrawn;
+  const members = membersOf(view, workload);
+  const assumption = view.chart
+    ? `This assumes the default of chart ${view.nearestChart ?? view.chart.text}${view.isChartAssumed ? ": name yours with --chart" : ""}.`
+    : `This assumes the default of operators before ${firstSiloOperator}.`;
 
-  return (
-    "On a host that still has the image, push it to a registry of your own. " +
-    "For a cluster without data, choose another store: see `milvusc explain object-stores`."
-  );
+  return [
+    adviseSuccessor(image, members, findSuccessor(view, withdrawn, members)),
+    valuesPath && `Write both \`repository\` and \`tag\` in \`${valuesPath.join(".")}\`.`,
+    possibleTags && assumption,
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
-/** The stores whose image the files leave to the chart. Another chart may have another default. */
-function storesWithDefaultImage({ view, servers }: LintContext): readonly Workload[] {
-  if (view.chart === undefined || view.isChartAssumed || view.nearestChart) return [];
-  return servers.filter(({ image }) => image !== undefined && image.at === undefined);
-}
-
-/** Returns the services that the cluster's program lacks, such as tasks and the application's own stores. */
-function servicesOutsideProgram({ view, planned, earlier }: LintContext): readonly Workload[] {
-  const isPlanned = ({ component, product }: Workload): boolean =>
-    planned.some((other) => other.name === component || other.product === product);
-  const unplanned = view.workloads.filter((service) => service.image?.at && !isPlanned(service));
-
+/** Returns the withdrawn images of this cluster, once for all members of a store, and those of no cluster. */
+function listReported({ view, earlier }: LintContext): readonly WithdrawnImage[] {
   // Each cluster has the others as neighbours, so only the last one knows what belongs to none.
-  if (earlier.length + 1 < (view.clusters ?? 1)) return unplanned;
+  const isLast = earlier.length + 1 >= (view.clusters ?? 1);
   const inClusters = earlier.flatMap(({ workloads }) => workloads.map(({ name }) => name));
-  return [...unplanned, ...view.neighbours.filter(({ name }) => !inClusters.includes(name))];
+  const own = listWithdrawnImages(view).filter(
+    ({ workload }) =>
+      view.workloads.includes(workload) || (isLast && !inClusters.includes(workload.name)),
+  );
+
+  return uniqueBy(own, (withdrawn) => {
+    const store = view.stores.find(({ workloads }) => workloads.includes(withdrawn.workload.name));
+    return store ? `${store.kind} ${withdrawn.image}` : withdrawn;
+  });
 }
 
 export const unavailableImage = defineRule({
@@ -79,6 +97,8 @@ export const unavailableImage = defineRule({
     const isAdopted = Object.keys(deployment.targets).some((target) =>
       hasChartDefaults(deployment, target),
     );
+    // So does an imported Compose project, which takes a public copy if there is one.
+    const hasProject = settingsNamed(deployment, "compose", "project").length > 0;
 
     for (const { name, image, count } of deployment.components) {
       const found = findWithdrawal(image);
@@ -94,45 +114,41 @@ export const unavailableImage = defineRule({
       report("moved", {
         at: ["components", name, "image"],
         params: { image, because: found.because },
-        severity: isAllowed || isAdopted ? "warning" : found.severity,
+        severity:
+          isAllowed || isAdopted || (hasProject && !findPublicCopy(image))
+            ? "warning"
+            : found.severity,
+        help: adviseSuccessor(image, count),
         fixes: hasFix ? [write(`image "${there}"`, isSame ? "safe" : "unsafe")] : [],
       });
     }
   },
   yaml: {
-    via: "program",
+    via: "view",
     harm: "start",
-    isTolerated: true,
-    help: ({ image, members }) => helpFor(image, members),
     examples: {
       wrong: { minio: "image: minio/minio:RELEASE.2024-12-18T13-15-44Z" },
       right: {},
     },
     check(context) {
       const { view, servers, report } = context;
-      for (const store of [
-        ...servicesOutsideProgram(context),
-        ...storesWithDefaultImage(context),
-      ]) {
-        const image = currentText(store.image);
-        const { because } = findWithdrawal(image) ?? {};
-        if (!because || get(store.node, "build")) continue;
-        const help = helpFor(image, membersOf(view, store));
+      for (const withdrawn of listReported(context))
         report("moved", {
-          at: store.image?.at ?? store.at,
-          component: store.component,
-          params: { image, because },
+          at: withdrawn.at,
+          component: withdrawn.workload.component,
+          params: { image: withdrawn.image, because: withdrawn.withdrawal.because },
           severity: "warning",
-          help: store.image?.at
-            ? help
-            : `${help} Write its name in \`${store.name}.image.repository\`.`,
+          help: helpFor(view, withdrawn),
         });
-      }
-      for (const { image: written, node } of uniqueBy(servers, ({ image }) => image?.text)) {
-        const image = currentText(written).replace(/^docker\.io\//, "");
+
+      const ofServers = listPulledImages(view).filter(
+        ({ workload, isMain }) => isMain && servers.includes(workload),
+      );
+      for (const written of uniqueBy(ofServers, ({ image }) => image)) {
+        const image = written.image.replace(/^docker\.io\//, "");
         const [pattern, replacement = "", because] =
           misspelled.find(([one]) => one.test(image)) ?? [];
-        if (!written?.at || !pattern || !because || get(node, "build")) continue;
+        if (!pattern || !because) continue;
         report("moved", {
           at: written.at,
           params: { image, because },

@@ -1,4 +1,3 @@
-/** Health checks and the start order of Compose services. */
 import { invariant } from "../../../base/diagnostics/diagnostic.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { etcdHealth } from "../../../compiler/catalog/components/etcd.ts";
@@ -140,7 +139,13 @@ export function findSlowIntervals(server: Workload): readonly string[] {
   const keys = get(server.node, "healthcheck", "start_interval")
     ? ["start_interval", ...(secondsOf(server, "start_period", 0) ? [] : ["interval"])]
     : ["interval"];
-  return keys.filter((key) => (secondsOf(server, key, 30) || Infinity) > awaitedSeconds);
+
+  // Whoever sets the variable decides. A new interval would also need other retries.
+  const isVariable = (key: string): boolean =>
+    textAt(server.node, "healthcheck", key)?.includes("$") === true;
+  return keys
+    .filter((key) => !isVariable(key) && !(key === "interval" && isVariable("retries")))
+    .filter((key) => (secondsOf(server, key, 30) || Infinity) > awaitedSeconds);
 }
 
 /** More retries make up for the shorter interval, so that a slow store has as much time as before. */

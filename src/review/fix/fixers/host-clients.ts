@@ -1,9 +1,12 @@
 /** Finds containers that may connect through a host port. They cannot reach the host's loopback address. */
+
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import { get } from "../../../compiler/read/node.ts";
 import { currentText, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Port, View, Workload } from "../../../compiler/read/view.ts";
+import { listeningOf } from "../../../compiler/rules/listening.ts";
+import type { LintContext } from "../../../compiler/rules/yaml.ts";
 import { Unfixable } from "../editor.ts";
 
 type NamedValue = readonly [name: string, value: Value];
@@ -14,19 +17,37 @@ const open = "$";
 const hostAndPort = /(?<![\w.$-])([\w.$-]+):(\d+|\$)(?![\w@])/g;
 const addressName = /host|addr|endpoint|ur[li]|server|(?:^|_)ip(?:_|$)/i;
 
-export function refuseClientsOfHostPort(view: View, server: Workload, port: Port): void {
+/** These get the application's env_file for their own passwords. */
+const databaseImage =
+  /(?:^|\/)(?:postgres(?:ql)?|pgvector|postgis|mysql|mariadb|mongo(?:db)?|redis|valkey|memcached|rabbitmq|neo4j)(?:[:@]|$)/;
+
+export function refuseClientsOfHostPort(context: LintContext, server: Workload, port: Port): void {
+  const { view } = context;
+  // An application's variables name stores, but no consoles or metrics.
+  const isStore = view.stores.some(
+    ({ workloads, placement }) => placement !== "inside" && workloads.includes(server.name),
+  );
+  const servesData = isStore && !listeningOf(context, server)?.other.includes(port.target);
+
   for (const client of [...view.workloads, ...view.neighbours]) {
     const source = findAddressOfHost(view, client, server, currentText(port.published));
     if (source)
       throw new Unfixable(`${source} of ${client.name} may use this port through the host`);
 
     const hasReadFile = [...client.variables.values()].some(({ isShared }) => isShared);
-    const mayBeClient = client !== server && [undefined, "milvus"].includes(client.product);
-    if (mayBeClient && get(client.node, "env_file") && !hasReadFile)
+    if (servesData && mayBeClient(client, server) && get(client.node, "env_file") && !hasReadFile)
       throw new Unfixable(
         `the env_file of ${client.name} is missing or empty here, and may use this port through the host`,
       );
   }
+}
+
+function mayBeClient({ product, image, variables }: Workload, server: Workload): boolean {
+  if (product === undefined) return !databaseImage.test(currentText(image));
+
+  // `environment` wins over an env_file.
+  const hosts = [...variables.values()].map(({ value }) => currentText(value).split(":")[0]);
+  return product === "milvus" && !server.hosts.some((host) => hosts.includes(host));
 }
 
 /** Returns the name of a variable, key or field with which the client may dial the published port. */

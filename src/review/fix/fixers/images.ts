@@ -84,7 +84,7 @@ export function changeImage(view: View, workload: Workload, image: string): Fiel
 }
 
 /** A chart has an image in two values. A new repository gets its tag too: it may lack that of a later chart. */
-function changeImageValues(
+export function changeImageValues(
   view: View,
   workload: Workload,
   path: readonly string[],
@@ -99,6 +99,10 @@ function changeImageValues(
 
   const values = isSameRepository ? { tag } : { repository, tag };
   const entries = path.reduceRight<NewEntries>((inner, key) => ({ [key]: inner }), values);
-  const at = workload.image?.at ?? view.root.at;
+  // The innermost node that is written gets the edit, and an anchor may share that one.
+  const written = [...path, "tag"].map((_, depth, keys) =>
+    get(view.root, ...keys.slice(0, depth + 1)),
+  );
+  const { at } = written.findLast(Boolean) ?? view.root;
   return { path, replaces: [workload], at, edits: setEntries(view.root, entries) };
 }

@@ -43,6 +43,7 @@ export const fixersByTarget: Readonly<Record<string, FixersByCode>> = {
     "exposed-store": fixHostPort,
     "exposed-console": fixHostPort,
   },
+  k8s: { "unavailable-image": fixUnavailableImage },
   helm: { ...images, ...services },
   operator: { ...images, ...services, "deleted-claims": fixDeletedClaims },
 };

@@ -6,11 +6,12 @@ import { releaseOf } from "../../../compiler/catalog/images.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
-import type { Port, View, Workload } from "../../../compiler/read/view.ts";
+import type { Port, Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
 import { replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
+  type FixContext,
   type Fixer,
   layersOf,
   pathOfScalar,
@@ -23,7 +24,8 @@ import { refuseClientsOfHostPort } from "./host-clients.ts";
 
 const loopback = "127.0.0.1";
 
-export const fixHostPort: Fixer = ({ view, servers, marks }) => {
+export const fixHostPort: Fixer = (context) => {
+  const { view, servers, marks } = context;
   const open = servers.flatMap((server) =>
     server.ports.filter(({ at }) => marks(at)).map((port) => ({ server, port })),
   );
@@ -37,12 +39,12 @@ export const fixHostPort: Fixer = ({ view, servers, marks }) => {
   return {
     title: `publish ${subject} on ${loopback} only`,
     warning: `Other hosts can no longer reach ${subject}.`,
-    fields: open.flatMap(({ server, port }) => bindToLoopback(view, server, port)),
+    fields: open.flatMap(({ server, port }) => bindToLoopback(context, server, port)),
   };
 };
 
-function bindToLoopback(view: View, server: Workload, port: Port): readonly FieldEdit[] {
-  const entries = layersOf(view, server).flatMap((layer) => itemsAt(layer, "ports"));
+function bindToLoopback(context: FixContext, server: Workload, port: Port): readonly FieldEdit[] {
+  const entries = layersOf(context.view, server).flatMap((layer) => itemsAt(layer, "ports"));
   const marked = entries.find(
     ({ at }) =>
       at.source.name === port.at.source.name && at.start <= port.at.start && port.at.start < at.end,
@@ -51,7 +53,7 @@ function bindToLoopback(view: View, server: Workload, port: Port): readonly Fiel
 
   refuseVariable(marked.at);
   if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);
-  refuseClientsOfHostPort(view, server, port);
+  refuseClientsOfHostPort(context, server, port);
 
   const isAttu3 =
     server.product === "attu" && releaseOf(currentText(server.image)).startsWith("3.");

@@ -26,10 +26,17 @@ const shortLived = new RegExp(
   "i",
 );
 
-function refuseShortLived({ environment, pathInRepository }: FixContext, file: SourceFile): void {
+function refuseShortLived(
+  { view, environment, pathInRepository }: FixContext,
+  file: SourceFile,
+): void {
   if (environment === "production") return;
   if (environment === "test" || shortLived.test(pathInRepository(file)))
     throw new Unfixable("a stack for tests, CI or examples should not start again after a reboot");
+
+  const services = [...view.workloads, ...view.neighbours];
+  if (services.every(({ restart }) => currentText(restart) === "no"))
+    throw new Unfixable("no service has a restart policy, so only `--as production` adds one");
 }
 
 export const fixMissingRestartPolicy: Fixer = (context) => {

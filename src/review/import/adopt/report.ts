@@ -18,7 +18,7 @@ import { type Commands, untilFailure } from "../../changes/shell.ts";
 import { shownStore } from "../../changes/stores.ts";
 import { rows } from "../accounts.ts";
 import type { Note } from "../draft.ts";
-import { inFolder, linesOf, section } from "../report.ts";
+import { describeWithdrawn, inFolder, linesOf, section } from "../report.ts";
 import type { Statement } from "../statement.ts";
 import type { Password } from "./passwords.ts";
 import { editable, type Program } from "./program.ts";
@@ -63,6 +63,10 @@ export function renderAdoption(adoption: Adoption): string {
     ...section("Note", [
       ...adoption.notes,
       ...program.advice,
+      ...describeWithdrawn(
+        view,
+        "For that, run `milvusc check --fix-yaml --unsafe-fixes`, and import again.",
+      ),
       ...commentNote(adoption.leftComments),
       ...linesOf(otherObjects(view)),
       "The program keeps the mistakes of your files too. `milvusc check` lists them.",

@@ -12,6 +12,7 @@ import { milvusImage } from "../../../compiler/catalog/images.ts";
 import { correctionOf } from "../../../compiler/catalog/milvus/corrections.ts";
 import { credentialVariables, productNames } from "../../../compiler/catalog/products.ts";
 import { isRetentionVariable } from "../../../compiler/catalog/stores/retention.ts";
+import { findPublicCopy } from "../../../compiler/catalog/stores/withdrawn-images.ts";
 import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quantity.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import { withRegistry } from "../../../compiler/model/registry.ts";
@@ -87,7 +88,10 @@ function image(draft: Draft, workload: Workload): Maybe {
   if (draft.isAdoption && value?.at === undefined && !knowsDefaults(draft.view)) return undefined;
   // A finding about an installer's own image has no line to point at.
   if (draft.isCheck && value?.at === undefined) return undefined;
-  return statement(`image ${quoted(text)}`, value?.at);
+
+  // An adoption restarts nothing, but the switch of a Compose project replaces the container anyway.
+  const copy = draft.isCheck || draft.isAdoption ? undefined : findPublicCopy(text);
+  return statement(`image ${quoted(copy ?? text)}`, value?.at);
 }
 
 function range(draft: Draft, workload: Workload, name: "cpu" | "memory"): Maybe {

@@ -86,8 +86,11 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
     ? known(given.chart)
     : (fromComments(files, "chart", "--version") ?? owner?.version);
   const version = versionOf(known(`milvus:${tag}`), given);
-  const chart = named ? chartNamed(named.text) : assumedChart(root, version);
-  const isExact = named !== undefined && isKnownChart(chart);
+  const chartLimit = named ? undefined : (given.chartLimit ?? owner?.limit);
+  const stated = named?.text ?? chartLimit?.version;
+  const chart = stated ? chartNamed(stated) : assumedChart(root, version);
+  // An archived repository gets no further chart, so a range always leads to the same one.
+  const isExact = named ? isKnownChart(chart) : chartLimit?.isArchived === true;
   // Each version of the chart has its own images, so an assumed one says nothing about them.
   const defaults: Defaults = (...path) =>
     path.at(-1) === "tag" && !isExact ? undefined : chart.defaultOf(...path);
@@ -127,6 +130,7 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
     place,
     chart: named ?? known(chart.version),
     isChartAssumed: named === undefined,
+    chartLimit,
     nearestChart: named && !isExact ? chart.keysOf : undefined,
     hasParent: written.length > 0 && !documentsIn(files).includes(first),
     values,
@@ -139,7 +143,10 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
     }),
     ...surroundings(release, workloads, mirrorIn(wrapper)),
     ignored: [
-      ...ignoredIn(root, named ? [chart] : possibleCharts(version)),
+      ...ignoredIn(
+        root,
+        named || isExact ? [chart] : [...(chartLimit ? [chart] : []), ...possibleCharts(version)],
+      ),
       ...misplaced(files, owner),
     ],
   };

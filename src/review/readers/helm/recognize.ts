@@ -1,6 +1,7 @@
 /** Which files are values of the Milvus chart, and which version of the chart they are for. */
 
 import { spanOf } from "../../../base/text/source.ts";
+import { type ChartLimit, findChartLimit } from "../../../compiler/catalog/charts/assumed.ts";
 import { chartFor, chartNamed, isKnownChart } from "../../../compiler/catalog/charts/index.ts";
 import { stableVersion } from "../../../compiler/catalog/version.ts";
 import { fileBeside, wayToParentChart } from "../../../compiler/read/find/charts.ts";
@@ -48,6 +49,7 @@ export interface Owner {
   readonly key?: string;
   /** The exact version of Milvus' chart, be it a dependency or a copy. */
   readonly version?: Value | undefined;
+  readonly limit?: ChartLimit | undefined;
   /** The chart has its own templates for Milvus, or none. */
   readonly isOther?: boolean;
   /** The dependency is another vendor's chart, which may well have the keys of Milvus' own. */
@@ -84,7 +86,11 @@ export function ownerOf([first]: readonly YamlFile[], given: Given): Owner | und
   if (!isLocal && isOtherPublisher(repository, version?.text ?? ""))
     return { isOther: true, hasOtherPublisher: true };
   if (isLocal && !(isExact && isKnownChart(chartNamed(version?.text ?? "")))) return {};
-  return { key: textAt(dependency, "alias") ?? "milvus", version: isExact ? version : undefined };
+  return {
+    key: textAt(dependency, "alias") ?? "milvus",
+    version: isExact ? version : undefined,
+    limit: findChartLimit(repository, version?.text ?? ""),
+  };
 }
 
 /** Chart.yaml has an `apiVersion`. */

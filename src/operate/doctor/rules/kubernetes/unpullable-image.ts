@@ -1,3 +1,7 @@
+import {
+  adviseSuccessor,
+  findWithdrawal,
+} from "../../../../compiler/catalog/stores/withdrawn-images.ts";
 import { namesOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { withReason } from "./queries.ts";
@@ -23,7 +27,16 @@ export const unpullableImage = defineSystemRule({
         (one) => one.object === `Pod/${name}` && /^Failed to pull/.test(one.message),
       );
       const seen = [`${namesOf(all)}: ${reason}`, event?.message ?? error ?? ""];
-      report("unpulled", { at: workload?.image?.at ?? workload?.at, seen, params: { image } });
+      const withdrawal = findWithdrawal(image);
+      report("unpulled", {
+        at: workload?.image?.at ?? workload?.at,
+        seen,
+        params: { image },
+        ...(withdrawal && {
+          why: `The image was withdrawn: ${withdrawal.because}.`,
+          help: adviseSuccessor(image, workload?.count ?? 1),
+        }),
+      });
     }
   },
 });

@@ -64,7 +64,8 @@ export function privateValues(request: EditRequest): Obstacle[] {
   if (ignored === undefined) return ofData;
 
   const what = "Git ignores this file, and its values would enter the shared program";
-  const help = "Commit the file. Or set these values under `environment`, from variables of .env.";
+  const help =
+    "Set these values under `environment`, from variables of .env. Or move all passwords out of the file, and let Git track it.";
   return [...ofData, { what, span: ignored, help }];
 }
 

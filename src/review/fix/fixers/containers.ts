@@ -1,0 +1,66 @@
+/** Gives a container of a manifest another image. */
+import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { siloImage } from "../../../compiler/catalog/stores/withdrawn-images.ts";
+import type { PulledImage } from "../../../compiler/read/images.ts";
+import { itemsAt, textAt } from "../../../compiler/read/node.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { replaceWithin, Unfixable } from "../editor.ts";
+import { type FieldEdit, refuseVariable } from "../fixer.ts";
+
+export function changeContainer(
+  view: View,
+  pulled: PulledImage,
+  image: string,
+): readonly FieldEdit[] {
+  const { workload, container, at } = pulled;
+  refuseVariable(at);
+  if (textAt(container, "imagePullPolicy") === "Never")
+    throw new Unfixable(`the image of ${workload.name} is not pulled from a registry`);
+
+  // All containers of a pod are replaced together.
+  const replaces = [...view.workloads, ...view.neighbours].filter(
+    ({ node }) => node === workload.node,
+  );
+  const path = [
+    String(itemsAt(view.root).findIndex((object) => object.at === workload.node?.at)),
+    "spec",
+  ];
+  const field = (scalar: Span, edit: Edit): FieldEdit => ({
+    path,
+    replaces,
+    at: scalar,
+    edits: [edit],
+  });
+
+  const call = image === siloImage ? findCallOfMinio(pulled) : undefined;
+  return [
+    field(at, replaceWithin(at, pulled.image, image)),
+    ...(call ? [field(call, replaceWithin(call, minioProgram, "silo"))] : []),
+  ];
+}
+
+/** The program before `server`, or as the whole word of a list. */
+const minioProgram =
+  /(?<![\w./-])(?:\/usr\/bin\/)?minio(?= +server\b)|(?<=^["']?)(?:\/usr\/bin\/)?minio(?=["']?$)/g;
+
+/** Returns the word that must call `silo`, or undefined if the image's entry point starts the server. */
+function findCallOfMinio({ workload, container }: PulledImage): Span | undefined {
+  const command = itemsAt(container, "command");
+  const words = [...command, ...itemsAt(container, "args")];
+  const line = words.map((word) => textAt(word)).join(" ");
+  const usesEntryPoint =
+    command.length === 0
+      ? /^(?:minio )?server\b/.test(line)
+      : /docker-entrypoint\.sh (?:minio|server) /.test(line);
+  if (usesEntryPoint) return undefined;
+
+  const [call, another] = words.flatMap(({ value, at }) =>
+    Array.from(String(value).matchAll(minioProgram), () => at),
+  );
+  if (call && !another && /\bminio +server\b/.test(line)) return call;
+
+  throw new Unfixable(
+    `${workload.name} has its own start command: write ${siloImage}, and call \`silo\` in place of \`minio\``,
+  );
+}

@@ -1,0 +1,89 @@
+/** Chooses the image that takes the place of a withdrawn one, and says what the change risks. */
+import { firstSiloOperator } from "../../../compiler/catalog/charts/silo.ts";
+import { originOf } from "../../../compiler/catalog/image-traits.ts";
+import { isReleaseAtLeast, releaseOf } from "../../../compiler/catalog/images.ts";
+import { hasRelease, minioWithoutFiles } from "../../../compiler/catalog/stores/store-releases.ts";
+import {
+  firstChartWithQuay,
+  isClientImage,
+  isSameRelease,
+  siloImage,
+} from "../../../compiler/catalog/stores/withdrawn-images.ts";
+import { compareVersions } from "../../../compiler/catalog/version.ts";
+import { isLasting } from "../../../compiler/read/cluster/disks.ts";
+import { findSuccessor, type WithdrawnImage } from "../../../compiler/read/images.ts";
+import type { View } from "../../../compiler/read/view.ts";
+import { membersOf } from "../../../compiler/rules/view-queries.ts";
+import { Unfixable } from "../editor.ts";
+
+const nameTheChart = "name it with --chart VERSION, which `helm list` shows";
+
+export function chooseSuccessor(
+  view: View,
+  marked: WithdrawnImage,
+  users: readonly WithdrawnImage[],
+): string {
+  const { image, workload, possibleTags } = marked;
+  const successor = findSuccessor(view, marked, membersOf(view, workload));
+  if (successor && (originOf(image) !== "minio" || isSameRelease(image, successor)))
+    return successor;
+
+  // The guards then ask whether the data in the container is disposable.
+  const keepsNothing = users.every((user) => !user.workload.mounts.some(isLasting));
+  if (keepsNothing && successor === undefined) return siloImage;
+
+  if (successor === undefined)
+    throw new Unfixable(
+      `no public image is known to read the data of ${image}: copy the objects into a new store`,
+    );
+  if (!keepsNothing && hasOldFormat(releaseOf(image)))
+    throw new Unfixable(`${image} is too old for an upgrade without a test`);
+
+  // Only the first charts for Milvus 2.2 have such a MinIO. Without a sign of that Milvus, the warning suffices.
+  if (possibleTags?.some(hasOldFormat) && view.milvus.kind !== "unknown")
+    throw new Unfixable(`the chart's version decides which image reads the data: ${nameTheChart}`);
+  return view.target === "operator" ? siloImage : successor;
+}
+
+function hasOldFormat(release: string): boolean {
+  return !isReleaseAtLeast(release, minioWithoutFiles);
+}
+
+export function describeOperators(successor: string): string {
+  return successor === siloImage
+    ? `; it fits operators before and since ${firstSiloOperator}`
+    : `; it fits operators before ${firstSiloOperator} and the stores that they installed, ` +
+        `but a new store of a later one needs ${siloImage}`;
+}
+
+/** Returns undefined for a copy of the same release. */
+export function describeRisk(
+  view: View,
+  marked: WithdrawnImage,
+  successor: string,
+): string | undefined {
+  const { image, workload, possibleTags } = marked;
+  // A chart that is newer than the catalog may have a newer image.
+  const isOfUnknownChart =
+    possibleTags && view.chart && compareVersions(view.chart.text, firstChartWithQuay) > 0;
+  if (isSameRelease(image, successor) && isOfUnknownChart)
+    return `milvusc does not know the images of chart ${view.chart?.text}: check that you run no newer release.`;
+  if (isSameRelease(image, successor)) return undefined;
+  if (isClientImage(image))
+    return "Try your scripts: this client is newer, and lacks `mc config` and `mc policy`.";
+
+  const isMinio = originOf(image) === "minio";
+  const old = hasRelease(image) ? releaseOf(image) : "the release that you ran";
+  const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
+  const mayHaveOldFormat =
+    isMinio && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);
+  return [
+    `Make a backup first: ${old} may not read what ${writer} writes.`,
+    mayHaveOldFormat &&
+      `${successor === siloImage ? "Silo" : "It"} may refuse a disk that MinIO set up before ${minioWithoutFiles}.`,
+    membersOf(view, workload) > 1 && isMinio && "Restart all members together.",
+    possibleTags && view.isChartAssumed && `The chart's version is assumed: ${nameTheChart}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}

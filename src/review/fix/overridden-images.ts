@@ -1,0 +1,70 @@
+/** Refuses a new image that would undo the choice of another file, and so might give a store an older release. */
+import type { SourceFile } from "../../base/text/source.ts";
+import { isReleaseAtLeast, releaseOf } from "../../compiler/catalog/images.ts";
+import { findWithdrawal } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { isSame } from "../../compiler/read/fields.ts";
+import { folderOf } from "../../compiler/read/find/units.ts";
+import { listPulledImages, type PulledImage } from "../../compiler/read/images.ts";
+import { get, itemsAt, textAt } from "../../compiler/read/node.ts";
+import type { View } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
+import { Unfixable } from "./editor.ts";
+import type { Trial } from "./proof.ts";
+
+/** `others` are the views of all deployments around. */
+export function refuseOverriddenImages(
+  { before, after }: Trial,
+  others: readonly View[],
+  kustomizations: readonly SourceFile[],
+): void {
+  for (const [cluster, view] of before.views.entries()) {
+    const later = after.views.slice(cluster, cluster + 1).flatMap(listPulledImages);
+
+    for (const [index, old] of listPulledImages(view).entries()) {
+      const image = later[index]?.image;
+      if (image === undefined || !findWithdrawal(old.image) || image === old.image) continue;
+
+      if (view.target === "k8s") refuseKustomized(old.image, kustomizations);
+      if (view.target === "helm") refuseHiddenValues(view, old, image, others);
+    }
+  }
+}
+
+/** Kustomize finds an image by its name, so its entry would no longer apply. */
+function refuseKustomized(image: string, kustomizations: readonly SourceFile[]): void {
+  const setsImage = (source: SourceFile): boolean =>
+    itemsAt(loadYaml(source).value?.documents[0], "images").some(
+      (entry) => withoutTag(textAt(entry, "name") ?? "") === withoutTag(image),
+    );
+  const file = kustomizations.find(setsImage);
+  if (file) throw new Unfixable(`${file.name} sets this image: change it there`);
+}
+
+/** Nothing says which files Helm gets together. A value that is added to one would hide that of an earlier one. */
+function refuseHiddenValues(
+  view: View,
+  { valuesPath }: PulledImage,
+  image: string,
+  others: readonly View[],
+): void {
+  if (valuesPath === undefined || get(view.root, ...valuesPath, "repository")) return;
+
+  const isOtherChoice = (chosen: string): boolean =>
+    (!findWithdrawal(chosen) && withoutTag(chosen) !== withoutTag(image)) ||
+    !isReleaseAtLeast(releaseOf(image), releaseOf(chosen));
+  const { source } = view.root.at;
+  const chosen = others
+    .filter(({ root }) => get(root, ...valuesPath))
+    .flatMap(listPulledImages)
+    .filter(({ at }) => at.source.name !== source.name && folderOf(at.source) === folderOf(source))
+    .find((other) => isSame(other.valuesPath, valuesPath) && isOtherChoice(other.image));
+  if (chosen)
+    throw new Unfixable(
+      `${chosen.at.source.name} names ${chosen.image}: if Helm gets both files, check them with --merge, ` +
+        `and otherwise write \`${valuesPath.join(".")}\` yourself`,
+    );
+}
+
+function withoutTag(image: string): string {
+  return image.replace(/[:@][^/]*$/, "");
+}
