@@ -140,9 +140,11 @@ describe("the search", () => {
       const writeError = (text) => {
         errors += text;
       };
-      expect(await run(["check", "--strict", cwd], { ...createNodeHost(), writeError })).toBe(0);
+      expect(await run(["check", "--strict", cwd], { ...createNodeHost(), writeError })).toBe(1);
       expect(errors).toContain("huge.yaml was not checked: it is larger than 4 MiB");
-      expect(errors).toContain("checked 1 deployment in 1 YAML file: 1 note; 1 file could not be");
+      expect(errors).toContain(
+        "checked 1 deployment in 1 YAML file: 1 warning; 1 file could not be",
+      );
     },
   );
 });

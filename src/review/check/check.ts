@@ -100,14 +100,21 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     );
   }
 
+  // A hook sees only some files, so it may well check nothing.
+  const hasCheckedNothing = tally.deployments + programs.length === 0 && !scope && !run.isInHook;
+  const ofYaml = outcomes.flatMap(({ diagnostics, oversized }) =>
+    diagnostics.map(
+      (finding): Diagnostic =>
+        hasCheckedNothing && oversized.includes(finding)
+          ? { ...finding, severity: "error" }
+          : finding,
+    ),
+  );
+
   const isNews = (finding: Diagnostic): boolean =>
     !isReportedByProgram(finding, compiled.clusters, ofPrograms);
   return {
-    diagnostics: [
-      ...ofPrograms,
-      ...outcomes.flatMap(({ diagnostics }) => diagnostics).filter(isNews),
-      ...ofProjects,
-    ],
+    diagnostics: [...ofPrograms, ...ofYaml.filter(isNews), ...ofProjects],
     minor: outcomes.flatMap(({ minor }) => minor).filter(isNews),
     units: outcomes.flatMap(({ units }) => units),
     checked: outcomes.flatMap(({ checked }) => checked),

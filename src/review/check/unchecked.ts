@@ -1,4 +1,5 @@
 /** To be a template, or to use another chart, is no mistake. Unless the user named such files, they share notes. */
+
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
@@ -6,6 +7,7 @@ import { type SourceFile, spanOf } from "../../base/text/source.ts";
 import { folderOf } from "../../compiler/read/find/units.ts";
 import type { LintResult } from "../lint/lint.ts";
 import { uncheckedNote } from "../lint/unread.ts";
+import type { FileListing } from "../repository/files/walk.ts";
 
 /** Leaves one note for each chart, and one for the templates of each other folder. */
 export function withSharedNotes(results: readonly LintResult[], host: Host): readonly LintResult[] {
@@ -14,14 +16,14 @@ export function withSharedNotes(results: readonly LintResult[], host: Host): rea
       ? chartAbove(result.sources[0].name, host)
       : undefined;
   const groups = groupBy(
-    results,
+    results.map(withSizeWarning),
     (result) => chartOf(result) ?? (isTemplate(result) ? folderOf(result.sources[0]) : result),
   );
   return [...groups.values()].flatMap((group) => {
     const [first] = group as [LintResult];
     const [cause] = first.diagnostics;
     const chart = group.length > 1 ? chartOf(first) : undefined;
-    if (cause === undefined || !(chart || isTemplate(first) || isOversized(first))) return group;
+    if (cause === undefined || !(chart || isTemplate(first))) return group;
     const note = chart ? chartNote(chart, group, cause) : folderNote(group, cause);
     return group.map((result): LintResult => {
       const rest = result.diagnostics.slice(1);
@@ -38,8 +40,33 @@ function isTemplate({ state, diagnostics: [first] }: LintResult): boolean {
   return state === "invalid" && first?.code === "unfilled-template";
 }
 
-function isOversized({ state, diagnostics: [first] }: LintResult): boolean {
-  return state === "invalid" && first?.code === "oversized-yaml";
+/** Returns the result for a file or folder that was not read. Only a file that is too large gets a warning. */
+export function unreadResult({
+  path,
+  reason,
+  isOversized,
+}: FileListing["closed"][number]): LintResult {
+  const source = { name: path, text: "" };
+  const exclusion = "If it has no Milvus, add it to `exclude` in .milvusc.yaml.";
+  const help = isOversized
+    ? `Move the documents that deploy Milvus into a smaller file. ${exclusion}`
+    : exclusion;
+  const note = uncheckedNote({ why: reason, at: spanOf(source, 0, 0), help }, `${path} was`);
+
+  const diagnostic: Diagnostic = isOversized ? { ...note, severity: "warning" } : note;
+  return { state: "unchecked", sources: [source], diagnostics: [diagnostic], isOversized };
+}
+
+/** In a folder, one file that exceeds a limit of the parser does not fail the check of the others. */
+function withSizeWarning(result: LintResult): LintResult {
+  const [first] = result.diagnostics;
+  if (first?.code !== "oversized-yaml") return result;
+
+  const reason = first.message.replace(/^the file/, "it");
+  return {
+    ...unreadResult({ path: first.primary.source.name, reason, isOversized: true }),
+    sources: result.sources,
+  };
 }
 
 /** The outermost folder with a Chart.yaml, so that subcharts count as parts of their parent. */

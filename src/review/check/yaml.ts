@@ -15,7 +15,6 @@ import { deploysMilvus, mentionsMilvus } from "../../compiler/read/find/signs.ts
 import { knownCodes } from "../codes.ts";
 import { mergeRepeats } from "../lint/clusters.ts";
 import { type LintResult, lintGroups, noMilvus } from "../lint/lint.ts";
-import { uncheckedNote } from "../lint/unread.ts";
 import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
@@ -23,7 +22,7 @@ import { targetEntries } from "../targets.ts";
 import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
 import { isMinor, withPortsTogether } from "./minor.ts";
 import type { Tally, YamlRun } from "./run.ts";
-import { templateNote, withSharedNotes } from "./unchecked.ts";
+import { templateNote, unreadResult, withSharedNotes } from "./unchecked.ts";
 
 export interface YamlInput {
   readonly groups: readonly (readonly SourceFile[])[];
@@ -44,7 +43,9 @@ export interface YamlOutcome
   /** The files of each deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
   readonly checked: readonly CheckedDeployment[];
-  /** Whether any file deploys Milvus, be it readable or not. */
+  /** Those of the diagnostics that are about a file that is too large. */
+  readonly oversized: readonly Diagnostic[];
+  /** Whether any file may deploy Milvus, be it readable or not. */
   readonly hasMilvus: boolean;
   /** The files in which findings may have been withheld. */
   readonly partial: readonly string[];
@@ -77,7 +78,7 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
   const isNamed = chosenBy === "only" || chosenBy === "user";
   const results = [
     ...(isNamed ? found : withSharedNotes(found, run.host)),
-    ...inScope((input.closed ?? []).map(closed)),
+    ...inScope((input.closed ?? []).map(unreadResult)),
   ];
   const diagnostics = results.flatMap((result) => {
     const { state, sources, view } = result;
@@ -112,17 +113,28 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
   const partial = checked.filter((one) =>
     one.diagnostics.some(({ code }) => code === "partly-checked"),
   );
+  const oversized = results
+    .filter(({ isOversized }) => isOversized)
+    .flatMap(({ diagnostics }) => diagnostics)
+    .map(({ primary }) => primary.source.name);
   const distinct = withoutRepeats(sortDiagnostics(diagnostics));
   return {
     diagnostics: distinct,
-    minor: isNamed ? [] : distinct.filter(isMinor),
+    minor: isNamed
+      ? []
+      : distinct.filter(
+          (finding) => isMinor(finding) && !oversized.includes(finding.primary.source.name),
+        ),
     deployments: deployed.reduce((sum, { view }) => sum + (view?.clusters ?? 1), 0),
     files: namesOf(checked).length,
     unchecked: namesOf(unchecked).length,
     foreign: chosenBy === "search" ? 0 : namesOf(inState("foreign")).length,
     units: inState("checked", "unchecked", "invalid").map((result) => namesOf([result])),
     checked: checked.flatMap((result) => asCheckedDeployment(result, run) ?? []),
-    hasMilvus: found.some(({ state }) => state !== "foreign"),
+    hasMilvus: found.some(({ state }) => state !== "foreign") || oversized.length > 0,
+    oversized: distinct.filter(
+      ({ code, primary }) => code === "partly-checked" && oversized.includes(primary.source.name),
+    ),
     partial: namesOf([...partial, ...unchecked]),
   };
 }
@@ -151,24 +163,8 @@ function notText(error: Diagnostic): LintResult {
   const { source } = error.primary;
   const state = deploysMilvus(source) ? "invalid" : "foreign";
   return state === "foreign" && error.code === "file-too-large"
-    ? closed({ path: source.name, reason: "it is too large" })
+    ? unreadResult({ path: source.name, reason: "it is larger than 4 MiB", isOversized: true })
     : { state, sources: [source], diagnostics: [error] };
-}
-
-const excludeHelp = "add it to `exclude` in .milvusc.yaml.";
-
-function closed({ path, reason }: FileListing["closed"][number]): LintResult {
-  const source = { name: path, text: "" };
-  const note = {
-    why: reason,
-    at: spanOf(source, 0, 0),
-    help: `If it has no Milvus, ${excludeHelp}`,
-  };
-  return {
-    state: "unchecked",
-    sources: [source],
-    diagnostics: [uncheckedNote(note, `${path} was`)],
-  };
 }
 
 /** A file without Milvus never fails, whatever else is wrong with it. */

@@ -71,7 +71,8 @@ export function discover(
       const reading = host.read(name, mostBytes);
       if (!("text" in reading)) {
         const reason = reading.kind === "large" ? "it is larger than 4 MiB" : reading.reason;
-        if (!isLeftOut(name)) closed.push({ path: name, reason });
+        if (!isLeftOut(name))
+          closed.push({ path: name, reason, isOversized: reading.kind === "large" });
         continue;
       }
       const source = { name, text: reading.text };

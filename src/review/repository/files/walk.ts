@@ -23,7 +23,11 @@ export interface FileListing {
   /** The files of Terraform, Jinja and the like, which milvusc cannot evaluate. */
   readonly templates: ListedFolder[];
   /** The folders that could not be listed, each with the reason. */
-  readonly closed: { readonly path: string; readonly reason: string }[];
+  readonly closed: {
+    readonly path: string;
+    readonly reason: string;
+    readonly isOversized?: boolean;
+  }[];
 }
 
 /** The rules of one .gitignore, and the relative path from its folder to the folder that is being listed. */
