@@ -134,6 +134,11 @@ export const distinct: Form = {
       : items,
 };
 
+/** An empty variable adds no server. */
+export const nameServers: Form = {
+  normalize: (servers) => [...new Set(listOf(servers))].filter(Boolean),
+};
+
 function keepLast<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];
 }
