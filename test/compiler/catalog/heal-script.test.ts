@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { holdsSecret } from "../../../src/base/diagnostics/secrets/find.ts";
 
 const script = readFileSync("src/compiler/catalog/stores/heal.sh", "utf8");
 
@@ -110,6 +111,11 @@ test.each([
 ])("without healing, while %s", (_, serves, expected) => {
   const changes = `HEAL_SERVICE=minio; mkdir heal; serves() { ${serves}; }`;
   expect(run(changes, "serve_if_alone")).toBe(expected);
+});
+
+test("nothing in the script looks like a password, which `import` would leave out", () => {
+  for (const text of [script, script.replaceAll("$", "$$$$")])
+    expect(holdsSecret("HEAL_SCRIPT", text)).toBe(false);
 });
 
 test("Silo's chart, which takes variables for templates, leaves the script alone", () => {

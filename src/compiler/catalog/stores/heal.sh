@@ -19,8 +19,8 @@ report() {
 # log_in ALIAS HOST:PORT
 log_in() {
   printf '%s\n' "${MINIO_ROOT_USER:-$MINIO_ACCESS_KEY}" "${MINIO_ROOT_PASSWORD:-$MINIO_SECRET_KEY}" |
-    mc alias set --api s3v4 "$1" "http://$2" >/dev/null
-}
+    mc alias set --api=s3v4 "$1" "http://$2"
+} >/dev/null
 
 # Asks the member with this alias. Sets "members", "disk" and "online", the number of disks that it reaches.
 read_layout() {
