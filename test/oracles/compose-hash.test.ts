@@ -1,7 +1,9 @@
 /** `docker compose config --hash` judges `diff`: it reports a new container exactly if the service's hash changes. */
+
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { parse } from "yaml";
 import { sampleOf } from "../generator/runs.ts";
 import { command } from "../support/command.ts";
 import { writeFiles } from "../support/fixture.ts";
@@ -16,7 +18,7 @@ import { findCompose, findOldestCompose } from "./compose-tool.ts";
 import { oracleFolder, withOracle } from "./support.ts";
 
 /** Compose also replaces a container for a rebuilt image, a changed network or another volume. No hash has those. */
-const besideHash = /^(?:services\.attu\.build|networks|volumes)\b/;
+const besideHash = /^(?:services\.attu\.build(?!\.(?:context|dockerfile).*""$)|networks|volumes)\b/;
 
 /** Where the two releases disagree, `diff` follows the newest. */
 const otherInOldest = [
@@ -62,7 +64,7 @@ function judge(tool, edits) {
     if (!hash.isGood) return undefined;
     if (!isBesideHash) return hash.output;
 
-    const { services, networks, volumes } = JSON.parse((await config("--format", "json")).output);
+    const { services, networks, volumes } = parse((await config()).output);
     return JSON.stringify([
       hash.output,
       services[subject].build,

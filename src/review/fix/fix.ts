@@ -122,12 +122,17 @@ export async function withYamlFixes(
 
   // Deployments that share a file share its findings. The first trial of a fix covers them all.
   const fixes = new Map<string, readonly Fix[]>();
+  const isOpen = (finding: Diagnostic): boolean => !fixes.has(keyOfFinding(finding));
   // The safe fixes must hold without the others.
   for (const deployment of checked)
     for (const safe of [true, false]) {
-      const isWanted = ({ finding, fix }: Candidate): boolean =>
-        fix.safe === safe && !fixes.has(keyOfFinding(finding));
-      const { candidates } = findProvedFixes(deployment, repository, new Map(), isWanted);
+      const { candidates } = findProvedFixes(
+        deployment,
+        repository,
+        new Map(),
+        ({ fix }) => fix.safe === safe,
+        isOpen,
+      );
       for (const { finding, fix } of candidates) fixes.set(keyOfFinding(finding), [fix]);
     }
 
@@ -143,13 +148,18 @@ function findProvedFixes(
   repository: Repository,
   texts: Texts,
   isWanted: (candidate: Candidate) => boolean,
+  isOpen: (finding: Diagnostic) => boolean = () => true,
 ): Proposals {
   const owner = repository.subjects.find((subject) => subject.deployment === deployment);
   invariant(owner !== undefined, "each checked deployment is a subject");
 
   const state = owner.stateWith(texts);
   const reported = findingsOf(state).filter((finding) => !deployment.isAllowed(finding));
-  const proposals = proposeFixes(deployment, state.views, mergeRepeats(reported, state.views[0]));
+  const proposals = proposeFixes(
+    deployment,
+    state.views,
+    mergeRepeats(reported, state.views[0]).filter(isOpen),
+  );
 
   const wanted = proposals.candidates.filter(isWanted);
   const objectionTo = (candidates: readonly Candidate[]) =>

@@ -60,7 +60,9 @@ export function proveHarmless(trial: Trial, candidates: readonly Candidate[]): v
     refuseSlowWait(compared);
     refuseOtherFields(compared, candidates);
   }
-  refuseNewFindings(trial, candidates);
+
+  const added = findNewFinding(trial, candidates);
+  if (added) throw new Unfixable(`the edit would add ${added.code}: ${added.message}`);
 }
 
 function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
@@ -123,7 +125,11 @@ export function isSecurityRelease({ finding }: Candidate): boolean {
   return finding.code === "known-vulnerability";
 }
 
-function refuseNewFindings({ before, after }: Trial, candidates: readonly Candidate[]): void {
+/** Returns a finding that the trial adds, and that is too severe for these fixes. */
+export function findNewFinding(
+  { before, after }: Trial,
+  candidates: readonly Candidate[],
+): Diagnostic | undefined {
   // Some warnings begin with the release that has a remedy, although the fault was there before.
   const least = candidates.some(isSecurityRelease)
     ? weights.error
@@ -133,11 +139,10 @@ function refuseNewFindings({ before, after }: Trial, candidates: readonly Candid
 
   // Not by the message, which may name the version.
   const keys = ["code", "severity", "harm", "component"] as const;
-  const added = findingsOf(after).find(
+  return findingsOf(after).find(
     (finding) =>
       isSevere(finding) && countAlike(after, finding, keys) > countAlike(before, finding, keys),
   );
-  if (added) throw new Unfixable(`the edit would add ${added.code}: ${added.message}`);
 }
 
 export function proveFindingsGone(

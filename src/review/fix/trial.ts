@@ -15,7 +15,14 @@ import {
 } from "./deployments.ts";
 import { Unfixable } from "./editor.ts";
 import { refuseOverriddenImages } from "./overridden-images.ts";
-import { isSecurityRelease, proveFindingsGone, proveFitsOther, proveHarmless } from "./proof.ts";
+import {
+  findNewFinding,
+  isSecurityRelease,
+  proveFindingsGone,
+  proveFitsOther,
+  proveHarmless,
+  type Trial,
+} from "./proof.ts";
 import { type Candidate, distinctEdits } from "./propose.ts";
 
 /** A deployment that a fix may affect, as it is on the disk. */
@@ -66,18 +73,14 @@ export function findObjection(
 ): string | undefined {
   if (hasOverlap(editsOf(candidates))) return "another fix edits the same place";
 
-  // A security release may add warnings, so the other fixes must also pass without it.
-  const others = candidates.filter((candidate) => !isSecurityRelease(candidate));
-  const isMixed = others.length > 0 && others.length < candidates.length;
-  const objection = isMixed && findObjection(owner, repository, texts, others);
-  if (objection) return objection;
-
   const { subjects, kustomizations } = repository;
   const edited = editedTexts(owner.deployment, candidates);
   const newTexts = new Map([...texts, ...edited]);
+  const trials: Trial[] = [];
   for (const subject of subjects.filter(({ original }) => usesAny(original, edited))) {
     const { deployment, stateWith, platform } = subject;
     const trial = { before: stateWith(texts), after: stateWith(newTexts), platform };
+    trials.push(trial);
     try {
       proveHarmless(trial, candidates);
       if (subject === owner) {
@@ -93,7 +96,12 @@ export function findObjection(
       return subject === owner ? error.message : `in ${titleOf(deployment)}, ${error.message}`;
     }
   }
-  return undefined;
+
+  // Only a security release may add warnings. If there are any, the other fixes must also pass without it.
+  const others = candidates.filter((candidate) => !isSecurityRelease(candidate));
+  const isMixed = others.length > 0 && others.length < candidates.length;
+  const hasNewWarning = isMixed && trials.some((trial) => findNewFinding(trial, others));
+  return hasNewWarning ? findObjection(owner, repository, texts, others) : undefined;
 }
 
 export function editsOf(candidates: readonly Candidate[]): readonly Edit[] {
