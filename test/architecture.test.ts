@@ -108,6 +108,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/catalog/charts",
       "src/compiler/catalog/outbound.ts",
       "src/compiler/catalog/listeners.ts",
+      "src/compiler/catalog/stores/healing.ts",
       "src/compiler/syntax/edit.ts",
       "src/compiler/survival/members.ts",
       "src/compiler/read",
@@ -120,6 +121,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/changes": {
     modules: [
       ...finding,
+      "src/compiler/catalog/charts/store-policies.ts",
       "src/compiler/syntax",
       "src/compiler/rules",
       "src/compiler/emit",
