@@ -63,6 +63,12 @@ test.each([
 test.each([
   ["compaction off", /`dataCoord\.\w*compaction/i],
   ["config { mmap true }", /`queryNode\.mmap\./],
+  ['external kafka "k:9093" { sasl { mechanism PLAIN } }', /`sasl PLAIN`. `credentials secret/],
+  [
+    'external kafka "k:9093" { sasl scram-sha-512 { user u } }',
+    /`sasl SCRAM-SHA-512`. `credentials secret/,
+  ],
+  ['external etcd "e:2379" { tls secret t }', /`tls on .*etcd also needs `certificate secret/],
   ["network myapp", /join myapp/],
   ["allow namespace app", /clients namespace/],
   ["backup", /^Its block needs `to s3 /],

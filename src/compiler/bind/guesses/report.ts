@@ -56,6 +56,12 @@ function chooseError(
   const value = phrases.find(({ keyword, first }) => keyword !== "replicas" && first.text !== name);
   const { text: found, span: at } =
     (keyword ?? value)?.first ?? (splitWords(span).slice(0, 3).at(-1) as Word);
+  // The help replaces the whole statement, and would seem to replace only that setting.
+  const isSetting = written.items.some(
+    ({ block }) => block && block.span.start < at.start && at.end < block.span.end,
+  );
+  if (original && isSetting) return original;
+
   const errors: Diagnostic[] = [];
   createReport(bindCodes, (error) => errors.push(error))("invalid-arguments", "guess", {
     at,

@@ -1,9 +1,10 @@
 /** The ports that `expose` opens beyond loopback, with those whom the targets really let in. */
 
 import { listed } from "../../../base/text/lists.ts";
+import { textOfSpan } from "../../../base/text/source.ts";
 import { endText, exposuresOf, type Listener, type ReachTable } from "../../model/reach.ts";
 import type { Publication } from "../../model/schema.ts";
-import { onLoopback } from "../fixes.ts";
+import { edit, onLoopback, replaced } from "../fixes.ts";
 import { isOpen } from "../queries.ts";
 import type { DeploymentContext, RulePlace } from "../rule.ts";
 
@@ -64,5 +65,9 @@ function readPublished(
   const help = isNarrowed
     ? "If they do not need it, remove this `expose`. `kubectl port-forward` to a pod works without it."
     : "Remove this `expose`, and use `kubectl port-forward` to a pod. `clients` limits who reaches it.";
-  return { ...port, advice: { help } };
+  const close = edit("turn it off", (words) => {
+    const [head] = /^expose\s+\S+/.exec(textOfSpan(words)) ?? [];
+    return head === undefined ? [] : replaced(words, `${head} off`);
+  });
+  return { ...port, advice: { help, fixes: isNarrowed ? [] : [close] } };
 }
