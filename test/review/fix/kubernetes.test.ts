@@ -1,4 +1,5 @@
 /** Withdrawn images in Helm values, the operator's resource and manifests: all commands see the same ones. */
+
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import {
@@ -6,6 +7,7 @@ import {
   siloImage,
 } from "../../../src/compiler/catalog/stores/withdrawn-images.ts";
 import { manifests, resource, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
+import { savedText } from "../../operate/doctor/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const main = "milvus-values.yaml";
@@ -223,3 +225,13 @@ test("the comment that a skipped fix of a manifest names lets the fix through", 
   const { files, errors } = await fix({ "a.yaml": `${comment}\n${text}` });
   expect(files["a.yaml"], errors).toContain(copy);
 });
+
+test.each(["0.4/absent", "0.4/unpullable-image.kubernetes"])(
+  "the doctor names the copy for %s",
+  async (name) => {
+    const files = { "seen.json": savedText(name).replaceAll("milvusdb/milvus:v0.0.0", copied) };
+    expect((await milvusc(["doctor", "--from", "seen.json"], { files })).output).toContain(
+      `Change to ${copy}`,
+    );
+  },
+);
