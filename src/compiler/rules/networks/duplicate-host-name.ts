@@ -110,7 +110,8 @@ function mayBeMembers(server: Workload, other: Workload): boolean {
 /** A script, an unread file or the entry point of an image may tell a server of its peers. */
 function isSingleStore(server: Workload): boolean {
   const { product, command, node } = server;
-  const hasPlainCommand = command.length > 0 && !programOf(command).script;
+  const { words, script } = programOf(command);
+  const hasPlainCommand = command.length > 0 && !script && !currentText(words[0]).endsWith(".sh");
   const isKnown =
     hasPlainCommand &&
     !get(node, "env_file") &&
