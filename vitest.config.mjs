@@ -21,6 +21,7 @@ const slow = [
   "compiler/read/{emitted,layout}",
   "compiler/rules/{pasted,production-patch}",
   "compiler/rules/{advice,alone,installers,output}",
+  "compiler/rules/conditions/*",
   "compiler/survival/goal",
   "operate/doctor/timeouts",
   "compiler/syntax/limits",

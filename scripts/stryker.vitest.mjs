@@ -4,7 +4,10 @@
  */
 export const config = {
   test: {
-    include: ["test/compiler/rules/{alone,suggested,rendered,silent}.test.ts"],
+    include: [
+      "test/compiler/rules/{alone,suggested,rendered,silent}.test.ts",
+      "test/compiler/rules/conditions/*.test.ts",
+    ],
     isolate: false,
   },
 };
