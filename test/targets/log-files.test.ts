@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { compose } from "../../targets/compose/target.ts";
+import { helm } from "../../targets/helm/target.ts";
 import { operator } from "../../targets/operator/target.ts";
 import { emitted } from "../generator/compiled.ts";
 import { imported, installed } from "../review/import/support.ts";
@@ -73,4 +74,16 @@ services:
   const { program } = await imported({ "compose.yaml": file });
   expect(program).toContain('log-files { folder "./logs" }');
   expect(program).not.toContain("log.file.rootPath");
+});
+
+test.each([
+  ["fixed", true],
+  ["assigned", false],
+])("with `user-ids %s`, the installers give the claim to the image's user: %s", (ids, isGiven) => {
+  const resolved = resolveText(
+    `cluster a standalone < milvus 3.0.6; log-files; target k8s { user-ids ${ids} } >`,
+  );
+  const [values, resource] = [helm, operator].map((target) => emitted(resolved, target)[0].text);
+  expect(parse(values).securityContext?.fsGroup !== undefined).toBe(isGiven);
+  expect(resource.includes("name: own-log-files")).toBe(isGiven);
 });

@@ -38,3 +38,34 @@ test("without `tls`, the error says where REST is", async () => {
   expect(errors).toContain("without `tls`, the client port also serves REST");
   expect((await built("standalone", "expose standalone.rest off", "compose")).exit).toBe(0);
 });
+
+// Without TLS, the manifests mark the client port as h2c, so REST needs a second port of the Service.
+test.each([
+  ["k8s", 8080],
+  ["helm", 19530],
+  ["operator", 19530],
+])("on %s, a Gateway sends REST there, and without `tls` to %i", async (target, plainPort) => {
+  const gateway = (more = "") =>
+    `target ${target} { gateway "a.example.com" { parent edge; rest "b.example.com"; ${more} } }`;
+  const routedPorts = async (body: string) =>
+    (await built("standalone", body, target)).documents
+      .filter((object) => object?.kind?.endsWith("Route"))
+      .map(({ kind, spec }) => `${kind} ${spec.rules[0].backendRefs[0].port}`)
+      .sort();
+
+  expect(await routedPorts(`${tls}; ${gateway("ca system")}`)).toEqual([
+    "GRPCRoute 19530",
+    "HTTPRoute 8080",
+  ]);
+  expect(await routedPorts(gateway())).toEqual(["GRPCRoute 19530", `HTTPRoute ${plainPort}`]);
+});
+
+test.each([
+  ["class nginx", "false"],
+  ["class nginx; tls secret edge", "true"],
+])("the chart's Ingress with `%s` redirects to HTTPS: %s", async (settings, expected) => {
+  const body = `target helm { ingress "a.example.com" { ${settings} } }`;
+  const { documents } = await built("standalone", body, "helm");
+  const { annotations } = documents.find((document) => document?.ingress).ingress;
+  expect(annotations["nginx.ingress.kubernetes.io/ssl-redirect"]).toBe(expected);
+});
