@@ -9,6 +9,7 @@ export const config = {
       "test/compiler/rules/conditions/*.test.ts",
     ],
     isolate: false,
+    testTimeout: 60_000,
   },
 };
 // biome-ignore lint/style/noDefaultExport: the test runner needs one
