@@ -295,6 +295,6 @@ test.each([
   const text = `apiVersion: milvus.io/v1beta1
 kind: Milvus
 metadata: { name: shop }
-spec: { mode: cluster, components: { image: "milvusdb/milvus:v2.6.27", ${fields} } }`;
+spec: { mode: cluster, components: { image: "milvusdb/milvus:v2.6.27", ${fields} }, dependencies: { storage: { inCluster: { values: { image: { repository: pgsty/silo, tag: RELEASE.2026-11-12T00-00-00Z } } } } } }`;
   expect((await check([{ name: "milvus.yaml", text }])).map(({ code }) => code)).toEqual(codes);
 });
