@@ -86,9 +86,12 @@ function changedDefinitions(old, now) {
 /** The last word of the data check in a command: the name of the inline script, or its file. */
 const isCheckWord = (word) => word === "data-check" || word === "/data-check.sh";
 
+const isSyncScript = (word) => /chattr -R \+S .*\nexec .*$/.test(word);
+
 /** The words of the command, without our own scripts before them. */
 export function commandOf({ entrypoint, command }) {
   const words = [...(entrypoint ?? []), ...(command ?? [])];
+  if (isSyncScript(words.at(-1))) return words.at(-1).split("\nexec ")[1].split(" ");
   return words.slice(
     words.findLastIndex((word) => isCheckWord(word) || word === "settings-file") + 1,
   );
@@ -205,6 +208,7 @@ function factsOf(project, name) {
         if (value !== defaults[`--${option}`]) add(`--${option}`, value, [`--${option}`]);
   }
   if (command?.includes("settings-file")) add("settings file", true, [], "writes user.yaml");
+  if (command?.some(isSyncScript)) add("sync", true, [], "chattr +S");
   if (command?.some(isCheckWord)) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {
     const place =

@@ -142,13 +142,22 @@ const ownScripts = new Map([
     "data-check",
     "Milvus starts through the data check, which has variables and a volume of its own",
   ],
+  ["sync", "Milvus first runs `chattr +S` on its data, to keep its rows in a power cut"],
   ["heal", "each member of the object store starts a script that heals its disk"],
   ["settings-file", "a script writes user.yaml from a variable if the engine ignores `configs`"],
 ]);
 
+function nameScript(word: string): string {
+  if (isCheckFile(word)) return "data-check";
+  return syncScript.test(word) ? "sync" : word;
+}
+
+/** Exactly the script of resolve/sync.ts, which has no name after it. */
+const syncScript = /^#.*\nmkdir -p (.*)\ntimeout \d+ chattr -R \+S \1\nexec milvus run standalone$/;
+
 function wrappers(node: YamlNode): Entry[] {
   return itemsAt(node).flatMap(({ value, at }) => {
-    const name = isCheckFile(value) ? "data-check" : String(value);
+    const name = nameScript(String(value));
     const covered = ownScripts.get(name);
     return covered === undefined ? [] : entryOf(name, "on", at, { covered });
   });
