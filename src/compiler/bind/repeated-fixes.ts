@@ -28,12 +28,23 @@ function extendFix(fix: Fix, reported: Span): Fix {
 
   const added = [...clusters]
     .flatMap((cluster) => listRepeated(bind(cluster).value))
-    .flatMap((statement) =>
-      (statement.repeats ?? [])
-        .filter(({ words }) => !edits.some(({ span }) => overlaps(span, words)))
-        .flatMap((repeat) => editLikewise(statement, repeat, edits, reported)),
-    );
+    .flatMap((statement) => editRepeats(statement, edits, reported));
   return added.length === 0 ? fix : { ...fix, edits: joinOverlapping([...edits, ...added]) };
+}
+
+/** One fix can have thousands of edits, and one statement as many repeats, so most pairs must not be compared. */
+function editRepeats(statement: Bound, edits: readonly Edit[], reported: Span): readonly Edit[] {
+  const whole = withBlock(statement.words);
+  const ownEdits = edits.filter(
+    ({ span }) => contains(span, whole) || contains(statement.words, span),
+  );
+  if (ownEdits.length === 0) return [];
+
+  return (statement.repeats ?? []).flatMap((repeat) => {
+    const added = editLikewise(statement, repeat, ownEdits, reported);
+    const isEdited = added.length > 0 && edits.some(({ span }) => overlaps(span, repeat.words));
+    return isEdited ? [] : added;
+  });
 }
 
 const listRepeated: (body: Body) => readonly Bound[] = once((body: Body) =>

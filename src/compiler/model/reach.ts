@@ -167,8 +167,13 @@ export function hasPort({ ports }: Reach, wanted: number | undefined): boolean {
 /** Whether an end stands for somebody who is not part of the cluster. */
 export function isStranger(end: End, { networks }: Pick<ReachTable, "networks">): boolean {
   if (end.kind !== "network") return end.kind !== "own";
-  return networks.some(({ name, isShared }) => name === end.name && isShared);
+  return sharedNames(networks).has(end.name);
 }
+
+const sharedNames = once(
+  (networks: ReachTable["networks"]): ReadonlySet<string> =>
+    new Set(networks.filter(({ isShared }) => isShared).map(({ name }) => name)),
+);
 
 const entrancesByName = once((table: ReachTable) =>
   groupBy(

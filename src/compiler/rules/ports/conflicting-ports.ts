@@ -29,9 +29,7 @@ export const conflictingPorts = defineRule({
   check(context) {
     const { deployment, nameOf, report } = context;
     const serving = componentsByName(deployment).get(accessRole(deployment));
-    const known = findKey(deployment.milvusVersion, restKey)?.key;
-    // Left to `unavailable-config-key`.
-    if (serving === undefined || (known && !isReadBy(deployment.milvusVersion, known))) return;
+    if (serving === undefined) return;
 
     const restPort = Number(valueInRole(restKey, serving, deployment));
     // Without TLS, gRPC and REST share the client port on purpose.
@@ -39,6 +37,10 @@ export const conflictingPorts = defineRule({
       ({ name, port }) => port === restPort && name !== "client" && name !== "rest",
     );
     if (taken === undefined) return;
+
+    const known = findKey(deployment.milvusVersion, restKey)?.key;
+    // Left to `unavailable-config-key`.
+    if (known && !isReadBy(deployment.milvusVersion, known)) return;
 
     const isPlainSetting = readSettings(deployment).some(
       ({ key, value }) => key === restKey && value === restPort,
