@@ -86,10 +86,10 @@ const modules: Readonly<Record<string, Allowed>> = {
     ],
   },
   "src/compiler/read": {
-    modules: [...base, "src/compiler/catalog"],
+    modules: [...base, "src/compiler/catalog", "src/compiler/catalog/charts"],
     packages: ["yaml"],
   },
-  "src/compiler/read/find": { modules: reading },
+  "src/compiler/read/find": { modules: [...reading, "src/compiler/catalog/charts/assumed.ts"] },
   "src/compiler/project": {
     modules: [
       ...reading,
@@ -158,6 +158,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/lint": {
     modules: [
       ...finding,
+      "src/compiler/catalog/charts",
       "src/compiler/rules",
       "src/review/changes",
       "src/review/import",

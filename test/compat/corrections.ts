@@ -24,6 +24,8 @@ export const corrections = [
   { field: /KAFKA_LOG4J_ROOT_LOGLEVEL/, word: "server.log" },
   { field: /WEED_MASTER_MAINTENANCE_SCRIPTS/, word: "log of changes" },
   { field: /standalone\.(?:.*\.)?(?:command|args)\.\d+$/, word: "RocksMQ" },
+  // The hash of the operator's configuration, whose keys have rows of their own.
+  { field: /^Milvus .*\.podAnnotations\.milvusc\/config$/ },
   // The pause between the members of a store restarts nothing.
   { field: /^HelmRelease .*\.patches\.2\./ },
 ];

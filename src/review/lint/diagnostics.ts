@@ -3,6 +3,10 @@ import { defineCodes, message } from "../../base/diagnostics/define.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { values } from "../../compiler/rules/yaml-examples.ts";
 
+/** The chart's own MinIO is withdrawn, which would be a second finding. */
+const publicMinio =
+  "minio: { image: { repository: milvusdb/minio, tag: RELEASE.2024-12-18T13-15-44Z } }";
+
 /** Whether a file is YAML or JSON and no program. The content decides for standard input and unusual names. */
 export function isYaml({ name, text }: SourceFile): boolean {
   if (name.endsWith(".mvs") || /^\s*(?:\/[/*]|(?:cluster|import)\s+[^\s:])/.test(text))
@@ -85,8 +89,12 @@ export const fileCodes = defineCodes({
       unknown: message`unknown code "${"code"}"`,
     },
     examples: {
-      wrong: values("# milvusc: allow even-quorum"),
-      right: values('# milvusc: allow even-quorum "a trial"', "etcd: { replicaCount: 2 }"),
+      wrong: values("# milvusc: allow even-quorum", publicMinio),
+      right: values(
+        '# milvusc: allow even-quorum "a trial"',
+        "etcd: { replicaCount: 2 }",
+        publicMinio,
+      ),
     },
   },
   "mismatched-release": {
@@ -114,8 +122,8 @@ export const fileCodes = defineCodes({
       whole: message`${"what"} not checked: ${"reason"}`,
     },
     examples: {
-      wrong: "queryNode: { replicas: 2 }\n",
-      right: values("queryNode: { replicas: 2 }"),
+      wrong: `queryNode: { replicas: 2 }\n${publicMinio}\n`,
+      right: values("queryNode: { replicas: 2 }", publicMinio),
     },
   },
   "no-milvus": {
@@ -128,6 +136,6 @@ export const fileCodes = defineCodes({
       none: message`no Milvus found in this file`,
       because: message`no Milvus found in this file: ${"reason"}`,
     },
-    examples: { wrong: "services:\n  web:\n    image: nginx:1.27\n", right: values() },
+    examples: { wrong: "services:\n  web:\n    image: nginx:1.27\n", right: values(publicMinio) },
   },
 });

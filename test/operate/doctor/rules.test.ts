@@ -14,7 +14,11 @@ const gibibyte = 2 ** 30;
 
 /** Changes saved observations, an hour after they were taken. */
 async function diagnosis(change, name = "ready.hand-written") {
-  const seen = JSON.parse(savedText(`0.4/${name}`));
+  const saved = savedText(`0.4/${name}`);
+  // Before a first start, the withdrawn image of these files is a finding of its own.
+  const seen = JSON.parse(
+    name === "absent" ? saved.replaceAll("minio/minio:", "milvusdb/minio:") : saved,
+  );
   seen.at += 3600;
   const named = (service) => seen.containers.find((one) => one.service === service);
   change({

@@ -22,6 +22,8 @@ async function findings(input, options) {
 }
 
 const values = "image: { all: { tag: v2.6.27 } }\n";
+const minioImage = "image: { repository: milvusdb/minio, tag: RELEASE.2024-12-18T13-15-44Z }";
+const minio = `minio: { ${minioImage} }\n`;
 const image = "image: milvusdb/milvus:v2.6.27";
 
 // test/cli/explain-examples.test.ts builds the file that this code needs.
@@ -75,7 +77,7 @@ test.each([
   ],
   [
     "warning invalid-config «levle»",
-    `${values}extraConfigFiles:\n  user.yaml: |+\n    # levle\n    log:\n      levle: debug\n`,
+    `${values}${minio}extraConfigFiles:\n  user.yaml: |+\n    # levle\n    log:\n      levle: debug\n`,
   ],
   [
     "warning short-start-period «healthcheck»",
@@ -85,15 +87,18 @@ test.each([
     "warning short-start-period «startupProbe»",
     manifests.replace("readinessProbe", "startupProbe"),
   ],
-  ["warning even-quorum «2»", `${values}etcd: { replicaCount: 2 }`],
+  ["warning even-quorum «2»", `${values}${minio}etcd: { replicaCount: 2 }`],
   [
     "warning exposed-metrics «LoadBalancer»\nwarning missing-authorization «LoadBalancer»",
-    `${values}service: { type: LoadBalancer }`,
+    `${values}${minio}service: { type: LoadBalancer }`,
   ],
-  ["warning credential-mismatch «keys»", `${values}minio: { existingSecret: keys }`],
-  ["warning unmounted-data «false»", `${values}minio: { persistence: { enabled: false } }`],
+  ["warning credential-mismatch «keys»", `${values}minio: { existingSecret: keys, ${minioImage} }`],
   [
-    "warning exposed-metrics «NodePort»\nwarning missing-authorization «NodePort»",
+    "warning unmounted-data «false»",
+    `${values}minio: { persistence: { enabled: false }, ${minioImage} }`,
+  ],
+  [
+    "warning unavailable-image «spec»\nwarning unavailable-image «spec»\nwarning exposed-metrics «NodePort»\nwarning missing-authorization «NodePort»",
     `${resource(`components: { ${image} }`)}---\n${resource(`components: { ${image}, standalone: { serviceType: NodePort } }`)}`,
   ],
   [
@@ -159,7 +164,7 @@ test("what an unread file could change is withheld, and the rest is reported", a
 });
 
 test("without a version, rules about versions wait for the option", async () => {
-  const text = "queryNode: { replicas: 2 }";
+  const text = `queryNode: { replicas: 2 }\n${minio}`;
   expect(await findings(text)).toBe("note partly-checked «queryNode»");
   expect(await findings(text, { milvus: "2.6.0" })).toContain("known-vulnerability");
 });

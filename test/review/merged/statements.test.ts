@@ -79,7 +79,8 @@ describe("an error", () => {
   });
 
   test("is shown at the statement too", async () => {
-    const [{ labels }] = await diagnosticsOf({ statements: "authorization on", settings: login });
+    const diagnostics = await diagnosticsOf({ statements: "authorization on", settings: login });
+    const { labels } = diagnostics.find(({ code }) => code === "shadowed-statement");
     expect(labels.map(({ span }) => textOfSpan(span))).toEqual(["authorization on"]);
   });
 

@@ -111,7 +111,9 @@ function scraperOf({ endpoints }: Component, { monitoring }: Deployment) {
   const namespaceSelector = {
     matchLabels: { "kubernetes.io/metadata.name": monitoring.namespace },
   };
-  const podSelector = { matchLabels: { "app.kubernetes.io/name": "prometheus" } };
+  const podSelector = {
+    matchLabels: monitoring.podLabels ?? { "app.kubernetes.io/name": "prometheus" },
+  };
   return [{ ports: ports.map(({ port }) => port), namespaceSelector, podSelector }];
 }
 

@@ -50,8 +50,9 @@ const misspelled: readonly (readonly [RegExp, string, string])[] = [
 function helpFor(view: View, withdrawn: WithdrawnImage): string {
   const { image, workload, valuesPath, possibleTags } = withdrawn;
   const members = membersOf(view, workload);
+  const hint = view.isChartAssumed ? ": name yours with --chart" : "";
   const assumption = view.chart
-    ? `This assumes the default of chart ${view.nearestChart ?? view.chart.text}${view.isChartAssumed ? ": name yours with --chart" : ""}.`
+    ? `This assumes the default of chart ${view.nearestChart ?? view.chart.text}${hint}.`
     : `This assumes the default of operators before ${firstSiloOperator}.`;
 
   return [

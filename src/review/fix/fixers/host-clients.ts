@@ -19,7 +19,7 @@ const addressName = /host|addr|endpoint|ur[li]|server|(?:^|_)ip(?:_|$)/i;
 
 /** These get the application's env_file for their own passwords. */
 const databaseImage =
-  /(?:^|\/)(?:postgres(?:ql)?|pgvector|postgis|mysql|mariadb|mongo(?:db)?|redis|valkey|memcached|rabbitmq|neo4j)(?:[:@]|$)/;
+  /(^|\/)(postgres(ql)?|pgvector|postgis|mysql|mariadb|mongo(db)?|redis|valkey|memcached|rabbitmq|neo4j)([:@]|$)/;
 
 export function refuseClientsOfHostPort(context: LintContext, server: Workload, port: Port): void {
   const { view } = context;

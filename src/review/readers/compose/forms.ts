@@ -33,7 +33,7 @@ export const countsIfEmpty: Form = { countsIfEmpty: true };
 /** Compose keeps the container if such a field changes (docker/compose pkg/compose/hash.go @5.3.1). */
 export const unhashed: Form = { normalize: () => null };
 
-/** Returns a form that converts text. If `convert` returns undefined or NaN, as for an unset variable, the text stays. */
+/** Returns a form that converts text. It stays if `convert` returns undefined or NaN, as for an unset variable. */
 function fromText(convert: (text: string, node: YamlNode, project: Project) => unknown): Form {
   return {
     normalize(value, node, project) {

@@ -65,7 +65,8 @@ export function privateValues(request: EditRequest): Obstacle[] {
 
   const what = "Git ignores this file, and its values would enter the shared program";
   const help =
-    "Set these values under `environment`, from variables of .env. Or move all passwords out of the file, and let Git track it.";
+    "Set these values under `environment`, from variables of .env. " +
+    "Or move all passwords out of the file, and let Git track it.";
   return [...ofData, { what, span: ignored, help }];
 }
 
