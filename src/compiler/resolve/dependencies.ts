@@ -146,7 +146,7 @@ export function readExternal(
 ): ExternalChoice | undefined {
   if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
     const words = textOfSpan(bound.words);
-    const address = product.name === "gcs" ? "storage.googleapis.com:443" : "HOST:PORT";
+    const address = words.endsWith("gcs") ? "storage.googleapis.com:443" : "HOST:PORT";
     const help = `Write \`${words === "to" ? "to s3" : words} "${address}"\`.`;
     context.report("invalid-arguments", "address", {
       at: bound.words,
