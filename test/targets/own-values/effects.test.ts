@@ -47,6 +47,17 @@ const lostKeys = [
   [/«ingress/, /listen-ports-ssl$|^ingress\.tls$/, "they only remove defaults of the chart"],
   [/«parent/, any, "all keys move, also those that are not written"],
   [/«pulsar-chart/, /usePolicy$/, "disruption budgets are an opinion"],
+  [
+    /«pulsar-chart/,
+    /zookeeper\.configData\.PULSAR_GC$/,
+    "without `sync on`, syncing is an opinion",
+  ],
+  [
+    /«(?:journal-)?disk |«claims \{ ledgers/,
+    /\.(?:defaultRetention(?:TimeInMinutes|SizeInMB)|logRetentionBytes)$/,
+    "the queue keeps the chart's retention, whatever its disk",
+  ],
+  [/kafka«\(3/, /\.kafka\.producer\.socket\.timeout\.ms$/, "corrected defaults are an opinion"],
   [/kafka«/, /\.transactionStateLog/, "Milvus uses no transactions"],
   [
     otherStore,
@@ -61,7 +72,8 @@ const lostKeys = [
 ];
 
 /** These change only network policies. */
-const withoutEffect = /«from watchers|«address first|«network-policies off/;
+const withoutEffect =
+  /«from watchers|from watchers \{ pod-label|«address first|«network-policies off/;
 
 test.each([helm, operator])(
   "$name",

@@ -15,6 +15,7 @@ import { dockerHub, registryFor } from "../../model/registry.ts";
 import type { Component, Stated } from "../../model/schema.ts";
 import { type KeyPath, valueAt } from "../../model/value-keys.ts";
 import { type Installation, type Placed, slotsOf } from "../charts/installation.ts";
+import { helperLimit } from "../charts/pulsar.ts";
 import { withHelpers } from "../charts/slots.ts";
 import { variableKeys } from "../charts/variables.ts";
 import { assumedIf, type Leaf, opinionIf, textOfLeaf } from "./leaves.ts";
@@ -96,6 +97,9 @@ export function storeLeaf(
     usual: layout.chart.defaultOf(...chartPath),
     canPin,
   };
+  if (subject.key === "resources.limits.memory" && helperLimit(second, layout) !== undefined)
+    return { ...leaf, from: ["targets", layout.target, "pulsar-limits"] };
+
   const own = workloadLeaf(leaf, subject);
   const variable =
     /^(?:extraEnvVars|configData)\.(.*)/.exec(subject.key)?.[1] ??
