@@ -173,7 +173,7 @@ const others: Readonly<Record<string, string>> = {
     "tls mutual { certificate secret t; ca secret c }; attu { certificate secret «a|b» }",
   monitor: "«monitor»",
   "monitor alert": 'monitor { «alert "https://a.example.com/x"» }',
-  "monitor from pod-label": "monitor { from watchers { «pod-label app agent» } }",
+  "monitor from pod-label": "monitor { from watchers { pod-label app «agent|alloy» } }",
   "monitor from": "monitor { «from watchers» }",
   "monitor label": 'monitor { «label "release" "stack"» }',
   backup: `«${backup()}»`,
@@ -403,6 +403,7 @@ export const argumentValues: Readonly<Record<string, readonly string[]>> = {
   "passwords keys": ["minio.accessKey", "spec.dependencies.storage.inCluster.values.accessKey"],
   "expose more": ["127.0.0.1:9003", "127.0.0.1:9004"],
   "volume-options key": ['"etcd"', '"minio"'],
+  "clients to ports": ["client", "minio"],
   "chart chart": ["5.0.4", "5.0.5"],
   "network members except": ["minio", "etcd"],
   "join members except": ["minio", "etcd"],
@@ -425,6 +426,9 @@ export const forAllForms: readonly Sample[] = Object.entries({
   tls: "tls mutual { certificate secret t; ca secret c }",
   "target compose data": 'target compose { data minio "own" }',
   ...inBlock("", { clients: 'clients namespace shop { address "192.0.2.0/24" }' }),
+  ...inBlock("expose minio 127.0.0.1:9000;", {
+    "clients to": "clients namespace shop { to client }",
+  }),
   external: child('external etcd "old:2379"', 'external etcd "e:2379"'),
 })
   .concat([["backup to", child(backup().replace("s3.ex", "old.ex"), backup())]])
@@ -473,5 +477,6 @@ export const sameOutput: readonly (readonly [change: RegExp, targets: RegExp, wh
   ],
   [/«from "/, /k8s|helm|operator/, "`from` is for Compose, and `configmap` for Kubernetes"],
   [/from ".*«configmap/, /compose/, "`from` is for Compose, and `configmap` for Kubernetes"],
+  [/storage (?:kafka|pulsar)\(3\).*«sync on»/, /./, "these queues sync by default"],
   [/:443".*«tls on»/, /./, "port 443 implies it"],
 ];
