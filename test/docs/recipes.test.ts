@@ -144,6 +144,7 @@ const needCluster = [
   "Give an application its own user",
   "Renew a certificate",
   "Stop a cluster",
+  "Stop for more than a week",
   "Remove a cluster",
   "Roll back an upgrade",
   "Delete the copy",
@@ -152,6 +153,7 @@ const needCluster = [
 /** These sections of the pages are no recipes. Neither is the first, below the title, unless it has code. */
 const background = [
   "Limits",
+  "What the queue keeps",
   "What can be moved",
   "Undoing a move",
   "Where the copy is",
