@@ -51,7 +51,7 @@ export function listenersOf(
       ? useInMilvus(endpoint, component, deployment, ownKeys)
       : useInProduct(endpoint, component, deployment)),
   }));
-  return role === "standalone"
+  return isMilvus(component) && role === "standalone"
     ? [...listeners, { name, component, port: undefined, ...internal }]
     : listeners;
 }
