@@ -6,9 +6,10 @@ import { lineOf } from "../../catalog/version.ts";
 import { get } from "../../read/node.ts";
 import { isWithin } from "../../read/paths.ts";
 import { currentText, resolvedOf } from "../../read/value.ts";
-import { settingOf } from "../../read/view.ts";
+import { settingOf, type View, type Workload } from "../../read/view.ts";
 import { imageName, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
+import { yamlOf } from "../yaml-examples.ts";
 import { keyPath, keyValuesOf } from "./conflicting-config-keys.ts";
 
 /** What the image gives to its user, and what any user may write to. */
@@ -20,7 +21,19 @@ function isOpen(path: string, mounts: readonly { readonly path: string }[]): boo
   );
 }
 
-const service = ["image: milvusdb/milvus:v3.0.6", "volumes: [/var/lib/milvus]"];
+/** Whether Compose's service, or an installer's input for this role or for all, chooses the user. */
+function hasOwnUser({ node }: Workload, { values }: View): boolean {
+  const contexts = [node, values?.node, values?.take("components")].flatMap((scope) => [
+    get(scope, "securityContext"),
+    get(scope, "containerSecurityContext"),
+  ]);
+  return get(node, "user") !== undefined || contexts.some((context) => get(context, "runAsUser"));
+}
+
+const service = ["image: milvusdb/milvus:v3.0.6", "volumes: [milvus:/var/lib/milvus]"];
+
+const withLogsIn = (folder: string): string =>
+  `${yamlOf({ standalone: [...service, `LOG_FILE_ROOTPATH: ${folder}`] })}volumes: { milvus: {} }\n`;
 
 export const unwritablePath = defineRule({
   code: "unwritable-path",
@@ -62,21 +75,19 @@ export const unwritablePath = defineRule({
     via: "view",
     help: "Name a folder below /var/lib/milvus, or mount one that belongs to that user.",
     examples: {
-      wrong: { standalone: [...service, "LOG_FILE_ROOTPATH: /var/log/milvus"] },
-      right: { standalone: [...service, "LOG_FILE_ROOTPATH: /var/lib/milvus/logs"] },
+      wrong: withLogsIn("/var/log/milvus"),
+      right: withLogsIn("/var/lib/milvus/logs"),
     },
     check({ view, version, roles, report }) {
       const user = version && lineOf(version).imageUser?.uid;
-      if (!user || view.target !== "compose") return;
+      if (!user || view.target === "k8s") return;
 
       const values = {
         has: (key: string) => settingOf(view, key) !== undefined,
         get: (key: string) => resolvedOf(settingOf(view, key)),
       };
       const closed = roles
-        .filter(
-          ({ image, node }) => originOf(currentText(image)) === "milvus" && !get(node, "user"),
-        )
+        .filter((role) => originOf(currentText(role.image)) === "milvus" && !hasOwnUser(role, view))
         .flatMap(({ component, mounts }) =>
           listConfiguredFolders(component, values).filter(({ path }) => !isOpen(path, mounts)),
         );

@@ -7,6 +7,7 @@ import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { keyText, valueEntries } from "../../model/value-keys.ts";
+import type { Section } from "../../read/kubernetes/section.ts";
 import { standalone } from "../examples.ts";
 import { type ComponentSetting, edit, withSettings, write } from "../fixes.ts";
 import { formatAmount, listed, sizePath, statementOf } from "../queries.ts";
@@ -94,6 +95,19 @@ export const missingMemoryLimit = defineRule({
     check({ servers, roles, spell, report }) {
       const lack = lackOf(roles.filter(({ limits }) => limits.memory === undefined));
       if (lack) report("inFile", { ...lack, help: `Set \`${spell("memory", lack.first)}\`.` });
+
+      const pulsar = servers.find(({ product }) => product === "pulsar");
+      // Whoever limits the bookies may think that all of Pulsar has limits.
+      const helpers =
+        pulsar?.values && pulsar.limits.memory ? unlimitedSections(pulsar.values) : [];
+      if (pulsar && helpers.length > 0)
+        report("inFile", {
+          at: pulsar.at,
+          component: pulsar.component,
+          params: { subject: `Pulsar's ${listed(helpers)} ${helpers.length > 1 ? "have" : "has"}` },
+          help: "Set `resources.limits.memory` in each such section, above its heap and direct memory.",
+        });
+
       for (const server of servers) {
         const { name, product, component, requests, limits } = server;
         // As in a program, a store counts if the files request memory for it, and leave the limit open.
@@ -111,6 +125,13 @@ export const missingMemoryLimit = defineRule({
 });
 
 const helperPods = { proxy: "proxy", autorecovery: "recovery pod" };
+
+/** Returns the sections of Pulsar's values that deploy such a pod without a limit. */
+function unlimitedSections(values: Section): readonly string[] {
+  return Object.keys(helperPods).filter(
+    (key) => values.isOn("components", key) && !values.value(key, "resources", "limits", "memory"),
+  );
+}
 
 /** Returns the pods that Pulsar's chart adds without a limit, and whether own values change the memory of any. */
 function unlimitedHelpers(
