@@ -30,17 +30,23 @@ const earlier: Readonly<Record<string, readonly [target: string, program: string
 /** These wrong examples have no `target` block, and a statement on which Compose has a note. */
 const withNoteOfCompose = [
   "backup-beside-data",
+  "dropped-members",
+  "expiring-queue",
   "known-data-loss",
   "multiple-pulsar-addresses",
   "old-dependency",
   "shared-channels",
+  "single-member",
+  "single-replica",
   "small-etcd-disk",
   "unknown-image",
   "unpaused-backup",
   "unpinned-image",
+  "unpublished-sizing",
   "unrestorable-backup",
   "unsupported-backup",
   "workload-exceeds-disk",
+  "workload-exceeds-memory",
 ];
 
 async function codesOf(code: string, wrong: string): Promise<readonly string[]> {
@@ -110,7 +116,8 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
   test("wrong", async () => {
     const notes = withNoteOfCompose.includes(code) ? ["unsupported-by-compose"] : [];
     // These need several members of the default etcd in production.
-    if (["ineffective-redundancy", "single-replica"].includes(code)) notes.push("known-data-loss");
+    if (["expiring-queue", "ineffective-redundancy", "single-replica"].includes(code))
+      notes.push("known-data-loss");
     expect(new Set(await codesOf(code, about.wrong))).toEqual(new Set([code, ...notes]));
   });
 

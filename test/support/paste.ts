@@ -2,6 +2,7 @@
 
 import { textOfSpan } from "../../src/base/text/source.ts";
 import { bodyEntries } from "../../src/compiler/bind/bind.ts";
+import { addToBlock } from "../../src/compiler/syntax/edit.ts";
 import { clusterAt } from "../../src/compiler/syntax/find.ts";
 import { documentOf } from "../../src/compiler/syntax/parse.ts";
 
@@ -45,6 +46,8 @@ const insertAt = ({ source }, start, text) => ({ span: { source, start, end: sta
 
 /** Returns the edit that adds a statement to the end of the diagnostic's cluster, and a setting in one more block. */
 export function paste(statement, { primary, help }) {
+  if (help.includes(`\`${statement}\` to its block`)) return addToBlock(primary, statement)[0];
+
   const [name] = statement.split(/[ ;]/);
   const [, block] = /the block of `([\w-]+)/.exec(help) ?? [];
   const isNamed = (entry) => entry.name.text === block;
