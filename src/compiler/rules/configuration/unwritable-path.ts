@@ -30,6 +30,13 @@ function hasOwnUser({ node }: Workload, { values }: View): boolean {
   return get(node, "user") !== undefined || contexts.some((context) => get(context, "runAsUser"));
 }
 
+/** The chart mounts its volume for logs in each role. */
+function logMountsOf({ values }: View): readonly { readonly path: string }[] {
+  const persistence = values?.part("log", "persistence");
+  const path = persistence?.value("mountPath")?.text;
+  return path && persistence?.isOn("enabled") ? [{ path }] : [];
+}
+
 const service = ["image: milvusdb/milvus:v3.0.6", "volumes: [milvus:/var/lib/milvus]"];
 
 const withLogsIn = (folder: string): string =>
@@ -86,10 +93,13 @@ export const unwritablePath = defineRule({
         has: (key: string) => settingOf(view, key) !== undefined,
         get: (key: string) => resolvedOf(settingOf(view, key)),
       };
+      const logMounts = logMountsOf(view);
       const closed = roles
         .filter((role) => originOf(currentText(role.image)) === "milvus" && !hasOwnUser(role, view))
         .flatMap(({ component, mounts }) =>
-          listConfiguredFolders(component, values).filter(({ path }) => !isOpen(path, mounts)),
+          listConfiguredFolders(component, values).filter(
+            ({ path }) => !isOpen(path, [...mounts, ...logMounts]),
+          ),
         );
       for (const { key, path } of uniqueBy(closed, (folder) => folder.key)) {
         const at = settingOf(view, key)?.at;
