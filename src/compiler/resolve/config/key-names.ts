@@ -4,7 +4,7 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { nearestFix } from "../../../base/diagnostics/define.ts";
 import { resembling, type Suggestion, suggest } from "../../../base/diagnostics/suggest.ts";
 import { groupBy } from "../../../base/text/lists.ts";
-import type { Span } from "../../../base/text/source.ts";
+import { type Span, spanInFile } from "../../../base/text/source.ts";
 import type { Bound } from "../../bind/bound.ts";
 import { describeKeysWith } from "../../bind/dictionary/milvus-keys.ts";
 import { type ConfigurationKey, findKey, keyNames } from "../../catalog/configuration.ts";
@@ -82,8 +82,8 @@ function searchKeys(written: string, line: string): string | undefined {
 }
 
 /** A file with another series, or with no version, may have clusters that still need the old key. */
-function canRename({ source: { text } }: Span, newKey: string, series: string): boolean {
-  const code = text.replace(/(?<!\S)\/\/.*/g, "");
+function canRename(at: Span, newKey: string, series: string): boolean {
+  const code = spanInFile(at).source.text.replace(/(?<!\S)\/\/.*/g, "");
   const writtenSeries = new Set(code.match(/(?<=\bmilvus\s+"?v?)\d+\.\d+/g));
   return writtenSeries.size === 1 && writtenSeries.has(series) && !code.includes(newKey);
 }
