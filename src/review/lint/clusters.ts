@@ -102,10 +102,11 @@ export function checkClusters(
       why: `only ${mostClusters} of ${clusters} clusters are read`,
       at: first.root.at,
     });
-  // A finding at the same words says more than the note would. A default image has no words of its own.
+  // A finding at the same words says more than the note would. A default has no words of its own.
+  const aboutDefaults = ["unavailable-image", "unsynced-store"];
   const reported = new Set(
     log.diagnostics
-      .filter((one) => isError(one) || (one.harm && one.code !== "unavailable-image"))
+      .filter((one) => isError(one) || (one.harm && !aboutDefaults.includes(one.code)))
       .map(({ primary }) => primary),
   );
   return applyAllows(
