@@ -11,6 +11,7 @@ import type * as ast from "../../syntax/ast.ts";
 import { type Level, setStatements } from "../../syntax/edit.ts";
 import { clusterAt } from "../../syntax/find.ts";
 import { removalOfAll } from "../../syntax/remove.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import type { Statement, StoreChange } from "./remedies.ts";
 import { withoutEqualEnds } from "./role-patch.ts";
@@ -34,6 +35,13 @@ export function fixStores(
   const cluster = clusterAt(name);
   const mayScale = changes.every(({ replaces }) => mayHaveReplicas(deployment, replaces));
   if (cluster === undefined || !mayScale) return [];
+
+  // A login that is left in `config` would take effect, and the new Kafka has none.
+  const addsKafka = changes.some(
+    ({ replaces, product }) => product === "kafka" && replaces !== product,
+  );
+  const { has } = keyValuesOf(deployment);
+  if (addsKafka && (has("kafka.saslUsername") || has("kafka.saslPassword"))) return [];
 
   const { source, start, end } = cluster.span;
   const renamings = changes.flatMap((change) => renameStore(cluster, change));
