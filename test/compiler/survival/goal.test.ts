@@ -69,7 +69,7 @@ test.each([
   "survive zone; roles { spread host }; proxy { spread host }; proxy x1; querynode x6",
   "survive zone; workload { vectors 50M; dim 768 }; querynode { memory 32Gi }; storage seaweedfs",
   `survive host of 5\n  querynode x3; streamingnode x2\n  ${twice}\n`,
-])("one patch and one `storage` line meet the goal of `%s`", async (body) => {
+])("one patch, one `storage` line and healing meet the goal of `%s`", async (body) => {
   const text = `cluster a distributed < milvus 2.6.27; ${body} >`;
   const { sources, diagnostics, warnings, count } = await patched(text);
   const errors = diagnostics.filter(({ severity }) => severity === "error");
@@ -79,7 +79,15 @@ test.each([
     deployed(program).components.reduce((sum, { count }) => sum + count, 0);
   expect(warnings[0]).toContain(`adds ${podsOf(sources[0].text) - podsOf(text)} pod`);
   expect(deployed(sources[0].text).dependencies).toEqual(deployed(text).dependencies);
-  expect(described(compileText(followed(sources[0].text, errors[0])))).toBe("");
+
+  // A goal that includes lost disks also asks for `heal on`.
+  let program = followed(sources[0].text, errors[0]);
+  if (body !== "survive process") {
+    const left = compileText(program).diagnostics;
+    expect(left.map(({ code }) => code)).toEqual(["manual-healing"]);
+    program = followed(program, left[0]);
+  }
+  expect(described(compileText(program))).toBe("");
 });
 
 test("the patch says that it halves the capacity, and a plain --fix leaves it out", async () => {
@@ -129,7 +137,9 @@ test.each([
     { "querynode-l": 3, streamingnode: 2 },
   ],
 ])("a workload sizes each copy of `%s`", (body, counts) => {
-  const checked = compileText(cluster(`workload { vectors 10M; dim 768 }; ${body}`));
+  const checked = compileText(
+    cluster(`workload { vectors 10M; dim 768 }; storage minio { disk 200Gi }; ${body}`),
+  );
   const { components } = checked.resolved[0].deployment;
   expect(Object.fromEntries(components.map(({ name, count }) => [name, count]))).toMatchObject(
     counts,
