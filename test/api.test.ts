@@ -134,7 +134,7 @@ test("unchanged parts of a file keep their syntax trees when the text above them
 test("hand-written files are checked, compared and imported", async () => {
   const values = { name: "values.yaml", text: "image: { all: { tag: v2.6.27 } }\n" };
   const edited = { ...values, text: `${values.text}minio: { bucketName: other }\n` };
-  expect(await check([values])).toEqual([]);
+  expect(await check([values])).toMatchObject([{ code: "unavailable-image", component: "minio" }]);
   expect((await diff([values], [edited])).differences).toMatchObject([{ rank: "data" }]);
   const place = { release: "search", namespace: "prod", chart: "5.0.19" };
   expect((await importDeployment([values], place)).program).toContain("milvus-bucket");

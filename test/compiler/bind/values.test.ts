@@ -63,12 +63,18 @@ test.each([
 test.each([
   ["compaction off", /`dataCoord\.\w*compaction/i],
   ["config { mmap true }", /`queryNode\.mmap\./],
-  ['external kafka "k:9093" { sasl { mechanism PLAIN } }', /`sasl PLAIN`. `credentials secret/],
   [
-    'external kafka "k:9093" { sasl scram-sha-512 { user u } }',
+    'external kafka "k:9093" { sasl { mechanism PLAIN } }; target k8s { }',
+    /`sasl PLAIN`. `credentials secret/,
+  ],
+  [
+    'external kafka "k:9093" { sasl scram-sha-512 { user u } }; target k8s { }',
     /`sasl SCRAM-SHA-512`. `credentials secret/,
   ],
-  ['external etcd "e:2379" { tls secret t }', /`tls on .*etcd also needs `certificate secret/],
+  [
+    'external etcd "e:2379" { tls secret t }; target k8s { }',
+    /`tls on .*etcd also needs `certificate secret/,
+  ],
   ["network myapp", /join myapp/],
   ["allow namespace app", /clients namespace/],
   ["backup", /^Its block needs `to s3 /],
