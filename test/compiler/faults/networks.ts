@@ -77,6 +77,7 @@ export const networkFaults: readonly Fault[] = [
   {
     name: "all join another project's network",
     code: "joined-store",
+    follows: { "unprotected-port": "the internal ports of Milvus are on that network too" },
     inject(subject) {
       const names = Object.keys(subject.deployment.targets);
       if (!has(subject, "etcd") || names.some((name) => name !== "compose")) return undefined;

@@ -62,7 +62,12 @@ export const topologyFaults: readonly Fault[] = [
   {
     name: "two members of the object store",
     code: "invalid-erasure-set",
-    follows: { ...moreNames, "unsafe-woodpecker-store": "no number of members suits Woodpecker" },
+    follows: {
+      ...moreNames,
+      "manual-healing": "several members must heal, whatever their number",
+      "workload-exceeds-disk": "fewer members hold less",
+      "unsafe-woodpecker-store": "no number of members suits Woodpecker",
+    },
     inject: (subject) =>
       dependencyOf(subject, "objects")?.product === "minio"
         ? counted(subject, "objects", 2)

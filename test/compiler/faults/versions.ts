@@ -150,8 +150,10 @@ export const versionFaults: readonly Fault[] = [
   {
     name: "an image that cannot be pulled any more",
     code: "unavailable-image",
+    // With its own defaults, the operator pulls this image already.
     inject: (subject) =>
-      dependencyOf(subject, "objects")?.product === "minio"
+      dependencyOf(subject, "objects")?.product === "minio" &&
+      !subject.deployment.targets.operator?.some(({ name }) => name === "defaults")
         ? storeSetting(subject, "objects", "image", '"minio/minio:RELEASE.2024-12-18T13-15-44Z"')
         : undefined,
   },
@@ -190,6 +192,7 @@ export const versionFaults: readonly Fault[] = [
         ? added(subject, "target helm { «chart 4.2.58» }")
         : undefined,
     follows: {
+      "open-management-port": "who reaches the port is known where the target is named",
       "unsupported-by-helm": "its limits are checked where the target is named",
       "unsupported-by-kubernetes": "its limits are checked where the target is named",
     },
