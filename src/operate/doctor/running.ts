@@ -169,7 +169,12 @@ function limitsOf({ memoryLimit, cpuLimit }: Container, workload: Workload | und
   const deploy = fieldsOf(get(workload?.node, "deploy")?.value);
   const resources = fieldsOf(deploy.resources);
   const limits = { ...fieldsOf(resources.limits), ...actual };
-  return { deploy: { ...deploy, resources: { ...resources, limits } } };
+  // A limit of 0 is the same as none, so the change shows only in the field that the file has.
+  const hasShortForm = get(workload?.node, "mem_limit") !== undefined;
+  return {
+    ...(hasShortForm && actual.memory === "0" && { mem_limit: "0" }),
+    deploy: { ...deploy, resources: { ...resources, limits } },
+  };
 }
 
 /** The path on the host for a folder in the files. */

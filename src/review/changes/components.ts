@@ -188,6 +188,7 @@ const labelsByKey: Readonly<Record<string, string>> = {
   imagePullSecrets: "pull secrets",
   serviceAccountName: "service account",
   volumeMounts: "mounts",
+  mem_limit: "memory",
   heapOpts: "heap",
   PULSAR_MEM: "heap",
   logging: "logging",
