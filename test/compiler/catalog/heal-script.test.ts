@@ -23,7 +23,7 @@ mc() {
     "admin info")
       [[ $(reached "$4") ]] || return
       printf '"onlineDisks":%s,' "$(reached "$4")"
-      printf "\"endpoint\":\"http://minio-%s.minio:9000$PWD/data\"," 0 1 2 3 ;;
+      printf "\"endpoint\":\"http://minio-%s.minio:9000$PWD/data\"," 0 1 2 3 $replaced ;;
     "admin heal") mend "$(cut -c5- <<<"$4")" ;;
     "find own") list ;;
     "stat own/b/deleted") echo "Object does not exist." ;;
@@ -52,6 +52,14 @@ test("a member is ready only after it has healed what it lacks, and then compare
     "done: 0 of 2 objects had to be healed",
     "",
   ]);
+});
+
+const seemsAlone = "end=300; reached() { echo $((SECONDS > 100 && SECONDS < 200 ? 1 : 4)); }";
+
+test("a member that only seems alone after the death of a node stays ready, and compares later", () => {
+  const log = run(seemsAlone);
+  expect(log.match(/^ready/gm)).toHaveLength(1);
+  expect(log).toMatch(/\nready\n.*reconnecting.*\ndone/s);
 });
 
 test.each([
@@ -84,11 +92,15 @@ test.each([
   ["its server does not start", "reached() { :; }", /has not joined the others\nready\n$/],
   [
     "its network was cut",
-    "end=300; reached() { echo $((SECONDS > 100 && SECONDS < 200 ? 1 : 4)); }",
+    `${seemsAlone}; serves() { false; }`,
     /\nready\n.*it reaches 1 of 4 members.*\ndone: [^\n]*\nready/s,
   ],
 ])("a member becomes ready if %s", (_, changes, expected) => {
   expect(run(changes)).toMatch(expected);
+});
+
+test("a disk that was replaced counts once, although the server names it again in `heal_info`", () => {
+  expect(run("replaced='2 3'")).toBe(run());
 });
 
 test("a routine comparison heals what was missed without a restart, and the member stays ready", () => {

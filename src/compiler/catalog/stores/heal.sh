@@ -29,7 +29,8 @@ read_layout() {
   [[ $info =~ \"onlineDisks\":([1-9][0-9]*) ]] || return
   online=${BASH_REMATCH[1]} members=()
   while [[ $info =~ $drive ]]; do
-    members+=("${BASH_REMATCH[1]}")
+    # A disk that was once replaced is named twice.
+    [[ " ${members[*]} " = *" ${BASH_REMATCH[1]} "* ]] || members+=("${BASH_REMATCH[1]}")
     disk=${BASH_REMATCH[2]} info=${BASH_REMATCH[3]}
   done
 }
@@ -128,15 +129,16 @@ compare_disk() {
   fi
 }
 
+# can_serve HOST SECONDS
 can_serve() {
-  MC_HOST_asked=http://$1:9000 timeout 3 mc ready --cluster-read asked &>/dev/null
+  MC_HOST_asked=http://$1:9000 timeout "$2" mc ready --cluster-read asked &>/dev/null
 }
 
 # If no other member is ready, as after a cold start, waiting would be an outage.
 serve_if_alone() {
   local misses=0
   until [[ -e $folder/ready ]]; do
-    if can_serve localhost && ! can_serve "$HEAL_SERVICE"; then misses=$((misses + 1)); else misses=0; fi
+    if can_serve localhost 3 && ! can_serve "$HEAL_SERVICE" 3; then misses=$((misses + 1)); else misses=0; fi
     ((misses < 3)) || touch "$folder/ready"
     sleep 1
   done
@@ -166,6 +168,9 @@ main() {
     if ! read_layout own; then
       is_behind=yes
     elif ((2 * online < ${#members[@]})); then
+      is_behind=yes
+      # While two members are silent, the healthy ones answer too late, and look absent too.
+      can_serve localhost 30 && continue
       # It is cut off, and the others may be writing without it.
       rm -f "$folder/ready"
       catch_up
