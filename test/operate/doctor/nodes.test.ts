@@ -78,15 +78,15 @@ describe("volumes without their node", () => {
       spec.nodeAffinity = affinityTo(key, value);
   };
 
-  test("are renewed once the new node is there", async () => {
+  test("are renewed once the new node is there, for one member of each store at a time", async () => {
     const cluster = await createCluster();
     replace(cluster);
     const { codes, diagnostics } = await cluster.examine();
     expect(codes).toEqual(["stranded-volume"]);
     expect(commandsOf(diagnostics[0])).toEqual([
-      `patch pv pv-etcd-1 pv-minio-1 pv-minio-4 pv-kafka-1 ${retain}`,
-      "delete pvc data-etcd-1 data-minio-1 data-minio-4 data-kafka-1 --wait=false &&",
-      "delete pod etcd-1 minio-1 minio-4 kafka-1",
+      `patch pv pv-etcd-1 pv-minio-1 pv-kafka-1 ${retain}`,
+      "delete pvc data-etcd-1 data-minio-1 data-kafka-1 --wait=false &&",
+      "delete pod etcd-1 minio-1 kafka-1",
     ]);
   });
 

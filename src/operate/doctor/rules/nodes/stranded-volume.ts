@@ -1,4 +1,4 @@
-import { groupBy, listed } from "../../../../base/text/lists.ts";
+import { groupBy, listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { fullestDomain } from "../../../../compiler/survival/members.ts";
 import { namesOf } from "../../evidence/evidence.ts";
@@ -32,8 +32,9 @@ const helps = {
     "First add a node in place of the lost one, in the same zone. Run the doctor again when that node is ready " +
     "and not cordoned. Keep the PVCs until then, or the new volumes land beside the other members for good.",
   renewable:
-    "If the disks are gone for good, give these pods empty volumes. Then run the doctor again: a member of " +
-    `etcd and a bookie need one more step. ${recipe} says how to check the result.`,
+    "If the disks are gone for good, run the commands, which give one member of each store an empty volume. " +
+    "Then run the doctor again: it names the next members, and one more step for etcd and for a bookie. " +
+    `${recipe} says how to check the result.`,
 } as const;
 
 type Situation = keyof typeof helps;
@@ -122,7 +123,7 @@ function planRemedy(
 
   switch (situation) {
     case "renewable":
-      return chained(renewalSteps(system, members));
+      return chained(renewalSteps(system, oneOfEachStore(members)));
     case "cordoned":
       return [toolStep(system, `uncordon ${words(({ reach }) => reach?.places)}`)];
     case "unknown":
@@ -130,6 +131,11 @@ function planRemedy(
     default:
       return [toolStep(system, "get nodes -L topology.kubernetes.io/zone")];
   }
+}
+
+/** For a moment, the scheduler can count a renewed pod twice, and then keeps a second member off the new node. */
+function oneOfEachStore(members: readonly Member[]): readonly Member[] {
+  return uniqueBy(members, (member) => (isStore(member) ? member.service : member.name));
 }
 
 function describePlace({ reach, node }: Claim): string {
