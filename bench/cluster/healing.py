@@ -41,6 +41,9 @@ def measure_catch_up(namespace: Namespace, doctor: Doctor, objects: int) -> dict
         healed = int(run(victim, "ls $bucket/*/50/xl.meta | wc -l"))
         return {"passed": healed == folders, **result, "healed": healed}
     finally:
+        # MinIO would delete the objects one by one.
+        for member in members:
+            run(member, "rm -rf $bucket/*")
         run(other, "mc -q rb --force own/catch-up")
 
 

@@ -68,7 +68,7 @@ describe.skipIf(process.platform !== "linux")("the disks", () => {
 
   test.each([
     ["sh", "only 3 of 4 disks could be listed"],
-    ["ls", "the disks differ, and a second look could not confirm that"],
+    ["ls", "the disks differ in 1 of 1 compared object, and a second look could not confirm that"],
   ])("a late %s accuses no member", async (late, why) => {
     const change = ({ name, program }) =>
       name === 0 && program === late && { status: "late", output: "", errors: "" };

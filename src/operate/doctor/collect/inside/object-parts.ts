@@ -75,7 +75,10 @@ async function compareStore(
   );
   const suspects = objects.filter((object) => countParts(object, listings) < listings.length);
   const incomplete = await recheck(inside, listings, suspects, { path, leastParts });
-  if (incomplete === undefined) return "the disks differ, and a second look could not confirm that";
+  if (incomplete === undefined) {
+    const share = `${suspects.length} of ${counted(objects.length, "compared object")}`;
+    return `the disks differ in ${share}, and a second look could not confirm that`;
+  }
 
   for (const { member, objects: own } of listings)
     member.parts = {
