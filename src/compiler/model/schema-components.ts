@@ -45,7 +45,7 @@ export const Health = z.strictObject({
   inside: Check,
   /** The liveness check. If it fails, the process is restarted. */
   alive: Check,
-  /** The readiness check for targets that need another one than `alive`, if an open port is no sign of life. */
+  /** The readiness check for targets that also run `alive`, if `ready` is the same check, or does too little. */
   otherReady: z.optional(Check),
   intervalSeconds: Seconds,
   timeoutSeconds: Seconds,

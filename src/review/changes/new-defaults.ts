@@ -1,5 +1,6 @@
 /** The defaults that a release of milvusc has changed: which components each reaches, and how it is announced. */
 
+import { bootstrapFile } from "../../compiler/catalog/components/kafka.ts";
 import { environmentName } from "../../compiler/catalog/configuration.ts";
 import { isTrue } from "../../compiler/catalog/keys/values.ts";
 import {
@@ -11,7 +12,7 @@ import {
   metadataSwitch,
   syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
-import { pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
+import { cookieFiles, pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
 import { findOwnRetention, findQueue } from "../../compiler/catalog/stores/retention.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
@@ -72,6 +73,18 @@ export const newDefaults: readonly NewDefault[] = [
     variable: "PULSAR_PREFIX_journalSyncData",
     text: describeSync("Pulsar syncs its journal", "pulsar"),
   }),
+  {
+    since: "0.15.0",
+    text: describeSync("Kafka syncs the file of its first start", "kafka"),
+    labels: ["health check"],
+    reaches: (component) => gainsPath(component, bootstrapFile),
+  },
+  {
+    since: "0.15.0",
+    text: describeSync("Pulsar syncs the identity of a new bookie", "pulsar"),
+    labels: ["command"],
+    reaches: (component) => gainsPath(component, cookieFiles),
+  },
   {
     since: "0.15.0",
     text: describeSync("the chart's ZooKeeper syncs its log", "pulsar"),
@@ -169,6 +182,12 @@ function describeSync(change: string, product: string): string {
     `${change}, to keep rows in a power cut. ` +
     `To keep the old behaviour, write \`sync off\` in the block of \`storage ${product}\`.`
   );
+}
+
+function gainsPath({ before, after }: ComponentChange, path: string): boolean {
+  const hasPath = (workloads: ComponentChange["before"]): boolean =>
+    JSON.stringify(workloads.map(({ definition }) => definition)).includes(path);
+  return !hasPath(before) && hasPath(after);
 }
 
 function describeFolderSync(title: string, labels: readonly string[]): NewDefault {

@@ -3,7 +3,10 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { products } from "../../../src/compiler/catalog/products.ts";
-import { durabilities } from "../../../src/compiler/catalog/stores/durability.ts";
+import {
+  durabilities,
+  listSyncedFolders,
+} from "../../../src/compiler/catalog/stores/durability.ts";
 import { kafkaWithDisk, values, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { milvusc } from "../../support/command-line.ts";
 
@@ -30,6 +33,41 @@ test("the catalog has an entry for each store", () => {
   const stores = products.filter(({ kind }) => kind !== "console").map(({ name }) => name);
   expect(Object.keys(durabilities)).toEqual(stores);
 });
+
+test("a synced folder may have spaces in its name", () => {
+  expect(listSyncedFolders(`chattr -R +S /a '/b c' "/d e" || true`)).toEqual([
+    "/a",
+    "/b c",
+    "/d e",
+  ]);
+});
+
+test.each([
+  ["pulsar", "pulsar", "standalone/bookkeeper"],
+  ["pulsar(3)", "pulsar-bookie-0", "bookkeeper/ledgers"],
+])("%s syncs the identity of a new bookie", async (queue, service, folder) => {
+  const { files } = await build(program("compose", queue));
+  const { command } = parse(files["deploy/compose.yaml"], { merge: true }).services[service];
+  const cookie = `data/${folder}/current/VERSION`;
+
+  // The file appears only after the start.
+  const stage = `cd "$(mktemp -d)"
+sleep() { mkdir -p data/${folder}/current; touch ${cookie}; }
+sync() { echo "$@"; rm -r data; rmdir "$PWD"; exit; }`;
+  const { stdout } = spawnSync("bash", ["-c", `${stage}\n${command[2]}`], { encoding: "utf8" });
+  expect(stdout).toBe(`${cookie}\n`);
+  expect((await build(program("compose", `${queue} { sync off }`))).text).not.toContain("/VERSION");
+});
+
+test.each(["compose", "k8s"])(
+  "on %s, Kafka syncs its first file before it is ready",
+  async (target) => {
+    const { text } = await build(program(target, "kafka"));
+    const [, folder] = /KAFKA_LOG_DIRS(?::|\s+value:) (\S+)/.exec(text);
+    expect(text).toContain(`sync ${folder}/bootstrap.checkpoint 2>/dev/null; exec 3<>/dev/tcp/`);
+    expect((await build(program(target, "kafka { sync off }"))).text).not.toContain(".checkpoint");
+  },
+);
 
 const synced = "minio { sync on }";
 

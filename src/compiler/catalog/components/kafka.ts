@@ -1,6 +1,6 @@
 /** Kafka without ZooKeeper: every member is both broker and controller. */
 import { addressText } from "../../model/queries.ts";
-import type { Component, Template, Variable } from "../../model/schema.ts";
+import type { Check, Component, Template, Variable } from "../../model/schema.ts";
 import type {
   ClusterContext,
   DefaultSizes,
@@ -117,6 +117,19 @@ const kafkaHealth: Component["health"] = health(
   90,
 );
 
+/** A new Kafka does not sync this file, and cannot start again if a power cut empties it (BootstrapDirectory.java). */
+export const bootstrapFile = `${volumePath}/logs/bootstrap.checkpoint`;
+
+/** Milvus writes only to a broker that is ready, and the image keeps its own command. */
+const syncingCheck: Check = {
+  kind: "exec",
+  command: [
+    "bash",
+    "-c",
+    `sync ${bootstrapFile} 2>/dev/null; exec 3<>/dev/tcp/127.0.0.1/${brokerPort}`,
+  ],
+};
+
 const defaultSizes = (): DefaultSizes => ({
   requirements: atMost(gibibyte),
   diskBytes: 300 * gibibyte,
@@ -143,7 +156,9 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
       memoryOf(requirements, gibibyte),
     ),
     endpoints: [tcpEndpoint("broker", brokerPort), peerEndpoint("controller", controllerPort)],
-    health: kafkaHealth,
+    health: context.queue.syncs
+      ? { ...kafkaHealth, inside: syncingCheck, otherReady: syncingCheck }
+      : kafkaHealth,
     volumes: [volume(volumePath, sizes, defaultSizes())],
     requirements,
     stopSeconds: 60,

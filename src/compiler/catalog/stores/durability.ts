@@ -226,5 +226,6 @@ export function printFolderSync(folders: readonly string[]): string {
 /** Returns the paths that a script gives to `chattr +S`. */
 export function listSyncedFolders(script: string): readonly string[] {
   const commands = script.matchAll(/^[^#\n]*?\bchattr (?:-\w+ )*\+\w*S\w* ([^;&|\n]+)/gm);
-  return [...commands].flatMap(([, words = ""]) => words.match(/(?<![^\s'"])\/[^\s'"]*/g) ?? []);
+  const path = /(?<=')\/[^']*|(?<=")\/[^"]*|(?<!\S)\/[^\s'"]*/g;
+  return [...commands].flatMap(([, words = ""]) => words.match(path) ?? []);
 }

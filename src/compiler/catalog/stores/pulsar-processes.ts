@@ -142,9 +142,20 @@ function smallCaches(memoryBytes: number): Variable[] {
  * Writes the environment variables into the configuration file, then starts the process. The image's entry point does
  * not do this.
  */
-function startWith(configuration: string, process: string): Template[] {
+function startWith(configuration: string, process: string, prelude = ""): Template[] {
   const apply = `bin/apply-config-from-env.py conf/${configuration}`;
-  return ["bash", "-c", `${apply} && exec bin/pulsar ${process}`];
+  return ["bash", "-c", `${prelude}${apply} && exec bin/pulsar ${process}`];
+}
+
+/** The files that hold the identity of a bookie, which BookKeeper calls its cookie. */
+export const cookieFiles = "data/*/*/current/VERSION";
+
+/** BookKeeper has no setting for this (apache/bookkeeper Cookie.java, writeToDirectory). */
+function printCookieSync({ context }: Request): string {
+  if (!context.queue.syncs) return "";
+  return `# A new bookie does not sync its identity, and cannot start again if a power cut empties that file.
+for second in {1..300}; do sleep 1; sync ${cookieFiles}; done 2>/dev/null &
+`;
 }
 
 const broker: Pick<Component, "endpoints" | "health"> = {
@@ -163,7 +174,7 @@ const broker: Pick<Component, "endpoints" | "health"> = {
 export function standaloneOf(request: Request): PlannedComponent {
   return processOf(request, "standalone", {
     ...broker,
-    command: startWith("standalone.conf", "standalone -nss -nfw"),
+    command: startWith("standalone.conf", "standalone -nss -nfw", printCookieSync(request)),
     variables: [
       // Without an advertised address, Pulsar redirects clients to localhost.
       variable("advertisedAddress", [ownHost]),
@@ -239,7 +250,7 @@ function bookieMetrics(image: string): Endpoint {
 export function bookieOf(request: Request): PlannedComponent {
   const ledgers = volume(dataPath, request.sizes, defaultSizes(request.count));
   return processOf(request, "bookie", {
-    command: startWith("bookkeeper.conf", "bookie"),
+    command: startWith("bookkeeper.conf", "bookie", printCookieSync(request)),
     variables: [
       variable("zkServers", [zookeepers]),
       variable("advertisedAddress", [ownHost]),
