@@ -172,6 +172,27 @@ export function shownStore(store: Store, other: Store): string {
   return `${product}${details.length > 0 ? `(${details.join()})` : ""}${where}${path.join("")}`;
 }
 
+/** Returns the store for a message, with a placeholder for each value of an `env_file`, which may be a secret. */
+export function withoutFileValues(store: Store, { target, workloads }: View): Store {
+  if (target !== "compose") return store;
+
+  const fileVariables = workloads
+    .flatMap(({ variables }) => [...variables])
+    .filter(([, { isShared }]) => isShared);
+  const hide = (value: Value): Value => {
+    const [name] = fileVariables.find(([, variable]) => variable.value.at === value.at) ?? [];
+    return name && value.at ? known(`<${name}>`, value.at) : value;
+  };
+
+  const names = Object.entries(store.names).map(([name, value]) => [name, value && hide(value)]);
+  return {
+    ...store,
+    addresses: store.addresses.map(hide),
+    names: Object.fromEntries(names),
+    ...(store.identity && { identity: hide(store.identity) }),
+  };
+}
+
 /** What a store holds, as messages call it. */
 export function contentsOf({ kind }: Store): string {
   return kind === "queue" ? "messages" : kind;

@@ -23,6 +23,27 @@ test.each(["env_file", "label_file"])(
   },
 );
 
+test.each([
+  ["MINIO_BUCKET_NAME", "moved-objects"],
+  ["MINIO_ADDRESS", "moved-objects"],
+  ["ETCD_ROOT_PATH", "moved-metadata"],
+  ["ETCD_METASUBPATH", "moved-metadata"],
+  ["MSGCHANNEL_CHANNAMEPREFIX_CLUSTER", "moved-queue"],
+])("%s in an env_file moves data, and the message shows no value", async (name, code) => {
+  const text = yamlOf({ standalone: "env_file: milvus.env" })
+    .replaceAll("[./", "[/")
+    .replace(new RegExp(`.*${name}.*\n`), "");
+  const { data, output } = await diffOfSides(
+    ["walnut", "hazel"].map((word) => ({
+      "compose.yaml": `name: shop\n${text}`,
+      "milvus.env": `${name}=${word}`,
+    })),
+  );
+  expect(data).toContain(code);
+  expect(output).toContain("changes with a value of an env_file");
+  expect(output).not.toMatch(/walnut|hazel/);
+});
+
 test("the labels of a volume are the same as a list and as a map", async () => {
   const text = yamlOf({ minio: "volumes: [objects:/data]" }).replaceAll("[./", "[/");
   const sides = ["[backup=daily]", "{ backup: daily }"].map((labels) => ({

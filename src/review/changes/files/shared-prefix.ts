@@ -8,7 +8,7 @@ import { acceptanceOf } from "../allow.ts";
 import { changeOf } from "../compare.ts";
 import type { Difference } from "../difference.ts";
 import { sharedData } from "../kinds/places.ts";
-import { isSameResolved, isSameStore, shownStore } from "../stores.ts";
+import { isSameResolved, isSameStore, shownStore, withoutFileValues } from "../stores.ts";
 import { type Snapshot, sideOf, withoutFiles } from "./snapshot.ts";
 
 interface BucketUser {
@@ -83,9 +83,10 @@ function withSharedData(
   owner: string,
 ): Difference {
   const { before, after, changes } = difference;
+  const shown = withoutFileValues(store, view);
   const change = changeOf(sharedData, {
     object: "objects",
-    message: `${shownStore(store, store)} is also the location of ${owner}`,
+    message: `${shownStore(shown, shown)} is also the location of ${owner}`,
     why: "Each Milvus deletes the files that its own etcd does not know, and so those of the other.",
     help: "Give this one another bucket or root path.",
     at: store.names.bucket?.at ?? store.at,

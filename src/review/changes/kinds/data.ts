@@ -18,6 +18,7 @@ import {
   isSameResolved,
   shownStore,
   shownValue,
+  withoutFileValues,
 } from "../stores.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
@@ -48,7 +49,7 @@ function findMovedStores(
     const [name = ""] = changedNames(before, after);
     return {
       object: contentsOf(before),
-      message: `${shownStore(before, after)} becomes ${shownStore(after, before)}`,
+      message: describeMove(change, comparison),
       causes: [
         ...(isSameStore
           ? [["externals", after.product, ""] as const, ...keyPrefixesByStore[kind]]
@@ -63,6 +64,17 @@ function findMovedStores(
       ...(why !== undefined && { why }),
     };
   });
+}
+
+function describeMove(change: StoreChange, comparison: Comparison): string {
+  const before = withoutFileValues(change.before, comparison.before);
+  const after = withoutFileValues(change.after, comparison.after);
+  const [old, now] = [shownStore(before, after), shownStore(after, before)];
+
+  const isChangeHidden =
+    old === now &&
+    shownStore(change.before, change.after) !== shownStore(change.after, change.before);
+  return isChangeHidden ? `${old} changes with a value of an env_file` : `${old} becomes ${now}`;
 }
 
 /** The statement that declares a store, such as `storage kafka(3)`. */

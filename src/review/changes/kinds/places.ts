@@ -12,7 +12,7 @@ import { namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { type Comparison, placeNames } from "../pair.ts";
 import type { Platform } from "../platform.ts";
-import { contentsOf, isSameResolved, shownValue } from "../stores.ts";
+import { contentsOf, isSameResolved, shownValue, withoutFileValues } from "../stores.ts";
 import { variablesOf } from "../variables.ts";
 import { findDecidingVariables, unusedDisks } from "./data.ts";
 
@@ -132,9 +132,7 @@ const changedIdentity = defineChange({
       )
       .map(({ kind, before, after }) => ({
         object: contentsOf(before),
-        message:
-          `the identity of ${after.product} changes ` +
-          `from ${before.identity?.text ?? "its default"} to ${after.identity?.text ?? "its default"}`,
+        message: describeNewIdentity(withoutFileValues(before, old), withoutFileValues(after, now)),
         ...(old.cluster !== now.cluster && {
           helpForProgram: `Keep it with \`cluster-name ${old.cluster}\` in the block of \`storage ${after.product}\`.`,
         }),
@@ -269,3 +267,9 @@ export const placeChanges = [
   sharedData,
   variablePlace,
 ];
+
+function describeNewIdentity(before: Store, after: Store): string {
+  const [old, now] = [before, after].map(({ identity }) => identity?.text ?? "its default");
+  const cause = old === now ? `with ${now}` : `from ${old} to ${now}`;
+  return `the identity of ${after.product} changes ${cause}`;
+}
