@@ -146,7 +146,7 @@ export function readExternal(
 ): ExternalChoice | undefined {
   if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
     const words = textOfSpan(bound.words);
-    const address = words.endsWith("gcs") ? "storage.googleapis.com:443" : "HOST:PORT";
+    const address = cloudAddresses.get(words.replace(/.*\s/s, "")) ?? "HOST:PORT";
     const help = `Write \`${words === "to" ? "to s3" : words} "${address}"\`.`;
     context.report("invalid-arguments", "address", {
       at: bound.words,
@@ -217,6 +217,11 @@ function endpointOf(
   });
   return [];
 }
+
+const cloudAddresses: ReadonlyMap<string, string> = new Map([
+  ["gcs", "storage.googleapis.com:443"],
+  ["azure", "ACCOUNT.blob.core.windows.net:443"],
+]);
 
 function helpForOtherService(name: string): string | undefined {
   if (/^(?:redpanda|msk|confluent|strimzi|warpstream)$/.test(name))

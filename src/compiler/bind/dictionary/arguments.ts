@@ -64,7 +64,10 @@ export function helpForArguments(written: ast.Entry): string | undefined {
     return `Write \`credentials { access-key env ${user}; secret-key env ${password} }\`.`;
   }
   if (word === "credentials" && /^(?:iam|irsa|role|(?:workload-)?identity)\b/i.test(values))
-    return "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host.";
+    return (
+      "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host. " +
+      'To give the pods an IAM role, write `target k8s { identity aws "ROLE" }`.'
+    );
   if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
     return `Write \`survive ${values.replace(/^\w+/, "host")}\`.`;
 

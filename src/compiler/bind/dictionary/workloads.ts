@@ -1,4 +1,5 @@
 /** The dictionary's words for pods and their workloads. */
+
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { listed } from "../../../base/text/lists.ts";
 import {
@@ -15,6 +16,7 @@ import {
   toleration,
 } from "./conversions.ts";
 import type { Term } from "./term.ts";
+import { rangeNote } from "./topics/sizes.ts";
 
 const place = "target TARGET > place COMPONENT";
 const placeKeywords = ["node-label", "tolerate", ...podSettings.map(({ keyword }) => keyword)];
@@ -54,13 +56,14 @@ export const workloadTerms: readonly Term[] = [
     words: "resources | requests limits reservations",
     write: "ROLE > cpu 1..2; memory 4Gi..8Gi",
     convert: resourceRanges,
-    note: "A range is `REQUEST..LIMIT`.",
+    note: rangeNote,
   },
   { words: "replicas | replicaCount", write: "querynode x3", convert: replicaCount },
   {
     words: "hpa | HorizontalPodAutoscaler autoscaling autoscale autoscaler minReplicas maxReplicas",
     write: "querynode x2..8",
     convert: replicaRange,
+    note: "The autoscaler aims at 70 % of the requested CPU.",
   },
   {
     words: "env extraEnv | extraEnvVars envVars environment",

@@ -75,8 +75,11 @@ function answerResources({ word, values, block }: Clause): Answer | undefined {
     },
   );
   if (paths.length === 0) return undefined;
-  return { paths, notes: side === "both" ? [] : ["A range is `REQUEST..LIMIT`."] };
+  return { paths, notes: side === "both" ? [] : [rangeNote] };
 }
+
+export const rangeNote =
+  "A range is `REQUEST..LIMIT`, so a request and its limit share one setting.";
 
 /** Compose's `8G` is our `8Gi`. */
 function inBinaryUnit(size: string): string {

@@ -20,7 +20,22 @@ const ingress = {
   },
 };
 
+const publicUntilAnnotated =
+  "It is public until it has your cloud's annotation for internal ones: see `milvusc explain kubernetes`.";
+
 export const accessRows: readonly ValueRow[] = [
+  {
+    words: "expose",
+    when: /\bload-?balancer .*?(\d+(?:\.\d+){3}\/\d+)/i,
+    write: 'target TARGET > service load-balancer > source-ranges "$1"',
+    note: publicUntilAnnotated,
+  },
+  {
+    words: "expose",
+    when: /\b(?:ingress|host) ([a-z][a-z\d-]*\.[a-z\d.-]+) .*issuer ([a-z][a-z\d-]*)/i,
+    ...ingress,
+    note: 'For cert-manager, add `annotate ingress all "cert-manager.io/cluster-issuer" $2` beside `ingress`.',
+  },
   {
     words: `${admits} ${policies} expose from`,
     in: "cluster target role network service",
@@ -107,7 +122,7 @@ export const accessRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^(?:client |proxy |type )?(?:\d+ )?(?:internal load-?balancer|load-?balancer (?:\d+ )?internal)/i,
     write: "target TARGET > service load-balancer",
-    note: "It is public until it has your cloud's annotation for internal ones: see `milvusc explain kubernetes`.",
+    note: publicUntilAnnotated,
   },
   {
     words: "expose service",

@@ -30,6 +30,13 @@ export const clusterRows: readonly ValueRow[] = [
   },
   { words: "vectors", when: /^([\d.]+) million$/, write: "workload > vectors $1M" },
   { words: "vectors", when: /^([\d.]+) billion$/, write: "workload > vectors $1G" },
+  {
+    words: "gpu",
+    in: "role",
+    when: /\b(?:device|device[_-]?ids?|ids?|index) (\d+)$/i,
+    write: 'HERE > gpu devices "$1"',
+    note: "Only Compose can choose a device.",
+  },
   { words: "gpu", in: "role", when: /^(?:|on|true|yes|all|nvidia)$/, write: "HERE > gpu 1" },
   {
     words: "node on runOn selector",
@@ -175,10 +182,37 @@ export const clusterRows: readonly ValueRow[] = [
     write: "monitor > from $1",
   },
   {
+    words: "monitoring observability",
+    in: "cluster",
+    when: /\blabels? ([a-z][\w./-]*) (\w[\w.-]*)/,
+    write: 'monitor > label "$1" "$2"',
+    note: "That writes PodMonitors and alerts with this label: see `milvusc explain monitoring`.",
+  },
+  {
+    words: "security hardening",
+    in: "cluster role",
+    when: /non-?root|run-?as|read-?only/i,
+    note:
+      "Remove it. The pods of `target k8s` do not run as root, and meet Pod Security `restricted`. " +
+      "For other user IDs, see `milvusc explain own-settings`.",
+  },
+  {
+    words: "namespace",
+    in: "helm operator",
+    when: /^([a-z][a-z\d-]*) existing$/,
+    write: "target k8s > namespace $1 existing",
+  },
+  {
     words: "tenant",
     in: "cluster",
     when: /^/,
     note: "Give each tenant a cluster or a `group`: see `milvusc explain environments` and `milvusc explain groups`.",
+  },
+  {
+    words: "roles",
+    in: "cluster",
+    when: /^x[1-9]\d*\b/,
+    note: "Remove the number, and give each role its own, as in `proxy x2; querynode x3`.",
   },
   {
     words: "min max",

@@ -101,6 +101,18 @@ export const storeRows: readonly ValueRow[] = [
     note: "milvusc derives the store's processes and copies from that number.",
   },
   {
+    words: "account accountName storageAccount",
+    in: "external",
+    when: /^([a-z\d]{3,24})$/,
+    note: 'Remove it. On Azure, the account is part of the address: `external azure "$1.blob.core.windows.net:443"`.',
+  },
+  {
+    words: "sync fsync heal",
+    in: "external",
+    when: /^/,
+    note: "Remove it. milvusc does not configure an external store, so set that in the store itself.",
+  },
+  {
     words: "quota quotaBackendBytes",
     in: "storage",
     when: /^\d/,
