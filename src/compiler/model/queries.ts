@@ -254,6 +254,13 @@ export function accessRole({ mode }: Pick<Deployment, "mode">): "standalone" | "
   return mode === "standalone" ? "standalone" : "proxy";
 }
 
+/** Returns the publications of Milvus' client port. etcd and ZooKeeper have an endpoint `client` too. */
+export function clientPublications(deployment: Deployment): readonly Publication[] {
+  return deployment.publications.filter(
+    ({ component, endpoint }) => component === accessRole(deployment) && endpoint === "client",
+  );
+}
+
 /** Whether the component is a role of Milvus without a port for clients. */
 export function isInnerRole(name: string, deployment: Deployment): boolean {
   const product = componentsByName(deployment).get(name)?.product;

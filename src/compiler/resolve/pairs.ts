@@ -13,7 +13,13 @@ import { identityOf } from "../catalog/milvus/channels.ts";
 import { certificateSettings, showsCertificate } from "../catalog/milvus/replication.ts";
 import { clientPort } from "../catalog/milvus/roles.ts";
 import type { Resolved } from "../model/origins.ts";
-import { accessRole, isFixedPort, isLoopback, kubernetesTargets } from "../model/queries.ts";
+import {
+  accessRole,
+  clientPublications,
+  isFixedPort,
+  isLoopback,
+  kubernetesTargets,
+} from "../model/queries.ts";
 import { peerName, replicatorOf, replicatorRole } from "../model/replication.ts";
 import type { Deployment, Replication, Site } from "../model/schema.ts";
 import { serviceOf } from "../model/service-names.ts";
@@ -163,10 +169,10 @@ function siteOf(deployment: Deployment, statement: Bound): Site {
   };
 }
 
-function urlOnHost({ host, publications, tls }: Deployment): string | undefined {
-  const port = publications
+function urlOnHost(deployment: Deployment): string | undefined {
+  const { host, tls } = deployment;
+  const port = clientPublications(deployment)
     .filter(isFixedPort)
-    .filter(({ endpoint }) => endpoint === "client")
     .find(({ address = "" }, at, all) => !isLoopback(address) || at === all.length - 1)?.port;
   if (host === undefined || port === undefined || !isHostName(host)) return undefined;
   const url = `${tls === "off" ? "http" : "https"}://${host}:${port}`;

@@ -7,7 +7,7 @@ import { productOf } from "../catalog/products.ts";
 import { copySizeOf, diskOfNode, memoryOfNode, searchersOf } from "../catalog/sizing/copies.ts";
 import { hasLogInObjects } from "../catalog/stores/woodpecker-log.ts";
 import { lineOf } from "../catalog/version.ts";
-import { isMilvus } from "../model/queries.ts";
+import { clientPublications, isMilvus } from "../model/queries.ts";
 import type { Component, Deployment } from "../model/schema.ts";
 import { settingsNamed, topologyKeys, wordsOf } from "../model/target-settings.ts";
 
@@ -79,7 +79,7 @@ export function topologyOf(deployment: Deployment, target: string): Topology {
   const isOnOneHost = target === "compose";
   const isBalanced =
     parts.some(({ name, count }) => name === "proxy" && count > 1) &&
-    deployment.publications.some(({ endpoint }) => endpoint === "client");
+    clientPublications(deployment).length > 0;
   return {
     parts: parts.filter(({ name }) => needed.has(name)),
     needs,

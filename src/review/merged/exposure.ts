@@ -1,6 +1,7 @@
 /** Who can reach Milvus: the type of its Service, and its Ingress. */
 import { readSettings } from "../../compiler/emit/kubernetes/settings.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
+import { clientPublications } from "../../compiler/model/queries.ts";
 import { flowText, type KeyPath } from "../../compiler/model/value-keys.ts";
 import { spanOfNode } from "../../compiler/read/node.ts";
 import type { View } from "../../compiler/read/view.ts";
@@ -73,7 +74,7 @@ function statementFor(
   const path = readSettings(deployment, merged.target).pathOf(setting);
   if (origins.spanOf(path) !== undefined) return path;
 
-  const isClosed = deployment.publications.every(({ endpoint }) => endpoint !== "client");
+  const isClosed = clientPublications(deployment).length === 0;
   return isClosed ? ["publications", `${clientRoleOf(merged)?.component}.client`] : undefined;
 }
 

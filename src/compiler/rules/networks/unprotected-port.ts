@@ -144,9 +144,10 @@ function advise(row: Reach, exposures: readonly Exposure[], subject: Subject): A
     };
 
   const ownPolicies = "If policies of your own keep others out, `allow` this.";
+  const ofChart = kind === "chart" ? ", and remove `networkPolicy` from the store's values" : "";
   if (!hasNetworkPolicies(deployment, table.target))
     return {
-      help: `Write \`network-policies on\` in the \`target\` block. ${ownPolicies}`,
+      help: `Write \`network-policies on\` in the \`target\` block${ofChart}. ${ownPolicies}`,
       fixes: at?.at(-1) === "network-policies" ? [write("network-policies on")] : [],
     };
   if (kind !== "chart") return { help: `No policy of milvusc selects these pods. ${ownPolicies}` };

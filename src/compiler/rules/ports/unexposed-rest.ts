@@ -3,7 +3,7 @@ import type { Deployment } from "../../model/schema.ts";
 import { kubernetesSettingsOf } from "../../model/target-settings.ts";
 import { valueEntries } from "../../model/value-keys.ts";
 import { addStatements, fixAt } from "../fixes.ts";
-import { accessRole, isForCompose, milvusComponents } from "../queries.ts";
+import { clientPublications, isForCompose, milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const tls = 'tls server { certificate secret "milvus-tls" }';
@@ -25,10 +25,7 @@ export const unexposedRest = defineRule({
       !isForCompose(targets) && targets.every((target) => servesRest(deployment, target));
     if (isServed || written(["publications"]) !== undefined) return;
     const { publications, configuration } = deployment;
-    // etcd has an endpoint `client` too.
-    const client = publications.find(
-      ({ component, endpoint }) => component === accessRole(deployment) && endpoint === "client",
-    );
+    const [client] = clientPublications(deployment);
     const role = milvusComponents(deployment).find(({ name }) => name === client?.component);
     const rest = role?.endpoints.find(({ name }) => name === "rest");
     if (role === undefined || rest === undefined) return;

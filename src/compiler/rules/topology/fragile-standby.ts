@@ -1,3 +1,4 @@
+import { clientPublications } from "../../model/queries.ts";
 import { dockerNetworksOf, kubernetesSettingsOf } from "../../model/target-settings.ts";
 import { addressText, externalOf, isForCompose, isKubernetes, isLoopback } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
@@ -85,8 +86,8 @@ function checkWay(
       (it) =>
         it.name === name && !["off", "all", "cluster-ip"].includes(String(it.arguments.choice)),
     );
-  const isPublished = deployment.publications.some(
-    ({ endpoint, address = "" }) => endpoint === "client" && !isLoopback(address),
+  const isPublished = clientPublications(deployment).some(
+    ({ address = "" }) => !isLoopback(address),
   );
   const isJoined = isForCompose(targets) && dockerNetworksOf(deployment).length > 0;
   const isRouted = has("ingress") || has("gateway") || isJoined;
