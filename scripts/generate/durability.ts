@@ -8,7 +8,7 @@ export const powerCutsPath = "docs/operate/power-cuts.md";
 
 const head = [
   "store",
-  "by itself, it has a write on disk",
+  "without `sync on`, a write reaches the disk",
   "`sync on` adds",
   "default",
   "mount option instead",
