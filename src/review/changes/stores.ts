@@ -173,8 +173,9 @@ export function shownStore(store: Store, other: Store): string {
 }
 
 /** Returns the store for a message, with a placeholder for each value of an `env_file`, which may be a secret. */
-export function withoutFileValues(store: Store, { target, workloads }: View): Store {
-  if (target !== "compose") return store;
+export function withoutFileValues(store: Store, { place, workloads }: View): Store {
+  // Kubernetes keeps secrets apart from the values of a ConfigMap.
+  if (place.namespace !== undefined) return store;
 
   const fileVariables = workloads
     .flatMap(({ variables }) => [...variables])

@@ -154,7 +154,7 @@ export const cookieFiles = "data/*/*/current/VERSION";
 function printCookieSync({ context }: Request): string {
   if (!context.queue.syncs) return "";
   return `# A new bookie does not sync its identity, and cannot start again if a power cut empties that file.
-for second in {1..300}; do sleep 1; sync ${cookieFiles}; done 2>/dev/null &
+for _ in {1..300}; do sleep 1; sync ${cookieFiles}; done 2>/dev/null &
 `;
 }
 
