@@ -91,7 +91,7 @@ test("a hand-written file has its ignored files on both sides, and a new overrid
     "services: { standalone: { environment: [MINIO_BUCKET_NAME=x] } }",
   );
   expect(await diff("shop/docker-compose.yml")).toMatch(
-    /^1 .*shop\/files becomes minio\(1\)\/x\/files/s,
+    /^1 .*<MINIO_BUCKET_NAME>\/files becomes minio\(1\)\/x\/files/s,
   );
 });
 
@@ -111,7 +111,9 @@ test.each(["compose.yaml", "docker-compose.yml"])(
   "a new file is compared with the one it hides, for %s",
   async (name) => {
     write("shop/compose.yaml", handWritten);
-    expect(await diff(`shop/${name}`)).toMatch(/^1 .*shop\/files becomes minio\(1\)\/a-bucket/s);
+    expect(await diff(`shop/${name}`)).toMatch(
+      /^1 .*<MINIO_BUCKET_NAME>\/files becomes minio\(1\)\/a-bucket/s,
+    );
   },
 );
 
