@@ -7,7 +7,8 @@ from typing import Sequence
 
 from rounds import MILVUSC, Figures, build_starter, prepare_images, run
 
-ADDRESS = "127.0.0.1:19864"
+# Two runs at once need two ports.
+ADDRESS = f"127.0.0.1:{os.environ.get('MILVUSC_BENCH_PORT', 19864)}"
 PROJECT_NAME = f"milvusc-bench-{os.getpid()}"
 
 
