@@ -1,6 +1,6 @@
 /** The defaults that a release of milvusc has changed: which components each reaches, and how it is announced. */
 
-import { bootstrapFile } from "../../compiler/catalog/components/kafka.ts";
+import { bootstrapSync } from "../../compiler/catalog/components/kafka.ts";
 import { environmentName } from "../../compiler/catalog/configuration.ts";
 import { isTrue } from "../../compiler/catalog/keys/values.ts";
 import {
@@ -12,7 +12,7 @@ import {
   metadataSwitch,
   syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
-import { cookieFiles, pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
+import { cookieSync, pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
 import { findOwnRetention, findQueue } from "../../compiler/catalog/stores/retention.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
@@ -77,13 +77,13 @@ export const newDefaults: readonly NewDefault[] = [
     since: "0.15.0",
     text: describeSync("Kafka syncs the file of its first start", "kafka"),
     labels: ["health check"],
-    reaches: (component) => gainsPath(component, bootstrapFile),
+    reaches: (component) => gainsCommand(component, bootstrapSync),
   },
   {
     since: "0.15.0",
     text: describeSync("Pulsar syncs the identity of a new bookie", "pulsar"),
     labels: ["command"],
-    reaches: (component) => gainsPath(component, cookieFiles),
+    reaches: (component) => gainsCommand(component, cookieSync),
   },
   {
     since: "0.15.0",
@@ -184,10 +184,10 @@ function describeSync(change: string, product: string): string {
   );
 }
 
-function gainsPath({ before, after }: ComponentChange, path: string): boolean {
-  const hasPath = (workloads: ComponentChange["before"]): boolean =>
-    JSON.stringify(workloads.map(({ definition }) => definition)).includes(path);
-  return !hasPath(before) && hasPath(after);
+function gainsCommand({ before, after }: ComponentChange, command: string): boolean {
+  const hasCommand = (workloads: ComponentChange["before"]): boolean =>
+    JSON.stringify(workloads.map(({ definition }) => definition)).includes(command);
+  return !hasCommand(before) && hasCommand(after);
 }
 
 function describeFolderSync(title: string, labels: readonly string[]): NewDefault {

@@ -1,6 +1,9 @@
 /** Each store syncs before it answers, or production has a finding: in programs, in their output and in hand-written files. */
 import { spawnSync } from "node:child_process";
-import { describe, expect, test } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { products } from "../../../src/compiler/catalog/products.ts";
 import {
@@ -42,32 +45,46 @@ test("a synced folder may have spaces in its name", () => {
   ]);
 });
 
+/** Runs a container's script with a new folder as its volume, and returns the files that it syncs there. */
+function listSyncedFiles(script, volume, setup) {
+  const folder = mkdtempSync(join(tmpdir(), "milvusc-sync-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "sync"), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
+
+  const stage = `PATH=$PWD:$PATH; create() { mkdir -p "$(dirname "$1")"; touch "$1"; }; ${setup}`;
+  const words = ["-c", `${stage}\n${script.replace(volume, ".")}`];
+  return spawnSync("bash", words, { cwd: folder, encoding: "utf8" }).stdout.trim().split(/\s/);
+}
+
 test.each([
   ["pulsar", "pulsar", "standalone/bookkeeper"],
   ["pulsar(3)", "pulsar-bookie-0", "bookkeeper/ledgers"],
-])("%s syncs the identity of a new bookie", async (queue, service, folder) => {
+  ["pulsar(3)", "pulsar-bookie-0", "moved"],
+])("%s syncs the identity of %s in %s", async (queue, service, folder) => {
   const { files } = await build(program("compose", queue));
   const { command } = parse(files["deploy/compose.yaml"], { merge: true }).services[service];
-  const cookie = `data/${folder}/current/VERSION`;
+  const cookie = `./${folder}/current/VERSION`;
 
   // The file appears only after the start.
-  const stage = `cd "$(mktemp -d)"
-sleep() { mkdir -p data/${folder}/current; touch ${cookie}; }
-sync() { echo "$@"; rm -r data; rmdir "$PWD"; exit; }`;
-  const { stdout } = spawnSync("bash", ["-c", `${stage}\n${command[2]}`], { encoding: "utf8" });
-  expect(stdout).toBe(`${cookie}\n`);
-  expect((await build(program("compose", `${queue} { sync off }`))).text).not.toContain("/VERSION");
+  const setup = `sleep() { [ -f ${cookie} ] && exit; create ${cookie}; }`;
+  expect(listSyncedFiles(command[2], "/pulsar/data", setup)).toEqual([cookie]);
+  expect((await build(program("compose", `${queue} { sync off }`))).text).not.toContain(
+    "VERSION -exec",
+  );
 });
 
-test.each(["compose", "k8s"])(
-  "on %s, Kafka syncs its first file before it is ready",
-  async (target) => {
-    const { text } = await build(program(target, "kafka"));
-    const [, folder] = /KAFKA_LOG_DIRS(?::|\s+value:) (\S+)/.exec(text);
-    expect(text).toContain(`sync ${folder}/bootstrap.checkpoint 2>/dev/null; exec 3<>/dev/tcp/`);
-    expect((await build(program(target, "kafka { sync off }"))).text).not.toContain(".checkpoint");
-  },
-);
+test.each([
+  ["compose", "logs"],
+  ["k8s", "logs"],
+  ["compose", "moved/metadata"],
+])("on %s, Kafka syncs its first file in %s before it is ready", async (target, folder) => {
+  const { text } = await build(program(target, "kafka"));
+  const [, script] = /(find .*); exec 3<>\/dev\/tcp/.exec(text);
+  const file = `./${folder}/bootstrap.checkpoint`;
+
+  expect(listSyncedFiles(script, "/var/lib/kafka/data", `create ${file}`)).toEqual([file]);
+  expect((await build(program(target, "kafka { sync off }"))).text).not.toContain(".checkpoint");
+});
 
 const synced = "minio { sync on }";
 

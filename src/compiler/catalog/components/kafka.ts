@@ -117,17 +117,16 @@ const kafkaHealth: Component["health"] = health(
   90,
 );
 
-/** A new Kafka does not sync this file, and cannot start again if a power cut empties it (BootstrapDirectory.java). */
-export const bootstrapFile = `${volumePath}/logs/bootstrap.checkpoint`;
+/**
+ * A new Kafka does not sync this file, and cannot start again if a power cut empties it (BootstrapDirectory.java).
+ * Variables can move it within the volume.
+ */
+export const bootstrapSync = `find ${volumePath} -name bootstrap.checkpoint -exec sync {} +`;
 
 /** Milvus writes only to a broker that is ready, and the image keeps its own command. */
 const syncingCheck: Check = {
   kind: "exec",
-  command: [
-    "bash",
-    "-c",
-    `sync ${bootstrapFile} 2>/dev/null; exec 3<>/dev/tcp/127.0.0.1/${brokerPort}`,
-  ],
+  command: ["bash", "-c", `${bootstrapSync} 2>/dev/null; exec 3<>/dev/tcp/127.0.0.1/${brokerPort}`],
 };
 
 const defaultSizes = (): DefaultSizes => ({

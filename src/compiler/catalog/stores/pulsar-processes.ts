@@ -147,14 +147,14 @@ function startWith(configuration: string, process: string, prelude = ""): Templa
   return ["bash", "-c", `${prelude}${apply} && exec bin/pulsar ${process}`];
 }
 
-/** The files that hold the identity of a bookie, which BookKeeper calls its cookie. */
-export const cookieFiles = "data/*/*/current/VERSION";
+/** Syncs the identity of a bookie, which BookKeeper calls its cookie. Variables can move it within the volume. */
+export const cookieSync = `find ${dataPath} -name VERSION -exec sync {} +`;
 
 /** BookKeeper has no setting for this (apache/bookkeeper Cookie.java, writeToDirectory). */
 function printCookieSync({ context }: Request): string {
   if (!context.queue.syncs) return "";
   return `# A new bookie does not sync its identity, and cannot start again if a power cut empties that file.
-for _ in {1..300}; do sleep 1; sync ${cookieFiles}; done 2>/dev/null &
+for _ in {1..300}; do sleep 1; ${cookieSync}; done 2>/dev/null &
 `;
 }
 
