@@ -194,15 +194,30 @@ describe("hand-written files", () => {
     expect(await listUnsynced({ "compose.yaml": yamlOf(example) })).toEqual(expected);
   });
 
-  test("the pasted help ends the finding for RocksMQ", async () => {
-    const files = { "compose.yaml": yamlOf({ minio }) };
-    const { output } = await milvusc(["check", ".", "--as", "production", "--format", "json"], {
-      files,
-    });
-    const { help } = JSON.parse(output).diagnostics.find(({ code }) => code === "unsynced-store");
+  const local = "COMMON_STORAGETYPE: local";
+  const withHooks = (...hooks) => [`post_start: [${["{ command: [date] }", ...hooks].join(", ")}]`];
 
-    const standalone = help.split("`")[1];
-    expect(await listUnsynced({ "compose.yaml": yamlOf({ minio, standalone }) })).toEqual([]);
+  test.each([
+    ["RocksMQ", 1, (...pasted) => ["MQ_TYPE: rocksmq", ...pasted]],
+    ["two stores in one container", 2, (...pasted) => [local, ...pasted]],
+    ["a service that has a hook", 1, withHooks],
+  ])("one pasted help ends the findings for %s", async (_, count, linesWith) => {
+    const filesWith = (...pasted) => ({
+      "compose.yaml": yamlOf({ minio, standalone: linesWith(...pasted) }),
+    });
+    const { output } = await milvusc(["check", ".", "--as", "production", "--format", "json"], {
+      files: filesWith(),
+    });
+    const findings = JSON.parse(output).diagnostics.filter(({ code }) => code === "unsynced-store");
+    expect(findings).toHaveLength(count);
+
+    for (const { help } of findings) {
+      const files = filesWith(help.split("`")[1]);
+      expect(parse(files["compose.yaml"]).services.standalone.post_start.at(-1)).toHaveProperty(
+        "command",
+      );
+      expect(await listUnsynced(files)).toEqual([]);
+    }
   });
 
   test.each([

@@ -1,5 +1,6 @@
 import { type Durability, printFolderSync } from "../../catalog/stores/durability.ts";
 import { findUnsyncedServer, type UnsyncedServer } from "../../read/cluster/sync.ts";
+import { get } from "../../read/node.ts";
 import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut.ts";
 import { withoutObjects } from "../examples.ts";
 import { atVariable, edit, fixAt, storeHead, withSettings, write } from "../fixes.ts";
@@ -58,16 +59,24 @@ export const unsyncedStore = defineRule({
     },
     check(context) {
       const { view, stores, roles, report } = context;
-      for (const store of stores) {
+      const findings = stores.flatMap((store) => {
         const servers = store.placement === "inside" ? roles : serversOf(context, store);
         const finding = findUnsyncedServer(store, servers, view);
-        if (finding?.durability.loss === undefined) continue;
+        return finding ? [{ ...finding, product: store.product }] : [];
+      });
 
+      for (const finding of findings) {
+        if (finding.durability.loss === undefined) continue;
+
+        // One hook serves all stores in a container, because a service can have its key only once.
+        const folders = findings
+          .filter(({ server }) => server === finding.server)
+          .flatMap((neighbour) => neighbour.folders);
         report("unsynced", {
           at: finding.at ?? finding.server.at,
           component: finding.server.component,
-          params: { product: store.product, loss: finding.durability.loss },
-          help: `${adviseOnYaml(finding, view.target)} ${manual}`,
+          params: { product: finding.product, loss: finding.durability.loss },
+          help: `${adviseOnYaml({ ...finding, folders }, view.target)} ${manual}`,
         });
       }
     },
@@ -111,13 +120,15 @@ function adviseOnProgram(
 }
 
 function adviseOnYaml(finding: UnsyncedServer, target: string): string {
-  const { durability, remedy, folders } = finding;
+  const { server, durability, remedy, folders } = finding;
   if (remedy !== undefined) return [remedy, durability.caveat].filter(Boolean).join(" ");
   if (target !== "compose") return `${adviseMountOption(durability)} Then allow this finding.`;
 
   const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
-  const hook = `post_start: [{ command: [sh, -c, ${JSON.stringify(script)}] }]`;
-  return `With Compose 2.30 or later, add \`${hook}\` to the service.`;
+  const hook = `{ command: [sh, -c, ${JSON.stringify(script)}] }`;
+  return get(server.node, "post_start")
+    ? `Add \`${hook}\` to the list \`post_start\` of the service.`
+    : `With Compose 2.30 or later, add \`post_start: [${hook}]\` to the service.`;
 }
 
 function adviseMountOption({ mountOption }: Durability): string {
