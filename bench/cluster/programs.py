@@ -25,7 +25,7 @@ STORES = {
     "pulsar": "pulsar, seaweedfs",
     "pulsar-cluster": "pulsar(3), seaweedfs",
     "seaweedfs": "woodpecker, seaweedfs",
-    "rocksmq": "rocksmq, minio",
+    "rocksmq": "rocksmq, seaweedfs",
     "local": "woodpecker, local",
 }
 PROGRAMS = [*README_PROGRAMS, *STARTERS, *STORES]
