@@ -44,6 +44,7 @@ export type Feature =
   | "restore"
   | "restPort"
   | "rootPassword"
+  | "safeChannelSharing"
   | "secondRestApi"
   | "sendLatency"
   | "settingsFile"

@@ -81,3 +81,32 @@ test.each([
   const reported = JSON.parse(output).diagnostics.filter(({ code }) => code === "known-data-loss");
   expect(reported.map(({ severity }) => severity)).toEqual(severities);
 });
+
+test.each([
+  ["2.2.16", "production", []],
+  ["2.3.0", "production", ["2.3.22"]],
+  ["2.3.18", "production", ["2.3.22"]],
+  ["2.3.19", "production", []],
+  ["2.4.5", "production", ["2.4.24"]],
+  ["2.4.6", "production", []],
+  ["2.5.0", "production", []],
+  ["2.3.5", "development", []],
+])("Milvus %s as %s is told to upgrade to %j", async (version, environment, advised) => {
+  const files = {
+    "cluster.mvs": `cluster a standalone < milvus ${version} >`,
+    "compose.yaml": `services: { a: { image: "milvusdb/milvus:v${version}", command: milvus run standalone } }`,
+    "values.yaml": `cluster: { enabled: true }\nimage: { all: { repository: milvusdb/milvus, tag: v${version} } }`,
+  };
+  for (const [name, text] of Object.entries(files)) {
+    const { output } = await milvusc(["check", name, "--as", environment, "--format", "json"], {
+      files: { [name]: text },
+    });
+    const reported = JSON.parse(output).diagnostics.filter(
+      ({ code }) => code === "known-data-loss",
+    );
+    expect(
+      reported.map(({ help }) => /Milvus ([\d.]+)/.exec(help)[1]),
+      name,
+    ).toEqual(advised);
+  }
+});

@@ -41,6 +41,8 @@ export const line22: MilvusLine = {
     backup: "2.2.0",
     // Added the key `proxy.http.port` (configs/milvus.yaml).
     restPort: "2.2.13",
+    // A data node that starts reads each shard of a channel from that shard's own checkpoint.
+    safeChannelSharing: "2.2.0",
     // The proxy records `milvus_proxy_mutation_send_latency`: internal/proxy/task_insert.go.
     sendLatency: "2.2.0",
   },

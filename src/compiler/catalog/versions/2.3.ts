@@ -50,6 +50,8 @@ export const line23: MilvusLine = {
     placeholderAuthority: "2.3.13",
     // Added the key `mq.type` (configs/milvus.yaml). Earlier releases use the first queue with an address.
     queueType: "2.3.0",
+    // Earlier patches can merge the readers of two shards too early, and skip rows: milvus-io/milvus#34626.
+    safeChannelSharing: "2.3.19",
     // Milvus's own Compose file turns off Docker's seccomp profile: deployments/docker/standalone/docker-compose.yml.
     unconfined: "2.3.0",
   },

@@ -42,6 +42,8 @@ export const line24: MilvusLine = {
     remoteStorage: "2.4.0",
     // Added the key `common.security.defaultRootPassword` (configs/milvus.yaml).
     rootPassword: "2.4.7",
+    // The same fix as in 2.3.19: milvus-io/milvus#34563.
+    safeChannelSharing: "2.4.6",
     // The routes below /v2/vectordb/: internal/distributed/proxy/httpserver/handler_v2.go.
     secondRestApi: "2.4.0",
     // user.yaml overrides milvus.yaml: 6055a897130, pkg/util/paramtable/base_table.go. Earlier releases only support

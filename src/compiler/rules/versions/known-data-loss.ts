@@ -6,6 +6,7 @@ import {
   seaweedLossOf,
   seaweedReleaseOf,
 } from "../../catalog/stores/store-releases.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
 import { edit, storeHead, withSettings, write } from "../fixes.ts";
@@ -67,6 +68,21 @@ function etcdAdvisory(
   return { finding: { ...finding, why, severity: "note" }, fixedImage };
 }
 
+function milvusFinding(release: string, environment: Environment): Advisory["finding"] | undefined {
+  // The bug needs more shards than channels, which is rare outside production.
+  if (environment !== "production" || hasFeature(release, "safeChannelSharing")) return undefined;
+
+  return {
+    params: { release, loss: "can lose unflushed rows when it restarts, or a node is drained" },
+    why:
+      "If two collections share a channel, Milvus can resume one at the checkpoint of the other, without an error.\n" +
+      "They share channels once all collections together have more shards than `rootCoord.dmlChannelNum`.",
+    help:
+      `Upgrade at least to Milvus ${lineOf(release).newest}: see \`milvusc explain upgrades\`. ` +
+      "Until then, stop the writes and flush before each restart.",
+  };
+}
+
 function serversOf(view: View, product: string): readonly Workload[] {
   const holders = view.stores.flatMap(({ disks }) => disks.map(({ workload }) => workload));
   const neighbours = view.neighbours.filter(({ name }) => holders.includes(name));
@@ -87,12 +103,14 @@ const exampleWith = (release: string): YamlExample => ({
 export const knownDataLoss = defineRule({
   code: "known-data-loss",
   severity: "warning",
-  summary: "the release of a store has a bug that loses data",
+  summary: "the release of Milvus or of a store has a bug that loses data",
   why: "The store stays healthy, so the loss shows only when Milvus cannot load a collection.",
   help: "Make a backup, and change to a release with the fix.",
   source:
-    "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340",
+    "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340; " +
+    "milvus-io/milvus#34255",
   messages: {
+    milvus: message`Milvus ${"release"} ${"loss"}`,
     seaweedfs: message`SeaweedFS ${"release"} ${"loss"}`,
     etcd: message`etcd ${"release"} ${"loss"}`,
   },
@@ -101,6 +119,9 @@ export const knownDataLoss = defineRule({
     right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
   },
   check({ deployment, environment, targets, written, place, report }) {
+    const finding = milvusFinding(deployment.milvusVersion, environment);
+    if (finding) report("milvus", { ...finding, at: ["milvusVersion"] });
+
     for (const { name, product, image, count } of deployment.components) {
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
@@ -134,7 +155,10 @@ export const knownDataLoss = defineRule({
     via: "view",
     harm: "data",
     examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
-    check({ view, environment, report }) {
+    check({ view, version, environment, report }) {
+      const finding = version && milvusFinding(version, environment);
+      if (finding) report("milvus", { ...finding, at: view.milvus.at });
+
       for (const product of ["seaweedfs", "etcd"] as const) {
         const servers = serversOf(view, product);
         const members = membersIn(servers);
