@@ -1,6 +1,7 @@
 /** Our own statements with arguments in the style of Kubernetes, such as `service LoadBalancer`. */
 import { type Entry, own } from "../../../../grammar/entry.ts";
 import type * as ast from "../../syntax/ast.ts";
+import { types } from "../evaluate.ts";
 import { matchForms } from "../forms.ts";
 import {
   authorizationSwitch,
@@ -28,6 +29,10 @@ const corrections: Readonly<Record<string, (question: Question) => string | unde
     /^(?:|true|false|enabled|disabled)$/.test(valuesOf(question).join())
       ? authorizationSwitch(question)
       : undefined,
+  "max-size": (question) => {
+    const size = types["log-size"].meant?.(valuesOf(question).join());
+    return size && `max-size ${size}`;
+  },
   "node-label": (question) => {
     const pair = valuesOf(question);
     return pair.length === 2 ? `node-label ${pair.map(asValue).join(" ")}` : undefined;

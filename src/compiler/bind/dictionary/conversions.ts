@@ -1,5 +1,6 @@
 /** Settings whose values have another shape in Kubernetes. Each function is a `convert` of the dictionary. */
 import type * as ast from "../../syntax/ast.ts";
+import { locate } from "../../syntax/find.ts";
 import { quoted } from "../../syntax/tokens.ts";
 import { readVariable } from "./logins.ts";
 import {
@@ -97,9 +98,16 @@ export function chartMonitor(question: Question): string | undefined {
 
 /** `resources { requests { cpu 1 }; limits { cpu 2 } }`, or one of the two inner blocks. */
 export function resourceRanges({ word, written }: Question): string | undefined {
-  const blocks = ["request", "limit"].map((name) =>
-    plainWord(word) === name ? written : fieldOf(written, name),
-  );
+  // `requests` and `limits` in one block get the same answer, because two halves of a range would conflict.
+  const scope = written && locate(written.span)?.scope;
+  const neighbours = scope?.kind === "block" ? scope.entries : [];
+  const blocks = ["request", "limit"].map((name) => {
+    if (plainWord(word) === name) return written;
+    return (
+      fieldOf(written, name) ?? neighbours.find((entry) => plainWord(entry.name.text) === name)
+    );
+  });
+
   const settings = ["cpu", "memory"].flatMap((name) => {
     const [request = "", limit = ""] = blocks.map((block) => ownValues(fieldOf(block, name))[0]);
     const amount = request || limit ? `${request}..${limit}` : ownValues(fieldOf(written, name))[0];

@@ -139,8 +139,11 @@ function answerDisk({ word, values, component, block, client }: Clause): Answer 
       paths: [],
       notes: ["Remove it. The stores have all data, each in a volume of its own."],
     };
+
+  // A folder for Milvus alone would leave the rows in the volumes of its stores.
+  const meansAllData = owner === undefined || (owner === "standalone" && !isMilvusData);
   return {
-    paths: [["target compose", `data ${owner ?? "all"} ${quoted(source)}`]],
+    paths: [["target compose", `data ${meansAllData ? "all" : owner} ${quoted(source)}`]],
     notes: ["Without it, each store gets a volume of its own."],
   };
 }

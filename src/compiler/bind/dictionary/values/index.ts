@@ -36,7 +36,10 @@ export function answerValues(question: Question, values: readonly string[]): Ans
 
 function isAbout(row: ValueRow, question: Question): boolean {
   const kind = blockKindOf(question);
-  const blocks = kind === "target" ? [kind, targetOf(question), "cluster"] : [kind];
+  const blocks =
+    kind === "target"
+      ? [kind, targetOf(question), "cluster"]
+      : [kind, question.around.at(-1)?.name];
   const isInBlock = row.in?.split(" ").some((block) => blocks.includes(block));
 
   // These blocks take any name.

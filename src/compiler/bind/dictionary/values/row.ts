@@ -2,7 +2,7 @@
 export interface ValueRow {
   /** The names of the statement, in any one spelling. */
   readonly words: string;
-  /** The only blocks in which the row applies: kinds as in `blockKindOf`, or the names of targets. */
+  /** The only blocks in which the row applies: kinds as in `blockKindOf`, or the names of targets or roles. */
   readonly in?: string;
   /** Is searched in the words after the name, also those of a block, with one space between them. */
   readonly when: RegExp;

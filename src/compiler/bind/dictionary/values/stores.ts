@@ -29,6 +29,13 @@ export const storeRows: readonly ValueRow[] = [
   },
   {
     words: "disk volumes data",
+    in: "standalone",
+    when: /^([.~]*\/[\w./-]+)$/,
+    write: 'target compose > data all "$1"',
+    note: "`all` includes the stores, which have the rows.",
+  },
+  {
+    words: "disk volumes data",
     in: "storage role compose",
     when: /^([.~]*\/[\w./-]+)$/,
     write: 'target compose > data COMPONENT "$1"',
