@@ -167,8 +167,10 @@ async function describePlan(
   const base = withFindings(plan ?? (await planOf(built, nothingInstalled)), findings ?? {});
 
   const otherCopies = procedure.name === "upgrade" || procedure.name === "move" ? copies : [];
+  // The lock counts the steps of one script, and the user has seen those of the whole procedure.
+  const stepName = step?.replace(/^\d+ of \d+: /, "");
   const ofState = isUnfinished
-    ? [`An earlier run has stopped at the step "${step}".`]
+    ? [`An earlier run has stopped at the step "${stepName}".`]
     : mentionCopies(otherCopies, applyCommand(cluster, "--delete-copy"));
   // How each workload would be replaced says nothing if the procedure stops them all.
   const changes = base.difference.changes.filter(
