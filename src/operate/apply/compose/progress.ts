@@ -39,6 +39,8 @@ export class Watch {
   readonly #ends = new Map<string, string>();
   /** By ID: since when a container fails although all that it needs is ready. */
   readonly #failures = new Map<string, { readonly since: number; readonly restarts: number }>();
+  /** The IDs of containers that were seen to end without an error. */
+  readonly #finished = new Set<string>();
 
   /** `earlier` are the containers that the steps replace or start. Their old faults are no news. */
   constructor(
@@ -53,9 +55,18 @@ export class Watch {
 
   /** Returns the progress that these containers show at the time `now`, in seconds. */
   assess(containers: readonly EngineContainer[], now: number): Progress {
+    for (const container of containers)
+      if (container.state === "exited" && container.exitCode === 0 && !this.#isOld(container))
+        this.#finished.add(container.raw.Id);
+
     const select = (name: string) => containers.filter(({ service }) => service === name);
+    // Each further `up` runs the tasks again, which must not excuse a crash of the service that waits for them.
+    const isRepeatedTask = ({ name, isTask }: Workload): boolean =>
+      isTask === true &&
+      select(name).some(({ raw, state }) => state === "running" && this.#finished.has(raw.Id));
     const isReady = (service: Workload): boolean =>
-      isStarted(service, containers) && select(service.name).every(isWell);
+      isRepeatedTask(service) ||
+      (isStarted(service, containers) && select(service.name).every(isWell));
     const unready = this.#services.filter((service) => !isReady(service));
     const waiting = unready.map(({ name }) => name);
 

@@ -264,6 +264,20 @@ describe("a crash", () => {
     ]);
   });
 
+  test("ends the run although each `up` repeats a task that the service waits for", () => {
+    const withTask = [
+      { name: "owner", count: 1, isTask: true },
+      { name: "proxy", count: 1, waitsFor: [{ workload: "owner" }] },
+    ];
+    const watch = new Watch(withTask, [], async () => []);
+    const rounds = ["running", "exited", "running", "exited", "running"].map((state, round) =>
+      watch.assess([create("owner", {}, { state, exitCode: 0 }), crashing(round + 1)], round * 30),
+    );
+
+    expect(rounds.map(({ ready }) => ready.length)).toEqual([0, 1, 1, 1, 1]);
+    expect(rounds.at(-1).causes).toMatchObject([{ component: "proxy", isPermanent: true }]);
+  });
+
   test("is normal while a store is not ready", () => {
     expect(follow(create("etcd", {}, { health: "starting" }))[1].isPermanent).toBe(false);
   });
