@@ -1,4 +1,4 @@
-/** A filled cluster that the last release built is rebuilt by this one. It keeps its rows, and its stores keep running. */
+/** A filled cluster that the last release built is rebuilt by this one. It keeps its rows, and etcd and MinIO keep running. */
 import { expect, test } from "vitest";
 import { Cluster } from "./cluster.ts";
 import { forward } from "./forward.ts";
@@ -27,7 +27,8 @@ await withClusters(() => {
       await cluster.shell(`${lastRelease} build --target compose --out .`);
       await cluster.start();
       await smoke(cluster.place, "--keep");
-      const kept = `etcd ${store}`;
+      // The changelog announces the restart of SeaweedFS.
+      const kept = store === "minio" ? "etcd minio" : "etcd";
       const before = await cluster.starts(kept);
 
       expect(await cluster.build()).toMatchObject({ isGood: true });
@@ -48,8 +49,7 @@ withNode(() => {
     const deploy = (milvusc) =>
       shell(`${milvusc} build --target k8s --out k8s; \${MILVUSC_NODE_PREPARE:-:} k8s/*.yaml
         kubectl apply -k k8s; k rollout status statefulset --timeout=14m`);
-    const pods = () =>
-      shell("k get pods etcd-0 seaweedfs-0 -o custom-columns=:.metadata.uid,:..restartCount");
+    const pods = () => shell("k get pods etcd-0 -o custom-columns=:.metadata.uid,:..restartCount");
     cluster.write(program("seaweedfs"));
     await shell("kubectl create namespace last-release");
     onTestFinished(() => shell('kubectl delete namespace last-release; rm -r "$PWD"'), 600_000);
