@@ -1,6 +1,7 @@
 /** The doctor during a move, an upgrade or a restore. */
 import { describe, expect, test } from "vitest";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { withProcedureFirst } from "../../../src/operate/doctor/rules/state/unfinished-procedure.ts";
 import { examine } from "./cluster.ts";
 import { inspected, observeWith, savedNames, savedText } from "./support.ts";
 
@@ -41,6 +42,17 @@ describe("on Docker", () => {
         seen: ["step: 10 of 12", "run by ann@vm, since noon"],
         commands: ["sh /srv/move.sh"],
       },
+    ]);
+  });
+
+  test("names the `apply` that finishes it, and keeps the help for a file that blocks it", async () => {
+    const finish = "milvusc apply --upgrade copy";
+    const { diagnostics } = await withMarkers([job(1, { job: "upgrade", finish })], { State });
+    const closedKey = { code: "unreadable-file", help: "Run chgrp." };
+
+    expect(withProcedureFirst([closedKey, ...diagnostics])).toMatchObject([
+      { help: expect.stringContaining(`To finish it, run \`${finish}\`.`) },
+      closedKey,
     ]);
   });
 

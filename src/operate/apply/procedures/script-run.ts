@@ -131,7 +131,8 @@ async function explainEnd(
     const { lock } = await reader.readState();
     if (!lock?.procedure.isUnfinished || !lock.isOver) return;
     const advice = `The ${procedure.name} is unfinished. To go on, run the same command again.`;
-    output.error(`\n${[advice, ...procedure.wayBack].join("\n")}\n`);
+    const diagnosis = isInterrupted ? [] : ["If the cause is unclear, run `milvusc doctor`."];
+    output.error(`\n${[advice, ...diagnosis, ...procedure.wayBack].join("\n")}\n`);
   };
   const unread = await catchFailure(advise());
   if (unread) output.failure(unread);

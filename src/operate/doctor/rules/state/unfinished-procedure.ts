@@ -10,9 +10,11 @@ const works = (system: System): boolean =>
   system.members.filter(isStore).every(({ condition }) => condition === "ready");
 
 function helpFor({ job, finish, hasRun }: Procedure, isCommand: boolean): string {
-  const how = isCommand ? "run the command below" : (finish ?? "run its commands again");
+  const isApply = finish?.startsWith("milvusc apply");
+  const instruction = isApply ? `run \`${finish}\`` : (finish ?? "run its commands again");
+  const how = isCommand ? "run the command below" : instruction;
   const checkout =
-    job === "move" && !finish?.startsWith("milvusc apply")
+    job === "move" && !isApply
       ? " In another checkout, `milvusc build --script move.sh` writes the script."
       : "";
   return hasRun
@@ -60,7 +62,13 @@ export const unfinishedProcedure = defineSystemRule({
 const expected = ["stopped-container", "unapplied-change", "drifted-data"];
 
 /** They can keep a procedure from finishing, and their help touches no data. */
-const harmless = ["absent-secret", "unpullable-image", "occupied-host-port", "unset-variable"];
+const harmless = [
+  "absent-secret",
+  "unpullable-image",
+  "occupied-host-port",
+  "unset-variable",
+  "unreadable-file",
+];
 
 /** Their evidence is the log of the data check, which offers to start with empty stores. */
 const quotingDataCheck = ["refused-start", "disagreeing-stores"];
