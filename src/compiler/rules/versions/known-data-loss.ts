@@ -155,9 +155,11 @@ export const knownDataLoss = defineRule({
     via: "view",
     harm: "data",
     examples: { wrong: exampleWith("4.18"), right: exampleWith("4.44") },
-    check({ view, version, environment, report }) {
+    check({ view, version, roles, environment, report }) {
       const finding = version && milvusFinding(version, environment);
-      if (finding) report("milvus", { ...finding, at: view.milvus.at });
+      // The version may come from the chart.
+      const versionAt = view.milvus.at ?? roles[0]?.at;
+      if (finding && versionAt) report("milvus", { ...finding, at: versionAt });
 
       for (const product of ["seaweedfs", "etcd"] as const) {
         const servers = serversOf(view, product);
