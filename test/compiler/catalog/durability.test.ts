@@ -171,6 +171,10 @@ describe("hand-written files", () => {
     kafka: [...kafkaWithDisk, ...lines],
     standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
   });
+  const withZooKeeper = (...lines) => ({
+    ...withKafka("KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181", ...lines),
+    zookeeper: ["image: zookeeper:3.9", "volumes: [./zookeeper:/data]"],
+  });
   const withPulsar = (start) => ({
     minio,
     pulsar: [
@@ -186,6 +190,8 @@ describe("hand-written files", () => {
     [withKafka(), ["kafka"]],
     [withKafka("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1"), []],
     [withKafka("KAFKA_CFG_LOG_FLUSH_INTERVAL_MESSAGES: 1"), ["kafka"]],
+    [withZooKeeper(), ["kafka"]],
+    [withZooKeeper("KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1"), []],
     [withPulsar(""), ["pulsar"]],
     [withPulsar("bin/apply-config-from-env.py conf/standalone.conf && "), []],
     [{ minio, standalone: "MQ_TYPE: woodpecker", etcd: 'ETCD_UNSAFE_NO_FSYNC: "true"' }, ["etcd"]],

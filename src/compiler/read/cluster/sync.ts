@@ -35,6 +35,9 @@ export function findUnsyncedServer(
   if (durability === undefined) return undefined;
 
   for (const server of servers) {
+    // ZooKeeper's own image syncs by default, and reads none of its store's switches.
+    if (server.product === "zookeeper") continue;
+
     const folders = listDataFolders(store, server);
     if (folders.length === 0) continue;
 
