@@ -17,6 +17,8 @@ import { findReplaced } from "./repeats.ts";
 const advisedStatement =
   /\b(?:write|add|use|set) `([^` ]+ [^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|this |its ))/gi;
 const saysReplace = /\bto replace your|\binstead of|\bin place of/;
+/** No block takes these, and an error in each block around the diagnostic would be slow to make. */
+const clusterStatement = /^(?:storage|target|config) /;
 
 /** Returns the diagnostics, with "(replaces your …)" after each such statement of a help. */
 export function withReplacements(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
@@ -55,7 +57,7 @@ function listReplaced(
   if (cluster === undefined) return [];
 
   // A setting belongs into the innermost block around the diagnostic that takes it, unless the help names another.
-  const around = listHeads(locate(primary));
+  const around = clusterStatement.test(statement) ? [] : listHeads(locate(primary));
   const [, block = ""] = /the block of `([\w-]+)/.exec(help) ?? [];
   const heads = around.some((head) => head.startsWith(block)) ? around : [];
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
