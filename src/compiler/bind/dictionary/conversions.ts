@@ -98,9 +98,8 @@ export function chartMonitor(question: Question): string | undefined {
 
 /** `resources { requests { cpu 1 }; limits { cpu 2 } }`, or one of the two inner blocks. */
 export function resourceRanges({ word, written }: Question): string | undefined {
-  // `requests` and `limits` in one block get the same answer, because two halves of a range would conflict.
-  const scope = written && locate(written.span)?.scope;
-  const neighbours = scope?.kind === "block" ? scope.entries : [];
+  // `requests` and `limits` side by side get the same answer, because two halves of a range would conflict.
+  const neighbours = written ? listNeighbours(written) : [];
   const blocks = ["request", "limit"].map((name) => {
     if (plainWord(word) === name) return written;
     return (
@@ -114,6 +113,15 @@ export function resourceRanges({ word, written }: Question): string | undefined 
     return amount === undefined ? [] : [`${name} ${amount}`];
   });
   return settings.join("; ") || undefined;
+}
+
+/** Returns the entries directly before and after this one in its block. */
+function listNeighbours(written: ast.Entry): readonly ast.Entry[] {
+  const scope = locate(written.span)?.scope;
+  if (scope?.kind !== "block") return [];
+
+  const index = scope.entries.indexOf(written);
+  return [index - 1, index + 1].flatMap((place) => scope.entries[place] ?? []);
 }
 
 function scaledRole(question: Question): string {
