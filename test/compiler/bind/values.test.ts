@@ -78,6 +78,7 @@ test.each([
   ["roles x3 { spread zone }; target k8s { }", /give each role its own/],
   ["querynode { autoscale { min 2; max 4 } }", /`querynode x2\.\.4`.*70 %/],
   ["querynode { requests { cpu 1 }; limits { cpu 4 } }", /`cpu 1\.\.4`/],
+  ["querynode { reservations { memory 2Gi }; limits { memory 8Gi } }", /`memory 2Gi\.\.8Gi`/],
   ["querynode { limits { memory 8Gi }; requests { memory 4Gi } }", /`memory 4Gi\.\.8Gi`/],
   ['external kafka "k:9093" { sync on }; target k8s { }', /in the store itself/],
   ['external s3 "s:443" { bucket abc; credentials iam }; target k8s { }', /identity aws/],

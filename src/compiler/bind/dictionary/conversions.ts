@@ -100,11 +100,10 @@ export function chartMonitor(question: Question): string | undefined {
 export function resourceRanges({ word, written }: Question): string | undefined {
   // `requests` and `limits` side by side get the same answer, because two halves of a range would conflict.
   const neighbours = written ? listNeighbours(written) : [];
-  const blocks = ["request", "limit"].map((name) => {
-    if (plainWord(word) === name) return written;
-    return (
-      fieldOf(written, name) ?? neighbours.find((entry) => plainWord(entry.name.text) === name)
-    );
+  const blocks = ["request reservation", "limit"].map((names) => {
+    const isSide = (name: string): boolean => names.split(" ").includes(plainWord(name));
+    if (isSide(word)) return written;
+    return fieldOf(written, names) ?? neighbours.find(({ name }) => isSide(name.text));
   });
 
   const settings = ["cpu", "memory"].flatMap((name) => {
