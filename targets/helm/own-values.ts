@@ -30,7 +30,7 @@ import { reachingMilvus } from "./given-user-file.ts";
 import { withImplication } from "./implied.ts";
 import { imageOwner } from "./milvus.ts";
 import { standaloneSection } from "./names.ts";
-import { settingsWithPrefixes } from "./replicator.ts";
+import { settingsOfUserFile } from "./replicator.ts";
 
 export function releaseValues(values: Yaml, layout: Installation): ProgramValues {
   const { chart } = layout;
@@ -83,7 +83,7 @@ function isStated({ path, component }: Leaf, layout: Installation): boolean {
 const customConfig = [["customConfigMap"]];
 
 function userFileLeaves(text: Leaf, layout: Installation): readonly Leaf[] {
-  const settings = settingsWithPrefixes(layout);
+  const settings = settingsOfUserFile(layout);
   if (settings.length === 0) return [opinionIf(true, text)];
   return settings.map(({ key, value }) => ({
     path: [...userFilePath, key],

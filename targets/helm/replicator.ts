@@ -1,24 +1,37 @@
 /** The chart's Deployment for cdc, which takes no variables (templates/cdc-deployment.yaml @5.0.19). */
 
 import { compareText } from "../../src/base/text/lists.ts";
+import { correctionOf } from "../../src/compiler/catalog/milvus/corrections.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
 import type { Limits } from "../../src/compiler/emit/support.ts";
+import { hasChartDefaults } from "../../src/compiler/model/own-values.ts";
 import { isReplicator, replicatorOf } from "../../src/compiler/model/replication.ts";
 import type { Configuration } from "../../src/compiler/model/schema.ts";
 import type { summary } from "./summary.ts";
 
-/** The program's settings, and the prefixes that the other roles get as variables. */
-export function settingsWithPrefixes({ deployment }: Installation): Configuration["settings"] {
+const keepAliveKey = "grpc.client.keepAliveTimeout";
+
+/** The program's settings, and those that cdc needs and the other roles get as variables. */
+export function settingsOfUserFile({
+  deployment,
+  target,
+}: Installation): Configuration["settings"] {
   const { configuration, dataNames } = deployment;
   const settings = configuration.file === undefined ? [] : configuration.settings;
-  if (replicatorOf(deployment) === undefined) return settings;
-  const names = Object.entries({
+  const replicator = replicatorOf(deployment);
+  if (replicator === undefined) return settings;
+
+  const keepAlive = replicator.variables
+    .map(correctionOf)
+    .find((correction) => correction?.key === keepAliveKey);
+  const added = Object.entries({
+    [keepAliveKey]: hasChartDefaults(deployment, target) ? undefined : keepAlive?.value,
     "etcd.rootPath": dataNames.metadataPrefix,
     "msgChannel.chanNamePrefix.cluster": dataNames.channelPrefix,
   }).flatMap(([key, value]) =>
     typeof value === "string" && settings.every((one) => one.key !== key) ? [{ key, value }] : [],
   );
-  return [...settings, ...names].sort((a, b) => compareText(a.key, b.key));
+  return [...settings, ...added].sort((a, b) => compareText(a.key, b.key));
 }
 
 /** Without these, the role cannot connect to etcd or to the other cluster. */

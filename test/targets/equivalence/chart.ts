@@ -104,11 +104,6 @@ export const known: readonly Known[] = [
     reason:
       "the chart gives cdc no variables, and cdc does not use the object store or balance channels",
   },
-  {
-    where: /^cdc\/settings\/grpcclientkeepalivetimeout$/,
-    reason:
-      "without variables, cdc notices a silent peer 15 s later, which only delays the standby",
-  },
   { where: toOwnClientPort, reason: "a policy matches the other site only by its port" },
   {
     where: /^edges\/woodpecker > woodpecker/,
