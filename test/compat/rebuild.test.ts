@@ -108,7 +108,7 @@ const ofLastRelease = [
     ),
   {
     name: "starter",
-    files: frozenFiles(lastRelease, "starter-0.14"),
+    files: frozenFiles(lastRelease, "starter-0.15"),
     target: "k8s",
     source: "cluster.mvs",
     out: "deploy",
