@@ -116,8 +116,7 @@ function storeLines(mode: Mode, target: string): string {
   const spread = isSpread ? ["spread host"] : [];
   const [etcd, minio] =
     mode === "standalone" ? ["etcd", "minio"] : ["etcd(3)", `minio(${members})`];
-  // The chart and the operator need Bitnami's start scripts. On Compose, `image` turns `cap_drop` off, and a single
-  // member has none of the bugs.
+  // The chart and the operator need Bitnami's start scripts. A single member has none of the bugs.
   const hasOwnEtcd = target === "k8s" || (target === "compose" && mode === "distributed");
   const metadata = [
     "cpu 1",

@@ -366,7 +366,7 @@ function checkSchedule({ deployment }: Layout, { ignored }: ComposeLimits): void
   );
 }
 
-/** `capabilities` has an origin only if `image` took them from a component: see src/compiler/resolve/overlay.ts. */
+/** `capabilities` has an origin only if `image` took them from a component: see src/compiler/resolve/hardening.ts. */
 function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeLimits): void {
   const pathOf = ({ name }: Component) => ["components", name, "capabilities"] as const;
   const found = deployment.components.filter((one) => isWritten(pathOf(one)));

@@ -60,15 +60,15 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text).not.toContain("allow");
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
-    const isEtcdUnconfined = target === "compose" && mode === "distributed";
-    expect(text.includes("etcd:v3.5.35")).toBe(target === "k8s" || isEtcdUnconfined);
+    expect(text.includes("etcd:v3.5.35")).toBe(
+      target === "k8s" || (target === "compose" && mode === "distributed"),
+    );
     const hasGoal = mode === "distributed" && target !== "compose";
     expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
-    const ofChart =
+    const note =
       hasGoal &&
       target !== "k8s" &&
       /cannot hold a drain.*only prefers to spread minio,.*: 2 notes\n$/s;
-    const note = isEtcdUnconfined ? /"cap_drop".*: 1 note\n$/s : ofChart;
     expect(await check(text)).toMatchObject({
       exit: 0,
       errors: note ? expect.stringMatching(note) : "",

@@ -32,12 +32,18 @@ async function build(files) {
   return ran;
 }
 
-test("the unedited program keeps its volumes, and restarts no store", async () => {
-  const { files } = await build(frozen);
+test("the unedited program keeps its volumes, and its stores only get the announced hardening", async () => {
+  const { files, errors } = await build(frozen);
 
   expect(mountsOf(files, "shop")).toEqual(expectedIn("shop"));
   for (const store of ["etcd", "minio"])
-    expect(emittedOf(files).services[store]).toEqual(emittedOf(frozen).services[store]);
+    expect(emittedOf(files).services[store]).toEqual({
+      ...emittedOf(frozen).services[store],
+      cap_drop: ["ALL"],
+      cap_add: ["DAC_OVERRIDE", "FOWNER"],
+      security_opt: ["no-new-privileges:true"],
+    });
+  expect(errors).toMatch(/0\.16\.0 restarts etcd and minio once: a known `image`/);
 });
 
 test("the edit that check offers keeps them, and gives another project its own", async () => {

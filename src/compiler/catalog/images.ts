@@ -42,6 +42,13 @@ export function isDefaultImage(image: string): boolean {
   );
 }
 
+/** Returns whether this is a default image, from its own registry or from a mirror. */
+export function isCopyOfDefault(image: string): boolean {
+  return Object.values(images).some((pins) =>
+    Object.values(pins).some((pin) => `/${image}`.endsWith(`/${splitRegistry(pin.image)[1]}`)),
+  );
+}
+
 export function milvusImage(version: string, hasGpu: boolean): string {
   return `${table.milvus.image}:v${version}${hasGpu ? "-gpu" : ""}`;
 }

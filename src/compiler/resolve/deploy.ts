@@ -34,6 +34,7 @@ import { type Configured, configure, readKeys, textsByKey } from "./config/confi
 import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
 import { selectDependencies, toDependency } from "./dependencies.ts";
 import { recordGroups } from "./groups.ts";
+import { withHardeningOfImage } from "./hardening.ts";
 import { recordProvider, withConfig, withIdentity } from "./implied.ts";
 import { logFilesOf, withLogFiles } from "./log-files.ts";
 import { planNetworks } from "./networks.ts";
@@ -102,7 +103,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const configured = configure(context, clusterContext, planned, keys);
   const { configuration } = configured;
   const finished = (all: readonly PlannedComponent[]) =>
-    all.map((one) => finish(context, one, statements.get(one.group), configured));
+    all
+      .map((one) => finish(context, one, statements.get(one.group), configured))
+      .map((component) => withHardeningOfImage(context, clusterContext, component));
   const running = withRetentionBySize(
     { milvusVersion, components: finished(planned), configuration },
     record,

@@ -5,7 +5,6 @@ import { type Body, type Bound, numberOf, textArgument, wordOf } from "../bind/b
 import type { PlannedComponent } from "../catalog/catalog.ts";
 import { withoutTunedFlags } from "../catalog/components/etcd.ts";
 import { keyOfVariable } from "../catalog/configuration.ts";
-import { isDefaultImage } from "../catalog/images.ts";
 import { correctionOf } from "../catalog/milvus/corrections.ts";
 import { defaultRestart } from "../catalog/processes.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
@@ -48,13 +47,6 @@ export function overlay(
     record("aliases", written);
     context.record.written(["components", name, "aliases", alias], written.words);
   }
-  const usual = redirected(planned.image, context);
-  const pinned = textArgument(image, "image")?.match(/^(.*)@/)?.[1];
-  const isUsual = image === undefined || pinned === usual || pinned === planned.image;
-  // `import` pins each store to the image that it runs. If that is the default one, the user has chosen nothing.
-  const pinsUsualStore = image !== undefined && isDefaultImage(planned.image);
-  if (!isUsual && !pinsUsualStore && planned.capabilities !== undefined)
-    record("capabilities", image);
   // Milvus reads several spellings of a variable as one key, and a default of ours must not hide any of them.
   const keyOf = (variable: string) => keyOfVariable(variable, context.milvusVersion);
   const replaces = (written: string, one: Variable) =>
@@ -64,7 +56,7 @@ export function overlay(
       keyOf(written) === keyOf(one.name));
   const component: Component = {
     ...withoutTunedFlags(planned, variables),
-    image: textArgument(image, "image") ?? usual,
+    image: textArgument(image, "image") ?? redirected(planned.image, context),
     variables: [
       ...planned.variables.filter((one) => !variables.some((own) => replaces(own.name, one))),
       ...variables.map((one) => ({
@@ -82,7 +74,6 @@ export function overlay(
       ...(retries !== undefined && { areRetriesSet: true }),
     },
     mounts: mountsOf(context, name, settings),
-    imageEntrypoint: isUsual ? planned.imageEntrypoint : undefined,
     spread: wordOf(spread) as Component["spread"],
     aliases: aliases.map(([alias]) => alias),
     logging: {
@@ -92,9 +83,6 @@ export function overlay(
       maxFile: numberIn(logging, "max-file", "count"),
     },
     restart: (wordOf(restart) ?? defaultRestart) as Component["restart"],
-    // A custom image keeps the default capabilities, which it may need, for example to switch users at startup.
-    // The default image with a digest is not a custom one.
-    capabilities: isUsual ? planned.capabilities : undefined,
   };
   return withHealing(context, component, settings);
 }

@@ -146,6 +146,14 @@ export const newDefaults: readonly NewDefault[] = [
       mentions(component.before, checksumSwitch) &&
       !mentions(component.after, checksumSwitch),
   },
+  {
+    since: "0.16.0",
+    text:
+      "a known `image` no longer turns off `cap_drop` and `no-new-privileges`. If your override file sets them, " +
+      "remove them there. To keep them off, see `milvusc explain cap_drop`.",
+    labels: ["cap_add", "cap_drop", "security_opt", "entrypoint"],
+    reaches: (component) => gains(component, "cap_drop") && !component.what.includes("image"),
+  },
 ];
 
 function keepWith(variable: string, product: string): string {
