@@ -83,6 +83,11 @@ export interface CheckOptions {
   readonly targets?: readonly string[];
   /** Reports unsupported settings only for this cluster. */
   readonly cluster?: string | undefined;
+  /**
+   * Reports only what concerns this cluster.
+   * @internal
+   */
+  readonly only?: string | undefined;
   /** For YAML: the Milvus version, if the files name none. */
   readonly milvus?: string | undefined;
   /** For Helm values: the version of the chart. */

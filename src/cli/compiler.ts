@@ -10,12 +10,15 @@ import { Sources } from "../review/repository/files/sources.ts";
 import { targetEntries } from "../review/targets.ts";
 import { unknownName } from "./arguments.ts";
 import { type Call, exitCodes, UsageError } from "./command.ts";
+import { selectByName } from "./selection.ts";
 
 export function optionsOf(call: Call, sources: Sources) {
   return {
     files: sources.load,
     environment: call.value("as") as CheckOptions["environment"],
     cluster: call.value("cluster"),
+    // `--emit` prints all clusters.
+    only: call.has("emit") ? undefined : call.value("cluster"),
     targets: namedTargets(call).map(({ name }) => name),
   };
 }
@@ -37,18 +40,22 @@ export function namedTargets(call: Call): TargetEntry[] {
 }
 
 /**
- * Compiles a file for commands that display clusters. Prints any errors but still returns the clusters, because seeing
+ * Compiles programs for commands that display clusters. Prints any errors but still returns the clusters, because seeing
  * them may reveal the cause.
  */
 export async function clustersOf(
   call: Call,
-  file: string,
+  programs: readonly string[],
   isReported: (code: string) => boolean = () => true,
   host = call.host,
 ): Promise<{ resolved: readonly Resolved[]; diagnostics: readonly Diagnostic[]; exit: number }> {
   const sources = new Sources(host, call.value("root"));
-  const files = sources.open([file]);
-  const { resolved, diagnostics } = await build(files, { files: sources.load, targets: [] });
+  const files = sources.open(programs);
+  const { resolved, diagnostics } = await build(files, {
+    files: sources.load,
+    targets: [],
+    only: call.value("cluster"),
+  });
   const errors = [...sources.diagnostics, ...diagnostics].filter(
     ({ severity, code }) => severity === "error" && isReported(code),
   );
@@ -61,17 +68,10 @@ export function selectClusters(
   resolved: readonly Resolved[],
   name: string | undefined,
 ): readonly [Resolved, ...Resolved[]] {
-  const [first, ...others] = resolved.filter(
-    ({ deployment }) => deployment.name === (name ?? deployment.name),
-  );
-  if (first !== undefined) return [first, ...others];
-  const names = [...new Set(resolved.map(({ deployment }) => deployment.name))];
-  if (name !== undefined && names.length > 0) throw unknownName("cluster", name, names);
-  throw new UsageError("no cluster found", templateHelp);
+  const named = resolved.map((cluster) => ({ name: cluster.deployment.name, cluster }));
+  const [first, ...others] = selectByName(named, name);
+  return [first.cluster, ...others.map(({ cluster }) => cluster)];
 }
-
-export const templateHelp =
-  "Write `standalone` or `distributed` after the name of a cluster. Without a mode, it is only a template.";
 
 export const formats = ["pretty", "json", "sarif", "github"] as const;
 export type Format = (typeof formats)[number];

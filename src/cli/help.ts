@@ -40,7 +40,7 @@ export function overview(
     block("Usage", ["milvusc COMMAND …", "milvusc COMMAND --help", "milvusc --version"]),
     ...sections,
     block("First steps", ["milvusc init", "milvusc apply", "milvusc doctor"]),
-    "Without FILE, a command takes cluster.mvs, or the only program of this folder. `-` is\n" +
+    "Without FILE, a command takes cluster.mvs, or else all programs of this folder. `-` is\n" +
       "standard input. Exit codes: 0 success, 1 errors in a file, 2 invalid command line,\n" +
       "70 bug in milvusc.",
   ]);

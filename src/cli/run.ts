@@ -1,9 +1,10 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
 import { type Host, HostError } from "../base/host/host.ts";
 import { version } from "../index.ts";
+import { NoProgramsError } from "../review/repository/files/sources.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
 import { reportBug } from "./bug.ts";
-import { type Command, exitCodes, UsageError } from "./command.ts";
+import { type Call, type Command, exitCodes, UsageError } from "./command.ts";
 import { commandGroups, commands } from "./commands/index.ts";
 
 export async function run(words: readonly string[], host: Host): Promise<number> {
@@ -33,7 +34,26 @@ async function dispatch(words: readonly string[], host: Host): Promise<number> {
   }
   const command = await findCommand(first);
   const call = parseArguments(command, rest, host);
-  return call === undefined ? await help("help", [first], host) : await command.run(call);
+  return call === undefined ? await help("help", [first], host) : await runCommand(command, call);
+}
+
+/** An operand that the command cannot use may be the name of a cluster, as in `milvusc apply dev`. */
+async function runCommand(command: Command, call: Call): Promise<number> {
+  try {
+    return await command.run(call);
+  } catch (error) {
+    const operand = call.operands.at(-1);
+    const takesCluster =
+      command.options.some(({ name }) => name === "cluster") && !call.has("cluster");
+    if (!(error instanceof UsageError) || operand === undefined || !takesCluster) throw error;
+
+    // The output folder may have the name of its cluster.
+    const isUnusable = call.host.kindOf(operand) === "nothing" || error instanceof NoProgramsError;
+    if (!isUnusable) throw error;
+    throw (
+      (await (await import("./selection.ts")).explainClusterOperand(command.name, call)) ?? error
+    );
+  }
 }
 
 /** Prints help. Running `milvusc` without arguments is a usage error, so the help then goes to standard error. */

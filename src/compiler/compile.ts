@@ -18,6 +18,7 @@
 import {
   createCollector,
   type Diagnostic,
+  hasErrors,
   inFiles,
   isError,
   type Result,
@@ -29,7 +30,8 @@ import { mergeSimilar } from "../base/diagnostics/merge.ts";
 import { groupBy } from "../base/text/lists.ts";
 import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
-import { type FileCache, load } from "./bind/load.ts";
+import { chooseCluster } from "./bind/chosen.ts";
+import { type FileCache, type LoadedFile, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { withRepeatsFixed } from "./bind/repeated-fixes.ts";
 import { withReplacements } from "./bind/replacements.ts";
@@ -44,11 +46,13 @@ import { chooseTargets, type TargetRequest } from "./model/target-choice.ts";
 import { deployOnce } from "./resolve/cached.ts";
 import { readConfigFiles } from "./resolve/config/config-files.ts";
 import { withOwnValues } from "./resolve/own-values.ts";
-import { findPairs, joinPairs } from "./resolve/pairs.ts";
+import { findPairs, joinPairs, type Pair } from "./resolve/pairs.ts";
+import { runRulesFor } from "./rules/chosen.ts";
 import { withProductionFix } from "./rules/production-patch.ts";
 import type { Finding, Rule } from "./rules/rule.ts";
-import { type MergedFindings, runRules } from "./rules/run.ts";
+import type { MergedFindings } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
+import { clusterAt } from "./syntax/find.ts";
 
 /** Inputs of `resolve`. The compiler does not access files itself. */
 export interface ResolvePlan {
@@ -61,6 +65,8 @@ export interface ResolvePlan {
   readonly readValues?: OwnValuesReader | undefined;
   /** Ignores `registry` statements, so that images keep their original registry. */
   readonly withoutRegistry?: boolean | undefined;
+  /** Reports only what concerns the cluster of this name. */
+  readonly only?: string | undefined;
   /** Called with the number of finished files. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -69,10 +75,13 @@ export interface Resolution {
   /** Successfully resolved deployments, in the order of files and clusters. */
   readonly resolved: readonly Resolved[];
   readonly diagnostics: readonly Diagnostic[];
+  /** With `only`: the clusters to check, and the names of the others whose errors are not reported. */
+  readonly chosen?: readonly Resolved[];
+  readonly faulty?: readonly string[];
 }
 
 /** The clusters of one program, with its imports and parents merged. */
-export type BoundProgram = Result<readonly BoundCluster[]>;
+export type BoundProgram = Result<readonly BoundCluster[]> & { readonly file: LoadedFile };
 
 export function resolve(sources: readonly SourceFile[], plan: ResolvePlan): Resolution {
   return deployAll(bind(sources, plan), plan);
@@ -90,35 +99,58 @@ export function bind(
   return [...programs].map((parts, index) => {
     plan.onProgress?.(index);
     const log = createCollector();
-    const clusters = log.take(bindProgram(log.take(load(parts, plan.load, files)), bodies));
-    return { value: clusters, diagnostics: withoutCovered(log.diagnostics) };
+    const file = log.take(load(parts, plan.load, files));
+    const clusters = log.take(bindProgram(file, bodies));
+    return { file, value: clusters, diagnostics: withoutCovered(log.diagnostics) };
   });
 }
 
 export function deployAll(programs: readonly BoundProgram[], plan: ResolvePlan): Resolution {
+  const choice = plan.only === undefined ? undefined : chooseCluster(programs, plan.only);
+  const log = createCollector();
+  const faulty: string[] = [];
+
+  const resolved = programs.flatMap(({ value: clusters, diagnostics }) => {
+    const pairs = findPairs(clusters);
+    for (const diagnostic of [...diagnostics, ...pairs.diagnostics]) {
+      const { primary } = diagnostic;
+      if (choice?.concerns(diagnostic) ?? true) log.add(diagnostic);
+      else if (isError(diagnostic))
+        faulty.push(clusterAt(primary)?.name?.text ?? primary.source.name);
+    }
+
+    const deployed = new Map<BoundCluster, Resolved>();
+    for (const cluster of clusters) {
+      const result = deployOne(cluster, pairs.value.get(cluster), plan);
+      if (choice?.clusters.has(cluster) ?? true) log.take(result);
+      else if (hasErrors(result.diagnostics)) faulty.push(cluster.name);
+      if (result.value !== undefined) deployed.set(cluster, result.value);
+    }
+    return joinPairs(deployed, pairs.value);
+  });
+  if (choice === undefined) return { resolved, diagnostics: log.diagnostics };
+
+  const names = [...choice.clusters].map(({ name }) => name);
+  const chosen = resolved.filter(({ deployment }) => names.includes(deployment.name));
+  return { resolved, diagnostics: log.diagnostics, chosen, faulty };
+}
+
+/** Returns no value for a template. */
+function deployOne(
+  cluster: BoundCluster,
+  paired: Pair | undefined,
+  plan: ResolvePlan,
+): Result<Resolved | undefined> {
   const { knownCodes, withoutRegistry } = plan;
   const log = createCollector();
 
-  const resolved = programs.flatMap((program) => {
-    const clusters = log.take(program);
-    const pairs = log.take(findPairs(clusters));
-    const deployed = new Map<BoundCluster, Resolved>();
-    for (const cluster of clusters) {
-      const fileKeys = log.take(readConfigFiles(cluster, plan.load, plan.readKeys));
-      const { statement, standby } = pairs.get(cluster) ?? {};
-      const pair = statement && { statement, isStandby: standby === cluster };
-      const stated = log.take(
-        deployOnce({ ...cluster, pair }, { knownCodes, fileKeys, withoutRegistry }),
-      );
-      if (stated === undefined) continue;
-      deployed.set(
-        cluster,
-        log.take(withOwnValues(stated, cluster.body, plan.load, plan.readValues)),
-      );
-    }
-    return joinPairs(deployed, pairs);
-  });
-  return { resolved, diagnostics: log.diagnostics };
+  const fileKeys = log.take(readConfigFiles(cluster, plan.load, plan.readKeys));
+  const pair = paired && { statement: paired.statement, isStandby: paired.standby === cluster };
+  const stated = log.take(
+    deployOnce({ ...cluster, pair }, { knownCodes, fileKeys, withoutRegistry }),
+  );
+  const value = stated && log.take(withOwnValues(stated, cluster.body, plan.load, plan.readValues));
+  return { value, diagnostics: log.diagnostics };
 }
 
 /** Reads the merged output of a program with own values back, and compares it with the IR: src/review/merged/. */
@@ -143,18 +175,21 @@ export interface CheckPlan {
 export interface Checked {
   readonly resolved: readonly Resolved[];
   readonly workspace: Workspace;
+  /** With `only`: the names of the other clusters that have errors. */
+  readonly faulty: readonly string[];
   /** Sorted, without diagnostics that `allow` suppresses. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
 /** Checks all deployments together, because some rules compare clusters. */
-export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): Checked {
+export function check(resolution: Resolution, plan: CheckPlan): Checked {
+  const { resolved, diagnostics, chosen = resolved, faulty = [] } = resolution;
   const { request = { targets: plan.targets.map(({ name }) => name) } } = plan;
   const choiceOf = once((deployment: Deployment) => chooseTargets(deployment, request));
 
   const limits: Finding[] = [];
   const merged = new Map<Resolved, MergedFindings>();
-  for (const about of resolved) {
+  for (const about of chosen) {
     const { forLimits, assumesCompose } = choiceOf(about.deployment);
     const targets = plan.targets.filter(({ name }) => forLimits.includes(name));
     for (const diagnostic of targets.flatMap((target) => limitsOf(target, about)))
@@ -171,23 +206,29 @@ export function check({ resolved, diagnostics }: Resolution, plan: CheckPlan): C
     ...(plan.comparisonCodes ?? []),
     "ambiguous-host",
   ];
-  const checked = runRules(resolved, diagnostics, {
-    ...plan,
-    targetsOf: (deployment) => choiceOf(deployment).forRules,
-    tableOf: (cluster, name) => {
-      const target = plan.targets.find((loaded) => loaded.name === name);
-      return target && reachOn(target, cluster);
+  const { diagnostics: checked, faulty: breakingRules } = runRulesFor(
+    chosen,
+    resolved,
+    diagnostics,
+    {
+      ...plan,
+      targetsOf: (deployment) => choiceOf(deployment).forRules,
+      tableOf: (cluster, name) => {
+        const target = plan.targets.find((loaded) => loaded.name === name);
+        return target && reachOn(target, cluster);
+      },
+      limits,
+      merged,
+      otherCodes,
     },
-    limits,
-    merged,
-    otherCodes,
-  });
+  );
 
   const patched = plan.checkAs === "production" ? checked.map(withProductionFix) : checked;
   const advised = withReplacements(patched).map(withRepeatsFixed);
   const sorted = withoutRepeats(sortDiagnostics(inFiles(advised).flatMap(adaptedToIr)));
   return {
     resolved,
+    faulty: [...new Set([...faulty, ...breakingRules])],
     workspace: { irVersion: 1, deployments: resolved.map(({ deployment }) => deployment) },
     diagnostics: mergeSimilar(withoutGuesses(sorted, (code) => Object.hasOwn(syntaxCodes, code))),
   };

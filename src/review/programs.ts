@@ -34,6 +34,7 @@ interface Plan extends TargetRequest {
   readonly environment?: Deployment["environment"] | undefined;
   readonly onProgress?: ((done: number) => void) | undefined;
   readonly onResolved?: ((resolved: readonly Resolved[]) => void) | undefined;
+  readonly only?: string | undefined;
   readonly irs?: readonly Resolution[];
   readonly withoutRegistry?: boolean | undefined;
 }
@@ -125,6 +126,7 @@ export function loadTargets(entries: readonly TargetEntry[]): Promise<Target[]> 
 function withIrs(resolution: Resolution, { irs = [] }: Plan): Resolution {
   const all = [resolution, ...irs];
   return {
+    ...resolution,
     resolved: all.flatMap((one) => one.resolved),
     diagnostics: all.flatMap((one) => one.diagnostics),
   };

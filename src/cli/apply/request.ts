@@ -62,7 +62,7 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
       const check = [
         "milvusc check",
         ...call.operands.map(pathWord),
-        ...repeatOptions(call, ["target", "root"]),
+        ...repeatOptions(call, ["cluster", "target", "root"]),
       ];
       host.writeError(renderBriefly(brief, check.join(" "), styleOf(host, host.errors)));
       printLines(
@@ -75,8 +75,8 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
 
 export function createDoctor(call: Call, machine: Machine, installer: Installer): Doctor {
   const quiet = { onSubject: () => undefined, onProgress: () => undefined, isLoggedIn: true };
-  // With a new password, the login of --token-env is the former one.
-  const omitted = call.has("set-root-password") ? ["token-env"] : [];
+  // The paths choose the cluster. With a new password, the login of --token-env is the former one.
+  const omitted = ["cluster", ...(call.has("set-root-password") ? ["token-env"] : [])];
   const callWith = (operands: readonly string[]): Call =>
     retyped(call, { operands, options: installer.doctorOptions, omitted });
 

@@ -14,8 +14,8 @@ import { type Environment, Failure, Interruption } from "../../operate/running/t
 import { planFolders } from "../build/folders.ts";
 import { printErrors } from "../build/report.ts";
 import { type Call, exitCodes } from "../command.ts";
-import { withDefaultProgram } from "../default-program.ts";
 import { tokenOf } from "../doctor/client.ts";
+import { withPrograms } from "../selection.ts";
 import { onlyOutput, openInstaller, subjectOf } from "./built.ts";
 import { checkOptions } from "./options.ts";
 import { Output } from "./output.ts";
@@ -51,7 +51,7 @@ async function runSession(
   computer: { readonly machine: Machine; readonly user: User },
   work: (session: Session) => Promise<Outcome>,
 ): Promise<number> {
-  const call = withDefaultProgram(typed);
+  const call = await withPrograms(typed, { isLive: true });
   const format = call.value("format") ?? "pretty";
   const output = new Output(call.host, [], format !== "pretty");
   const report: Report = { outcome: "failed", folder: ".", refusals: [] };

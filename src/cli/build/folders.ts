@@ -55,6 +55,7 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
     sources,
     programFiles,
     program: checked.resolved,
+    faulty: checked.faulty,
     cluster: value("cluster"),
     targets: namedTargets(call),
     compare: has("check") || has("stage") ? "never" : "if-changed",
@@ -90,8 +91,12 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
     printErrors(host, []);
     return undefined;
   }
-  const warnings = [...warnOfFileName(call), ...plan.warnings];
+  const warnings = [...warnOfFileName(call), ...checked.faulty.map(warnOfFaulty), ...plan.warnings];
   return { request, plan: { ...plan, warnings }, diagnostics: [...diagnostics, ...ofPasswords] };
+}
+
+function warnOfFaulty(name: string): string {
+  return `${name} has errors, and was left out. \`milvusc check\` shows them`;
 }
 
 /** `--out compose.dev.yml` reads like a file. It stays a folder, because clusters run from such folders. */

@@ -13,7 +13,7 @@ import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import type { Call } from "../command.ts";
-import { defaultPrograms } from "../default-program.ts";
+import { defaultPrograms } from "../selection.ts";
 import { findInstallerNear } from "./installers.ts";
 
 /** With more new clusters, only what is missing is named. The header of each file says how to start it. */
@@ -103,7 +103,8 @@ function printApply(
 ): string | undefined {
   if (operands.includes("-")) return undefined;
 
-  const isDefaultProgram = operands.length === 1 && defaultPrograms(host).join() === operands[0];
+  const isDefaultProgram = defaultPrograms(host).join() === operands.join();
+  const programs = operands.length > 1 ? [fileOf(resolved)] : operands;
   const hasOtherCluster = all.some((other) => other.resolved !== resolved);
   const hasOtherTarget = all.some(
     (other) => other.resolved === resolved && other.target !== target,
@@ -111,7 +112,7 @@ function printApply(
   const root = value("root");
   return [
     "milvusc apply",
-    ...(isDefaultProgram ? [] : operands.map(pathWord)),
+    ...(isDefaultProgram ? [] : programs.map(pathWord)),
     ...(has("cluster") || hasOtherCluster ? [`--cluster ${resolved.deployment.name}`] : []),
     ...(has("target") || has("out") || hasOtherTarget ? [`--target ${target}`] : []),
     ...(has("out") ? [`--out ${pathWord(host.paths.dirname(main))}`] : []),

@@ -6,26 +6,25 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { compile } from "../../index.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
 import { readFolder } from "../../review/repository/files/folders.ts";
-import { Projects } from "../../review/repository/files/projects.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, isInHook } from "../command.ts";
 import { optionsOf } from "../compiler.ts";
-import { defaultPrograms } from "../default-program.ts";
+import { defaultPrograms, withoutExcluded } from "../selection.ts";
 
 type ProgramState = "built" | "unbuilt" | "invalid" | "without-out" | "template";
 
 /**
  * Returns the programs with `out` in the current folder and below it. Beside a default program, only a hook searches,
- * and only for programs that have been built: the others may be examples.
+ * and only for programs that have been built: the others may be examples. An empty list means the usual programs.
  */
 export async function findProgramsToCheck(call: Call): Promise<readonly string[]> {
   const { host } = call;
   const defaults = defaultPrograms(host);
   const main = defaults.length === 1 ? defaults[0] : undefined;
-  if (main !== undefined && !isInHook(host)) return [main];
+  if (main !== undefined && !isInHook(host)) return [];
 
   const others = (await listPrograms(host)).filter((path) => path !== main);
-  if (others.length === 0) return main === undefined ? [] : [main];
+  if (others.length === 0) return [];
 
   const states = await Promise.all(others.map((path) => findState(call, path)));
   const inState = (...wanted: readonly (ProgramState | undefined)[]) =>
@@ -50,10 +49,8 @@ async function listPrograms(host: Host): Promise<readonly string[]> {
   const paths =
     index === undefined ? new Sources(host, undefined).programsIn(".") : recordsIn(index);
 
-  const projects = new Projects(host);
   const present = paths.filter((path) => host.kindFollowingLinks(path) === "file");
-  for (const path of present) await projects.load(host.paths.dirname(path));
-  return present.filter((path) => !projects.isExcluded(path));
+  return await withoutExcluded(host, present);
 }
 
 async function findState(call: Call, path: string): Promise<ProgramState> {

@@ -7,7 +7,7 @@ import type { Call } from "../command.ts";
 
 /** The options that decide what is found. */
 const flags = ["all", "related", "tracked", "merge", "no-render"];
-const options = ["as", "target", "milvus", "chart", "root"];
+const options = ["cluster", "as", "target", "milvus", "chart", "root"];
 
 const mostPaths = 3;
 

@@ -10,7 +10,7 @@ export function summaryOf(
   yamlFixes: readonly Fix[],
 ): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
-  const { lacksCluster, templates = [], open = 0, closed } = tally;
+  const { lacksCluster, templates = [], leftOut = [], open = 0, closed } = tally;
   const checked = [
     programs > 0 && counted(programs, "program") + (lacksCluster ? " with no cluster" : ""),
     deployments > 0 && `${counted(deployments, "deployment")} in ${counted(files, "YAML file")}`,
@@ -18,6 +18,7 @@ export function summaryOf(
   const found = summaryText(diagnostics) || (checked.length > 0 && "no problems");
   return [
     [`checked ${checked.join(" and ") || "nothing"}`, found].filter(Boolean).join(": "),
+    leftOut.length > 0 && `--cluster leaves out ${listed(leftOut)}`,
     templates.length > 0 &&
       `not checked: ${listed(templates)} (without \`standalone\` or \`distributed\`, a cluster is a template)`,
     open > 0 &&
@@ -44,6 +45,12 @@ function describeFixes(fixes: readonly Fix[]): string | undefined {
 }
 
 /** Whether the line is needed without any finding, because silence would be taken for an all-clear. */
-export function hasGaps({ skipped, closed, lacksCluster = false, templates = [] }: Tally): boolean {
-  return skipped + closed > 0 || lacksCluster || templates.length > 0;
+export function hasGaps({
+  skipped,
+  closed,
+  lacksCluster = false,
+  templates = [],
+  leftOut = [],
+}: Tally): boolean {
+  return skipped + closed > 0 || lacksCluster || templates.length + leftOut.length > 0;
 }

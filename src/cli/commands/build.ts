@@ -16,9 +16,9 @@ import {
   UsageError,
 } from "../command.ts";
 import { exitOf, namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
-import { withDefaultProgram } from "../default-program.ts";
 import { dumpIr, dumpSyntax, type Phase, phases } from "../dump.ts";
 import { targetList } from "../help.ts";
+import { withPrograms } from "../selection.ts";
 
 export const build: Command = {
   name: "build",
@@ -32,8 +32,8 @@ export const build: Command = {
   ],
   about: [
     'Writes each cluster for each of its `target` blocks that has `out "DIR"`, into that folder. Without FILE, ' +
-      "it takes cluster.mvs, or the only program of this folder. If there is neither, --check takes all programs " +
-      "with `out`, also in subfolders. build starts nothing: " +
+      "it takes cluster.mvs, or else all programs of this folder, or else those with `out` in its subfolders. " +
+      "build starts nothing: " +
       "`milvusc apply` builds and installs.",
     "--target ignores the program's `out`. One cluster for one target is then written to standard output. " +
       "With --out, files are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
@@ -102,7 +102,7 @@ async function runBuild(call: Call): Promise<number> {
   const programs = searches
     ? await (await import("../build/programs.ts")).findProgramsToCheck(call)
     : [];
-  if (programs.length === 0) return await buildNamed(withDefaultProgram(call));
+  if (programs.length === 0) return await buildNamed(await withPrograms(call));
 
   // One by one, as they are built: programs in different folders may have clusters of the same name.
   const codes: number[] = [];

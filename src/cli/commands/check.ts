@@ -38,6 +38,7 @@ import {
   styleOf,
   versionOption,
 } from "../compiler.ts";
+import { declaredClusters, selectByName } from "../selection.ts";
 import { type FileWrite, writeAll } from "../write.ts";
 
 export const check: Command = {
@@ -96,6 +97,11 @@ export const check: Command = {
       summary: "in a folder, show the minor findings of YAML files in full too",
     },
     { name: "no-render", summary: "never start kustomize or helm to check an overlay or a chart" },
+    {
+      name: "cluster",
+      value: "NAME",
+      summary: "check only this cluster, and its conflicts with the others",
+    },
     environmentOption,
     targetsOption(
       "also report settings that this target ignores (default: each `target` block, or Compose)",
@@ -192,7 +198,8 @@ async function runCheck(
   write: Write,
 ): Promise<ComparedOutcome> {
   const request = requestOf(call);
-  const compile: Compile = (files, sources) => compileAndFix(call, files, sources, write);
+  const compile: Compile = (files, sources) =>
+    forCluster(call, files, () => compileAndFix(call, files, sources, write));
   if (!changeOptions.some((name) => call.has(name))) return await checkPaths(request, compile);
 
   const { checkChanges } = await import("../../review/check/changes.ts");
@@ -239,6 +246,27 @@ function requestOf(call: Call): CheckRequest {
       noRender: call.has("no-render"),
       root: call.value("root"),
     },
+  };
+}
+
+/** Returns the result for the cluster of `--cluster`. An unknown name ends the run before any fix is written. */
+async function forCluster(
+  call: Call,
+  files: readonly SourceFile[],
+  compile: () => Promise<CompiledPrograms>,
+): Promise<CompiledPrograms> {
+  const name = call.value("cluster");
+  if (name === undefined) return await compile();
+  if (files.length === 0) throw new UsageError("--cluster needs a .mvs file");
+
+  const declared = declaredClusters(files);
+  selectByName(declared, name);
+
+  const compiled = await compile();
+  return {
+    ...compiled,
+    clusters: compiled.clusters.filter(({ deployment }) => deployment.name === name),
+    leftOut: declared.map((cluster) => cluster.name).filter((other) => other !== name),
   };
 }
 

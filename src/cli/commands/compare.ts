@@ -12,7 +12,8 @@ import {
   targetOption,
   UsageError,
 } from "../command.ts";
-import { clustersOf, namedTargets, selectClusters, styleOf, templateHelp } from "../compiler.ts";
+import { clustersOf, namedTargets, selectClusters, styleOf } from "../compiler.ts";
+import { templateHelp } from "../selection.ts";
 
 const formats = ["text", "markdown", "json"] as const;
 
@@ -44,9 +45,9 @@ export const compare: Command = {
 async function compareClusters(call: Call): Promise<number> {
   const [one, other] = call.operands.map((operand) => splitOperand(call, operand));
   if (one === undefined || other === undefined) return exitCodes.usage;
-  const first = await clustersOf(call, one.file);
+  const first = await clustersOf(call, [one.file]);
   if (first.exit !== exitCodes.success) return first.exit;
-  const second = other.file === one.file ? first : await clustersOf(call, other.file);
+  const second = other.file === one.file ? first : await clustersOf(call, [other.file]);
   if (second.exit !== exitCodes.success) return second.exit;
   const sides = [sideOf(call, one, first.resolved), sideOf(call, other, second.resolved)] as const;
   const isAmbiguous = sides[0].deployment.name === sides[1].deployment.name;

@@ -23,10 +23,12 @@ import {
 } from "../command.ts";
 import { styleOf } from "../compiler.ts";
 import { observe } from "../doctor/observe.ts";
+import { describeLeftOut } from "../doctor/program.ts";
 import { writeAll } from "../write.ts";
 
 /** The options that need a running system. */
 const liveOptions = [
+  "cluster",
   "engine",
   "project",
   "namespace",
@@ -40,7 +42,7 @@ const liveOptions = [
 export const doctor: Command = {
   name: "doctor",
   summary: "find out why a cluster does not work, and whether it is what its files say",
-  usage: ["[FILE… or DIR]", "--namespace NAME", "--from FILE"],
+  usage: ["[FILE… or DIR]", "--cluster NAME", "--namespace NAME", "--from FILE"],
   about: [
     "Looks at the containers or pods of a deployment with your own docker, podman or kubectl, and names the cause " +
       "of a fault with its evidence and its remedy. Before the first start, it checks the host. On Docker and " +
@@ -52,6 +54,7 @@ export const doctor: Command = {
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },
   options: [
+    { name: "cluster", value: "NAME", summary: "look at this cluster of the programs" },
     {
       name: "engine",
       value: "NAME",
@@ -145,6 +148,7 @@ async function examine(call: Call): Promise<number> {
   if (from !== undefined) onSubject(subjectOf(seen));
   const diagnosis = await analyse(seen);
   host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
+  host.writeError(await describeLeftOut(call, seen.files));
   if (save !== undefined)
     writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
 

@@ -3,14 +3,13 @@
 import { productNames } from "../../compiler/catalog/products.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
-import { clustersOf } from "../compiler.ts";
-import { defaultPrograms } from "../default-program.ts";
 import { explainWithdrawnImage } from "../explain/image.ts";
 import { explainLogLine } from "../explain/log-line.ts";
 import { overview, pageText } from "../explain/page.ts";
 import { isForeignWord, searchText } from "../explain/search.ts";
 import { topicList, topicNames, topicText } from "../explain/topic.ts";
 import { explainPath } from "../explain/value.ts";
+import { choosePrograms, readClusters } from "../selection.ts";
 
 export const explain: Command = {
   name: "explain",
@@ -118,8 +117,10 @@ function topicOrPhrase(words: readonly string[]): string | undefined {
 /** The program of this folder, if `path` starts with one of its clusters, as `dev.etcd.memory` does. */
 async function programWith(call: Call, path: string): Promise<string | undefined> {
   const [cluster, setting] = path.split(".");
-  const [program, other] = setting === undefined ? [] : defaultPrograms(call.host);
-  if (program === undefined || other !== undefined) return undefined;
-  const { resolved } = await clustersOf(call, program, () => false);
-  return resolved.some(({ deployment }) => deployment.name === cluster) ? program : undefined;
+  if (setting === undefined) return undefined;
+
+  // Most such words are keys of Milvus, for which no subfolder needs to be searched.
+  const { programs, leftOut } = await choosePrograms(call.host, { isLive: true });
+  return [...readClusters(call.host, programs), ...leftOut].find(({ name }) => name === cluster)
+    ?.program;
 }

@@ -20,7 +20,7 @@ import {
   targetOption,
 } from "../command.ts";
 import { clustersOf, namedTargets, selectClusters } from "../compiler.ts";
-import { withDefaultProgram } from "../default-program.ts";
+import { withPrograms } from "../selection.ts";
 
 const formats = ["text", "svg", "mermaid", "dot", "json"] as const;
 
@@ -46,12 +46,12 @@ export const graph: Command = {
     "show who connects to the object store": "milvusc graph",
     "draw a picture": "milvusc graph --format svg > cluster.svg",
   },
-  run: (call) => showGraph(withDefaultProgram(call)),
+  run: async (call) => showGraph(await withPrograms(call)),
 };
 
 async function showGraph(call: Call): Promise<number> {
   const [named] = namedTargets(call);
-  const { resolved, diagnostics, exit } = await clustersOf(call, call.operands[0] as string);
+  const { resolved, diagnostics, exit } = await clustersOf(call, call.operands);
   if (resolved.length === 0 && exit !== exitCodes.success) return exit;
   const found = selectClusters(resolved, call.value("cluster"));
   const shown = await Promise.all(

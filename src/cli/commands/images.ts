@@ -28,7 +28,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { exitOf, namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
-import { withDefaultProgram } from "../default-program.ts";
+import { withPrograms } from "../selection.ts";
 
 const formats = ["lines", "skopeo"] as const;
 
@@ -62,7 +62,7 @@ export const images: Command = {
       "milvusc images a.mvs --mirror | " +
       "while read a b; do skopeo copy docker://$a docker://$b; done",
   },
-  run: (call) => listImages(withDefaultProgram(call)),
+  run: async (call) => listImages(await withPrograms(call)),
 };
 
 async function listImages(call: Call): Promise<number> {

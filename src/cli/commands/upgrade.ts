@@ -39,7 +39,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { namedTargets, report, selectClusters, styleOf } from "../compiler.ts";
-import { withDefaultProgram } from "../default-program.ts";
+import { withOneProgram } from "../selection.ts";
 import { writeAll } from "../write.ts";
 
 const formats = ["pretty", "json", "markdown"] as const;
@@ -90,10 +90,10 @@ export const upgrade: Command = {
     "write the plan as a checklist":
       "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
   },
-  run: (call) =>
+  run: async (call) =>
     call.has("script") && !call.has("to") && call.operands.length === 0
       ? writeScript(call)
-      : printUpgrade(withDefaultProgram(call)),
+      : printUpgrade(await withOneProgram(call)),
 };
 
 /** Without a plan, this writes the script for which a saved plan of milvusc 0.9 or earlier asks. */
@@ -120,13 +120,13 @@ async function printUpgrade(call: Call): Promise<number> {
   if (operands.includes(standardInput)) throw new UsageError("cannot plan for standard input");
   const opened = new Sources(host, call.value("root"));
   const { sources, load } = openProgram(opened, operands);
-  const first = (await compilerFor(load, []))(sources);
+  const first = (await compilerFor(load, [], call.value("cluster")))(sources);
   if (await reportErrors(call, [...opened.diagnostics, ...first.diagnostics]))
     return exitCodes.errors;
   const selected = selectCluster(call, first.resolved);
   const { name } = selected.deployment;
   const target = selectTarget(call, selected);
-  const compile = await compilerFor(load, [target.name]);
+  const compile = await compilerFor(load, [target.name], name);
   const { resolved, diagnostics } = compile(sources);
   if (await reportErrors(call, diagnostics)) return exitCodes.errors;
   const location = locate(call, selected, target.name, resolved.length);

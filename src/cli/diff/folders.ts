@@ -6,6 +6,7 @@ import { mentionsMilvus } from "../../compiler/read/find/signs.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { originalsIn, snapshotsIn } from "../../review/changes/files/folder.ts";
 import { sideOf } from "../../review/changes/files/snapshot.ts";
+import { declares } from "../../review/guard/earlier/on-disk.ts";
 import type { Inventory } from "../../review/repository/deployments/inventory.ts";
 import { folderText, readFolder } from "../../review/repository/files/folders.ts";
 import { type Compared, compare } from "../../review/repository/pairs/compare.ts";
@@ -107,13 +108,18 @@ function selected(call: Call, old: Inventory, now: Inventory): readonly [Invento
   const cluster = call.value("cluster");
   if (cluster === undefined || now.programs.length === 0) return [old, now];
   const clustersOf = ({ side }: Inventory["programs"][number]) => ("errors" in side ? [] : side);
-  // A program with errors may have it.
-  const isMeant = (program: Inventory["programs"][number]) =>
-    "errors" in program.side ||
-    clustersOf(program).some(({ deployment }) => deployment.name === cluster);
+  const meantIn = ({ programs }: Inventory): Inventory["programs"] => {
+    const declaring = programs.filter((program) =>
+      "errors" in program.side
+        ? declares(program.texts?.[0] ?? "", cluster)
+        : program.side.some(({ deployment }) => deployment.name === cluster),
+    );
+    // An error may hide the declaration.
+    return declaring.length > 0 ? declaring : programs.filter(({ side }) => "errors" in side);
+  };
   // This throws, and suggests a similar name.
-  if (!now.programs.some(isMeant)) selectClusters(now.programs.flatMap(clustersOf), cluster);
-  const paths = [...old.programs, ...now.programs].filter(isMeant).map(({ path }) => path);
+  if (meantIn(now).length === 0) selectClusters(now.programs.flatMap(clustersOf), cluster);
+  const paths = [old, now].flatMap(meantIn).map(({ path }) => path);
   const narrowed = (all: Inventory): Inventory => ({
     ...all,
     programs: all.programs.filter(({ path }) => paths.includes(path)),

@@ -15,21 +15,29 @@ import { compiled } from "../../review/repository/deployments/side.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
-import { type Call, UsageError } from "../command.ts";
+import { type Call, retyped, UsageError } from "../command.ts";
 import { namedTargets, selectClusters } from "../compiler.ts";
-import { defaultPrograms, withDefaultProgram } from "../default-program.ts";
 import { givenOf } from "../given.ts";
+import { defaultPrograms, withPrograms } from "../selection.ts";
 
 /** With `errors`, the program is empty. */
 export type OutputRequest = BuildRequest & { readonly errors: readonly Diagnostic[] };
 
-/** For `diff`, `diff FILE`, and `diff DIR` with one program in the folder. */
-export function plainRequest(call: Call): Promise<OutputRequest> {
-  const [operand = ""] = withDefaultProgram(call).operands;
-  const isFolder = call.host.kindFollowingLinks(operand) === "directory";
-  const [file, another] = isFolder ? defaultPrograms(call.host, operand) : [operand];
-  if (!file?.endsWith(".mvs") || another !== undefined) throw missingNew("");
-  return requestFor(call, file);
+/** For `diff`, `diff FILE`, and `diff DIR` with programs in the folder. */
+export async function plainRequest(call: Call): Promise<OutputRequest> {
+  const {
+    host,
+    operands: [folder],
+  } = call;
+  const hasPrograms =
+    folder !== undefined &&
+    host.kindFollowingLinks(folder) === "directory" &&
+    defaultPrograms(host, folder).length > 0;
+  const { operands } = hasPrograms
+    ? await withPrograms(retyped(call, { operands: [] }), { folder })
+    : await withPrograms(call);
+  if (!operands.every((file) => file.endsWith(".mvs"))) throw missingNew("");
+  return await requestFor(call, operands);
 }
 
 /** For `diff DIR FILE`. Undefined unless DIR is one of several `out` folders, or the folder that an `out` has left. */
@@ -38,7 +46,7 @@ export async function requestForFolder(
   folder: string,
   file: string,
 ): Promise<OutputRequest | undefined> {
-  const request = await requestFor(call, file);
+  const request = await requestFor(call, [file]);
   if (folderErrors(request).length > 0) return undefined;
   const hasSeveral = destinationsOf(call.host, request.program).length > 1;
   const named = folderBuildsOf(request).find((build) => {
@@ -48,17 +56,17 @@ export async function requestForFolder(
   return named && { ...request, cluster: named.cluster, targets: named.targets };
 }
 
-async function requestFor(call: Call, file: string): Promise<OutputRequest> {
+async function requestFor(call: Call, operands: readonly string[]): Promise<OutputRequest> {
   const { host, value } = call;
   const sources = new Sources(host, value("root"));
-  const programFiles = sources.open([file]);
-  const { side } = await compiled(programFiles, sources, false);
+  const programFiles = sources.open(operands);
+  const { side } = await compiled(programFiles, sources, false, value("cluster"));
   return {
     host,
     loadPlatform,
     sources,
     programFiles,
-    operands: [file],
+    operands,
     program: "errors" in side ? [] : side,
     errors: "errors" in side ? side.errors : [],
     cluster: value("cluster"),

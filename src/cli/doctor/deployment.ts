@@ -5,6 +5,7 @@ import { appendLines } from "../../base/text/lines.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
+import { findOwnTarget } from "../../compiler/model/target-choice.ts";
 import { contextOf } from "../../compiler/model/target-settings.ts";
 import { assignment, joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
 import { applicationAbove } from "../../compiler/project/search.ts";
@@ -18,13 +19,13 @@ import { givenOf, readFileView, referencesIn } from "../../operate/doctor/files.
 import type { Files } from "../../operate/doctor/observations.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
 import { sourcesOf, withFallback, type YamlFolder } from "../../review/changes/files/snapshot.ts";
-import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
+import { destinationsOf, fileOf, isSameFolder } from "../../review/guard/destinations.ts";
 import { folderWith, readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf, Sources } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import { type Call, UsageError } from "../command.ts";
 import { report } from "../compiler.ts";
-import { defaultPrograms } from "../default-program.ts";
+import { choosePrograms, readClusters, selectByName } from "../selection.ts";
 
 export interface Deployment {
   readonly files: Files;
@@ -34,17 +35,41 @@ export interface Deployment {
   readonly context: string | undefined;
 }
 
-/** All deployments that the operands stand for. A folder may have one for each cluster and target. */
+/** Returns the deployments of the operands, or only those of `--cluster`. */
 export async function findDeployments(
   call: Call,
   operands: readonly string[],
 ): Promise<readonly Deployment[]> {
+  const cluster = call.value("cluster");
+  const deployments = (await ofOperands(call, operands)).filter((deployment) =>
+    isOfCluster(deployment, cluster),
+  );
+  // Without files, the doctor would look at whatever runs in this folder.
+  if (cluster !== undefined && deployments.length === 0)
+    throw new UsageError(
+      `found no deployment of cluster "${cluster}"`,
+      "Name its program or its output folder.",
+    );
+  return deployments;
+}
+
+function isOfCluster({ files }: Deployment, cluster: string | undefined): boolean {
+  return cluster === undefined || readStamp(files.main[0]?.text ?? "")?.cluster === cluster;
+}
+
+/** All deployments that the operands stand for. A folder may have one for each cluster and target. */
+async function ofOperands(call: Call, operands: readonly string[]): Promise<readonly Deployment[]> {
   const { host } = call;
   const [first = "."] = operands;
+  const cluster = call.value("cluster");
   if (host.kindFollowingLinks(first) === "directory") {
     if (operands.length > 1)
       throw new UsageError("doctor looks at one folder, or at the files of one deployment");
-    const named = await inDestinations(call, defaultPrograms(host, first));
+    const chosen = await choosePrograms(host, { folder: first, cluster, isLive: true });
+    if (cluster !== undefined && chosen.programs.length > 0)
+      return await ofPrograms(call, chosen.programs);
+
+    const named = await inDestinations(call, chosen.programs);
     const found = named.length > 0 ? named : await inFolder(call, first);
     const programs = host.list(first).filter((name) => name.endsWith(".mvs"));
     return found.length > 0
@@ -63,12 +88,28 @@ export async function findDeployments(
       );
     return [deployment];
   }
-  const named = await inDestinations(call, operands);
+  return await ofPrograms(call, operands);
+}
+
+async function ofPrograms(call: Call, programs: readonly string[]): Promise<readonly Deployment[]> {
+  const { host } = call;
+  const cluster = call.value("cluster");
+  const operands =
+    cluster === undefined
+      ? programs
+      : selectByName(readClusters(host, programs), cluster).map(({ program }) => program);
+  const [first = "."] = operands;
+
+  const named = (await inDestinations(call, operands)).filter((deployment) =>
+    isOfCluster(deployment, cluster),
+  );
   if (named.length > 0) return named;
   const isBuiltFromIt = ({ files }: Deployment): boolean =>
     host.paths.basename(readStamp(files.main[0]?.text ?? "")?.source ?? "") ===
     host.paths.basename(first);
-  const emitted = (await inFolder(call, host.paths.dirname(first))).filter(isBuiltFromIt);
+  const emitted = (await inFolder(call, host.paths.dirname(first)))
+    .filter(isBuiltFromIt)
+    .filter((deployment) => isOfCluster(deployment, cluster));
   return emitted.length > 0 ? emitted : await built(call, operands);
 }
 
@@ -115,19 +156,31 @@ async function inFolder(call: Call, path: string): Promise<readonly Deployment[]
 /** The output of programs that have none on the disk, as after `milvusc build … | kubectl apply -f -`. */
 async function built(call: Call, names: readonly string[]): Promise<readonly Deployment[]> {
   const { host } = call;
-  const [name] = names;
-  if (name === undefined) return [];
+  if (names.length === 0) return [];
   const sources = new Sources(host, call.value("root"));
   const programs = sources.open(names);
   const { resolved } = await build(programs, { files: sources.load, targets: [] });
-  const named = [...new Set(resolved.flatMap(({ deployment }) => Object.keys(deployment.targets)))];
+  const cluster = call.value("cluster");
+  const clusters = resolved
+    .map(({ deployment }) => deployment)
+    .filter(({ name }) => name === (cluster ?? name));
+  const own =
+    cluster === undefined ? [] : clusters.flatMap((deployment) => findOwnTarget(deployment) ?? []);
+  const named =
+    own.length > 0 ? own : [...new Set(clusters.flatMap(({ targets }) => Object.keys(targets)))];
   const targets = named.length > 0 ? named : [call.has("namespace") ? "k8s" : "compose"];
-  const { outputs, diagnostics } = await build(programs, { files: sources.load, targets });
+  const { outputs, diagnostics } = await build(programs, {
+    files: sources.load,
+    targets,
+    cluster,
+    only: cluster,
+  });
   await report(
     host,
     diagnostics.filter(({ severity }) => severity === "error"),
   );
-  const found = outputs.map(async ({ files }) => {
+  const found = outputs.map(async ({ files, resolved }) => {
+    const name = fileOf(resolved);
     const yaml = files.filter(({ path }) => path.endsWith(".yaml"));
     const folder = host.paths.dirname(name);
     const one = await readDeployment(
@@ -269,6 +322,6 @@ export function ambiguity(all: readonly Deployment[]): UsageError {
   );
   return new UsageError(
     `found several deployments: ${listed(names)}`,
-    "Name one file or folder, or use --project or --namespace.",
+    "Name one file or folder, or use --cluster, --project or --namespace.",
   );
 }

@@ -1,5 +1,7 @@
 /** Leads from emitted files back to their program, which has the goal, and lets a remedy be `milvusc apply`. */
 
+import { listed } from "../../base/text/lists.ts";
+import { pathWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { build } from "../../index.ts";
@@ -8,7 +10,7 @@ import { type Goal, goalOf } from "../../operate/doctor/placement.ts";
 import { destinationsOf, fromHere, isSameFolder } from "../../review/guard/destinations.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
-import { defaultPrograms } from "../default-program.ts";
+import { choosePrograms, defaultPrograms, readClusters } from "../selection.ts";
 
 interface Program {
   /** With these, `milvusc apply` builds and installs the files. Undefined if the files are not on the disk. */
@@ -27,7 +29,7 @@ export async function readProgram(call: Call, files: Files): Promise<Program | u
   if (stamp === undefined) return undefined;
 
   const program = files.builtFrom ?? fromHere(host, host.paths.resolve(files.folder, stamp.source));
-  const clusters = await readClusters(call, program);
+  const clusters = await resolveClusters(call, program);
   const cluster = clusters.find(({ deployment }) => deployment.name === stamp.cluster);
   if (cluster === undefined) return undefined;
 
@@ -52,8 +54,34 @@ export async function readProgram(call: Call, files: Files): Promise<Program | u
   return { applyArguments, environment, goal };
 }
 
+/** Returns the line that names the other clusters of the programs, unless the user has chosen what to look at. */
+export async function describeLeftOut(call: Call, files: Files | undefined): Promise<string> {
+  const { host, operands } = call;
+  if (["cluster", "project", "namespace", "release", "from"].some((option) => call.has(option)))
+    return "";
+
+  const [folder = "."] = operands;
+  const { programs, leftOut } =
+    host.kindFollowingLinks(folder) === "directory"
+      ? await choosePrograms(host, { folder, isLive: true })
+      : { programs: operands.filter((name) => name.endsWith(".mvs")), leftOut: [] };
+  const names = [...readClusters(host, programs), ...leftOut].map(({ name }) => name);
+  if (names.length < 2) return "";
+
+  const others = names.filter((name) => name !== readStamp(files?.main[0]?.text ?? "")?.cluster);
+  if (others.length === 0) return "";
+
+  const command = [
+    "milvusc doctor",
+    ...operands.map(pathWord),
+    "--cluster",
+    others.length === 1 ? others[0] : "NAME",
+  ];
+  return `The doctor did not look at ${listed(others)}. Run \`${command.join(" ")}\`.\n`;
+}
+
 /** A cluster needs the doctor also if its program cannot be read. */
-async function readClusters(call: Call, program: string): Promise<readonly Resolved[]> {
+async function resolveClusters(call: Call, program: string): Promise<readonly Resolved[]> {
   if (!program.endsWith(".mvs") || call.host.kindFollowingLinks(program) !== "file") return [];
 
   const sources = new Sources(call.host, call.value("root"));

@@ -17,7 +17,7 @@ import { clustersOf, selectClusters, styleOf } from "../compiler.ts";
 export async function explainPath(call: Call, file: string, path: string): Promise<number> {
   const { host } = call;
   // Report only syntax and binding errors. Values can be explained even if they violate a rule.
-  const { resolved, exit } = await clustersOf(call, file, (code) => phaseOf(code) < 2);
+  const { resolved, exit } = await clustersOf(call, [file], (code) => phaseOf(code) < 2);
   if (resolved.length > 0 || exit === exitCodes.success)
     host.writeOutput(explainValue(resolved, path, styleOf(host, host.output)));
   return exit;

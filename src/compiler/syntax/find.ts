@@ -31,6 +31,20 @@ export function clusterAt(place: Span): ast.Cluster | undefined {
   return clusters[indexAround(clusters, place)];
 }
 
+/** Returns a cluster and its parents, up to an unknown one or a cycle. */
+export function lineageOf(
+  cluster: ast.Cluster,
+  byName: ReadonlyMap<string | undefined, ast.Cluster>,
+): readonly ast.Cluster[] {
+  // The loop also visits the parents that it adds.
+  const lineage = new Set([cluster]);
+  for (const child of lineage) {
+    const parent = child.parent && byName.get(child.parent.text);
+    if (parent !== undefined) lineage.add(parent);
+  }
+  return [...lineage];
+}
+
 /** The innermost statement or setting that contains a span. Undefined in a file that is no program. */
 export function locate(place: Span): Located | undefined {
   let found: Located | undefined;

@@ -19,6 +19,8 @@ import { isHandWritten, select } from "./select.ts";
 export interface CompiledPrograms {
   readonly diagnostics: readonly Diagnostic[];
   readonly clusters: readonly Resolved[];
+  /** With `--cluster`: the names of the other clusters. */
+  readonly leftOut?: readonly string[];
   readonly fixStatus?: FixStatus | undefined;
 }
 
@@ -83,7 +85,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
       ),
     ),
     ...projects.unusedAllows(
-      wholeFolders,
+      compiled.leftOut ? [] : wholeFolders,
       outcomes.flatMap(({ partial }) => partial),
     ),
   ].filter(({ primary }) => scope?.covers(primary.source.name) ?? true);
@@ -94,10 +96,11 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
   if (programs.length > 0 && !hasErrors(compiled.diagnostics)) {
     tally.lacksCluster = compiled.clusters.length === 0;
     tally.open = countOpenClusters(run, compiled.clusters);
-    tally.templates = findUnusedTemplates(
-      programs.filter((source) => !isIr(source)),
-      compiled.clusters,
-    );
+    if (compiled.leftOut === undefined)
+      tally.templates = findUnusedTemplates(
+        programs.filter((source) => !isIr(source)),
+        compiled.clusters,
+      );
   }
 
   // A hook sees only some files, so it may well check nothing.
@@ -118,7 +121,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     minor: outcomes.flatMap(({ minor }) => minor).filter(isNews),
     units: outcomes.flatMap(({ units }) => units),
     checked: outcomes.flatMap(({ checked }) => checked),
-    tally: { ...tally, programs: programs.length, excluded },
+    tally: { ...tally, programs: programs.length, excluded, leftOut: compiled.leftOut },
     clusters: compiled.clusters,
     fixStatus: compiled.fixStatus,
   };

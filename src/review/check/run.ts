@@ -58,6 +58,8 @@ export interface Tally {
   lacksCluster?: boolean;
   /** The templates that no checked cluster extends, so that no rule has seen them. */
   templates?: readonly string[];
+  /** The clusters that `--cluster` leaves out. */
+  leftOut?: readonly string[] | undefined;
   /** Clusters with an open client port. A warning would make `--strict` fail for each short program. */
   open?: number;
 }

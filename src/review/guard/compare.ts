@@ -68,6 +68,7 @@ export async function compareFolder(
   // These clusters still exist or have a successor, so none of them can be the former name of another cluster.
   const accountedFor = [
     ...clusterNames(build.program),
+    ...(request.faulty ?? []),
     ...here.value.flatMap(({ before }) => before?.cluster ?? []),
   ];
   for (const output of outputs) {

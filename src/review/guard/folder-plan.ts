@@ -57,7 +57,7 @@ export async function planFolder(
   formerFolder: string | undefined,
 ): Promise<FolderPlan> {
   const { host, stage: folder = build.folder, isForced = false } = request;
-  const states = await compareWithDisk(host, folder, await emit(host, build), isForced);
+  const states = await compareWithDisk(host, folder, await emit(request, build), isForced);
   const outputs = newFilesOf(host, folder, states, build.clusters);
   const areFilesInTheWay = states.some(({ state }) => state === "refused");
   const refusal = areFilesInTheWay ? "files-in-the-way" : undefined;
@@ -80,9 +80,9 @@ export async function planFolder(
   return isApplicationInTheWay ? { ...plan, refusal: "application-in-the-way" } : plan;
 }
 
-async function emit(host: Host, build: FolderBuild): Promise<BuildOutput> {
+async function emit({ host, faulty = [] }: BuildRequest, build: FolderBuild): Promise<BuildOutput> {
   const { folder, clusters, targets, present } = build;
-  const [built, declared] = [clusterNames(clusters), clusterNames(build.program)];
+  const [built, declared] = [clusterNames(clusters), [...clusterNames(build.program), ...faulty]];
   const twice = built.find((name, index) => built.indexOf(name) < index);
   if (twice !== undefined)
     throw new UsageError(

@@ -29,6 +29,8 @@ export interface BuildRequest extends BuildArguments {
   readonly loadPlatform: LoadPlatform;
   readonly sources: Sources;
   readonly programFiles: readonly SourceFile[];
+  /** With `--cluster`: the other clusters that have errors. `program` may lack them, but they are not removed. */
+  readonly faulty?: readonly string[];
   /** When to work out what the new files do to a running cluster. `diff` also lists the unchanged clusters. */
   readonly compare: "never" | "if-changed" | "always";
   /** The folder of `--out`. Without it, the `out` settings name the folders, and `targets` only selects among them. */

@@ -28,7 +28,7 @@ export async function compileProgram({ host, planned, built, emitted }: Cluster)
   const { operands: named, root } = planned.request;
   const operands = named.length === 1 ? named : [file];
   const { sources, load } = openProgram(new Sources(host, root), operands);
-  const compile = await compilerFor(load, [built.view.target]);
+  const compile = await compilerFor(load, [built.view.target], planned.request.cluster);
 
   const resolved = sameClusterIn(compile(sources).resolved, built.resolved) ?? built.resolved;
   const current = { sources, resolved, view: emitted.running, reasons: [] };

@@ -20,8 +20,12 @@ export function openProgram(
 }
 
 /** Returns a function that checks `sources[0]` like `check --target`. The other sources override its imported files. */
-export async function compilerFor(files: Load, targets: readonly string[]): Promise<Compile> {
-  const compile = await createCompiler({ files, targets });
+export async function compilerFor(
+  files: Load,
+  targets: readonly string[],
+  only: string | undefined,
+): Promise<Compile> {
+  const compile = await createCompiler({ files, targets, only });
 
   // Most steps of a plan edit nothing, and ask about the same sources again.
   const results = createCache<ReturnType<Compile>>();

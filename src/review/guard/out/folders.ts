@@ -13,7 +13,9 @@ import {
 } from "../destinations.ts";
 import type { BuildRequest } from "../request.ts";
 
-type Request = Pick<BuildRequest, "host" | "sources" | "program">;
+type Request = Pick<BuildRequest, "host" | "sources" | "program"> & {
+  readonly cluster?: string | undefined;
+};
 
 export function folderErrors(request: Request): readonly string[] {
   return findFolderProblems(request).map(({ at, text }) => `${placeText(at)}: ${text}`);
@@ -24,10 +26,15 @@ export function findFolderProblems({
   host,
   sources,
   program,
+  cluster,
 }: Request): readonly { at: Span; text: string }[] {
   const all = destinationsOf(host, program);
-  return all.flatMap((destination, index) => {
-    const text = problemOf(host, sources, destination, all.slice(0, index));
+  const own = all.filter(
+    ({ resolved: { deployment } }) => deployment.name === (cluster ?? deployment.name),
+  );
+  const others = all.filter((destination) => !own.includes(destination));
+  return own.flatMap((destination, index) => {
+    const text = problemOf(host, sources, destination, [...others, ...own.slice(0, index)]);
     return text === undefined ? [] : { at: destination.at, text };
   });
 }

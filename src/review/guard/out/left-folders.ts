@@ -36,7 +36,8 @@ interface LeftFolders {
 
 /** The disk is searched only if the folder of an `out` lacks its cluster's files. */
 export const leftFolders = once((request: BuildRequest): LeftFolders => {
-  const { host, sources, program } = request;
+  const { host, sources, program, faulty = [] } = request;
+  const accountedFor = [...clusterNames(program), ...faulty];
   const all = destinationsOf(host, program);
   const formerFiles = new Map<Destination, EmittedFiles>();
   const errors: string[] = [];
@@ -57,9 +58,7 @@ export const leftFolders = once((request: BuildRequest): LeftFolders => {
     const own = filesOfCluster(host, left, resolved);
     // If the folder itself has the files of a former name, the comparison with them judges the rename.
     const renamed =
-      here.length > 0
-        ? []
-        : filesOfFormerName(host, found, resolved, { accountedFor: clusterNames(program), root });
+      here.length > 0 ? [] : filesOfFormerName(host, found, resolved, { accountedFor, root });
     const former = [...own, ...renamed.filter((one) => left.includes(one))].find(
       (one) => one.stamp.target === target.name && ![...formerFiles.values()].includes(one),
     );

@@ -65,7 +65,7 @@ export async function inventoryOf(
   const programs: Inventory["programs"][number][] = [];
   for (const path of programsIn(folder, new Sources(host, root), projects)) {
     const sources = new Sources(host, root);
-    const { side, texts } = await compiled(sources.open([path]), sources, isOld);
+    const { side, texts } = await compiled(sources.open([path]), sources, isOld, plan.cluster);
     programs.push({ ...itemOf(path, side), texts });
   }
   const includers: InventoryItem<YamlFolder>[] = [];

@@ -41,7 +41,8 @@ export async function readSide(
   const files = sources.open(names);
   refuseEmptyPipes(host, files);
   const [first] = files;
-  if (first === undefined || !isYaml(first)) return (await compiled(files, sources, isOld)).side;
+  if (first === undefined || !isYaml(first))
+    return (await compiled(files, sources, isOld, plan.cluster)).side;
   const texts = [{ path: host.paths.basename(name), text: first.text }];
   const folder = folderWith(host, host.paths.dirname(name), texts, root, plan.given);
   return await withFileOptions(plan, origin, { ...folder, isExplicitFileList: true });
@@ -67,6 +68,7 @@ export async function compiled(
   files: readonly SourceFile[],
   sources: Sources,
   isOld: boolean,
+  only?: string,
 ): Promise<{ readonly side: readonly Resolved[] | Broken; readonly texts: readonly string[] }> {
   const texts = files.map(({ text }) => text);
   const load: Load = (path, from) => {
@@ -74,7 +76,7 @@ export async function compiled(
     if ("name" in file) texts.push(file.text);
     return file;
   };
-  const { resolved, diagnostics } = await compile(files, { files: load });
+  const { resolved, diagnostics } = await compile(files, { files: load, only });
   // The old side is already deployed even if it breaks a rule, so only errors of syntax and meaning count there.
   const isFromRule = ({ code }: Diagnostic) => phaseOf(code) >= 2;
   const errors = [...sources.diagnostics, ...diagnostics].filter(

@@ -16,6 +16,9 @@ interface SourceLocation {
 export const skippedFolders = new Set(["node_modules", ".git"]);
 export const standardInput = "-";
 
+/** A named folder has no programs. */
+export class NoProgramsError extends UsageError {}
+
 export class Sources {
   readonly #host: Files;
   readonly #root: string | undefined;
@@ -101,7 +104,7 @@ export class Sources {
       return [operand];
     const found = this.programsIn(operand);
     if (found.length === 0 && this.diagnostics.length === 0)
-      throw new UsageError(`no .mvs files in ${operand}`);
+      throw new NoProgramsError(`no .mvs files in ${operand}`);
     return found;
   }
 
