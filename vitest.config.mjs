@@ -11,7 +11,7 @@ const slow = [
   "api",
   "base/diagnostics/{planted-secrets,secret-names,shown}",
   "checkout",
-  "cli/{action,explain-examples,folder-backup*,interrupted,start}",
+  "cli/{action,explain-examples,folder-backup*,init-engine,interrupted,start}",
   "compat/rebuild",
   "compiler/bind/{repeated-fixes,values}",
   "compiler/catalog/{corrections,upstream}",

@@ -115,6 +115,11 @@ export const targetBlocks = {
         "extends | file | inline",
         { default: "`inline`" },
       ),
+      "quick-start": entry(
+        "health checks every 250ms during a start and every 30s afterwards, and a shorter election in a single etcd. Needs Docker 25",
+        "on | off",
+        { default: "`off`" },
+      ),
       join: entry("an existing Docker network that components join", orEnv("NETWORK:text"), {
         keyBy: ["network", "variable"],
         child: "merges",

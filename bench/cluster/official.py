@@ -8,26 +8,27 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from statistics import median
 from tempfile import TemporaryDirectory
 
 from load import load_searched_rows, measure_inserts, measure_searches, wait_for_insert
 from project import ADDRESS, Project, edits_for_queue, read_compose_file
 from rounds import Figures, compare, create_parser
 
-# The ratios to the official file that the starter should not exceed, with Woodpecker.
+# The ratios to the official file that the starter should not exceed, with Woodpecker on Docker 25 or later.
 AIMS = {
     "insert, 1 client, ms": 0.25,
     "insert, 16 clients, ms": 1,
-    "first start, s": 1.3,
-    "later start, s": 1.3,
-    "up --wait, s": 0.4,
-    "restart, s": 0.55,
-    "idle CPU, s a minute": 1.1,
+    "first start, s": 1.2,
+    "later start, s": 1.1,
+    "up --wait, s": 0.15,
+    "restart, s": 0.35,
+    "idle CPU, s a minute": 1,
 }
 SETTLING_SECONDS = 10
 
 
-def adapt_official(file: Path, starter: Project, folder: Path) -> Project:
+def adapt_official(file: Path, starter: Project) -> Project:
     ours = read_compose_file(starter.file)["services"]
     services = read_compose_file(file)["services"]
     if services.keys() != ours.keys():
@@ -40,9 +41,27 @@ def adapt_official(file: Path, starter: Project, folder: Path) -> Project:
         service["volumes"] = [f"{name}:{volume['target']}" for volume in service["volumes"]]
     services["standalone"]["environment"]["MQ_TYPE"] = ours["standalone"]["environment"]["MQ_TYPE"]
 
-    adapted = folder / "official.json"
+    adapted = starter.file.with_name("official.json")
     adapted.write_text(json.dumps({"services": services, "volumes": {name: {} for name in services}}))
     return Project(adapted)
+
+
+def time_restart(project: Project) -> float:
+    start = time.monotonic()
+    project.compose("restart")
+    wait_for_insert(ADDRESS)
+    return time.monotonic() - start
+
+
+def print_restarts(project: Project, count: int) -> None:
+    """A median of five would hide a restart that is slow only now and then."""
+    with project:
+        project.compose("up", "--wait")
+        wait_for_insert(ADDRESS, is_new=True)
+        seconds = [time_restart(project) for _ in range(count)]
+
+    print("restarts:", *(f"{duration:.1f}" for duration in seconds), file=sys.stderr)
+    print(f"{count} restarts of init: median {median(seconds):.1f} s, slowest {max(seconds):.1f} s", flush=True)
 
 
 def measure_life_cycle(project: Project, idle_seconds: float) -> Figures:
@@ -61,10 +80,7 @@ def measure_life_cycle(project: Project, idle_seconds: float) -> Figures:
         figures |= project.measure_idling(idle_seconds)
         figures["up --wait, s"] = waiting.result()
 
-        start = time.monotonic()
-        project.compose("restart")
-        wait_for_insert(ADDRESS)
-        figures["restart, s"] = time.monotonic() - start
+        figures["restart, s"] = time_restart(project)
 
         figures["down, s"] = time_command("down")
         start = time.monotonic()
@@ -88,20 +104,25 @@ def main(folder: Path) -> None:
     parser = create_parser(__doc__)
     parser.add_argument("file", type=Path, help="deployments/docker/standalone/docker-compose.yml of Milvus")
     parser.add_argument("--idle", type=float, default=60, help="the seconds of idling")
-    choice = parser.add_mutually_exclusive_group()
-    choice.add_argument("--against", type=Path, help="dist/milvusc.js of another release, whose starter also runs")
-    choice.add_argument("--search", action="store_true", help="only search and insert, with RocksMQ, as 2.3 can")
+    parser.add_argument("--against", type=Path, help="dist/milvusc.js of another release, whose starter also runs")
+    parser.add_argument("--restarts", type=int, default=20, help="how often the starter then restarts in a row")
+    parser.add_argument("--search", metavar="VERSION", help="also compare searches, with RocksMQ on this Milvus")
     options = parser.parse_args()
 
-    starter = Project.from_starter(folder / "init", edits=edits_for_queue("rocksmq") if options.search else {})
-    projects = {"official": adapt_official(options.file, starter, folder), "init": starter}
+    starter = Project.from_starter(folder / "init")
+    projects = {"official": adapt_official(options.file, starter), "init": starter}
     if options.against:
         projects["other release"] = Project.from_starter(folder / "other", milvusc=options.against)
-    if options.search:
-        compare(projects, measure_with_searches, options.runs)
-        return
 
     medians = compare(projects, lambda project: measure_life_cycle(project, options.idle), options.runs)
+    if options.restarts:
+        print_restarts(starter, options.restarts)
+    if options.search:
+        edits = edits_for_queue("rocksmq") | {r"^  milvus \S+": f"  milvus {options.search}"}
+        searched = Project.from_starter(folder / "search", edits=edits)
+        pair = {"official": adapt_official(options.file, searched), "init": searched}
+        compare(pair, measure_with_searches, options.runs)
+
     misses = [title for title, aim in AIMS.items() if medians["init"][title] > aim * medians["official"][title]]
     for title in misses:
         print(f"{title}: ABOVE {AIMS[title]}")

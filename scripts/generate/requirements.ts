@@ -16,6 +16,7 @@ const tools = [
     minimumVersions.docker,
     "`compose`. Older releases keep current images from starting threads",
   ],
+  ["Docker", minimumVersions.quickStartDocker, "only `quick-start on`"],
   [
     "Docker Compose",
     minimumVersions.compose,

@@ -1,6 +1,6 @@
 /**
  * The lines of the starters that make Milvus quicker, each with its price. That price does not suit every cluster,
- * so they are no defaults. bench/README.md has the measurements.
+ * so they are no defaults. bench/cluster/README.md has the measurements.
  */
 
 /** Not for production: Milvus never removes a channel, and the number limits shards and streaming nodes. */
@@ -9,9 +9,14 @@ export const fewChannels = `\
   // You can add channels later, but not remove them.
   config { rootCoord.dmlChannelNum 2 }`;
 
-/** Docker waits one interval before its first check. The retries keep the default's 90 seconds of patience. */
+/** For `target compose`. Not for production, where etcd should wait as long as it can for a stalled disk. */
+export const quickStart = `\
+    // Starts sooner and needs less CPU, but Docker sees a failure later. Remove it for Podman or a Docker before 25.
+    quick-start on`;
+
+/** In place of `quickStart`, for an engine that lacks it. The retries keep the default's 90 seconds of patience. */
 export const quickHealthCheck = `\
-  // Docker sees sooner that Milvus is ready. Each check costs a little CPU.
+  // Podman and a Docker before 25 see sooner that Milvus is ready. Each check costs a little CPU.
   healthcheck { interval 4s; retries 23 }`;
 
 /** Not for production, where requests should leave a failed pod sooner. */

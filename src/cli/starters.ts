@@ -4,7 +4,7 @@
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
-import { fewChannels, quickHealthCheck, quickProbes } from "./starter-tuning.ts";
+import { fewChannels, quickHealthCheck, quickProbes, quickStart } from "./starter-tuning.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -59,12 +59,15 @@ export function starter(
   project: string,
   environment = "development",
   place: ComposePlace = { out: ".", statements: [], settings: [] },
+  hasOldEngine = false,
 ): string {
   const { title, roles, sizes } = modeLines[mode];
+  const isQuick = target === "compose" && environment !== "production" && !hasOldEngine;
   const lines =
-    target === "compose" ? composeLines(project, place) : kubernetesLines(target, project);
+    target === "compose" ? composeLines(project, place, isQuick) : kubernetesLines(target, project);
   if (environment === "production") return productionStarter(mode, target, lines.target);
 
+  const healthCheck = target === "compose" ? quickHealthCheck : quickProbes;
   const production =
     mode === "distributed" ? "\n// milvusc check --as production   checks it for production" : "";
   return `${title}
@@ -84,9 +87,7 @@ ${lines.expose}
 
 ${lines.target}
 
-${fewChannels}
-
-${target === "compose" ? quickHealthCheck : quickProbes}
+${fewChannels}${isQuick ? "" : `\n\n${healthCheck}`}
 
   // Remove the \`//\` before a statement to use it.
 ${target === "operator" ? "" : webUi}${lines.authentication}
@@ -97,7 +98,11 @@ ${sizes}
 `;
 }
 
-function composeLines(project: string, { out, statements, settings }: ComposePlace): TargetLines {
+function composeLines(
+  project: string,
+  { out, statements, settings }: ComposePlace,
+  isQuick: boolean,
+): TargetLines {
   const paragraph = (lines: readonly string[], indent: string): string =>
     lines.length === 0 ? "" : `${lines.map((line) => indent + line).join("\n")}\n\n`;
 
@@ -116,7 +121,7 @@ function composeLines(project: string, { out, statements, settings }: ComposePla
 
 ${paragraph(settings, "    ")}    // A script starts Milvus only if its stores belong together.
     // This line puts it into data-check.yaml, so that compose.yaml stays short.
-    data-check-script extends
+    data-check-script extends${isQuick ? `\n\n${quickStart}` : ""}
   }`,
     authentication: `  // Authentication, with the password from the file .env:
   // authorization on { root env MILVUS_ROOT_PASSWORD }

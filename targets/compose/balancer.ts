@@ -8,12 +8,13 @@ import { wgetCheck } from "../../src/compiler/model/hosts.ts";
 import type { Check, Component } from "../../src/compiler/model/schema.ts";
 import { serviceNames, serviceOf } from "../../src/compiler/model/service-names.ts";
 import { mayStartWithout, profilesOf } from "../../src/compiler/model/service-profiles.ts";
-import { restartOf } from "../../src/compiler/model/target-settings.ts";
+import { hasQuickStart, restartOf } from "../../src/compiler/model/target-settings.ts";
 import type { Served } from "./attachment.ts";
 import { list, logging, privileges, profileList, waitFor, writtenLabels } from "./container.ts";
 import type { Layout } from "./layout.ts";
 import { ownName } from "./names.ts";
 import { aliasesOn, networkList, publishedPort, replicasHost } from "./network.ts";
+import { seldomCheck, startIntervalOf } from "./quick-start.ts";
 import { balancerCommand, type SharedText, textVariable } from "./settings-files.ts";
 import { fieldsOf, type Service } from "./shared.ts";
 import haproxyTemplate from "./templates/haproxy.cfg.ejs?raw";
@@ -38,7 +39,7 @@ interface Balancer {
 }
 
 /** Seconds between two health checks. */
-const interval = 5;
+const usualInterval = 5;
 
 export function balancer(layout: Layout): Balancer | undefined {
   const { deployment, attachments } = layout;
@@ -47,6 +48,7 @@ export function balancer(layout: Layout): Balancer | undefined {
   if (first === undefined) return undefined;
   const name = ownName("balancer", deployment);
   const healthPort = freePort(8404, new Set(fronts.map(({ port }) => port)));
+  const interval = hasQuickStart(deployment) ? seldomCheck.intervalSeconds : usualInterval;
   const components = [...new Set(fronts.map(({ served }) => served.component))];
   const ports = fronts.flatMap(({ served: { outside, endpoint }, port }) =>
     outside.map((publication) => publishedPort(publication, port, endpoint.protocol)),
@@ -92,6 +94,7 @@ export function balancer(layout: Layout): Balancer | undefined {
       // The balancer must not become unhealthy while new replicas start, or `docker compose up --wait` would fail.
       retries: Math.ceil(Math.max(...components.map(secondsToStart)) / interval),
       start_period: "30s",
+      start_interval: startIntervalOf(deployment),
     },
     logging: logging(first.logging),
   });

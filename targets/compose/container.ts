@@ -9,6 +9,7 @@ import type {
   Requirements,
 } from "../../src/compiler/model/schema.ts";
 import { dockerLabelsOf } from "../../src/compiler/model/target-settings.ts";
+import { startIntervalOf } from "./quick-start.ts";
 import { literal } from "./text.ts";
 
 /** In Compose, `k`, `m` and `g` are powers of 1024. Sizes that do not divide evenly are written in bytes. */
@@ -106,13 +107,14 @@ export function logging({ maxSize = "100m", maxFile = 3 }: Component["logging"])
   return { driver: "json-file", options: noted(options, { flow: true }) };
 }
 
-export function healthcheck(health: Health): Yaml {
+export function healthcheck(health: Health, deployment: Deployment): Yaml {
   return {
     test: list(testOf(health.inside).map(literal)),
     interval: formatDuration(health.intervalSeconds),
     timeout: formatDuration(health.timeoutSeconds),
     retries: health.retries,
     start_period: formatDuration(health.startSeconds),
+    start_interval: startIntervalOf(deployment),
   };
 }
 

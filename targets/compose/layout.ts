@@ -7,6 +7,7 @@ import { serviceOf } from "../../src/compiler/model/service-names.ts";
 import { dockerAliasesOf } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameHosts } from "./hosts.ts";
+import { withQuickStart } from "./quick-start.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {
@@ -16,7 +17,7 @@ export interface Layout extends TextContext {
 }
 
 export function layOut(given: Deployment, form: Form = "files"): Layout {
-  const deployment = withAliases(given);
+  const deployment = withQuickStart(withAliases(given));
   const attachments = attach(deployment);
   return {
     deployment,

@@ -139,7 +139,7 @@ function memberService(
     depends_on: runsAlways
       ? dependsOn(component.name, listWaits(component, layout), layout, owner)
       : undefined,
-    healthcheck: runsAlways ? healthcheck(component.health) : undefined,
+    healthcheck: runsAlways ? healthcheck(component.health, layout.deployment) : undefined,
     stop_grace_period: formatDuration(stopSecondsOf(component)),
     deploy: deploy(component),
     logging: logging(component.logging),

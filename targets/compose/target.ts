@@ -14,7 +14,7 @@ import { formatAmount } from "../../src/compiler/model/quantity.ts";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
 import type { Deployment, StartDependency } from "../../src/compiler/model/schema.ts";
 import { sizeOf } from "../../src/compiler/model/size.ts";
-import { contextOf } from "../../src/compiler/model/target-settings.ts";
+import { contextOf, hasQuickStart } from "../../src/compiler/model/target-settings.ts";
 import { attach } from "./attachment.ts";
 import { backupLines, backupScript } from "./backup.ts";
 import { composeFile } from "./compose-file.ts";
@@ -106,6 +106,11 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...contextLines(context),
     // Older versions reject inline `content` in `configs` (docs.docker.com/reference/compose-file/configs).
     ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
+    ...(hasQuickStart(deployment)
+      ? [
+          `Needs Docker ${minimumVersions.quickStartDocker} or later. For an older one or Podman, remove \`quick-start on\` from the program.`,
+        ]
+      : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...generationLines(layout),
     ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),

@@ -23,7 +23,9 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     const output = Object.values(built.files).join("");
     expect(output).toMatch(/maxInterval\W+(?:value\W+)?30ms/i);
     expect(output).toContain("dmlChannelNum: 2\n");
-    expect(output).toContain(target === "compose" ? "interval: 4s\n" : "periodSeconds: 2\n");
+    expect(output).toContain(
+      target === "compose" ? "start_interval: 250ms\n" : "periodSeconds: 2\n",
+    );
     if (target === "compose") {
       expect(built.errors).toContain(
         "Connect:  http://127.0.0.1:19530 from this machine, without authentication\n",

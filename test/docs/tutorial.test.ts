@@ -1,9 +1,12 @@
 /** The steps of the tutorial that need no Docker print what the page shows. `UPDATE=1` rewrites the page's output. */
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { shortened, show, steps, Terminal } from "./tutorial.ts";
 
 const terminal = new Terminal();
+// The page shows what `init` writes for a current Docker.
+writeFileSync(join(terminal.home, "bin/docker"), "#!/bin/sh\necho 28.5.2\n", { mode: 0o755 });
 afterAll(() => rmSync(terminal.home, { recursive: true, force: true }));
 
 test("the tutorial shows real output", async () => {

@@ -80,6 +80,7 @@ const settings: Readonly<Record<string, readonly Setting[]>> = {
     ],
     ['data-path etcd "/etcd-data"', singleEtcd],
     "data-check-script extends",
+    "quick-start on",
     ["network shared { members standalone }", standalone],
     "egress anywhere",
     "shared-networks off",

@@ -1,4 +1,6 @@
 /** `milvusc init`: writes a commented starter program. */
+import { createMachine } from "../../base/host/machine.ts";
+import { lacksStartInterval } from "../../operate/running/docker/versions.ts";
 import type { Fit } from "../application-starter.ts";
 import { type Call, type Command, environmentOption, exitCodes, targetOption } from "../command.ts";
 import { namedTargets } from "../compiler.ts";
@@ -17,6 +19,7 @@ export const init: Command = {
       "one process, `distributed` runs one process for each role.",
     "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. " +
       "Milvus is published on 127.0.0.1 only. `milvusc apply` starts it.",
+    "The starter for development has `quick-start on`, unless your engine is Podman or a Docker before 25.",
     "Beside a Compose file, the starter joins that project, and `init` prints the lines to add to the file.",
     "With --target k8s, helm or operator, the starter is for Kubernetes. Its namespace is named after the folder " +
       "too, such as `shop-milvus`, and its files go into deploy/.",
@@ -51,13 +54,31 @@ async function writeProgram(call: Call): Promise<number> {
   const target = namedTargets(call).at(-1)?.name ?? "compose";
   const plain = starter(mode, target, projectName(host), call.value("as"));
   const fit = target === "compose" ? await fitToFolder(call, plain) : undefined;
-  const text = fit ? starter(mode, target, fit.project, call.value("as"), fit.place) : plain;
+  const project = fit?.project ?? projectName(host);
+  const hasOldEngine = target === "compose" && lacksStartInterval(await readEngineVersion(call));
+  const text = starter(mode, target, project, call.value("as"), fit?.place, hasOldEngine);
 
   writeAll(host, [{ path, before: undefined, after: text }]);
   host.writeError(
     `created ${fileName}. ${fit?.advice.join("\n") ?? "Next, run `milvusc apply`"}\n`,
   );
   return exitCodes.success;
+}
+
+/** Returns a text with the version of the engine that `apply` would choose. */
+async function readEngineVersion({ host }: Call): Promise<string | undefined> {
+  const searched = host.variable("PATH");
+  if (!searched) return undefined;
+
+  const machine = createMachine(searched);
+  const limits = { seconds: 3, bytes: 10_000 };
+
+  const server = await machine.run("docker", ["version", "--format={{.Server.Version}}"], limits);
+  if (server.status === 0) return server.output;
+
+  // An engine that does not answer is probably as old as its client.
+  const client = server.status === "missing" ? "podman" : "docker";
+  return (await machine.run(client, ["--version"], limits)).output;
 }
 
 /** Returns undefined if the folder has no application. */

@@ -1,6 +1,7 @@
 /** The oldest releases of other tools that the output works with. The manual's table is generated from these. */
 export const minimumVersions = {
   docker: "20.10.10",
+  quickStartDocker: "25.0.0",
   compose: "2.26.0",
   podmanCompose: "1.5",
   podman: "5.3",

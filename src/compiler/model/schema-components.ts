@@ -56,6 +56,8 @@ export const Health = z.strictObject({
   isTimeoutSet: z.optional(z.literal(true)),
   /** The same for the number of retries. */
   areRetriesSet: z.optional(z.literal(true)),
+  /** The program sets the interval, so `quick-start` keeps it. */
+  isIntervalSet: z.optional(z.literal(true)),
 });
 
 export const Volume = z.strictObject({

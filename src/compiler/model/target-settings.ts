@@ -149,6 +149,10 @@ export function restartOf(deployment: Deployment): string | undefined {
   return wordsOf(settingsNamed(deployment, "compose", "restart").at(-1), "choice")[0];
 }
 
+export function hasQuickStart(deployment: Deployment): boolean {
+  return settingsNamed(deployment, "compose", "quick-start").at(-1)?.arguments.choice === "on";
+}
+
 export function selinuxOf(deployment: Deployment): string {
   return wordsOf(settingsNamed(deployment, "compose", "selinux").at(-1), "choice")[0] ?? "off";
 }

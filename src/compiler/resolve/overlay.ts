@@ -72,6 +72,7 @@ export function overlay(
       startSeconds: seconds("start") ?? planned.health.startSeconds,
       ...(seconds("timeout") !== undefined && { isTimeoutSet: true }),
       ...(retries !== undefined && { areRetriesSet: true }),
+      ...(seconds("interval") !== undefined && { isIntervalSet: true }),
     },
     mounts: mountsOf(context, name, settings),
     spread: wordOf(spread) as Component["spread"],

@@ -232,6 +232,7 @@ const others: Readonly<Record<string, string>> = {
     'target compose { volume-options "etcd" { «label "backup" "daily"» } }',
   "target compose data-path": 'target compose { «data-path minio "/minio_data"» }',
   "target compose container-name": 'target compose { «container-name standalone "milvus"» }',
+  "target compose quick-start": "target compose { «quick-start on» }",
   "target compose data-check-script": "target compose { «data-check-script file» }",
   "target compose network driver":
     "target compose { network apps { members standalone; «driver bridge» } }",

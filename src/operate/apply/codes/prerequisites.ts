@@ -111,6 +111,11 @@ export const prerequisiteRefusals = {
     why: "Docker refuses to create such a container.",
     help: "Lower `cpu`, or give the engine more processors.",
   },
+  "unsupported-quick-start": {
+    summary: "the program has `quick-start on`, and the engine is Podman or a Docker before 25",
+    why: 'Compose before 5.1 fails with "can\'t set healthcheck.start_interval" on such an engine.',
+    help: "Remove `quick-start on`, or update Docker.",
+  },
   "exceeded-quota": {
     summary: "the cluster needs more than a ResourceQuota of the namespace allows",
     why: "Kubernetes would accept the workloads, but create no pods or PVCs for them.",

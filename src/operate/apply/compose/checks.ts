@@ -19,6 +19,7 @@ import {
   type Project,
   readServices,
 } from "./project.ts";
+import { warnOfQuickStart } from "./quick-start.ts";
 import { refuseRivals } from "./renames.ts";
 
 export interface HostPort {
@@ -66,6 +67,7 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
     warnings: [
       ...warnOfMemory(project, starting),
       ...warnOfIncludedPaths(project),
+      ...warnOfQuickStart(project),
       ...(shortNames.length > 0
         ? [`Podman may not know the registry of ${listed(shortNames)}. ${shortNameRemedy}`]
         : []),

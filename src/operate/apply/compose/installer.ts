@@ -37,6 +37,7 @@ import {
   type Project,
   takeInventory,
 } from "./project.ts";
+import { refuseQuickStart } from "./quick-start.ts";
 import { withRenewal } from "./renewal.ts";
 import { tryOnEngine } from "./trials.ts";
 import { describeRedeclared, refuseDivergedVolumes } from "./volumes.ts";
@@ -85,7 +86,11 @@ export class Compose implements Installer {
 
   async read(): Promise<Installed> {
     const project = this.#project;
-    const ofInputs = [...refuseTwoValues(project, this.#host), ...refuseMissingInputs(project)];
+    const ofInputs = [
+      ...refuseTwoValues(project, this.#host),
+      ...refuseMissingInputs(project),
+      ...(await refuseQuickStart(project)),
+    ];
     if (ofInputs.length > 0) return { ...nothingInstalled, refusals: ofInputs };
 
     const [wanted, inventory] = await Promise.all([

@@ -180,6 +180,12 @@ export const prerequisiteExamples: readonly Example[] = [
     prepare: (world) => describeEngine(world, { NCPU: 2 }),
   },
   {
+    code: "unsupported-quick-start",
+    when: "a colleague has an older Docker",
+    program: program("compose", "", { block: "quick-start on" }),
+    prepare: (world) => describeEngine(world, { ServerVersion: "20.10.24" }),
+  },
+  {
     code: "exceeded-quota",
     when: "the quota has too few pods and too little storage",
     program: k8s,

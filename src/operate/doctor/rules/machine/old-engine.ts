@@ -1,16 +1,11 @@
 import { minimumVersions } from "../../../../compiler/catalog/minimum-versions.ts";
-import { compareVersions } from "../../../../compiler/catalog/version.ts";
 import { get } from "../../../../compiler/read/node.ts";
+import { isBefore } from "../../../running/docker/versions.ts";
 import { loggedByUnready } from "../../evidence/evidence.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { isServing } from "../../system.ts";
 
 const firstInlineConfigs = "2.23.1";
-
-function isBefore(version: string | undefined, least: string): boolean {
-  const [plain] = /\d+\.\d+\.\d+/.exec(version ?? "") ?? [];
-  return plain !== undefined && compareVersions(plain, least) < 0;
-}
 
 export const oldEngine = defineSystemRule({
   code: "old-engine",

@@ -1,0 +1,40 @@
+/** `quick-start on` in a program from a host with a newer engine. */
+import { minimumVersions } from "../../../compiler/catalog/minimum-versions.ts";
+import { hasQuickStart } from "../../../compiler/model/target-settings.ts";
+import { isBefore, lacksStartInterval } from "../../running/docker/versions.ts";
+import type { Refusal } from "../installer.ts";
+import type { Project } from "./project.ts";
+
+/** Older releases reject `start_interval` for an engine that lacks it (docker/compose pkg/compose/convert.go). */
+const firstTolerantCompose = "5.1.0";
+
+const remedy = "Remove `quick-start on` from the program.";
+
+/** Returns a refusal if Compose would fail to create the containers. */
+export async function refuseQuickStart(project: Project): Promise<readonly Refusal[]> {
+  const { engine, hasDockerCompose } = project;
+  const reason = describeMismatch(project);
+  if (reason === undefined || !hasDockerCompose) return [];
+
+  const version = await engine.tools.read([engine.program, "compose", "version"]);
+  return isBefore(version, firstTolerantCompose)
+    ? [{ code: "unsupported-quick-start", reason, remedy: [remedy] }]
+    : [];
+}
+
+/** Returns a warning if the engine ignores `start_interval`. */
+export function warnOfQuickStart(project: Project): readonly string[] {
+  const reason = describeMismatch(project);
+  return reason ? [`${reason}, so a start can take a minute longer. ${remedy}`] : [];
+}
+
+function describeMismatch({ built, info }: Project): string | undefined {
+  if (!hasQuickStart(built.resolved.deployment)) return undefined;
+
+  const version = info.ServerVersion ?? info.version?.Version;
+  if (!lacksStartInterval(version)) return undefined;
+
+  // On Podman's socket, `docker info` has Podman's version.
+  const engine = isBefore(version, "10.0.0") ? "Podman" : "Docker";
+  return `\`quick-start on\` needs Docker ${minimumVersions.quickStartDocker}, and the engine is ${engine} ${version}`;
+}
