@@ -1,6 +1,7 @@
 /**
  * Moves a filled PVC of a running Milvus: `node bench/copy.mjs [--runs N]`. Reports the downtime beside the estimate of the
- * script's checks, and compares the verified copy with `cp -a` in a pod with 256 MiB.
+ * script's checks, and compares the verified copy with `cp -a` in a pod with 256 MiB. It needs the node in
+ * MILVUSC_NODE_KUBECONFIG, with the images of a standalone and 10 GB of disk.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

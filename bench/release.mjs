@@ -101,6 +101,7 @@ try {
   process.stdout.write(`${describeMachine()}, median of ${runs} rounds\n`);
   for (const [name, wordsFor] of [
     ["check a program of one line", () => ["check", small]],
+    ["check it for production", () => ["check", "--as", "production", small]],
     ["check a production program", () => ["check", large]],
     ["check 100 lines of Compose", () => ["check", compose]],
     ["build one line for Compose", building(small, "compose")],

@@ -116,7 +116,8 @@ export const targetBlocks = {
         { default: "`inline`" },
       ),
       "quick-start": entry(
-        "health checks every 250ms during a start and every 30s afterwards, and a shorter election in a single etcd. Needs Docker 25",
+        "health checks every 250ms during a start and every 30s afterwards, " +
+          "and a shorter election in a single etcd. Needs Docker 25",
         "on | off",
         { default: "`off`" },
       ),

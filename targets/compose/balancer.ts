@@ -2,6 +2,7 @@
 
 import { invariant } from "../../src/base/diagnostics/diagnostic.ts";
 import { nonEmpty } from "../../src/compiler/emit/artifact.ts";
+import { seldomCheck, startIntervalOf } from "../../src/compiler/emit/quick-start.ts";
 import { takeName } from "../../src/compiler/emit/target.ts";
 import { renderTemplate } from "../../src/compiler/emit/template.ts";
 import { wgetCheck } from "../../src/compiler/model/hosts.ts";
@@ -14,7 +15,6 @@ import { list, logging, privileges, profileList, waitFor, writtenLabels } from "
 import type { Layout } from "./layout.ts";
 import { ownName } from "./names.ts";
 import { aliasesOn, networkList, publishedPort, replicasHost } from "./network.ts";
-import { seldomCheck, startIntervalOf } from "./quick-start.ts";
 import { balancerCommand, type SharedText, textVariable } from "./settings-files.ts";
 import { fieldsOf, type Service } from "./shared.ts";
 import haproxyTemplate from "./templates/haproxy.cfg.ejs?raw";

@@ -1,5 +1,6 @@
 /** Fields that all kinds of services have: resources, privileges, labels, logging and health checks. */
 import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
+import { startIntervalOf } from "../../src/compiler/emit/quick-start.ts";
 import { formatDuration } from "../../src/compiler/model/quantity.ts";
 import type {
   Check,
@@ -9,7 +10,6 @@ import type {
   Requirements,
 } from "../../src/compiler/model/schema.ts";
 import { dockerLabelsOf } from "../../src/compiler/model/target-settings.ts";
-import { startIntervalOf } from "./quick-start.ts";
 import { literal } from "./text.ts";
 
 /** In Compose, `k`, `m` and `g` are powers of 1024. Sizes that do not divide evenly are written in bytes. */

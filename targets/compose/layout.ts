@@ -1,4 +1,6 @@
 /** Values that all services of a deployment need, computed once. */
+
+import { withQuickStart } from "../../src/compiler/emit/quick-start.ts";
 import type { Form } from "../../src/compiler/emit/target.ts";
 import { type CheckScriptForm, checkScriptFormOf } from "../../src/compiler/model/data-check.ts";
 import { componentsByName } from "../../src/compiler/model/queries.ts";
@@ -7,7 +9,6 @@ import { serviceOf } from "../../src/compiler/model/service-names.ts";
 import { dockerAliasesOf } from "../../src/compiler/model/target-settings.ts";
 import { type Attachments, attach } from "./attachment.ts";
 import { nameHosts } from "./hosts.ts";
-import { withQuickStart } from "./quick-start.ts";
 import { nameSecretVariables, type TextContext } from "./text.ts";
 
 export interface Layout extends TextContext {

@@ -108,7 +108,8 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
     ...(hasQuickStart(deployment)
       ? [
-          `Needs Docker ${minimumVersions.quickStartDocker} or later. For an older one or Podman, remove \`quick-start on\` from the program.`,
+          `Needs Docker ${minimumVersions.quickStartDocker} or later. ` +
+            "For an older one or Podman, remove `quick-start on` from the program.",
         ]
       : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),

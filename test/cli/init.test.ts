@@ -24,7 +24,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     expect(output).toMatch(/maxInterval\W+(?:value\W+)?30ms/i);
     expect(output).toContain("dmlChannelNum: 2\n");
     expect(output).toContain(
-      target === "compose" ? "start_interval: 250ms\n" : "periodSeconds: 2\n",
+      target === "compose" ? 'start_interval: "250ms"\n' : "periodSeconds: 2\n",
     );
     if (target === "compose") {
       expect(built.errors).toContain(

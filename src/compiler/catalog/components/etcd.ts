@@ -81,19 +81,6 @@ export function withoutTunedFlags(
 }
 
 /**
- * Returns a single etcd with its own times, 100 and 1000 ms, unless the program sets one. Even a single member waits for
- * an election at each start. This is no default: a request may take 5 s plus two election timeouts (etcd-io/etcd
- * server/config/config.go, ReqTimeout), so on a stalled disk it fails after 7 s, although Milvus would wait for 10.
- */
-export function withQuickElection(component: Component): Component {
-  const flags = Object.values(timingFlags);
-  const hasUsualTimes = flags.every((flag) => component.command?.includes(flag));
-  if (component.count > 1 || !hasUsualTimes) return component;
-
-  return { ...component, command: component.command?.filter((word) => !flags.includes(word)) };
-}
-
-/**
  * The advertised address must not be 127.0.0.1: from 2.5 on, Milvus connects to it (milvus-io/milvus #39538, PR
  * #40804).
  */

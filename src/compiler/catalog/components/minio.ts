@@ -58,6 +58,7 @@ export function minioHealth(inside: Check): Health {
 /**
  * A member that hangs keeps its port open, and its peers wait 15 minutes for it. With a readiness check of its own,
  * Kubernetes probes liveness by HTTP. A store with Woodpecker's log is left as it is, because a restart can lose rows.
+ * Neither MINIO_CONN_USER_TIMEOUT, larger inline blocks nor smaller uploads of Woodpecker end that wait.
  */
 function memberHealth({ queue }: ClusterContext, count: number, inside: Check): Health {
   const usual = minioHealth(inside);

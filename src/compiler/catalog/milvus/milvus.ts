@@ -157,7 +157,7 @@ function confinementOf(
 
 /**
  * Milvus counts as unhealthy after 90 s, as in milvus-io/milvus deployments/docker/standalone/docker-compose.yml.
- * That file checks every 30 s, which delays `up --wait`, because an older Docker waits one interval for the first check.
+ * That file checks every 30 s, which delays `up --wait`: an older Docker waits one interval for its first check.
  * This checks every 10 s, like zilliztech/milvus-helm values.yaml (readinessProbe.periodSeconds).
  * Liveness does not use `/healthz`: it fails when a dependency is slow, and restarting Milvus then makes things worse
  * (removed in zilliztech/milvus-helm 4.2.38).

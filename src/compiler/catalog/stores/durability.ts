@@ -1,6 +1,6 @@
 /**
  * When each store has an acknowledged write on disk, and what makes it so. The defaults, `unsynced-store`, `compare`,
- * the doctor and the manual's table read this. bench/README.md has the measured losses and prices.
+ * the doctor and the manual's table read this. bench/cluster/README.md has the measured losses and prices.
  */
 
 /** A variable that decides whether a store syncs before it answers. */

@@ -1,7 +1,7 @@
 /**
  * Where Woodpecker's log is unsafe. While members are away, an erasure-coded store can answer 404 for an object that
  * it has, and Woodpecker takes a missing block for the end of its log (zilliztech/woodpecker
- * server/storage/objectstorage, recoverFromFullListing @0.1.35). bench/README.md has the measured losses.
+ * server/storage/objectstorage, recoverFromFullListing @0.1.35). bench/cluster/README.md has the measured losses.
  */
 
 /** A dependency of the IR, or a store of a view. */
