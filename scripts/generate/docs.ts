@@ -3,6 +3,7 @@ import * as z from "zod/mini";
 import { Workspace } from "../../src/compiler/model/schema.ts";
 import { dictionaryPage } from "./dictionary.ts";
 import { powerCutsPage, powerCutsPath } from "./durability.ts";
+import { environmentsPage, environmentsPath } from "./environments.ts";
 import { factsPage } from "./facts.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
 import { refusalsPage } from "./refusals.ts";
@@ -16,6 +17,7 @@ export async function generate(): Promise<Record<string, string>> {
   };
   return {
     "docs/deploy/dictionary.md": dictionaryPage(),
+    [environmentsPath]: environmentsPage(),
     [powerCutsPath]: powerCutsPage(),
     "docs/reference/commands.md": commandsPage(),
     "docs/reference/refusals.md": refusalsPage(),

@@ -40,8 +40,8 @@ export function namedTargets(call: Call): TargetEntry[] {
 }
 
 /**
- * Compiles programs for commands that display clusters. Prints any errors but still returns the clusters, because seeing
- * them may reveal the cause.
+ * Compiles programs for commands that display clusters. Prints any errors but still returns the clusters, because
+ * seeing them may reveal the cause.
  */
 export async function clustersOf(
   call: Call,

@@ -103,6 +103,17 @@ export class History {
       .filter((name) => !name.includes("/"));
   }
 
+  /** Our and their text of a file in the last conflict, also after `git add`. Undefined if it had none. */
+  readConflict(path: string): { readonly ours: string; readonly theirs: string } | undefined {
+    const words = ["ls-files", "-z", "--unmerged", "--resolve-undo", "--", this.#relative(path)];
+    const entries = recordsIn(this.#ask(words, literally)).map((entry) => entry.split(/\s/));
+    const [ours, theirs] = ["2", "3"].map((wanted) => {
+      const id = entries.find(([, , stage]) => stage === wanted)?.[1];
+      return id && this.#ask(["cat-file", "blob", id]);
+    });
+    return ours && theirs ? { ours, theirs } : undefined;
+  }
+
   /** The commits of `range` that changed a file, the newest first. */
   commitsOf(path: string, range: string, most: number): readonly string[] {
     const words = ["rev-list", "--first-parent", `-${most}`, range, "--", this.#relative(path)];

@@ -1,4 +1,4 @@
-/** Keeps the data folders of Compose out of Git. */
+/** Keeps the data folders of Compose, and the ports of one machine, out of Git. */
 import { withoutMonitor } from "../../base/host/git-command.ts";
 import { type Host, HostError } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
@@ -7,8 +7,30 @@ import { dataSettingsOf, within } from "../../compiler/model/target-settings.ts"
 import { backedPlacesOf } from "../../compiler/model/volume-options.ts";
 import { findLine, patternOf, withPatterns } from "../../compiler/project/gitignore.ts";
 import type { NewFiles } from "../../review/guard/file-states.ts";
+import { exposureOf } from "../../review/guard/secret-files.ts";
 import { contentOf, isInside, topOf } from "../../review/repository/files/sources.ts";
 import { writeAll } from "../write.ts";
+
+/** How messages and the .gitignore name some paths. */
+interface Subject {
+  readonly name: string;
+  readonly comment: string;
+}
+
+const dataFolders: Subject = { name: "the data folders", comment: "The data of Milvus" };
+const portFile: Subject = { name: ".env", comment: "The ports of this machine" };
+
+/** Adds `.env` to the .gitignore beside it when a port first comes from a variable, unless the team commits it. */
+export function ignorePortFile(host: Host, { resolved, target, main, states }: NewFiles): void {
+  const { dirname, join } = host.paths;
+  const hasNewVariable = resolved.deployment.publications.some(
+    ({ variable }) => variable !== undefined && !states[0]?.before?.includes(`\${${variable}`),
+  );
+  if (target !== "compose" || !hasNewVariable) return;
+
+  if (exposureOf(host, join(dirname(main), ".env")) !== "tracked")
+    addPaths(host, join(dirname(main), ".gitignore"), [".env"], portFile);
+}
 
 /** Adds each data folder to a .gitignore above it. In the folder itself, that file would count as data. */
 export function ignoreDataFolders(
@@ -28,7 +50,7 @@ export function ignoreDataFolders(
   for (const [home, own] of groupBy(folders, homeOf)) {
     if (home === undefined) continue;
     const paths = own.map((folder) => `${relative(home, folder).replaceAll("\\", "/")}/`);
-    addPaths(host, relative(host.cwd, join(home, ".gitignore")), [...new Set(paths)]);
+    addPaths(host, relative(host.cwd, join(home, ".gitignore")), [...new Set(paths)], dataFolders);
   }
 }
 
@@ -50,7 +72,12 @@ function listDataFolders(deployment: Deployment): readonly string[] {
     });
 }
 
-function addPaths(host: Host, file: string, paths: readonly string[]): void {
+function addPaths(
+  host: Host,
+  file: string,
+  paths: readonly string[],
+  { name, comment }: Subject,
+): void {
   const before = contentOf(host, file);
   // A line with `!` says that the user wants the folder in Git.
   const unlisted = paths.filter((path) => findLine(before, patternOf(path)) === undefined);
@@ -68,18 +95,23 @@ function addPaths(host: Host, file: string, paths: readonly string[]): void {
   if (patterns.length === 0) return;
 
   host.writeError(
-    tryAppend(host, file, patterns)
-      ? `added the data folders to ${file}\n`
-      : `note: to keep the data out of Git, add to ${file}: ${patterns.join(" ")}\n`,
+    tryAppend(host, file, patterns, comment)
+      ? `added ${name} to ${file}\n`
+      : `note: to keep ${name} out of Git, add to ${file}: ${patterns.join(" ")}\n`,
   );
 }
 
-function tryAppend(host: Host, path: string, patterns: readonly string[]): boolean {
+function tryAppend(
+  host: Host,
+  path: string,
+  patterns: readonly string[],
+  comment: string,
+): boolean {
   const reading = host.read(path);
   const before = reading.kind === "text" ? reading.text : undefined;
   if (host.kindOf(path) !== (before === undefined ? "nothing" : "file")) return false;
 
-  const after = withPatterns(before, patterns, "The data of Milvus");
+  const after = withPatterns(before, patterns, comment);
   try {
     if (after !== undefined) writeAll(host, [{ path, before, after }]);
     return true;

@@ -12,11 +12,12 @@ import { folderErrors } from "../../review/guard/out/folders.ts";
 import { checkPasswordFiles, type OutputFolder } from "../../review/guard/passwords.ts";
 import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
+import { folderText } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, exitCodes, isInHook, retyped, UsageError } from "../command.ts";
 import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { targetList } from "../help.ts";
-import { ignoreDataFolders } from "./data-folders.ts";
+import { ignoreDataFolders, ignorePortFile } from "./data-folders.ts";
 import { reportMoved, showDifferences, write } from "./files.ts";
 import { nextSteps } from "./next-steps.ts";
 import { printErrors, printLines, printPlan, printRefusal, removalLines } from "./report.ts";
@@ -171,12 +172,17 @@ function check({ host, operands, values }: Call, { folders, removed }: BuildPlan
 
 export function writeFolders(host: Host, { folders }: BuildPlan): void {
   const hasChanges = folders.some(({ states }) => states.some(isChange));
-  for (const { folder, states, outputs } of folders) {
+  for (const { folder, states, outputs, endsConflict } of folders) {
     const attributes = attributesFor(host, folder, states);
     const worthNaming = states.filter(({ state }) => !hasChanges || state !== "unchanged");
     write(host, folder, [...worthNaming, ...attributes.files]);
     host.writeError(attributes.notes);
     reportMoved(host, folder, states);
+    if (endsConflict)
+      host.writeError(
+        `resolved the merge conflict in ${folderText(folder)}. Mark its files with \`git add\`.\n`,
+      );
+    for (const output of outputs) ignorePortFile(host, output);
     for (const output of outputs) ignoreDataFolders(host, output);
   }
 }

@@ -1,4 +1,5 @@
 /** The first lines of an emitted file: what it was written for, and a hash that shows edits. */
+import { hasConflict, sideOfConflict } from "../../base/text/conflicts.ts";
 import { contentHash } from "../../base/text/hash.ts";
 import type { OutputFile } from "./artifact.ts";
 
@@ -25,7 +26,10 @@ const head = new RegExp(
 
 /** Returns undefined for a file that milvusc did not write. */
 export function readStamp(text: string): Stamp | undefined {
-  const found = head.exec(withPlainLines(text));
+  // Two builds differ in their hash, so a merge leaves its markers between the two lines.
+  const found =
+    head.exec(withPlainLines(text)) ??
+    (hasConflict(text) ? head.exec(sideOfConflict(text, "ours")) : null);
   if (found === null) return undefined;
   // In format 1, the operator's services.yaml names no target.
   const [

@@ -4,6 +4,7 @@
  */
 
 import type { EntryKind, Host } from "../../base/host/host.ts";
+import { hasConflict } from "../../base/text/conflicts.ts";
 import { compareText, groupBy } from "../../base/text/lists.ts";
 import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import {
@@ -178,6 +179,11 @@ function purposeOf({ source, target, cluster }: Stamp): string {
 }
 
 export const editedReason = "it was edited after milvusc wrote it";
+
+/** Whether Git may have made the file out of two builds. Without its markers, such a file looks edited. */
+export function mayBeMerged({ state, reason, before = "" }: FileState): boolean {
+  return reason === editedReason || (state !== "unchanged" && hasConflict(before));
+}
 
 /** Describes what the user did to a generated file: copied or edited it. Undefined if it is untouched. */
 async function userChangeOf(stamp: Stamp, file: OutputFile): Promise<string | undefined> {

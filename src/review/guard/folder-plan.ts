@@ -10,7 +10,7 @@ import { produceAll } from "../../compiler/emit/produce.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { readEnvFiles } from "../../compiler/project/env-files.ts";
-import { findIncluder, sourceFrom } from "../repository/files/folders.ts";
+import { findIncluder, readFolder, sourceFrom } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { targetEntries } from "../targets.ts";
 import { compareFolder, type FolderComparison } from "./compare.ts";
@@ -19,6 +19,7 @@ import {
   type BuildOutput,
   compareWithDisk,
   type FileState,
+  mayBeMerged,
   type NewFiles,
   newFilesOf,
 } from "./file-states.ts";
@@ -35,6 +36,8 @@ export interface FolderPlan {
   /** Whether the changes are safe. Missing if there are no earlier files to judge by. */
   readonly verdict?: FolderVerdict | undefined;
   readonly diagnostics: readonly Diagnostic[];
+  /** Set if the new files replace those of a merge conflict. */
+  readonly endsConflict?: true;
   /**
    * Why nothing may be written:
    * - `short-login`: `.env` has a user name or password that the object store rejects.
@@ -57,7 +60,37 @@ export async function planFolder(
   formerFolder: string | undefined,
 ): Promise<FolderPlan> {
   const { host, stage: folder = build.folder, isForced = false } = request;
-  const states = await compareWithDisk(host, folder, await emit(request, build), isForced);
+  const onDisk = await compareWithDisk(host, folder, await emit(request, build), isForced);
+  const merge = onDisk.some(mayBeMerged)
+    ? await (await import("./merge-conflict.ts")).readMerge(host, folder, onDisk)
+    : undefined;
+  if (merge === undefined) return await planStates(request, build, onDisk, formerFolder);
+
+  // The cluster may run from either side, and only ours is shown unless theirs puts data at risk.
+  const planAgainst = (side: Host): Promise<FolderPlan> => {
+    const present = readFolder(side, folder, request.root, request.given);
+    return planStates(
+      { ...request, host: side },
+      { ...build, present },
+      merge.states,
+      formerFolder,
+    );
+  };
+  const [ours, theirs] = [await planAgainst(merge.ours), await planAgainst(merge.theirs)];
+  const unsafe = [ours, theirs].find(({ verdict }) => verdict?.isUnsafe);
+  if (unsafe?.verdict === undefined) return { ...ours, endsConflict: true };
+
+  // The steps that move data need the old files, without markers.
+  return { ...unsafe, verdict: { ...unsafe.verdict, moves: [], advice: merge.advice } };
+}
+
+async function planStates(
+  request: BuildRequest,
+  build: FolderBuild,
+  states: readonly FileState[],
+  formerFolder: string | undefined,
+): Promise<FolderPlan> {
+  const { host, stage: folder = build.folder } = request;
   const outputs = newFilesOf(host, folder, states, build.clusters);
   const areFilesInTheWay = states.some(({ state }) => state === "refused");
   const refusal = areFilesInTheWay ? "files-in-the-way" : undefined;

@@ -389,8 +389,8 @@ describe("without a file", () => {
 
   test.each([
     [{}, "create cluster.mvs with `milvusc init`"],
-    [{ "a.mvs": "", "b.mvs": "" }, "Name one of them: a.mvs, b.mvs."],
-  ])("no program, or several, is a usage error: %#", async (files, help) => {
+    [{ "a.mvs": "", "b.mvs": "" }, "no cluster found"],
+  ])("no program, or no cluster, is a usage error: %#", async (files, help) => {
     const { exit, errors } = await milvusc(["build"], { files });
     expect([exit, errors]).toEqual([2, expect.stringContaining(help)]);
   });

@@ -71,7 +71,14 @@ export const duplicateHostPort = defineWorkspaceRule({
           reportClash(inOrder(clash, { one, publication }), report);
           if (isGuess) perhaps.add(pair).add(port);
         }
-        for (const key of keys) byHost.set(key, [...(byHost.get(key) ?? []), { one, publication }]);
+        // After the port's one note, a folder of many programs need not compare each pair.
+        const isSettled = !isPlaced && perhaps.has(port);
+        for (const key of keys) {
+          const earlier = (byHost.get(key) ?? []).filter(
+            (other) => !isSettled || other.one === one,
+          );
+          byHost.set(key, [...earlier, { one, publication }]);
+        }
       }
     }
   },
@@ -159,13 +166,15 @@ function reportClash(
 }
 
 /**
- * Identifies the machine of a cluster without `host`. Clusters in the same file are assumed to share a
- * machine, so this returns the file name.
+ * Identifies the machine of a cluster without `host`. Clusters in the same folder may share a machine,
+ * whether they have one file or one each, so this returns the folder.
  */
 function machineOf({ origins }: Resolved): string | undefined {
   // An invalid `expose` is already reported, and may be meant to change the port.
   const isKnown = origins.get(["publications"]) === undefined;
-  return isKnown ? `\n${origins.placeOf([]).source.name}` : undefined;
+  return isKnown
+    ? `\n${origins.placeOf([]).source.name.replace(/^\.[\\/]|[^\\/]*$/g, "")}`
+    : undefined;
 }
 
 /** Without an address, Docker binds both IPv4 and IPv6. `0.0.0.0` and `[::]` each stand for only one of them. */

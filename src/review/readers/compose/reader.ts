@@ -174,7 +174,7 @@ function viewOf(project: Project, files: readonly YamlFile[]): View {
       .filter(({ component }) => productOf(component)?.kind !== "console")
       .flatMap(({ ports }) => ports)
       .flatMap(({ address, published }) =>
-        published ? `${address ? `${address.text}:` : ""}${published.text}` : [],
+        published ? `${address ? `${currentText(address)}:` : ""}${currentText(published)}` : [],
       ),
     required: [...required]
       .filter((name) => !scopes.some(({ environment }) => resolvedOf(environment.get(name)?.value)))
