@@ -42,6 +42,7 @@ export const argumentTypes = {
   project: "a Compose project name of lower-case letters, digits, `-` and `_`",
   quantity: "a size such as 20Gi",
   registry: 'a registry such as "registry.example.com/mirror"',
+  release: "a release such as 3.5.35",
   replicas: "a number or range of replicas such as x2 or x2..8",
   schedule: 'a cron schedule such as "0 2 * * *" (daily at 02:00)',
   "secret-key": 'a key of a Secret (letters, digits, `.`, `_` and `-`) such as "ca.crt"',

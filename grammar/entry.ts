@@ -39,6 +39,8 @@ export interface Entry {
   readonly keyword?: "role" | "variable" | "configuration";
   /** The arguments that identify a repeatable statement: `["name"]` allows one `network` per name. */
   readonly keyBy?: readonly string[];
+  /** Another setting for the same value. A block has only one of the two, and a child's replaces either. */
+  readonly inPlaceOf?: string;
   /**
    * How a child cluster overrides this statement. By default, it replaces the parent's matching statement. `merges`
    * merges their settings instead. `replaces-all` drops all of the parent's statements with this keyword. With

@@ -2,6 +2,17 @@
 import { common, mount, sizes } from "./component-settings.ts";
 import { entry } from "./entry.ts";
 
+const nodeSettings = {
+  ...sizes,
+  gpu: entry(
+    "GPUs of each replica, as a number or as device IDs",
+    "devices DEVICES:text… | COUNT:positive",
+    { list: "values" },
+  ),
+  ...common,
+  mount,
+};
+
 /**
  * The statement for each Milvus role, such as `querynode x2 { memory 8Gi }`. src/compiler/catalog/milvus/roles.ts lists
  * the roles.
@@ -15,14 +26,15 @@ export const roleStatement = entry(
     child: "merges",
     keyword: "role",
     settings: {
-      ...sizes,
-      gpu: entry(
-        "GPUs of each replica, as a number or as device IDs",
-        "devices DEVICES:text… | COUNT:positive",
-        { list: "values" },
+      ...nodeSettings,
+      copies: entry(
+        "only for `querynode`: how many times each collection is loaded. Each copy needs its own nodes and memory",
+        "off | COUNT:positive",
+        {
+          default: "as many as a client asks for, or else one",
+          example: "querynode x3 { copies 2 }",
+        },
       ),
-      ...common,
-      mount,
     },
   },
 );
@@ -30,7 +42,7 @@ export const roleStatement = entry(
 const groupRole = (summary: string) =>
   entry(summary, "| REPLICAS:replicas", {
     child: "merges",
-    settings: roleStatement.settings ?? {},
+    settings: nodeSettings,
   });
 
 export const groupStatement = entry(

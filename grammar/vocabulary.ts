@@ -81,6 +81,15 @@ export const statements = {
       settings: {
         ...sizes,
         ...common,
+        version: entry(
+          "release of the store, in its usual image. Helm and the operator choose their own etcd and Kafka",
+          "RELEASE:release",
+          {
+            default: "the one that milvusc chooses for the Milvus version",
+            example: "storage etcd(3) { version 3.5.35 }",
+            inPlaceOf: "image",
+          },
+        ),
         credentials: ownCredentials("those in the documentation of MinIO", [
           newValue,
           "On Compose, run `milvusc apply`. On Kubernetes, restart all pods of the object store at once, and " +
@@ -275,6 +284,14 @@ export const statements = {
             newValue,
             "Run `milvusc apply --set-root-password`. Clients need the new password at once.",
           ],
+        },
+      ),
+      management: entry(
+        "whether port 9091 accepts management requests without a password. Probes and metrics stay open",
+        "open | closed",
+        {
+          default: "`open`",
+          example: "authorization on { root secret milvus-root; management closed }",
         },
       ),
     },

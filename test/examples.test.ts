@@ -1,14 +1,18 @@
-/** The programs in examples/ build without a warning, and do what their comments say. */
+/** The starters and the programs in examples/ have no finding, and the examples do what their comments say. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { environments } from "../grammar/vocabulary.ts";
 import { readPage } from "../scripts/manual-layout.ts";
+import { starter, starterModes } from "../src/cli/starters.ts";
 import type { Target } from "../src/compiler/emit/target.ts";
 import type { Resolved } from "../src/compiler/model/origins.ts";
+import { check } from "../src/index.ts";
 import { targets } from "../targets/all.ts";
 import { emitted } from "./generator/compiled.ts";
-import { compileText, described } from "./support/compile.ts";
+import { compileText } from "./support/compile.ts";
 
 const folder = join(import.meta.dirname, "../examples");
 const read = (path: string) => readFileSync(join(folder, path), "utf8");
@@ -17,18 +21,47 @@ const programs = readdirSync(folder, { recursive: true, encoding: "utf8" }).filt
 );
 
 function build(path: string) {
-  const { resolved, diagnostics } = compileText(read(path));
+  const { resolved } = compileText(read(path));
   const one = resolved[0] as Resolved;
   const target = targets.find(({ name }) => name in one.deployment.targets) as Target;
-  const found = [...diagnostics, ...target.supports(one)].filter(
-    ({ severity }) => severity !== "note",
-  );
-  return { problems: described({ diagnostics: found }), files: emitted(one, target) };
+  return { files: emitted(one, target) };
 }
 
-test.each(programs)("%s builds without a warning", (path) => {
-  expect(build(path).problems).toBe("");
+test.each(programs)("%s builds, and needs no `allow`", (path) => {
+  expect(build(path).files).not.toEqual([]);
+  expect(read(path)).not.toMatch(/\ballow /);
 });
+
+test("the examples have no finding, also beside each other", async () => {
+  const findings = await check(programs.map((name) => ({ name, text: read(name) })));
+  expect(findings.map(({ message }) => message)).toEqual([]);
+});
+
+/** These are true, and ask for a step before each drain. No program can change what MinIO's chart does. */
+const notesOnCharts = [
+  "note: the chart cannot hold a drain until minio has healed, and the goal assumes that you wait",
+  "note: the chart only prefers to spread minio, and the goal assumes that the scheduler does",
+];
+
+test.each(targets)(
+  "the starters for $name have no finding that a program can avoid",
+  async ({ name }) => {
+    for (const mode of starterModes)
+      for (const environment of environments) {
+        const text = starter(mode, name, "shop", environment);
+        const findings = await check([{ name: "cluster.mvs", text }]);
+        const hasGoalOnCharts = /helm|operator/.test(name) && text.includes("survive host");
+
+        expect(text).not.toMatch(/^ *allow /m);
+        expect
+          .soft(
+            findings.map(({ severity, message }) => `${severity}: ${message}`),
+            `${mode} ${environment}`,
+          )
+          .toEqual(hasGoalOnCharts ? notesOnCharts : []);
+      }
+  },
+);
 
 test.each(["eks", "gke", "k3s", "environments", "argocd/cluster"])("%s states a goal", (name) => {
   const { resolved } = compileText(read(`${name}.mvs`));

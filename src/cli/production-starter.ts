@@ -2,10 +2,9 @@
 
 import { imageOf } from "../compiler/catalog/images.ts";
 import type { Mode } from "../compiler/catalog/lines.ts";
-import { groupKeys, milvusDefaultGroup } from "../compiler/catalog/milvus/groups.ts";
 import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
 import { replicatedQueueFor } from "../compiler/catalog/stores/woodpecker-log.ts";
-import { managementSwitchOf, stableVersion } from "../compiler/catalog/version.ts";
+import { stableVersion } from "../compiler/catalog/version.ts";
 
 const roleLines = {
   standalone: `  // The smallest sizes that Milvus recommends. For those of your data, see \`milvusc explain sizes\`.
@@ -18,13 +17,7 @@ const roleLines = {
   // Each collection is loaded twice, so the data must fit one query node.
   // A copy needs a node of both kinds, and the third ones are spares.
   streamingnode x3 { cpu 2; memory 8Gi }
-  querynode x3 { cpu 2; memory 8Gi }
-  config {
-    ${groupKeys.replicas} 2
-    // Without these two keys, a client that asks for one copy wins, as LangChain does.
-    ${groupKeys.override} true
-    ${groupKeys.load} "${milvusDefaultGroup}"
-  }`,
+  querynode x3 { cpu 2; memory 8Gi; copies 2 }`,
 } as const;
 
 function goalLines(mode: Mode, target: string): string {
@@ -79,9 +72,8 @@ ${roleLines[mode]}
 ${storeLines(mode, target)}
 
   // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
-  authorization on { root generated secret milvus-root }
-  // Without this key, port 9091 accepts management requests without a password.
-  config { ${managementSwitchOf(stableVersion)?.key} true }
+  // Without \`management closed\`, port 9091 accepts management requests without a password.
+  authorization on { root generated secret milvus-root; management closed }
 
   // ${expose}
 
@@ -116,13 +108,13 @@ function storeLines(mode: Mode, target: string): string {
   const spread = isSpread ? ["spread host"] : [];
   const [etcd, minio] =
     mode === "standalone" ? ["etcd", "minio"] : ["etcd(3)", `minio(${members})`];
-  // The chart and the operator need Bitnami's start scripts. A single member has none of the bugs.
+  // The chart and the operator run their own etcd. A single member has none of the bugs.
   const hasOwnEtcd = target === "k8s" || (target === "compose" && mode === "distributed");
   const metadata = [
     "cpu 1",
     "memory 2Gi",
     ...spread,
-    ...(hasOwnEtcd ? [`image "${etcdWithoutBugs}"`] : []),
+    ...(hasOwnEtcd ? [`version ${etcdWithoutBugs}`] : []),
   ];
   // The operator reads only the Secret that is named after the cluster.
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";

@@ -85,9 +85,7 @@ ${roles}${lines.storage}
 ${lines.expose}
   expose client 127.0.0.1:19530
 
-${lines.target}
-
-${fewChannels}${isQuick ? "" : `\n\n${healthCheck}`}
+${lines.target}${environment === "test" ? "" : `\n\n${fewChannels}`}${isQuick ? "" : `\n\n${healthCheck}`}
 
   // Remove the \`//\` before a statement to use it.
 ${target === "operator" ? "" : webUi}${lines.authentication}
@@ -124,9 +122,7 @@ ${paragraph(settings, "    ")}    // A script starts Milvus only if its stores b
     data-check-script extends${isQuick ? `\n\n${quickStart}` : ""}
   }`,
     authentication: `  // Authentication, with the password from the file .env:
-  // authorization on { root env MILVUS_ROOT_PASSWORD }
-  // With authentication, also close the management API on port 9091:
-  // config { common.security.managementMetricsOnly true }`,
+  // authorization on { root env MILVUS_ROOT_PASSWORD; management closed }`,
   };
 }
 
@@ -150,7 +146,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
     // storage-class standard
   }`,
     authentication: `  // Authentication, with the password from a Secret:
-  // authorization on { root secret milvus-root }`,
+  // authorization on { root secret milvus-root; management closed }`,
   };
 }
 

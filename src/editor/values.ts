@@ -1,7 +1,8 @@
 /** Lists the values of a deployment under their names in the language, with their paths in the IR. */
 
 import { findKey } from "../compiler/catalog/configuration.ts";
-import { withoutGroup } from "../compiler/catalog/milvus/groups.ts";
+import { activeManagementSwitch } from "../compiler/catalog/keys/management.ts";
+import { groupKeys, withoutGroup } from "../compiler/catalog/milvus/groups.ts";
 import { durabilityOf } from "../compiler/catalog/stores/durability.ts";
 import { lineOf } from "../compiler/catalog/version.ts";
 import { type ComponentValue, type IrPath, publicationPath } from "../compiler/model/origins.ts";
@@ -30,6 +31,7 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
   const { mode, milvusVersion, environment, registries, host, authorization, tls, workload } =
     deployment;
   const { folderBackup: backup, logFiles: logs, survival } = deployment;
+  const guard = activeManagementSwitch(deployment);
   return fromRows([
     ["mode", ["mode"], mode],
     ["milvus", ["milvusVersion"], milvusVersion],
@@ -63,6 +65,7 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       return [`network.${name}`, ["networks", name], text];
     }),
     ["authorization", ["authorization"], authorization ? "on" : "off"],
+    ["authorization.management", guard ? ["configuration", guard.key] : [], guard && "closed"],
     ["tls", ["tls"], tls],
     ...standbyValues(deployment),
     ["data-check", ["dataCheck"], deployment.dataCheck],
@@ -132,6 +135,9 @@ export function componentValues(component: Component, deployment: Deployment): N
   const disks = component.volumes
     .filter(({ persistent }) => persistent)
     .map(({ sizeBytes, path }) => `${formatBytes(sizeBytes)} at ${path}`);
+  const copies = deployment.configuration.settings.find(
+    ({ key }) => name === "querynode" && key === groupKeys.replicas,
+  );
   const countName = identity === "replicas" ? "replicas" : "members";
   return fromRows([
     [
@@ -139,6 +145,7 @@ export function componentValues(component: Component, deployment: Deployment): N
       countPath(component, deployment),
       [component.count, component.maxCount ?? []].flat().join(".."),
     ],
+    [`${name}.copies`, ["configuration", groupKeys.replicas], copies && String(copies.value)],
     row("group", component.resourceGroup, "resourceGroup"),
     row("image", component.image, "image"),
     row("cpu", rangeText(requirements.cpu, formatCpu), "requirements", "cpu"),

@@ -58,11 +58,11 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     const { files } = await milvusc(["init", mode, "--target", target, "--as", "production"]);
     const text = files["cluster.mvs"];
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
-    expect(text).toMatch(/^ {2}environment production$.*managementMetricsOnly true/ms);
+    expect(text).toMatch(/^ {2}environment production$.*management closed/ms);
     expect(text).not.toContain("allow");
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
-    expect(text.includes("etcd:v3.5.35")).toBe(
+    expect(text.includes("version 3.5.35")).toBe(
       target === "k8s" || (target === "compose" && mode === "distributed"),
     );
     const hasGoal = mode === "distributed" && target !== "compose";

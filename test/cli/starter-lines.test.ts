@@ -3,13 +3,14 @@ import { describe, expect, test } from "vitest";
 import { starter, starterModes } from "../../src/cli/starters.ts";
 import { milvusc } from "../support/command-line.ts";
 
-/** A key of milvus.yaml, a variable, or a safeguard of a store, with its value. */
-const rawSetting = /(?<=^|[{;] | {2})(?:[a-z]\w*(?:\.\w+)+|[A-Z][A-Z_]+|sync|heal) [^;}\n]+;?/gm;
+/** A key of milvus.yaml, a variable, or a safeguard, with its value. */
+const rawSetting =
+  /(?<=^|[{;] | {2})(?:[a-z]\w*(?:\.\w+)+|[A-Z][A-Z_]+|sync|heal|copies|management) [^;}\n]+;?/gm;
 
 /** Keys that are a size or a number of replicas. Only `survive` says how many loaded copies are needed. */
 const isChoice = (setting, text) =>
   setting.startsWith("rootCoord.dmlChannelNum") ||
-  (setting.startsWith("queryCoord.clusterLevelLoadReplicaNumber") && !text.includes("survive"));
+  (setting.startsWith("copies") && !text.includes("survive"));
 
 async function judge(text) {
   const files = { "cluster.mvs": text };

@@ -1,7 +1,9 @@
 /** The README's blocks run as written, and it shows what its commands really print. `UPDATE=1` rewrites that. */
+
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { check } from "../../src/index.ts";
+import { milvusc } from "../support/command-line.ts";
 import { Terminal } from "./tutorial.ts";
 
 const page = readFileSync("README.md", "utf8");
@@ -17,13 +19,19 @@ npx() { "$@"; }
 milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
 
 test("each block is one command line, and all can be pasted in their order", async () => {
-  const [line] = blocksIn("mvs");
+  const [line, repository] = blocksIn("mvs");
   writeFileSync(`${terminal.home}/cluster.mvs`, line);
   mkdirSync(`${terminal.home}/new`);
+  mkdirSync(`${terminal.home}/shop`);
+  writeFileSync(`${terminal.home}/shop/cluster.mvs`, repository);
 
   for (const block of blocksIn("sh")) {
     expect(block.trimEnd()).not.toContain("\n");
-    const folder = block.includes("milvusc init") ? "new" : ".";
+    const folder = block.includes("milvusc init")
+      ? "new"
+      : block === "milvusc build\n"
+        ? "shop"
+        : ".";
     const { isGood, output } = await terminal.paste(
       `cd ${terminal.home}/${folder}; set -o pipefail\n${standIns}\n${block}`,
     );
@@ -33,14 +41,15 @@ test("each block is one command line, and all can be pasted in their order", asy
 
   const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");
   expect(read("compose/compose.yaml")).toMatch(/^# Size: +16 containers/m);
-  expect(read("k8s/kustomization.yaml")).toContain("deployment-querynode.yaml");
+  expect(read("shop/deploy/prod/kustomization.yaml")).toContain("deployment-querynode.yaml");
+  expect(read("shop/deploy/dev/compose.yaml")).toContain("maxFieldNum: 128");
   expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
 });
 
-test.each(["compose", "k8s"])("the ten lines have no finding for %s", async (target) => {
-  const [, text] = blocksIn("mvs");
-  expect(text.trimEnd().split("\n")).toHaveLength(10);
-  expect(await check([{ name: "shop.mvs", text }], { targets: [target] })).toEqual([]);
+test("the file with all environments is formatted, and has no finding", async () => {
+  const files = { "cluster.mvs": blocksIn("mvs")[1] };
+  expect(await check([{ name: "cluster.mvs", text: files["cluster.mvs"] }])).toEqual([]);
+  expect((await milvusc(["fmt", "--check", "cluster.mvs"], { files })).exit).toBe(0);
 });
 
 const statements = [...page.matchAll(/ \| `(.*)` \|$/gm)].map(([, statement]) => statement);

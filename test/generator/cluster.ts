@@ -6,7 +6,7 @@ import {
   autoscalingRoles,
   isIdle,
 } from "../../src/compiler/catalog/milvus/roles.ts";
-import { hasFeature } from "../../src/compiler/catalog/version.ts";
+import { hasFeature, isAtLeast } from "../../src/compiler/catalog/version.ts";
 import { type Dependencies, dependencies } from "./dependencies.ts";
 import { all, type Choice, type Draw, type Head, headOf, maybe, rarely } from "./facts.ts";
 import {
@@ -62,6 +62,7 @@ const separate: readonly RoleName[] = ["rootcoord", "datacoord", "querycoord", "
 function drawRoles(
   desired: ReadonlyMap<RoleName, DesiredRole>,
   head: Head & { readonly isSized: boolean },
+  hasCopies = false,
 ): readonly Entry[] {
   const { line, mode } = head;
   const known = line.roles[mode].filter((name) => desired.has(name));
@@ -75,7 +76,8 @@ function drawRoles(
       const range =
         count === 3 && head.onKubernetes && autoscalingRoles.includes(name) ? "..8" : "";
       const words = isWritten ? [`x${Math.min(count, most)}${range}`] : [];
-      return withBlock(name, words, settings({ ...head, component: name }));
+      const copies = hasCopies && name === "querynode" ? [entry("copies", "2")] : [];
+      return withBlock(name, words, [...settings({ ...head, component: name }), ...copies]);
     });
 }
 
@@ -187,7 +189,10 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
     const size = choice.workload(head);
     const sized = { ...head, isSized: size.length > 0 };
     const chosen = choice.dependencies(sized);
-    const written = drawRoles(choice.roles, sized);
+    const group = turn.words.includes("copies") ? undefined : choice.group;
+    // A workload gives each copy its nodes.
+    const hasCopies = sized.isSized && !group && isAtLeast(head.milvusVersion, "2.4.7");
+    const written = drawRoles(choice.roles, sized, hasCopies);
     const console = choice.console({ ...sized, component: "attu" });
     const monitors = choice.monitor(head);
     const deployed = deployedOf(chosen, head);
@@ -240,7 +245,7 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...(head.environment === "development" ? [] : [entry("environment", head.environment)]),
       ...size,
       ...written,
-      ...drawGroup(choice.group, sized, written),
+      ...drawGroup(group, sized, written),
       ...(shared.length > 0 ? [withBlock("roles", [], shared)] : []),
       ...(choice.isUnchecked && head.environment !== "production"
         ? [entry("data-check", "off")]

@@ -160,7 +160,13 @@ export function roleSettings(turn: Turn): Choice<Owner> {
 
 export const sharedSettings: Choice<Owner> = all(size, variables, maybe(logging, 3));
 
-export const dependencySettings: Choice<Owner> = all(size, maybe(disk, 4), ...common());
+export const dependencySettings: Choice<Owner> = all(size, maybe(disk, 4), ...common()).map(
+  (draw) => (owner: Owner) => {
+    const settings = draw(owner);
+    const hasVersion = owner.component === "etcd" && settings.some(({ name }) => name === "disk");
+    return hasVersion ? [...settings, entry("version", "3.5.35")] : settings;
+  },
+);
 
 export const consoleSettings: Choice<Owner> = all(
   size,

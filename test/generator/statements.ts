@@ -12,7 +12,7 @@ import {
 import { choices, relations } from "../../src/compiler/catalog/keys/checks.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { indexKinds } from "../../src/compiler/catalog/sizing/indexes.ts";
-import { hasFeature, lineNamed } from "../../src/compiler/catalog/version.ts";
+import { hasFeature, lineNamed, managementSwitchOf } from "../../src/compiler/catalog/version.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
 import { type Choice, die, type Head, pick, variableOf } from "./facts.ts";
 import { plainText } from "./texts.ts";
@@ -29,7 +29,9 @@ export const authorization: Choice<Head> = fc
       form === "env" && !onKubernetes
         ? entry("root", "env", `ROOT_${variableOf(name)}`)
         : entry("root", "secret", quoted(`${name}-root`));
-    return [withBlock("authorization", ["on"], [root])];
+    const isClosed = form === "root" && managementSwitchOf(milvusVersion);
+    const management = isClosed ? [entry("management", "closed")] : [];
+    return [withBlock("authorization", ["on"], [root, ...management])];
   });
 
 export const tls: Choice<Head> = fc

@@ -33,7 +33,16 @@ const turns: readonly Turn[] = [
     mode: "distributed",
     queue: "pulsar",
     versions: ["2.4.24", "2.5.27", ...recent],
-    words: ["workload", "monitor", "backup", "authorization", "registry", "allow"],
+    words: [
+      "workload",
+      "querynode",
+      "copies",
+      "monitor",
+      "backup",
+      "authorization",
+      "registry",
+      "allow",
+    ],
   },
   {
     mode: "distributed",

@@ -1,6 +1,8 @@
 /** The twins: two ways to write one thing. Each form rewrites the input of a scenario. */
+
 import { parse, stringify } from "yaml";
 import { imageOf } from "../../src/compiler/catalog/images.ts";
+import { inLongForm } from "./long-forms.ts";
 
 export interface Input {
   /** A program, a YAML file or saved observations. */
@@ -237,6 +239,12 @@ export const twins: readonly Twin[] = [
       hasTarget(input)
         ? input
         : { text: input.text.replace(/cluster [^<]*</g, "$& target k8s {}\n") },
+  },
+  {
+    name: "keys and an image in place of settings",
+    scenarios: /^\w+ starter/,
+    plain: unchanged,
+    twin: (input) => ({ ...input, text: inLongForm(input.text) }),
   },
   {
     name: "the names and paths of an import",

@@ -138,6 +138,7 @@ export const bindCodes = defineCodes({
     messages: {
       twice: message`"${"name"}" is written twice, with different values`,
       kind: message`a cluster can have only one ${"kind"}, found ${"first"} and ${"second"}`,
+      either: message`"${"first"}" and "${"second"}" set the same value`,
       labels: message`both "clients" are read as one, so a pod needs the labels of both`,
       endpoint: message`"${"name"}" is exposed twice`,
     },
@@ -274,6 +275,9 @@ export const bindCodes = defineCodes({
     background: "The setting seems to apply, but the output does not have its value.",
     messages: {
       overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
+      configured: message`"${"name"}" has no effect: "${"key"}" overrides it`,
+      groups: message`"copies" has no effect: each group with "default" gets one copy`,
+      management: message`"management" has no effect, because authorization is off`,
       stop: message`"stop-timeout" is shorter than ${"key"}, so ${"time"} is used`,
       login: message`"${"name"}" has no effect: user and password come from the Secret "${"secret"}"`,
       claim: message`"${"name"}" has no effect: the PVC "${"claim"}" exists already`,
@@ -285,6 +289,16 @@ export const bindCodes = defineCodes({
       wrong:
         "cluster a standalone < milvus 2.6.27; storage minio { credentials secret login { access-key ops } } >",
       right: "cluster a standalone < milvus 2.6.27; storage minio { credentials secret login } >",
+    },
+  },
+  "unavailable-setting": {
+    severity: "error",
+    summary: "this release of Milvus cannot do what a setting asks for",
+    background: "The cluster would run without the setting, although the program has it.",
+    messages: { later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}` },
+    examples: {
+      wrong: "cluster a distributed < milvus 2.3.22; querynode x2 { copies 2 } >",
+      right: "cluster a distributed < milvus 2.6.27; querynode x2 { copies 2 } >",
     },
   },
   "unknown-code": {

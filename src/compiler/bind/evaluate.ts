@@ -157,6 +157,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     ...matching(/^[a-z0-9][\w.:-]*(?:\/[\w.-]+)*$/i),
     meant: (text) => text.replace(/^https?:\/\/|\/$/g, ""),
   },
+  release: matching(/^\w[\w.-]{0,126}$/),
   replicas: {
     read: readReplicas,
     meant: (text) => {

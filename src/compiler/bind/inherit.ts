@@ -36,7 +36,7 @@ export function keyOf(bound: Statement): string {
       const parts = (bound.entry.keyBy ?? []).map(
         (argument) => argumentOf(bound, argument)?.text ?? "",
       );
-      return [bound.keyword, ...parts].join(":");
+      return [bound.entry.inPlaceOf ?? bound.keyword, ...parts].join(":");
     }
   }
 }

@@ -111,6 +111,12 @@ function reportConflict(report: BindReport, earlier: Bound, later: Bound): void 
       params: { name: kind },
       help: "Remove one of them, or join their ports with `and`.",
     });
+  else if (earlier.keyword !== later.keyword)
+    report("duplicate-statement", "either", {
+      ...places,
+      params: { first: earlier.name, second: later.name },
+      help: "Remove one of them.",
+    });
   else
     report("duplicate-statement", "twice", {
       ...places,

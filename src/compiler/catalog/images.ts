@@ -26,13 +26,31 @@ export function imageOf(name: ImageName, line: string): string {
   return pin.image;
 }
 
-/** Returns where the default image of a product comes from, and what its tags have before the version. */
+/** Returns where the default image of a product comes from, its newest release, and what its tags have before that. */
 export function findRepository(
   product: string,
-): { repository: string; tagPrefix: string } | undefined {
+): { repository: string; tagPrefix: string; release: string } | undefined {
   const pin = Object.values(images[product as ImageName] ?? {}).at(-1);
   const [repository, tag] = pin?.image.split(":") ?? [];
-  return repository && tag ? { repository, tagPrefix: tag.startsWith("v") ? "v" : "" } : undefined;
+  if (!repository || !tag) return undefined;
+
+  const tagPrefix = tag.startsWith("v") ? "v" : "";
+  return { repository, tagPrefix, release: tag.slice(tagPrefix.length) };
+}
+
+/**
+ * Returns the usual image of a product in another release. Undefined unless the release has the form of the default's,
+ * perhaps with a suffix: `3.5` is no tag of etcd, and `latest` moves.
+ */
+export function imageOfRelease(product: string, written: string): string | undefined {
+  const usual = findRepository(product);
+  if (usual === undefined) return undefined;
+
+  const release = written.replace(/^v(?=\d)/, "");
+  const formOf = (text: string): string => text.replace(/\d+/g, "0");
+  return formOf(release).startsWith(formOf(usual.release))
+    ? `${usual.repository}:${usual.tagPrefix}${release}`
+    : undefined;
 }
 
 /** Whether this is the default image of a product or tool, for any Milvus line. */

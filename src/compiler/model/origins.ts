@@ -28,7 +28,11 @@ export type IrPath =
   | readonly [section?: keyof Deployment]
   | readonly [section: "components", name: string, ...value: ComponentValue]
   | readonly [section: "networks", name: string, value?: keyof Network]
-  | readonly [section: "dependencies", kind: Dependency["kind"], value?: "members" | "syncs"]
+  | readonly [
+      section: "dependencies",
+      kind: Dependency["kind"],
+      value?: "members" | "syncs" | "version",
+    ]
   | readonly ["dependencies", kind: Dependency["kind"], "credentials", setting?: string]
   | readonly [section: "externals", name: string, setting?: string]
   | readonly [section: "allowances", code: string, component: string, value?: "code"]

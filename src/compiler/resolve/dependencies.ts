@@ -104,6 +104,7 @@ function deployedDependency(
       droppedCount,
     });
   record.written(["components", name, "identity"], settings.get("cluster-name")?.words);
+  record.written(["dependencies", kind, "version"], entriesOf(settings, "version")[0]?.words);
   for (const disk of ["disk", "journal-disk", "zookeeper-disk"])
     record.written(
       ["components", name, "volumes", disk],

@@ -31,6 +31,7 @@ import type { Component, Connection, Deployment } from "../model/schema.ts";
 import { readAfter } from "./after.ts";
 import { allowances, targetSettings } from "./blocks.ts";
 import { type Configured, configure, readKeys, textsByKey } from "./config/configure.ts";
+import { effectiveCopies } from "./config/setting-keys.ts";
 import { type BoundDependency, createContext, type DeployContext } from "./context.ts";
 import { selectDependencies, toDependency } from "./dependencies.ts";
 import { recordGroups } from "./groups.ts";
@@ -82,7 +83,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const config = textsByKey(keys);
   const workload = planWorkload(context, keyValues(milvusVersion, config));
   const clusterContext = clusterContextOf(context, chosen, workload, config);
-  const roles = selectRoles(context, workload);
+  const roles = selectRoles(context, workload, effectiveCopies(context, keys));
   const plans = planAll(context, clusterContext, chosen, roles, workload);
   const monitor = body.get("monitor");
   const statements = new Map<string, ComponentStatement | undefined>([
@@ -135,6 +136,7 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const dataCheck = body.get("data-check");
   record.written(["dataCheck"], dataCheck?.words);
   const balancer = body.get("target:compose")?.settings.get("balancer");
+  record.written(["balancerImage"], balancer?.settings.get("image")?.words);
   const deployment: Deployment = {
     name: cluster.name,
     file: cluster.document.source.name.replace(/^.*[\\/]/, ""),

@@ -3,7 +3,7 @@
 import { argumentOf, type Body, type Bound, kindOf, numberOf } from "../bind/bound.ts";
 import { inherit } from "../bind/inherit.ts";
 import type { RoleName } from "../catalog/lines.ts";
-import { isGroupRole, nameInGroup } from "../catalog/milvus/groups.ts";
+import { groupKeys, isGroupRole, nameInGroup } from "../catalog/milvus/groups.ts";
 import { copiesIn } from "../catalog/sizing/copies.ts";
 import type { DeployContext } from "./context.ts";
 import { type GroupMember, groupMembers } from "./groups.ts";
@@ -28,14 +28,16 @@ type Member = Partial<Omit<GroupMember, "name" | "bound">> & Pick<BoundRole, "na
 
 const separateCoordinators = ["rootcoord", "datacoord", "querycoord"];
 
-/** Merges the version's default roles with those in the program. A workload gives the counts that are not written. */
+/** Merges the version's default roles with those in the program. `workload` or `copies` gives unwritten counts. */
 export function selectRoles(
   context: DeployContext,
   workload: SizedWorkload | undefined,
+  writtenCopies: number | undefined,
 ): readonly BoundRole[] {
   const written = new Map<string, Bound>();
   for (const bound of context.cluster.body.values())
     if (bound.keyword === "role" && belongs(context, bound)) written.set(bound.name, bound);
+  for (const role of written.values()) reportMisplacedCopies(context, role);
   const names = new Set([
     ...defaultNames(context, written),
     ...(written.keys() as Iterable<RoleName>),
@@ -66,9 +68,29 @@ export function selectRoles(
       context.record.set(path, { kind: "derived", because, from: [["workload"]] });
       return { ...member, component, count: wanted.count * copies, copies, settings };
     }
+    const holdsCopies = isGroupRole(name) && member.resourceGroup === undefined;
+    if (count === undefined && holdsCopies && writtenCopies !== undefined) {
+      const from = [["configuration", groupKeys.replicas]] as const;
+      context.record.set(path, { kind: "derived", because: "one for each loaded copy", from });
+      return { ...member, component, count: writtenCopies, copies, settings };
+    }
     const source = "one replica of each role";
     context.record.writtenOr(path, count === undefined ? undefined : bound?.words, source);
     return { ...member, component, count: count ?? 1, maxCount: range?.most, copies, settings };
+  });
+}
+
+function reportMisplacedCopies({ mode, report }: DeployContext, { name, settings }: Bound): void {
+  const copies = settings.get("copies");
+  if (copies === undefined || name === "querynode") return;
+
+  report("unknown-statement", "setting", {
+    at: copies.nameSpan,
+    params: { owner: name, name: "copies" },
+    help:
+      mode === "standalone"
+        ? "Remove it: several loaded copies need a `distributed` cluster."
+        : `For more processes, write \`${name} x2\`. To load each collection twice, write \`querynode { copies 2 }\`.`,
   });
 }
 

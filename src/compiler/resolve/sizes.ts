@@ -15,6 +15,7 @@ import {
   wordOf,
 } from "../bind/bound.ts";
 import type { DefaultSizes, Product, Sized, Sizes } from "../catalog/catalog.ts";
+import { findRepository, imageOfRelease } from "../catalog/images.ts";
 import type { KeyValues } from "../catalog/keys/values.ts";
 import type { Mode } from "../catalog/lines.ts";
 import { localFolderBytes } from "../catalog/milvus/milvus.ts";
@@ -147,12 +148,13 @@ export function sizedProduct(
 
 /** Explicit sizes override those derived from `workload`, which override the defaults. */
 export function mergeSizes(
-  { record }: DeployContext,
+  context: DeployContext,
   component: string,
   settings: Body | undefined,
   sized: Sized | undefined,
   defaults: DefaultSizes,
 ): Sizes {
+  const { record } = context;
   const setting = (name: Keyword) => settings?.get(name);
   const choose = <T>(
     name: Keyword,
@@ -193,8 +195,30 @@ export function mergeSizes(
       defaults.diskBytes,
     ),
     isDiskOff: hasWord(disk, "off"),
-    image: textArgument(setting("image"), "image"),
+    image: readImage(context, component, setting("image")),
   };
+}
+
+/** Returns the image that `image` names, or that a store's `version` selects. */
+function readImage(
+  { report }: DeployContext,
+  product: string,
+  setting: Bound | undefined,
+): string | undefined {
+  const release = argumentOf(setting, "release");
+  if (release === undefined) return textArgument(setting, "image");
+
+  const image = imageOfRelease(product, release.text);
+  if (image === undefined)
+    report("invalid-value", "wrong", {
+      at: release.span,
+      params: {
+        found: release.text,
+        expected: `a release of ${product} such as ${findRepository(product)?.release}`,
+      },
+      help: "Name an exact release. For any other tag, write the whole `image`.",
+    });
+  return image;
 }
 
 function gpuOf(written: Bound | undefined): Requirements["gpu"] {

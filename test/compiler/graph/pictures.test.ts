@@ -38,11 +38,11 @@ test("pictures of the valid fixtures", () => {
     expect(text, file).toBe(readFileSync(join(folder, file), "utf8"));
 });
 
-test("README.md shows the picture of its ten lines", () => {
-  const [program = ""] = /(?<=```mvs\n)cluster shop [^<]*<[^>]*>/m.exec(
+test("README.md shows the picture of its cluster for production", () => {
+  const [program = ""] = /(?<=```mvs\n)cluster base [^`]*/.exec(
     readFileSync(join(root, "README.md"), "utf8"),
   ) as RegExpExecArray;
-  const [resolved] = compileText(program).resolved;
+  const [, resolved] = compileText(program).resolved;
   const file = join(root, "docs/cluster.svg");
   const text = svgOf(resolved as Resolved);
   if (isUpdate) writeFileSync(file, text);

@@ -1,7 +1,10 @@
 /** `open-management-port` depends on who reaches port 9091, and says the same of a program and of its output. */
+
 import { expect, test } from "vitest";
+import { listenersOf } from "../../../src/compiler/catalog/listeners.ts";
 import { build, check } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { compileText } from "../../support/compile.ts";
 
 const key = "config { common.security.managementMetricsOnly true }";
 
@@ -51,4 +54,15 @@ test.each([
   expect(severities(await check(emitted))).toEqual(expected);
   // The key is never set for the user.
   expect(JSON.stringify(emitted).includes("managementMetricsOnly")).toBe(body.includes(key));
+});
+
+test.each([
+  ["config { common.security.adminAuthEnabled true }", false],
+  ["authorization on { root secret r; management closed }", true],
+])("on 3.0 with `%s`, port 9091 counts as protected: %s", (body, isProtected) => {
+  const text = `cluster a standalone < milvus 3.0.6; expose standalone.metrics 9091; ${body} >`;
+  const { deployment } = compileText(text).resolved[0];
+  const standalone = deployment.components.find(({ name }) => name === "standalone");
+  const management = listenersOf(standalone, deployment).find(({ kind }) => kind === "management");
+  expect(management.protection).toBe(isProtected ? "login" : "known-password");
 });

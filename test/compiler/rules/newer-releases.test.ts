@@ -111,5 +111,5 @@ test.each([
   const { message = "", help = "" } =
     found.find(({ code }) => code === "known-vulnerability") ?? {};
   expect(message.includes("GHSA-v48h-wg8v-4qxq")).toBe(isNamed);
-  expect(help.includes("common.security.")).toBe(isNamed);
+  expect(help.includes("management closed")).toBe(isNamed);
 });

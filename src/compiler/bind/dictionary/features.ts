@@ -15,7 +15,7 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| replicas copies",
     in: "workload",
-    write: "config > queryCoord.clusterLevelLoadReplicaNumber $COUNT",
+    write: "querynode > copies $COUNT",
     note: "Milvus then loads each collection that many times.",
   },
   {

@@ -30,6 +30,9 @@ export const groupKeys = {
   isolation: "streaming.strictResourceGroupIsolation.enabled",
 } as const;
 
+/** The first release that reads `groupKeys.replicas` and `groupKeys.load`. */
+export const firstWithCopies = "2.4.7";
+
 /** `querynode-hot` for the query nodes of the group `hot`. */
 export function nameInGroup(role: string, group: string | undefined): string {
   return group === undefined ? role : `${role}-${group}`;

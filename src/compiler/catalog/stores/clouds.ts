@@ -84,6 +84,13 @@ export function isGlobalAmazon(host: string): boolean {
   return /^s3(?:-external-1|-accelerate(?:\.dualstack)?)?\.amazonaws\.com$/.test(host);
 }
 
+/** Whether the provider keeps new objects in several zones. On Azure and others, that depends on the account. */
+export function spansZones(host: string): boolean {
+  return (
+    amazonRegionAt(host) !== undefined || isGlobalAmazon(host) || host === "storage.googleapis.com"
+  );
+}
+
 /** Further services with the S3 API. */
 const otherClouds = [
   /(?:^|\.)(?:storage\.googleapis|r2\.cloudflarestorage|digitaloceanspaces|backblazeb2|wasabisys)\.com$/,

@@ -86,8 +86,8 @@ const etcdBugs: readonly EtcdBug[] = [
   },
 ];
 
-/** The first image that has none of these bugs, in the series that Milvus is released with. */
-export const etcdWithoutBugs = `quay.io/coreos/etcd:v${etcdBugs.at(-1)?.fixedIn[0]}`;
+/** The first release that has none of these bugs, in the series that Milvus is released with. */
+export const etcdWithoutBugs = etcdBugs.at(-1)?.fixedIn[0];
 
 /** etcd's own images. Those for Bitnami's chart have other start scripts, and no known tag with the fixes. */
 const officialEtcd = /(?:^|\/)(?:coreos|etcd-development)\/etcd:v\d+\.\d+\.\d/;

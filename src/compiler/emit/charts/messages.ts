@@ -3,6 +3,7 @@ import { message } from "../../../base/diagnostics/define.ts";
 
 export const subchartMessages = {
   image: message`the chart starts ${"component"} with scripts that ${"image"} does not have`,
+  storeVersion: message`"version" has no effect: the chart runs its own image of ${"component"}`,
   variable: message`the chart cannot set the variable ${"variable"} of ${"component"}`,
   lost: message`${"setting"} has no effect on ${"component"}: chart ${"chart"} does not read ${"key"}`,
   metadata: message`--target ${"target"} cannot put ${"keys"} on ${"objects"}`,

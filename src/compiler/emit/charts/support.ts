@@ -34,14 +34,28 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   checkMetadata(layout, output, limits);
 }
 
-function checkStore(placed: Placed, { unsupported, dropped, isWritten }: Reporter): void {
-  const { component, slot } = placed;
-  const { name, image, variables } = component;
+/** The charts of etcd and Kafka need Bitnami's start scripts, and few releases have an image with them. */
+function checkImage({ component, slot }: Placed, limits: Reporter): void {
+  const { name, image } = component;
   const needsScripts = slot.kind === "metadata" || slot.kind === "brokers";
-  if (needsScripts && !hasBitnamiScripts(component) && isWritten(["components", name, "image"])) {
+  if (!needsScripts || hasBitnamiScripts(component)) return;
+
+  const kind = slot.kind === "metadata" ? "metadata" : "queue";
+  const at = ["components", name, "image"] as const;
+  if (limits.isWritten(["dependencies", kind, "version"])) {
+    const help = "Remove `version`, or use `--target k8s`.";
+    limits.dropped("storeVersion", at, { component: name }, help);
+  } else if (limits.isWritten(at)) {
     const help = "Remove `image`, or use `--target k8s`.";
-    unsupported("image", ["components", name, "image"], { component: name, image }, help);
+    limits.unsupported("image", at, { component: name, image }, help);
   }
+}
+
+function checkStore(placed: Placed, limits: Reporter): void {
+  const { dropped, isWritten } = limits;
+  const { component } = placed;
+  const { name, variables } = component;
+  checkImage(placed, limits);
   const identity = ["components", component.group, "identity"] as const;
   if (isWritten(identity))
     dropped(
@@ -117,10 +131,10 @@ function checkPlacement(layout: Installation, { entries }: Output, { dropped }: 
   }
 }
 
-function checkArchitecture(layout: Installation, { dropped, isWritten }: Reporter): void {
+function checkArchitecture(layout: Installation, { dropped }: Reporter): void {
   const kafka = layout.slots.find(({ slot }) => slot.kind === "brokers")?.component;
   // An image of the user's may be built for arm64.
-  if (kafka === undefined || isWritten(["components", kafka.name, "image"])) return;
+  if (kafka === undefined || hasBitnamiScripts(kafka)) return;
 
   const { nodeSelector } = placement(kafka, layout.options);
   if (nodeSelector?.get("kubernetes.io/arch") !== "arm64") return;

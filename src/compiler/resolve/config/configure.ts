@@ -33,6 +33,7 @@ import { settingFile, settingValue } from "../secrets.ts";
 import { keysAfterFiles, type WrittenKey } from "./config-blocks.ts";
 import { correctedForm, expectationOf, fitsFileValue, readScalar } from "./config-values.ts";
 import { knownKey } from "./key-names.ts";
+import { keysOfSettings } from "./setting-keys.ts";
 
 export interface Configured {
   readonly configuration: Configuration;
@@ -43,7 +44,7 @@ export interface Configured {
 
 type Setting = Configuration["settings"][number];
 
-/** The valid keys of configuration files, followed by those in blocks, which override them. */
+/** Returns the valid keys of settings such as `copies`, of configuration files, and of blocks. The later ones win. */
 export function readKeys(context: DeployContext, fileKeys: readonly FileKey[]): WrittenKey[] {
   const inFiles: WrittenKey[] = [];
   for (const { key: written, value, span } of fileKeys) {
@@ -57,7 +58,12 @@ export function readKeys(context: DeployContext, fileKeys: readonly FileKey[]): 
       .filter((statement) => hasWord(statement, "file") === (form === "file"))
       .flatMap(({ settings }) => [...settings.values()].flatMap((one) => readKey(context, one)));
   const [afterFiles, inConfig] = [keysOf("file"), keysOf("plain")];
-  return [...inFiles, ...keysAfterFiles(context, { inFiles, afterFiles, inConfig }), ...inConfig];
+  const keys = [
+    ...inFiles,
+    ...keysAfterFiles(context, { inFiles, afterFiles, inConfig }),
+    ...inConfig,
+  ];
+  return [...keysOfSettings(context, keys), ...keys];
 }
 
 function readKey(context: DeployContext, bound: Bound): WrittenKey[] {

@@ -8,8 +8,7 @@ import { type Claimant, mayMeet } from "./duplicate-public-host.ts";
 
 const parent = `cluster prod standalone <
   milvus 2.6.27;
-  authorization on { root secret root };
-  config { common.security.managementMetricsOnly true };
+  authorization on { root secret root; management closed };
   target helm { service node-port 30530 }
 >
 `;

@@ -29,8 +29,7 @@ interface Subject extends Pick<DeploymentContext<never>, "deployment" | "written
   readonly table: ReachTable;
 }
 
-const login =
-  'authorization on { root secret "root" }; config { common.security.managementMetricsOnly true }';
+const login = 'authorization on { root secret "root"; management closed }';
 
 export const unprotectedPort = defineRule({
   code: "unprotected-port",

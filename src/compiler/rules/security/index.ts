@@ -11,6 +11,7 @@ export { secretInVariable } from "./secret-in-variable.ts";
 export { shortCredentials } from "./short-credentials.ts";
 export { unencryptedCredentials } from "./unencrypted-credentials.ts";
 export { unknownImage } from "./unknown-image.ts";
+export { unmirroredImage } from "./unmirrored-image.ts";
 export { unpinnedImage } from "./unpinned-image.ts";
 export { unusedRegistry } from "./unused-registry.ts";
 export { unusedSecret } from "./unused-secret.ts";

@@ -9,7 +9,7 @@ import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../read/node.
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf } from "../../read/view.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
-import { addStatements, fixAt } from "../fixes.ts";
+import { edit, withSettings } from "../fixes.ts";
 import { joinBehind } from "../networks/joins.ts";
 import { objectsAround } from "../pods.ts";
 import { defineRule, message } from "../rule.ts";
@@ -42,27 +42,34 @@ export const openManagementPort = defineRule({
   severity: "warning",
   summary: "authentication is on, but port 9091 accepts management requests without it",
   why: "Whoever reaches that port can stop Milvus, and on the coordinator or a standalone turn authentication off.",
-  help: "Set the key that protects the port: see `milvusc explain security`.",
+  help: "Close the management API: see `milvusc explain security`.",
   source: "GHSA-v48h-wg8v-4qxq; milvus-io/milvus#49846, #52580",
   messages: {
     open: message`${"who"} can manage Milvus without a password, through port 9091`,
   },
   examples: {
     wrong: `${authorization}; ${exposed}`,
-    right: `${authorization}; ${exposed}; config { common.security.managementMetricsOnly true }`,
+    right: `authorization on { root secret "root"; management closed }; ${exposed}`,
   },
-  check({ deployment, targets, environment, tables, place, report }) {
+  check({ deployment, targets, environment, tables, written, place, report }) {
     const guard = managementSwitchOf(deployment.milvusVersion);
     if (!deployment.authorization || guard === undefined) return;
     const values = keyValuesOf(deployment);
     // A value from the environment may be true.
     if (values.has(guard.key) && values.get(guard.key) === undefined) return;
-    const statement = `config { ${guard.key} true }`;
+    const setting = { statement: "authorization on", setting: "management closed" };
+    // A key that is set to false would win over the setting.
+    const statement = values.has(guard.key)
+      ? `\`config { ${guard.key} true }\``
+      : "`authorization on { management closed }`";
+    const close = edit(`write ${statement}`, (name) =>
+      withSettings(name, [{ ...setting, words: written(["authorization"]) }]),
+    );
     const finding = (who: string) => ({
       at: ["authorization"] as const,
       params: { who },
-      help: `Write \`${statement}\`. ${sideEffects[guard.effect]} Probes and metrics stay open.`,
-      fixes: values.has(guard.key) ? [] : fixAt(place([]), addStatements(statement)),
+      help: `Write ${statement}. ${sideEffects[guard.effect]} Probes and metrics stay open.`,
+      fixes: values.has(guard.key) ? [] : close(place([])),
     });
 
     const isOpen = ({ kind, protection }: Listener) =>

@@ -2,6 +2,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
 import { productOf } from "../../catalog/products.ts";
 import { searchersOf } from "../../catalog/sizing/copies.ts";
+import { spansZones } from "../../catalog/stores/clouds.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { type Assumption, assumptions } from "../../model/assumptions.ts";
 import { hasOwnSettings } from "../../model/own-values.ts";
@@ -15,7 +16,7 @@ import {
 } from "../../survival/failures.ts";
 import { nodeLabelsOf, type Part, topologyOf } from "../../survival/topology.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
-import { canForceCopies, isTied, type Problem } from "./remedies.ts";
+import { canForceCopies, isTied, type Problem, withoutForcing } from "./remedies.ts";
 import { judgedTargets } from "./wording.ts";
 
 const messages = {
@@ -55,7 +56,7 @@ const advice: Partial<Record<Assumption, { readonly why: string; readonly step: 
   },
   copies: {
     why: "LangChain, Haystack and Attu ask for one copy by default.",
-    step: "Pass `replica_number` in each client, or upgrade to Milvus 2.6.22 or later.",
+    step: withoutForcing,
   },
   keepalive: {
     why: "A lost host does not close its connections, and this release has no keepalive for those to etcd.",
@@ -126,7 +127,10 @@ function assumptionsOf(
 
   return {
     external: deployment.dependencies
-      .filter(({ placement }) => placement === "external")
+      .filter(
+        ({ placement, product }) =>
+          placement === "external" && !isInSeveralZones(product, deployment),
+      )
       .map(({ product }) => product),
     spread: spread
       .filter((part) => isOnlyPreferred(part, deployment, target))
@@ -165,6 +169,12 @@ function assumptionsOf(
         : [deployment.milvusVersion],
     overrides: hasOwnSettings(deployment, target) ? [target] : [],
   };
+}
+
+function isInSeveralZones(store: string, { externals }: Deployment): boolean {
+  return externals.some(
+    ({ name, addresses }) => name === store && addresses.every(({ host }) => spansZones(host)),
+  );
 }
 
 /** Returns whether a store has more members than hosts, and so needs `tainted-nodes skip`. */

@@ -6,7 +6,7 @@ import { distributed, safeMinio } from "../examples.ts";
 import { edit } from "../fixes.ts";
 import { lacksMemory } from "../resources/workload-exceeds-memory.ts";
 import { defineRule, message } from "../rule.ts";
-import { printStatements, remedyFor } from "./remedies.ts";
+import { hasCopiesSetting, printStatements, remedyFor } from "./remedies.ts";
 import { editCluster } from "./role-patch.ts";
 import { causeText, effectText, hasPart, judgedTargets, lossText, pathOfPart } from "./wording.ts";
 
@@ -63,7 +63,13 @@ export const ineffectiveRedundancy = defineRule({
         help,
         dataWarning,
         statements = [],
-      } = remedyFor(part, { deployment, target, topology, loss });
+      } = remedyFor(part, {
+        deployment,
+        target,
+        topology,
+        loss,
+        hasCopiesSetting: hasCopiesSetting(written),
+      });
       const fix = edit(`write \`${printStatements(statements)}\``, (name) =>
         editCluster(name, deployment.name, statements),
       );

@@ -2,12 +2,16 @@
 
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { counted, groupBy } from "../../../base/text/lists.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { safeMembers } from "../../catalog/catalog.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
 import { productOf } from "../../catalog/products.ts";
 import { loadGroupsIn, smallestShare } from "../../catalog/sizing/copies.ts";
+import { loadedCopies } from "../../catalog/sizing/mapped.ts";
 import { hasLogInObjects, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { hasGroups } from "../../model/groups.ts";
+import type { IrPath } from "../../model/origins.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { counterexamples, domainsOf, type Loss, usualDomains } from "../../survival/failures.ts";
 import { chartZookeepers, type Part, type Pool, type Topology } from "../../survival/topology.ts";
@@ -20,6 +24,8 @@ export interface Problem {
   readonly target: string;
   readonly topology: Topology;
   readonly loss: Loss;
+  /** Whether the program has `querynode { copies N }`. */
+  readonly hasCopiesSetting?: boolean;
 }
 
 export type Statement = readonly Level[];
@@ -64,8 +70,11 @@ export function writing(statements: readonly Statement[]): Remedy {
 
 /** Returns the statements on one line. Those with the same head share a block. */
 export function printStatements(statements: readonly Statement[]): string {
-  const byHead = groupBy(statements, (statement) => printPath(statement.slice(0, 1)));
-  const blocks = [...byHead].map(([head, same]) => {
+  const byHead = groupBy(statements, ([outer]) => outer?.[0]);
+  const blocks = [...byHead.values()].map((same) => {
+    const outers = same.flatMap((statement) => statement.slice(0, 1));
+    const withArguments = outers.filter(([, rest]) => rest !== undefined);
+    const head = printPath([...outers, ...withArguments].slice(-1));
     const settings = same
       .map((statement) => statement.slice(1))
       .filter((inner) => inner.length > 0);
@@ -161,13 +170,11 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
   const loadable = Math.max(leader?.count ?? 0, copies);
   const leaderCount =
     (leader && enoughReplicas({ ...leader, count: loadable }, edited)) ?? loadable;
-  const key: Statement = [["config"], [groupKeys.replicas, String(copies)]];
 
   const { help, statements = [] } = writing([
     ...resized(part, count, problem),
     ...(leader ? resized(leader, leaderCount, problem) : []),
-    ...(copies > pool.copies ? [key] : []),
-    ...forcingStatements(deployment),
+    ...copiesStatements(problem, copies),
   ]);
   const sizeHelp = deployment.workload ? "" : ` Or state ${dataSize}`;
   const share = counted(smallestShare(count, copies), "query node");
@@ -183,15 +190,39 @@ export function canForceCopies(deployment: Deployment): boolean {
   return keyValuesOf(deployment).get(groupKeys.override) !== undefined;
 }
 
-/** Returns the missing keys with which the program's copies win over a client's. Milvus needs both. */
-export function forcingStatements(deployment: Deployment): readonly Statement[] {
-  if (!canForceCopies(deployment)) return [];
+export const withoutForcing =
+  "Pass `replica_number` in each client, or upgrade to Milvus 2.6.22 or later.";
 
+/** Returns whether the number of copies comes from `copies`, and not from its key. */
+export function hasCopiesSetting(written: (path: IrPath) => Span | undefined): boolean {
+  const words = written(["configuration", groupKeys.replicas]);
+  return words !== undefined && /^copies\b/.test(textOfSpan(words));
+}
+
+/** Returns what the program lacks to load that many copies, whatever a client asks for. */
+export function copiesStatements(
+  { deployment, hasCopiesSetting }: Pick<Problem, "deployment" | "hasCopiesSetting">,
+  copies: number,
+): readonly Statement[] {
   const values = keyValuesOf(deployment);
   const keys: Level[] = [];
-  if (!isTrue(values.get(groupKeys.override))) keys.push([groupKeys.override, "true"]);
-  if (loadGroupsIn(values).length === 0) keys.push([groupKeys.load, `"${milvusDefaultGroup}"`]);
-  return keys.map((key) => [["config"], key]);
+  if (copies > loadedCopies(values)) keys.push([groupKeys.replicas, String(copies)]);
+  if (canForceCopies(deployment)) {
+    if (!isTrue(values.get(groupKeys.override))) keys.push([groupKeys.override, "true"]);
+    if (loadGroupsIn(values).length === 0) keys.push([groupKeys.load, `"${milvusDefaultGroup}"`]);
+  }
+
+  // A key that the program sets would win over `copies`, which also forces nothing beside groups.
+  const isPlain = deployment.mode === "distributed" && !hasGroups(deployment.components);
+  const fitsSetting = isPlain && keys.every(([key]) => !values.has(key));
+  const rawKeys = keys.filter(
+    ([key]) => !fitsSetting && !(hasCopiesSetting && key === groupKeys.replicas),
+  );
+  const setting: Statement = [["querynode"], ["copies", String(copies)]];
+  return [
+    ...(rawKeys.length < keys.length ? [setting] : []),
+    ...rawKeys.map((key): Statement => [["config"], key]),
+  ];
 }
 
 function groupsHelp({ unit }: Loss): string {

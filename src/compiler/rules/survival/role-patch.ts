@@ -7,9 +7,9 @@ import { formatAmount } from "../../model/quantity.ts";
 import { formatCores, sizeOf } from "../../model/size.ts";
 import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
 import type { Topology } from "../../survival/topology.ts";
-import { setStatement, setStatements } from "../../syntax/edit.ts";
+import { setStatements } from "../../syntax/edit.ts";
 import { clusterAt } from "../../syntax/find.ts";
-import { forcingStatements, type Problem, remedyFor, type Statement } from "./remedies.ts";
+import { copiesStatements, type Problem, remedyFor, type Statement } from "./remedies.ts";
 import { hasPart, type PartFailure } from "./wording.ts";
 
 export interface RolePatch {
@@ -30,11 +30,10 @@ export function patchRoles(problem: Problem): RolePatch {
     .map(({ part }) => remedyFor(part, problem))
     .find(({ after }) => after && countAll(after.topology) > countAll(problem.topology));
   if (remedy?.after === undefined) {
-    const { topology, loss, deployment } = problem;
-    const needsCopies =
-      topology.pools.some(({ copies }) => copies > 1) &&
-      restsOnCopies({ ...topology, needs: [] }, loss);
-    return { statements: needsCopies ? forcingStatements(deployment) : [], after: problem };
+    const { topology, loss } = problem;
+    const copies = Math.max(...topology.pools.map((pool) => pool.copies));
+    const needsCopies = copies > 1 && restsOnCopies({ ...topology, needs: [] }, loss);
+    return { statements: needsCopies ? copiesStatements(problem, copies) : [], after: problem };
   }
 
   const rest = patchRoles(remedy.after);
@@ -94,15 +93,8 @@ export function editCluster(place: Span, name: string, statements: readonly Stat
   if (span === undefined) return [];
   const cluster = { name: span.source.name, text: textOfSpan(span) };
 
-  // The keys are long. In a cluster of several lines, a new `config` gets a line for each.
-  const [lineBreak] = /\r?\n[ \t]*(?=\S)/.exec(cluster.text) ?? [];
-  const needsConfig =
-    statements.some(([outer]) => outer?.[0] === "config") &&
-    setStatement(cluster, name, [["config"]]).length > 0;
-  const blocks: Statement[] = lineBreak && needsConfig ? [[["config", `{${lineBreak}}`]]] : [];
-
   // Each new statement goes to the top.
-  const { text } = setStatements(cluster, name, [...blocks, ...statements.toReversed()]);
+  const { text } = setStatements(cluster, name, statements.toReversed());
   return [withoutEqualEnds(span, text)];
 }
 

@@ -18,7 +18,7 @@ import type { Statement, StoreChange } from "./remedies.ts";
 import { withoutEqualEnds } from "./role-patch.ts";
 
 /** The settings of a store that do not fit another product. */
-export const productSettings: readonly string[] = ["image", "variables"];
+export const productSettings: readonly string[] = ["image", "version", "variables"];
 
 /** Returns the change from Woodpecker to a queue that is safe beside an object store with several members. */
 export function leaveWoodpecker(targets: readonly string[]): StoreChange {

@@ -1,14 +1,23 @@
-import { groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
+import { groupKeys } from "../../catalog/milvus/groups.ts";
+import { loadedCopies } from "../../catalog/sizing/mapped.ts";
 import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
+import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { defineRule, message } from "../rule.ts";
-import { forcingStatements, printStatements, writing } from "./remedies.ts";
+import {
+  canForceCopies,
+  copiesStatements,
+  hasCopiesSetting,
+  printStatements,
+  withoutForcing,
+  writing,
+} from "./remedies.ts";
 import { editCluster, priceOfForcing } from "./role-patch.ts";
 import { judgedTargets } from "./wording.ts";
 
-const example = (keys: string): string =>
-  "distributed < survive process; mixcoord x2; proxy x2; streamingnode x3; querynode x3; " +
-  `storage kafka(3), etcd(3), minio(4); config { ${groupKeys.replicas} 2${keys} }; target k8s { } >`;
+const example = (copies: string): string =>
+  `distributed < survive process; mixcoord x2; proxy x2; streamingnode x3; querynode x3${copies}; ` +
+  "storage kafka(3), etcd(3), minio(4); target k8s { } >";
 
 export const unforcedCopies = defineRule({
   code: "unforced-copies",
@@ -24,15 +33,28 @@ export const unforcedCopies = defineRule({
     configured: message`each collection should have ${"copies"} loaded copies, but a client can ask for one`,
   },
   examples: {
-    wrong: example(""),
-    right: example(`; ${groupKeys.override} true; ${groupKeys.load} "${milvusDefaultGroup}"`),
+    wrong: example(`; config { ${groupKeys.replicas} 2 }`),
+    right: example(" { copies 2 }"),
   },
-  check({ deployment, targets, environment, place, report }) {
+  check({ deployment, targets, environment, written, place, report }) {
     const loss = deployment.survival;
-    if (loss === undefined && environment !== "production") return;
+    const hasSetting = hasCopiesSetting(written);
+    if (loss === undefined && environment !== "production" && !hasSetting) return;
 
-    // `assumed-survival` notes a release that cannot force them.
-    const statements = forcingStatements(deployment);
+    const copies = loadedCopies(keyValuesOf(deployment));
+    const note = {
+      at: ["configuration", groupKeys.replicas],
+      severity: "note",
+      params: { copies },
+    } as const;
+    if (!canForceCopies(deployment)) {
+      // With a goal, `assumed-survival` notes this release.
+      if (loss === undefined && hasSetting && copies > 1)
+        report("configured", { ...note, help: withoutForcing });
+      return;
+    }
+
+    const statements = copiesStatements({ deployment }, copies);
     if (statements.length === 0) return;
 
     const advise = () => {
@@ -44,17 +66,12 @@ export const unforcedCopies = defineRule({
     };
 
     if (loss === undefined) {
-      const copies = deployment.configuration.settings.find(
-        ({ key }) => key === groupKeys.replicas,
-      )?.value;
       // Without a goal, the program may mean this number only as a default.
-      if (typeof copies === "number" && copies > 1)
-        report("configured", {
-          at: ["configuration", groupKeys.replicas],
-          severity: "note",
-          params: { copies },
-          ...advise(),
-        });
+      const isConfigured = deployment.configuration.settings.some(
+        ({ key }) => key === groupKeys.replicas,
+      );
+      if (environment === "production" && isConfigured && copies > 1)
+        report("configured", { ...note, ...advise() });
       return;
     }
 

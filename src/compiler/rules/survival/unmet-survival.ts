@@ -10,6 +10,7 @@ import { type DeploymentContext, defineRule, message, type RulePlace } from "../
 import { isBlockedByTaints } from "./assumed-survival.ts";
 import {
   dataSize,
+  hasCopiesSetting,
   isTied,
   type Problem,
   printStatements,
@@ -88,6 +89,7 @@ export const unmetSurvival = defineRule({
           target,
           loss,
           topology: topologyOf(deployment, target),
+          hasCopiesSetting: hasCopiesSetting(context.written),
         }),
       )
       .find(({ topology }) => counterexamples(topology, loss).length > 0);
@@ -205,7 +207,7 @@ function adviseRoles(
     (addsCopies ? ` To need no further copy, first state ${dataSize}` : "");
   const forces = statements
     .flat()
-    .some(([key]) => key === groupKeys.override || key === groupKeys.load);
+    .some(([key]) => key === "copies" || key === groupKeys.override || key === groupKeys.load);
   const warning = describePrice(before, after) + (forces ? ` ${priceOfForcing}` : "");
 
   const mayScale = statements.flat().every(([words]) => mayHaveReplicas(deployment, words));

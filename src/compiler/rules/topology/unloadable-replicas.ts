@@ -20,8 +20,8 @@ export const unloadableReplicas = defineRule({
     few: message`collections are loaded ${"copies"} times, but the cluster has ${"nodes"}`,
   },
   examples: {
-    wrong: `distributed < querynode x4; config { ${key} 2 } >`,
-    right: `distributed < querynode x4; streamingnode x2; config { ${key} 2 } >`,
+    wrong: "distributed < querynode x4 { copies 2 }; streamingnode x1 >",
+    right: "distributed < querynode x4 { copies 2 }; streamingnode x2 >",
   },
   check(context) {
     const { deployment, report } = context;

@@ -1,9 +1,11 @@
 /** Advice to give a store another image, which must be able to read the store's disks. */
 
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
+import { imageOfRelease, releaseOf } from "../../catalog/images.ts";
 import { productOf } from "../../catalog/products.ts";
 import { riskOfImageChange } from "../../catalog/stores/store-releases.ts";
-import type { Component } from "../../model/schema.ts";
+import { redirected, withRegistry } from "../../model/registry.ts";
+import type { Component, Deployment } from "../../model/schema.ts";
 import type { FixMaker } from "../fixes.ts";
 import type { RulePlace } from "../rule.ts";
 
@@ -15,6 +17,14 @@ export function adviceForImage(
 ): Pick<RulePlace, "fixes" | "dataWarning"> {
   const risk = riskOfImageChange({ product, members: count, from: image, to });
   return risk ? { dataWarning: atRisk(`${risk.why} ${risk.help}`) } : { fixes: [fix] };
+}
+
+/** Returns the setting that gives a product this image: a store's `version` if that selects it, or else `image`. */
+export function imageSetting(product: string, image: string, deployment: Deployment): string {
+  const release = releaseOf(image);
+  const usual = isStore(product) ? imageOfRelease(product, release) : undefined;
+  const isUsual = usual && withRegistry(redirected(usual, deployment)) === withRegistry(image);
+  return isUsual ? `version ${release}` : `image "${image}"`;
 }
 
 /** Whether the product has disks that a later image must read. */

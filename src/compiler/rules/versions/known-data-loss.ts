@@ -1,5 +1,11 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
-import { imageOf, isDefaultImage, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
+import {
+  imageOf,
+  imageOfRelease,
+  isDefaultImage,
+  isReleaseAtLeast,
+  releaseOf,
+} from "../../catalog/images.ts";
 import {
   etcdBugOf,
   seaweedForSeparateServers,
@@ -12,6 +18,7 @@ import type { View, Workload } from "../../read/view.ts";
 import { edit, storeHead, withSettings, write } from "../fixes.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
+import { imageSetting } from "./image-changes.ts";
 
 /** Keeps the registry and the variant, because SeaweedFS' `large_disk` has another index format. Drops a digest. */
 function withRelease(image: string, release: string): string {
@@ -68,6 +75,12 @@ function etcdAdvisory(
   return { finding: { ...finding, why, severity: "note" }, fixedImage };
 }
 
+/** Also true for a mirror's copy of a default etcd. */
+function isDefaultRelease(image: string): boolean {
+  const usual = imageOfRelease("etcd", releaseOf(image));
+  return usual !== undefined && isDefaultImage(usual);
+}
+
 function milvusFinding(release: string, environment: Environment): Advisory["finding"] | undefined {
   // The bug needs more shards than channels, which is rare outside production.
   if (environment !== "production" || hasFeature(release, "safeChannelSharing")) return undefined;
@@ -115,8 +128,8 @@ export const knownDataLoss = defineRule({
     etcd: message`etcd ${"release"} ${"loss"}`,
   },
   examples: {
-    wrong: 'storage seaweedfs { image "chrislusf/seaweedfs:4.18" }',
-    right: 'storage seaweedfs { image "chrislusf/seaweedfs:4.44" }',
+    wrong: "storage seaweedfs { version 4.18 }",
+    right: "storage seaweedfs { version 4.44 }",
   },
   check({ deployment, environment, targets, written, place, report }) {
     const finding = milvusFinding(deployment.milvusVersion, environment);
@@ -125,21 +138,22 @@ export const knownDataLoss = defineRule({
     for (const { name, product, image, count } of deployment.components) {
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
-      // Helm and the operator replace the default etcd by their own, for which no image with the fixes is known.
+      // Helm and the operator replace the usual etcd by their own, for which no image with the fixes is known.
       const at = ["components", name, "image"] as const;
       const isWritten = written(at) !== undefined;
       const runsOurImage = !targets.includes("helm") && !targets.includes("operator");
-      if (product === "etcd" && !isWritten && !runsOurImage) continue;
+      const isUsual = !isWritten || written(["dependencies", "metadata", "version"]) !== undefined;
+      if (product === "etcd" && isUsual && !runsOurImage) continue;
 
       const known =
         product === "etcd"
-          ? etcdAdvisory(image, count, environment, !isWritten || isDefaultImage(image))
+          ? etcdAdvisory(image, count, environment, !isWritten || isDefaultRelease(image))
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
 
       const words = written(["components", name]);
       const statement = storeHead(deployment, product, words, place([]));
-      const setting = `image "${known.fixedImage}"`;
+      const setting = imageSetting(product, known.fixedImage, deployment);
       const help = isWritten
         ? known.finding.help
         : `Make a backup, and write \`${statement} { ${setting} }\`.`;

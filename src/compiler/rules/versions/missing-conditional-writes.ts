@@ -2,11 +2,12 @@ import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { cloudOf, conditionalWrites } from "../../catalog/stores/clouds.ts";
 import { conditionWriteKey, garageRegion } from "../../catalog/stores/other-stores.ts";
 import { hasFeature, isAtLeast, lineName } from "../../catalog/version.ts";
+import { redirected } from "../../model/registry.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { write } from "../fixes.ts";
 import { dependencyOf, externalOf, imageName, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-import { adviceForImage } from "./image-changes.ts";
+import { adviceForImage, imageSetting } from "./image-changes.ts";
 
 const least = "RELEASE.2024-12-18T13-15-44Z";
 
@@ -80,11 +81,15 @@ export const missingConditionalWrites = defineRule({
       const { name, image } = component;
       const release = releaseOf(image);
       if (imageName(image) !== "minio" || isReleaseAtLeast(release, least)) continue;
-      const known = imageOf("minio", lineName(milvusVersion));
+      const known = redirected(imageOf("minio", lineName(milvusVersion)), deployment);
       const place = {
         at: ["components", name, "image"],
         params: { release },
-        ...adviceForImage(component, known, write(`image "${known}"`)),
+        ...adviceForImage(
+          component,
+          known,
+          write(imageSetting(component.product, known, deployment)),
+        ),
       } as const;
       if (hasFeature(milvusVersion, "noAutomaticLocks") && !isDisabled)
         report("refused", {

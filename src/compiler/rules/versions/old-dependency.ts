@@ -11,7 +11,7 @@ export const oldDependency = defineRule({
   severity: "warning",
   summary: "the image of a dependency is older than any release used with Milvus",
   why: "No Milvus release was published or tested with it.",
-  help: "Use a newer release, or remove `image`: milvusc selects one that fits the Milvus version.",
+  help: "Use a newer release, or remove the setting: milvusc selects one that fits the Milvus version.",
   source: products.flatMap(({ oldest }) => oldest?.source ?? []).join("; "),
   messages: {
     old: message`${"product"} ${"release"} is older than ${"least"}, the oldest release used with Milvus`,
@@ -32,7 +32,7 @@ export const oldDependency = defineRule({
       report("old", {
         at: ["components", name, "image"],
         params: { product, release, least: oldest.release },
-        ...adviceForImage(component, imageOf(product as ImageName, line), remove("`image`")),
+        ...adviceForImage(component, imageOf(product as ImageName, line), remove("the setting")),
       });
     }
   },

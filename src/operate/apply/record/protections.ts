@@ -52,7 +52,7 @@ function adviseOnManagementKey(version: string): string {
   const guard = lineOf(version).managementSwitch;
   if (guard === undefined) return `Milvus ${version} cannot protect that port.`;
 
-  const statement = `\`config { ${guard.key} true }\``;
+  const statement = "`authorization on { management closed }`";
   return managementSwitchOf(version)
     ? `Milvus ${version} has another key for it. Write ${statement} in place of the old key.`
     : `Milvus ${version} cannot protect that port. Use ${guard.since} or later, with ${statement}.`;

@@ -1,7 +1,7 @@
 /** The words for what runs in a container: image, variables, configuration, health check and logs. */
 import { environments } from "../../../../../grammar/vocabulary.ts";
 import { namesSecret } from "../../../../base/diagnostics/secrets/names.ts";
-import { findRepository } from "../../../catalog/images.ts";
+import { findRepository, imageOfRelease } from "../../../catalog/images.ts";
 import { roleNames } from "../../../catalog/products.ts";
 import { quoted } from "../../../syntax/tokens.ts";
 import type { Answer } from "../advice.ts";
@@ -42,6 +42,10 @@ function answerImage({ values, component, block }: Clause): Answer | undefined {
   const setImage = (name: string) => [...block, `image ${quoted(name)}`];
 
   if (component !== undefined && !roleNames.includes(component)) {
+    const isStore = block[0]?.startsWith("storage ");
+    if (isStore && image === undefined && tag && imageOfRelease(component, tag))
+      return { paths: [[...block, `version ${tag.replace(/^v/, "")}`]], notes: [] };
+
     const usual = findRepository(component);
     const name =
       image ?? (usual && tag && `${usual.repository}:${tag.replace(/^v?(?=\d)/, usual.tagPrefix)}`);

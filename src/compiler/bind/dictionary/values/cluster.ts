@@ -3,6 +3,10 @@ import type { ValueRow } from "./row.ts";
 
 const oneLoss = "A goal is the loss of one of three. For another total, add it, as in `of 5`.";
 
+const oneClusterEach =
+  "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put what they " +
+  "share into `cluster base < … >`. See `milvusc explain environments`.";
+
 export const clusterRows: readonly ValueRow[] = [
   {
     words: "survive",
@@ -102,6 +106,18 @@ export const clusterRows: readonly ValueRow[] = [
     when: /https?:\/\/|^(?:on|true|slack|e?mail|webhook)\b/,
     write: "monitor > alert env ALERT_URL",
     note: "That variable has the URL of a webhook: see `milvusc explain monitoring`.",
+  },
+  {
+    words: "environment environments env profile stage overlay when if",
+    in: "cluster",
+    when: /^(?:env\w* )?(?:dev(?:elopment)?|local|test(?:ing)?|ci|qa|uat|stag(?:e|ing)|(?:pre-?)?prod(?:uction)?) \S/,
+    note: oneClusterEach,
+  },
+  {
+    words: "dev development staging prod production",
+    in: "cluster",
+    when: /\S \S/,
+    note: oneClusterEach,
   },
   {
     words: "environment",
