@@ -12,7 +12,7 @@ import {
   type Label,
   type Severity,
 } from "./base/diagnostics/diagnostic.ts";
-import { type Fixed, fixAttempts } from "./base/diagnostics/fix.ts";
+import type { Fixed } from "./base/diagnostics/fix.ts";
 import { mergeSimilar } from "./base/diagnostics/merge.ts";
 import type { PrettyStyle } from "./base/diagnostics/render/style.ts";
 import type { Load, LoadProblem, SourceFile, Span } from "./base/text/source.ts";
@@ -35,6 +35,7 @@ import type {
   ReportedChange,
   ReportedDifference,
 } from "./review/changes/reported.ts";
+import type { FixGuard } from "./review/fix/programs.ts";
 import type { Imported, ServiceOptions } from "./review/import/imported.ts";
 import { isYaml } from "./review/lint/diagnostics.ts";
 import { loadCodes } from "./review/on-demand.ts";
@@ -196,17 +197,20 @@ async function checkYaml(
 /** Applies all safe fixes to programs. Returns the changed sources and the diagnostics that are left. */
 export async function fix(
   sources: readonly SourceFile[],
-  options: CheckOptions & { readonly unsafeFixes?: boolean | undefined } = {},
+  options: CheckOptions & {
+    readonly unsafeFixes?: boolean | undefined;
+    /** @internal */
+    readonly guard?: FixGuard | undefined;
+  } = {},
 ): Promise<Fixed> {
   const plan = { ...options, withBlocks: true, irs: await readIrs(sources) };
   const programs = sources.filter(isProgram);
-  const attempts = fixAttempts(programs, {
+  const { fixPrograms } = await import("./review/fix/programs.ts");
+  const fixed = await fixPrograms(programs, {
+    ...plan,
     phase: ({ code }) => phaseOf(code),
     unsafe: options.unsafeFixes,
   });
-  let attempt = attempts.next();
-  while (!attempt.done) attempt = attempts.next((await compile(attempt.value, plan)).diagnostics);
-  const fixed = attempt.value;
   return {
     ...fixed,
     sources: sources.map((source) => fixed.sources[programs.indexOf(source)] ?? source),

@@ -344,6 +344,10 @@ const modules: Readonly<Record<string, Allowed>> = {
   "src/review/fix": {
     modules: [
       ...finding,
+      "src/compiler/compile.ts",
+      "src/compiler/syntax",
+      "src/review/guard",
+      "src/review/programs.ts",
       "src/base/host/host.ts",
       "src/compiler/catalog/charts",
       "src/compiler/rules",

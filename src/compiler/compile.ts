@@ -31,6 +31,7 @@ import { groupBy } from "../base/text/lists.ts";
 import { once } from "../base/text/once.ts";
 import type { FileKeysReader, Load, SourceFile } from "../base/text/source.ts";
 import { chooseCluster } from "./bind/chosen.ts";
+import { withOwnFixes } from "./bind/inherited-fixes.ts";
 import { type FileCache, type LoadedFile, load } from "./bind/load.ts";
 import { type BodyCache, type BoundCluster, bindProgram } from "./bind/program.ts";
 import { withRepeatsFixed } from "./bind/repeated-fixes.ts";
@@ -48,7 +49,6 @@ import { readConfigFiles } from "./resolve/config/config-files.ts";
 import { withOwnValues } from "./resolve/own-values.ts";
 import { findPairs, joinPairs, type Pair } from "./resolve/pairs.ts";
 import { runRulesFor } from "./rules/chosen.ts";
-import { withProductionFix } from "./rules/production-patch.ts";
 import type { Finding, Rule } from "./rules/rule.ts";
 import type { MergedFindings } from "./rules/run.ts";
 import { syntaxCodes } from "./syntax/diagnostics.ts";
@@ -75,6 +75,8 @@ export interface Resolution {
   /** Successfully resolved deployments, in the order of files and clusters. */
   readonly resolved: readonly Resolved[];
   readonly diagnostics: readonly Diagnostic[];
+  /** All clusters and templates of the programs, as written. */
+  readonly bound?: readonly BoundCluster[];
   /** With `only`: the clusters to check, and the names of the others whose errors are not reported. */
   readonly chosen?: readonly Resolved[];
   readonly faulty?: readonly string[];
@@ -128,11 +130,12 @@ export function deployAll(programs: readonly BoundProgram[], plan: ResolvePlan):
     }
     return joinPairs(deployed, pairs.value);
   });
-  if (choice === undefined) return { resolved, diagnostics: log.diagnostics };
+  const bound = programs.flatMap(({ value }) => value);
+  if (choice === undefined) return { resolved, bound, diagnostics: log.diagnostics };
 
   const names = [...choice.clusters].map(({ name }) => name);
   const chosen = resolved.filter(({ deployment }) => names.includes(deployment.name));
-  return { resolved, diagnostics: log.diagnostics, chosen, faulty };
+  return { resolved, diagnostics: log.diagnostics, bound, chosen, faulty };
 }
 
 /** Returns no value for a template. */
@@ -150,7 +153,10 @@ function deployOne(
     deployOnce({ ...cluster, pair }, { knownCodes, fileKeys, withoutRegistry }),
   );
   const value = stated && log.take(withOwnValues(stated, cluster.body, plan.load, plan.readValues));
-  return { value, diagnostics: log.diagnostics };
+  return {
+    value,
+    diagnostics: log.diagnostics.map((finding) => ({ ...finding, cluster: cluster.nameSpan })),
+  };
 }
 
 /** Reads the merged output of a program with own values back, and compares it with the IR: src/review/merged/. */
@@ -183,7 +189,7 @@ export interface Checked {
 
 /** Checks all deployments together, because some rules compare clusters. */
 export function check(resolution: Resolution, plan: CheckPlan): Checked {
-  const { resolved, diagnostics, chosen = resolved, faulty = [] } = resolution;
+  const { resolved, diagnostics, bound = [], chosen = resolved, faulty = [] } = resolution;
   const { request = { targets: plan.targets.map(({ name }) => name) } } = plan;
   const choiceOf = once((deployment: Deployment) => chooseTargets(deployment, request));
 
@@ -223,8 +229,7 @@ export function check(resolution: Resolution, plan: CheckPlan): Checked {
     },
   );
 
-  const patched = plan.checkAs === "production" ? checked.map(withProductionFix) : checked;
-  const advised = withReplacements(patched).map(withRepeatsFixed);
+  const advised = withOwnFixes(withReplacements(checked).map(withRepeatsFixed), bound);
   const sorted = withoutRepeats(sortDiagnostics(inFiles(advised).flatMap(adaptedToIr)));
   return {
     resolved,

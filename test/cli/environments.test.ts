@@ -77,7 +77,7 @@ describe("root-path", () => {
     const text = template() + child("a") + child("b") + child("c");
     const safe = await run(text, "check", "--fix");
     expect([safe.exit, safe.files["a.mvs"]]).toEqual([1, text]);
-    expect(safe.errors).toContain("(applied by --fix --unsafe-fixes)\n9 + cluster b");
+    expect(safe.errors).toContain("(try --fix --unsafe-fixes)\n9 + cluster b");
     const fixed = await run(text, "check", "--fix", "--unsafe-fixes", "--strict");
     expect(fixed.exit).toBe(0);
     expect(prefixes(fixed.files["a.mvs"])).toEqual(["by-dev files by-dev", "b b b", "c c c"]);

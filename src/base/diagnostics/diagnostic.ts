@@ -26,7 +26,9 @@ export interface Fix {
   readonly isTentative?: boolean;
   /** What the fix does to a cluster that runs. `--unsafe-fixes` applies such a fix, and prints this. */
   readonly warning?: string;
-  /** Fixes of a later step wait for those of earlier steps, whose result they depend on. The default is 0. */
+  /** Why `--unsafe-fixes` does not apply this fix here, as the rest of a sentence. */
+  readonly obstacle?: string | undefined;
+  /** Of a fix that is part of a patch. It waits for those of earlier steps, whose result it depends on. */
   readonly step?: number;
   readonly edits: readonly Edit[];
 }
@@ -69,6 +71,8 @@ export interface Diagnostic {
   readonly bindings?: readonly HostBinding[] | undefined;
   /** Hashes of the values that the finding is about. With another one, `--against` calls the finding new. */
   readonly subjects?: readonly string[] | undefined;
+  /** Only while checking: the name of the cluster that has the finding, which may be about a line of its parent. */
+  readonly cluster?: Span | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

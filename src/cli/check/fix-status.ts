@@ -1,40 +1,62 @@
-/** Tells for each fix whether `check --fix` applies it. The fixes are tried in memory, so that the answer is true. */
-import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
-import { type FixStatus, optionsFor, untriedStatus } from "../../base/diagnostics/render/fixes.ts";
+/** Tells for each fix whether `check --fix` applies it. Safe fixes are tried in memory, so that the answer is true. */
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { type FixStatus, optionsFor } from "../../base/diagnostics/render/fixes.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { type CheckOptions, fix as fixSources } from "../../index.ts";
+import type { Call } from "../command.ts";
 
 /** A trial compiles the files several times. With more characters than this, `check` promises nothing. */
 const trialLimit = 100_000;
 
 /** `writable` are the files that `--fix` may change: neither imported files nor standard input. */
 export async function fixStatusOf(
+  call: Call,
   diagnostics: readonly Diagnostic[],
   writable: readonly SourceFile[],
   options: CheckOptions,
-  hasFixed: boolean,
 ): Promise<FixStatus> {
-  const fixes = diagnostics.flatMap((one) => one.fixes).filter(optionsFor);
-  const edited = new Set(fixes.flatMap(({ edits }) => edits.map(({ span }) => span.source)));
-  const files = new Set(writable.filter((source) => edited.has(source)));
-  const isWritable = ({ edits }: Fix) => edits.every(({ span }) => files.has(span.source));
-  const size = [...files].reduce((sum, { text }) => sum + text.length, 0);
-  const unsafeFixes = fixes.some(({ safe }) => !safe);
-  const isTried = files.size > 0 && size <= trialLimit;
-  const trial = isTried && (await fixSources([...files], { ...options, unsafeFixes }));
-  const remaining = trial && new Set(trial.diagnostics.map(keyOf));
+  const files = new Set(writable);
+  const remaining = await trySafeFixes(diagnostics, writable, options);
+  const hasFixed = call.has("fix");
+
   return (fix, diagnostic) => {
     const flags = optionsFor(fix);
     if (flags === undefined)
       return hasFixed
-        ? "--fix skips this, because it may not be what you mean or what runs"
+        ? skipped(fix.obstacle ?? "it may not be what you mean or what runs")
         : undefined;
-    if (!isWritable(fix)) return "--fix changes only the files that you name";
-    if (!remaining) return untriedStatus(fix);
-    return remaining.has(keyOf(diagnostic))
-      ? "--fix skips this, because it runs into another error"
-      : `applied by ${flags}`;
+    if (!fix.edits.every(({ span }) => files.has(span.source)))
+      return "--fix changes only the files that you name";
+
+    const hasFailed = fix.safe
+      ? remaining?.has(keyOf(diagnostic))
+      : hasFixed && call.has("unsafe-fixes");
+    if (hasFailed) return skipped("it runs into another error");
+    return fix.safe && remaining ? `applied by ${flags}` : `try ${flags}`;
   };
+}
+
+function skipped(reason: string): string {
+  return `--fix skips this, because ${reason}`;
+}
+
+/**
+ * Returns the keys of the findings that the safe fixes leave, or undefined without a trial. The unsafe ones are not
+ * tried, because the patch for production compiles a program a dozen times.
+ */
+async function trySafeFixes(
+  diagnostics: readonly Diagnostic[],
+  writable: readonly SourceFile[],
+  options: CheckOptions,
+): Promise<ReadonlySet<string> | undefined> {
+  const fixes = diagnostics.flatMap((finding) => finding.fixes).filter(({ safe }) => safe);
+  const edited = new Set(fixes.flatMap(({ edits }) => edits.map(({ span }) => span.source)));
+  const files = writable.filter((source) => edited.has(source));
+  const size = files.reduce((sum, { text }) => sum + text.length, 0);
+  if (files.length === 0 || size > trialLimit) return undefined;
+
+  const trial = await fixSources(files, options);
+  return new Set(trial.diagnostics.map(keyOf));
 }
 
 /** Has no position, because other fixes move the text. */

@@ -1,20 +1,27 @@
 /** Names the two ways to a program for production, below the findings that a patch would fix. */
-import { isInProductionPatch } from "../../compiler/rules/production-patch.ts";
+import {
+  isInProductionPatch,
+  namesOtherEnvironment,
+} from "../../compiler/rules/production-patch.ts";
 import type { CheckOutcome } from "../../review/check/check.ts";
 import type { Call } from "../command.ts";
 
 export const starterAdvice =
   "For a new cluster, `milvusc init --as production` writes a complete program.\n";
 
-/** Returns no text unless all clusters are checked for production, because the patch would change each of them. */
+/** Returns no text if the patch would also change a cluster that this run does not check for production. */
 export function adviseProduction(call: Call, { diagnostics, clusters = [] }: CheckOutcome): string {
-  const isProduction = clusters.every(
+  const patched = clusters.filter((cluster) => !namesOtherEnvironment(cluster));
+  if (call.value("as") === "production" && clusters.length > 0 && patched.length === 0)
+    return `The patch for production leaves alone a cluster that names another \`environment\`.\n${starterAdvice}`;
+
+  const isProduction = patched.every(
     ({ deployment }) => (call.value("as") ?? deployment.environment) === "production",
   );
   const hasPatch = diagnostics.some(
     (finding) => finding.severity !== "note" && isInProductionPatch(finding),
   );
-  if (clusters.length === 0 || !isProduction || !hasPatch) return "";
+  if (patched.length === 0 || !isProduction || !hasPatch) return "";
   if (call.operands.includes("-")) return starterAdvice;
 
   const missing = ["as production", "fix", "unsafe-fixes"].filter(

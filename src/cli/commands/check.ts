@@ -2,10 +2,9 @@
 
 import type { Diagnostic, Fix, Harm } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
-import { counted } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { check as checkSources, type Fixed, fix } from "../../index.ts";
+import { check as checkSources } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { ComparedOutcome } from "../../review/check/changes.ts";
 import { type Compile, type CompiledPrograms, checkPaths } from "../../review/check/check.ts";
@@ -13,6 +12,7 @@ import type { CheckRequest } from "../../review/check/run.ts";
 import { verdictOf } from "../../review/check/verdict.ts";
 import type { FixedYaml } from "../../review/fix/fix.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
+import { fixProgramFiles, type Write, writeFixed } from "../check/fix-programs.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
 import { adviseProduction, starterAdvice } from "../check/production.ts";
 import { hasGaps, summaryOf } from "../check/summary.ts";
@@ -66,7 +66,7 @@ export const check: Command = {
     {
       name: "unsafe-fixes",
       summary:
-        "with --fix-yaml: also change versions and close ports. " +
+        "also replace withdrawn images, change versions and close ports. " +
         "With --fix: also add the replicas and the healing that `survive` needs, and each missing `root-path`, " +
         "which makes a cluster with data start empty. Also admit each `clients` that has no effect. " +
         "With --fix and --as production: also write the stores, logins and sizes that production needs",
@@ -155,11 +155,13 @@ async function checkFiles(typed: Call): Promise<number> {
     host.writeOutput(renderPatch(host, [...unwritten.values()]));
     // The programs were checked with their fixes, so these findings are what the patch leaves to the user.
     const isForProduction = fixed === undefined && call.value("as") === "production";
-    if (fixed === undefined)
-      await report(
-        host,
-        outcome.diagnostics.filter(({ severity }) => severity === "error" || isForProduction),
-      );
+    const left = outcome.diagnostics.filter(
+      ({ severity }) => severity === "error" || isForProduction,
+    );
+    if (fixed === undefined) {
+      const { renderPretty } = await import("../../base/diagnostics/render/pretty.ts");
+      host.writeError(renderPretty(left, styleOf(host, host.errors), outcome.fixStatus));
+    }
     if (isForProduction) host.writeError(starterAdvice);
   } else {
     const now = fixed?.files.length ? await runCheck(call, hasNamedPaths, write) : outcome;
@@ -174,8 +176,6 @@ async function checkFiles(typed: Call): Promise<number> {
   host.writeError(renderFixReport(host, fixed, leftImages, call.has("diff")));
   return exitCode;
 }
-
-type Write = (changes: readonly FileWrite[]) => void;
 
 const changeOptions = ["against", "related", "tracked"];
 
@@ -293,8 +293,7 @@ async function compileAndFix(
     clusters = resolved;
   };
   const options = { ...optionsOf(call, sources), onProgress: progress.step, onResolved };
-  const unsafeFixes = call.has("unsafe-fixes");
-  const fixed = call.has("fix") ? await fix(files, { ...options, unsafeFixes }) : undefined;
+  const fixed = call.has("fix") ? await fixProgramFiles(call, files, options) : undefined;
   const diagnostics = fixed
     ? writeFixed(call, sources, files, fixed, write)
     : await checkSources(files, options);
@@ -308,7 +307,7 @@ async function compileAndFix(
   return {
     diagnostics,
     clusters,
-    fixStatus: await fixStatusOf(diagnostics, writable, optionsOf(call, sources), call.has("fix")),
+    fixStatus: await fixStatusOf(call, diagnostics, writable, optionsOf(call, sources)),
   };
 }
 
@@ -348,27 +347,6 @@ async function finish(
   if (isPretty && inFull.length > 0) host.writeError(adviseProduction(call, outcome));
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return hasFailed ? exitCodes.errors : exitCodes.success;
-}
-
-function writeFixed(
-  call: Call,
-  sources: Sources,
-  files: readonly SourceFile[],
-  fixed: Fixed,
-  write: Write,
-): readonly Diagnostic[] {
-  const { host } = call;
-  const changes = fixed.sources.flatMap((source, index): FileWrite[] => {
-    const [file, path] = [files[index], sources.pathOf(source)];
-    if (source === file || path === undefined) return [];
-    return [{ path, before: file?.text, after: source.text }];
-  });
-  write(changes);
-  for (const warning of fixed.warnings) host.writeError(`warning: ${warning}\n`);
-  const [problems, places] = [counted(fixed.count, "problem"), counted(changes.length, "file")];
-  const verb = call.has("diff") ? "would fix" : "fixed";
-  if (fixed.count > 0) host.writeError(`${verb} ${problems} in ${places}\n`);
-  return fixed.diagnostics;
 }
 
 const [delayMilliseconds, intervalMilliseconds, barColumns] = [1000, 100, 30];

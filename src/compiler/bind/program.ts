@@ -19,6 +19,7 @@ export interface BoundCluster {
   readonly name: string;
   readonly nameSpan: Span;
   readonly document: ast.Document;
+  readonly lineage: Lineage;
   readonly mode?: "standalone" | "distributed";
   /** Where `standalone` or `distributed` is written, which may be in a parent cluster. */
   readonly modeSpan?: Span;
@@ -29,6 +30,19 @@ export interface BoundCluster {
   readonly body: Body;
   /** The `standby-of` that pairs this cluster with another. deploy/pairs.ts finds it. */
   readonly pair?: { readonly statement: Bound; readonly isStandby: boolean } | undefined;
+}
+
+interface Lineage {
+  readonly declaration: ast.Cluster;
+  readonly parent: Lineage | undefined;
+}
+
+/** Returns the cluster's own declaration, and then those of its parents. */
+export function listDeclarations({ lineage }: BoundCluster): readonly ast.Cluster[] {
+  const declarations: ast.Cluster[] = [];
+  for (let level: Lineage | undefined = lineage; level; level = level.parent)
+    declarations.push(level.declaration);
+  return declarations;
 }
 
 interface Declared {
@@ -61,8 +75,8 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
     if (parent !== undefined && isWhole && !declared.byName.has(parent.text))
       reportUnknownParent(report, cluster, parent, declared.byName);
     const merged = mergeParents(cluster, hierarchy, report);
-    if (merged === undefined) return [];
-    const { inherited, mode } = merged;
+    if (merged?.lineage === undefined) return [];
+    const { inherited, mode, lineage } = merged;
     const own = cache.get(cluster) ?? noBody;
     const body = mode ? inheritOnce(forModeOnce(inherited, mode.text))(own) : merged.body;
     return [
@@ -70,6 +84,7 @@ export function bindProgram(file: LoadedFile, cache: BodyCache): Result<readonly
         name: name?.text ?? "",
         nameSpan: name?.span ?? span,
         document: file.document,
+        lineage,
         body,
         ...(mode && { mode: mode.text as "standalone" | "distributed", modeSpan: mode.span }),
       },
@@ -130,6 +145,7 @@ interface Merged {
   /** The body of the parent. */
   readonly inherited: Body;
   readonly mode: ast.Text | undefined;
+  readonly lineage?: Lineage;
 }
 
 interface Hierarchy {
@@ -177,7 +193,8 @@ function mergeParents(
   for (const one of line.reverse()) {
     if (known === undefined) return undefined;
     const body = inheritOnce(known.body)(bodies.get(one) ?? noBody);
-    known = { body, inherited: known.body, mode: one.mode ?? known.mode };
+    const lineage: Lineage = { declaration: one, parent: known.lineage };
+    known = { body, inherited: known.body, mode: one.mode ?? known.mode, lineage };
     merged.set(one, known);
   }
   return known;

@@ -48,7 +48,7 @@ export function byResourceGroup(workload: Workload): readonly Workload[] {
 }
 
 /** One of the coordinator's defaults for loading. */
-export function loadDefault(view: View, key: "load" | "replicas"): Value | undefined {
+export function loadDefault(view: View, key: "load" | "replicas" | "override"): Value | undefined {
   const coordinator = view.workloads.find(({ component }) => component === "mixcoord");
   const own = view.roleSettings?.get(coordinator?.name ?? "");
   return own?.get(normalizeKey(groupKeys[key]))?.value ?? settingOf(view, groupKeys[key]);

@@ -44,6 +44,11 @@ export function edit(
   };
 }
 
+/** Adds to a fix why `--unsafe-fixes` must not apply it, or what it prints when it does. */
+export function guarded(make: FixMaker, guard: Pick<Fix, "obstacle" | "warning">): FixMaker {
+  return (words) => make(words).map((fix) => ({ ...fix, ...guard }));
+}
+
 /** Removes the statement or setting. */
 export function remove(what: string, safety?: Safety): FixMaker {
   return edit(`remove ${what}`, removed, safety);
@@ -188,9 +193,11 @@ export function replicasText(
 /** Publishes on the loopback address, which other machines cannot reach. */
 export function onLoopback({ address, port }: Publication): FixMaker {
   const title = "publish it on 127.0.0.1";
+  const obstacle =
+    address === "0.0.0.0" ? undefined : `the address ${address} is chosen on purpose`;
   return address === undefined
     ? writeWithin(title, String(port), `127.0.0.1:${port}`)
-    : writeWithin(title, address, "127.0.0.1");
+    : guarded(writeWithin(title, address, "127.0.0.1"), { obstacle });
 }
 
 /** The place for a diagnostic about a variable, with a fix that removes the variable. */

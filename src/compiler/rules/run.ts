@@ -16,7 +16,9 @@ import { kubernetesTargets } from "../model/queries.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
 import { checkWithDefaults } from "./configuration/variable-defaults.ts";
 import { remove } from "./fixes.ts";
+import { withProductionFix } from "./production-patch.ts";
 import type { Finding, Rule, TableOf, TargetsOf } from "./rule.ts";
+import { withUnsafeFix } from "./unsafe-fixes.ts";
 
 /** `unused-allow` is not a rule, because it can only be checked after all rules have run. */
 export const ruleCodes = defineCodes({
@@ -136,7 +138,18 @@ export function runRules(
     ruled.includes(finding) &&
     merged.get(finding.about)?.disproves(finding.diagnostic);
   const shown = kept.filter((finding) => !isDisproved(finding));
-  return [...earlier, ...shown.map(({ diagnostic }) => diagnostic), ...unused];
+  return [...earlier, ...shown.map((finding) => withPatchFix(finding, checkAs)), ...unused];
+}
+
+/** Returns the diagnostic with its cluster, and with a `warning` on the fix that `--unsafe-fixes` applies. */
+function withPatchFix({ diagnostic, about }: Finding, checkAs: RulePlan["checkAs"]): Diagnostic {
+  if (diagnostic.fixes.length === 0) return diagnostic;
+
+  const finding = withUnsafeFix(
+    { ...diagnostic, cluster: about.origins.placeOf([]) },
+    about.deployment,
+  );
+  return checkAs === "production" ? withProductionFix(finding, about) : finding;
 }
 
 function allowanceFor({ diagnostic, about, stopsBuild }: Finding): Allowance | undefined {

@@ -167,3 +167,17 @@ function insert(scope: Scope, statements: readonly string[]): Edit[] {
   const lines = statements.map((one) => `${newline}${indent}${next ? "" : "  "}${one}`);
   return write(at + lineRest.length, lines.join(""));
 }
+
+/** Returns the smallest edit that turns the span into `text`. */
+export function withoutEqualEnds(span: Span, text: string): Edit {
+  const old = textOfSpan(span);
+  const shortest = Math.min(old.length, text.length);
+  let [head, tail] = [0, 0];
+  // The end comes first, so that added lines begin with their line break, and a preview shows only them.
+  while (tail < shortest && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
+  while (head + tail < shortest && old[head] === text[head]) head += 1;
+  return {
+    span: spanOf(span.source, span.start + head, span.end - tail),
+    text: text.slice(head, text.length - tail),
+  };
+}

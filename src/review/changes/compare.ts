@@ -11,6 +11,7 @@ import { costs } from "./kinds/costs.ts";
 import { dataChanges } from "./kinds/data.ts";
 import { deletionChanges } from "./kinds/deletions.ts";
 import { ambiguousStore, foreignStore } from "./kinds/foreign-stores.ts";
+import { changedCopies } from "./kinds/groups.ts";
 import { manualSteps } from "./kinds/manual-steps.ts";
 import { addedMembers } from "./kinds/members.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
@@ -42,6 +43,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ...accessChanges,
   ...restarts,
   ...costs,
+  changedCopies,
   grownClaim,
   ...deletionChanges,
   ...releaseChanges,

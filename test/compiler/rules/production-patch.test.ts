@@ -35,7 +35,10 @@ test.each(programs)("one patch solves %j", async (text) => {
     expect(new Set(advice.match(store)).size, advice).toBeLessThan(2);
 
   const patched = await fix(sources, { ...asProduction, unsafeFixes: true });
-  const diagnostics = patched.diagnostics.filter(({ severity }) => severity !== "note");
+  // The user decides on a second loaded copy.
+  const diagnostics = patched.diagnostics.filter(
+    ({ severity, message }) => severity !== "note" && !message.includes("for 1 loaded copy"),
+  );
   // Under a chart, only a mount option makes RocksMQ sync, and no statement sets that.
   const left = /rocksmq.*(?:helm|operator)/s.test(text)
     ? /^warning\[unsynced-store\] rocksmq.*$/
@@ -54,7 +57,9 @@ test.each(["standalone", "distributed"])(
 
     const shown = await milvusc(["check", ...patchOptions, "--diff"], { files });
     expect(shown.output).toMatch(/^\+ +authorization on/m);
-    expect(shown.errors).not.toMatch(/^(?:warning|error)\[/m);
+    expect(shown.errors.match(/^(?:warning|error)\[.*?\]/gm)).toEqual(
+      mode === "distributed" ? ["warning[ineffective-redundancy]"] : null,
+    );
     expect(shown.errors.includes("explain moving-data")).toBe(mode === "distributed");
     expect(shown.files).toEqual(files);
   },

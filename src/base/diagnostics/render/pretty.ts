@@ -22,9 +22,13 @@ const shownEdits = 30;
 const harms = { data: "can lose data", start: "can stop the start or a connection" };
 
 /** Renders all diagnostics, sorted, with a summary at the end. Empty if there are none. */
-export function renderPretty(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
+export function renderPretty(
+  diagnostics: readonly Diagnostic[],
+  style: PrettyStyle,
+  statusOf?: FixStatus,
+): string {
   if (diagnostics.length === 0) return "";
-  const { parts, worst } = partsOf(diagnostics, style);
+  const { parts, worst } = partsOf(diagnostics, style, statusOf);
   return [...parts, `${paint(style, "strong", summaryText(diagnostics))}\n${worst}`].join("\n");
 }
 
@@ -97,7 +101,8 @@ export function renderDiagnostic(
       return [
         ...remark("fix", text, style, gutter),
         ...preview,
-        ...remark("note", fix.warning, style, gutter),
+        // The warnings of a patch are printed once, when it is applied.
+        ...remark("note", fix.step === undefined ? fix.warning : undefined, style, gutter),
       ];
     }),
   ];

@@ -78,3 +78,10 @@ export function processSize(
 export function isAtLeastMillions({ rawBytes: raw }: Footprint, millions: number): boolean {
   return raw >= millionsOf768(millions);
 }
+
+/** What a member of each store gets in production, without a `workload`. */
+export const smallestStoreSizes = {
+  metadata: { cpuMillicores: 1000, memoryBytes: 2 * gib },
+  objects: { cpuMillicores: 1000, memoryBytes: 4 * gib },
+  queue: { cpuMillicores: 1000, memoryBytes: 4 * gib },
+} as const;

@@ -1,8 +1,8 @@
 /** Images that can no longer be pulled, and what can take their place. */
-import { hasCurlEverywhere } from "../image-traits.ts";
+import { hasCurlEverywhere, originOf } from "../image-traits.ts";
 import { imageOf, isReleaseAtLeast, releaseOf } from "../images.ts";
 import { lines } from "../version.ts";
-import { canFollow, hasRelease } from "./store-releases.ts";
+import { canFollow, hasRelease, minioWithoutFiles } from "./store-releases.ts";
 
 export interface Withdrawal {
   readonly from: RegExp;
@@ -90,6 +90,28 @@ export function adviseSuccessor(
   return isSameRelease(image, successor)
     ? `Change to ${successor}, a public copy of the same release.`
     : `Copy the image into a registry of your own, or make a backup and change to ${successor}.`;
+}
+
+export function hasOldFormat(minioRelease: string): boolean {
+  return !isReleaseAtLeast(minioRelease, minioWithoutFiles);
+}
+
+/** Returns what another release risks for the data. `possibleTags` are those that an image without a release may be. */
+export function describeDataRisk(
+  image: string,
+  successor: string,
+  possibleTags?: readonly string[],
+): string {
+  const old = hasRelease(image) ? releaseOf(image) : "the release that you ran";
+  const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
+  const backup = `Make a backup first: ${old} may not read what ${writer} writes.`;
+
+  const mayHaveOldFormat =
+    originOf(image) === "minio" && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);
+  if (!mayHaveOldFormat) return backup;
+
+  const subject = successor === siloImage ? "Silo" : "It";
+  return `${backup} ${subject} may refuse a disk that MinIO set up before ${minioWithoutFiles}.`;
 }
 
 /** The defaults of charts before 5.0.1, and the copies to which that chart moved (zilliztech/milvus-helm#244). */

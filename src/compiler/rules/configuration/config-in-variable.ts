@@ -1,7 +1,10 @@
+import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
+import type { Span } from "../../../base/text/source.ts";
 import { keyOfVariable, keysOf } from "../../catalog/configuration.ts";
 import { productNames } from "../../catalog/products.ts";
 import { plainText } from "../../catalog/variables.ts";
 import { lineName } from "../../catalog/version.ts";
+import { clusterAt } from "../../syntax/find.ts";
 import { edit, isWithin, prefixed, removed, withStatements } from "../fixes.ts";
 import { milvusComponents } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -26,12 +29,11 @@ export const configInVariable = defineRule({
     wrong: "standalone { variables { LOG_LEVEL debug } }",
     right: 'standalone { variables { HTTP_PROXY "http://proxy:3128"; NO_PROXY "minio" } }',
   },
-  check({ deployment, origins, written, place, report }) {
+  check({ deployment, origins, written, report }) {
     const { milvusVersion, configuration } = deployment;
-    const cluster = place([]);
-    const other = configuration.settings
-      .map(({ key }) => written(["configuration", key]))
-      .find((span) => span !== undefined && isWithin(span, cluster));
+    const keyPlaces = configuration.settings.flatMap(
+      ({ key }) => written(["configuration", key]) ?? [],
+    );
     for (const { name: component, variables } of milvusComponents(deployment))
       for (const { name: variable, value } of variables) {
         const at = ["components", component, "variables", variable] as const;
@@ -48,18 +50,38 @@ export const configInVariable = defineRule({
           at,
           params: { variable, key },
           fixes: [
-            edit(`write \`config { ${setting} }\``, (span) => [
-              ...(other === undefined
-                ? withStatements(cluster, `config { ${setting} }`)
-                : prefixed(other, `${setting}; `)),
-              ...removed(span),
-            ]),
+            edit(`write \`config { ${setting} }\``, (span) =>
+              moveToConfig(span, setting, keyPlaces),
+            ),
           ],
         });
       }
   },
   yaml: { via: "never", reason: "Variables are the usual way to configure Milvus in a YAML file." },
 });
+
+/** The key goes into the cluster or template that has the variable, so that no child loses the setting. */
+function moveToConfig(
+  variable: Span,
+  setting: string,
+  keyPlaces: readonly Span[],
+): readonly Edit[] {
+  const cluster = clusterAt(variable)?.name?.span;
+  if (cluster === undefined) return [];
+
+  const otherKey = keyPlaces.find((span) => isWithin(span, cluster));
+  const [added] = otherKey
+    ? prefixed(otherKey, `${setting}; `)
+    : withStatements(cluster, `config { ${setting} }`);
+  const [removal, ...further] = removed(variable);
+  if (added === undefined || removal === undefined) return [];
+
+  // The new statement may go exactly where the old one is removed, and two edits must not overlap.
+  const { start, end } = removal.span;
+  const isSamePlace = start <= added.span.start && added.span.start < end;
+  const edits = isSamePlace ? [{ ...added, span: { ...added.span, end } }] : [added, removal];
+  return [...edits, ...further];
+}
 
 function wordOrText(value: string): string {
   return /^[\w.-]+$/.test(value) ? value : `"${value.replace(/["\\]/g, "\\$&")}"`;

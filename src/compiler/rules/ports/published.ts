@@ -4,7 +4,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { endText, exposuresOf, type Listener, type ReachTable } from "../../model/reach.ts";
 import type { Publication } from "../../model/schema.ts";
-import { edit, onLoopback, replaced } from "../fixes.ts";
+import { edit, guarded, onLoopback, replaced } from "../fixes.ts";
 import { isOpen } from "../queries.ts";
 import type { DeploymentContext, RulePlace } from "../rule.ts";
 
@@ -69,5 +69,6 @@ function readPublished(
     const [head] = /^expose\s+\S+/.exec(textOfSpan(words)) ?? [];
     return head === undefined ? [] : replaced(words, `${head} off`);
   });
-  return { ...port, advice: { help, fixes: isNarrowed ? [] : [close] } };
+  const obstacle = "clients inside Kubernetes would lose the port too";
+  return { ...port, advice: { help, fixes: isNarrowed ? [] : [guarded(close, { obstacle })] } };
 }

@@ -3,7 +3,7 @@ import { isKubernetes } from "../../model/queries.ts";
 import { standalone } from "../examples.ts";
 import { edit, withSettings } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
-import { nameComponents, placeSetting, publishedSizeOf } from "./missing-memory-limit.ts";
+import { nameComponents, placeSetting, productionSizeOf } from "./missing-memory-limit.ts";
 
 export const missingCpuRequest = defineRule({
   code: "missing-cpu-request",
@@ -28,7 +28,7 @@ export const missingCpuRequest = defineRule({
     const unset = [...groups.values()].flatMap((component) => {
       // A limit is also the request, unless there is one.
       const { limit, request = limit } = component.requirements.cpu;
-      const least = publishedSizeOf(deployment, component)?.cpuMillicores;
+      const least = productionSizeOf(deployment, component)?.cpuMillicores;
       if (request !== undefined || least === undefined) return [];
 
       const words = written(["components", component.name]);

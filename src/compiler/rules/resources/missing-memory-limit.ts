@@ -1,8 +1,7 @@
 import type { RoleName } from "../../catalog/lines.ts";
 import { nameInGroup } from "../../catalog/milvus/groups.ts";
 import { isIdle } from "../../catalog/milvus/roles.ts";
-import { productOf } from "../../catalog/products.ts";
-import { smallestFootprint } from "../../catalog/sizing/footprint.ts";
+import { smallestStoreSizes } from "../../catalog/sizing/footprint.ts";
 import { smallestRoleSizes } from "../../catalog/sizing/roles.ts";
 import { lineOf } from "../../catalog/version.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
@@ -54,13 +53,16 @@ export const missingMemoryLimit = defineRule({
 
     const groups = new Map(deployment.components.map((one) => [one.group, one]));
     const unset: ComponentSetting[] = [];
+    let isShort = false;
     for (const component of groups.values()) {
       const { name, group, requirements } = component;
       const { request, limit } = requirements.memory;
       const at = sizePath(component, "memory");
-      const least = publishedSizeOf(deployment, component)?.memoryBytes;
+      const least = productionSizeOf(deployment, component)?.memoryBytes;
       if (origins.get(at)?.kind === "default") {
         if (least === undefined || (limit ?? 0) >= least) continue;
+        // The default etcd has the size that Milvus publishes for a standalone, so alone it is no finding.
+        isShort ||= group !== "etcd" || deployment.mode !== "standalone";
         const words = written(["components", name]);
         unset.push(placeSetting(deployment, component, words, `memory ${formatAmount(least)}`));
         continue;
@@ -77,7 +79,7 @@ export const missingMemoryLimit = defineRule({
         fixes: [write(`memory ${formatAmount(request)}`)],
       });
     }
-    if (unset.length === 0) return;
+    if (!isShort) return;
     report("unset", {
       at: [],
       params: { components: nameComponents(unset) },
@@ -173,8 +175,8 @@ export function nameComponents(settings: readonly ComponentSetting[]): string {
   );
 }
 
-/** The smallest published size for a component. Undefined if there is none, as for consoles. */
-export function publishedSizeOf(
+/** Returns the size that the production starters give a component. Undefined if they have none, as for consoles. */
+export function productionSizeOf(
   { dependencies, milvusVersion, mode }: Deployment,
   { product, role }: Component,
 ): { readonly memoryBytes: number; readonly cpuMillicores: number } | undefined {
@@ -186,7 +188,6 @@ export function publishedSizeOf(
     return isActive ? smallestRoleSizes(name) : undefined;
   }
   const kind = dependencies.find((dependency) => dependency.product === product)?.kind;
-  // Use MinIO's sizes for every object store, because none are published for the others.
-  const published = productOf(kind === "objects" ? "minio" : product);
-  return published?.sizeFor?.(smallestFootprint, mode);
+  // No size is published for the Woodpecker service.
+  return kind && product !== "woodpecker" ? smallestStoreSizes[kind] : undefined;
 }

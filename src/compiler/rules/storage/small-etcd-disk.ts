@@ -11,7 +11,7 @@ export const smallEtcdDisk = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the disk of etcd is smaller than its quota",
   why: "The disk can fill up before the quota applies. etcd then stops and may not start again.",
-  help: "Use a disk that is larger than the quota.",
+  help: "Use a disk that is larger than the quota. For a running cluster, see `milvusc explain disks`.",
   source: "milvus-io/milvus#44614, #16511, #36748; etcd-io/website op-guide (space quota)",
   messages: { small: message`a disk of ${"disk"} is smaller than etcd's quota of ${"quota"}` },
   examples: {

@@ -1,13 +1,13 @@
 /** Gathers all that a goal needs of Milvus' roles into one edit, and says what that edit costs. */
 import type { Edit } from "../../../base/diagnostics/diagnostic.ts";
 import { counted, listed } from "../../../base/text/lists.ts";
-import { type Span, spanOf, textOfSpan } from "../../../base/text/source.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { smallestShare } from "../../catalog/sizing/copies.ts";
 import { formatAmount } from "../../model/quantity.ts";
 import { formatCores, sizeOf } from "../../model/size.ts";
 import { counterexamples, restsOnCopies } from "../../survival/failures.ts";
 import type { Topology } from "../../survival/topology.ts";
-import { setStatements } from "../../syntax/edit.ts";
+import { setStatements, withoutEqualEnds } from "../../syntax/edit.ts";
 import { clusterAt } from "../../syntax/find.ts";
 import { copiesStatements, type Problem, remedyFor, type Statement } from "./remedies.ts";
 import { hasPart, type PartFailure } from "./wording.ts";
@@ -96,18 +96,4 @@ export function editCluster(place: Span, name: string, statements: readonly Stat
   // Each new statement goes to the top.
   const { text } = setStatements(cluster, name, statements.toReversed());
   return [withoutEqualEnds(span, text)];
-}
-
-/** Returns the smallest edit that turns the span into `text`. */
-export function withoutEqualEnds(span: Span, text: string): Edit {
-  const old = textOfSpan(span);
-  const shortest = Math.min(old.length, text.length);
-  let [head, tail] = [0, 0];
-  // The end comes first, so that added lines begin with their line break, and a preview shows only them.
-  while (tail < shortest && old.at(-1 - tail) === text.at(-1 - tail)) tail += 1;
-  while (head + tail < shortest && old[head] === text[head]) head += 1;
-  return {
-    span: spanOf(span.source, span.start + head, span.end - tail),
-    text: text.slice(head, text.length - tail),
-  };
 }

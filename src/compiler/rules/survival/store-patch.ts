@@ -9,13 +9,12 @@ import { durabilityOf } from "../../catalog/stores/durability.ts";
 import { replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Deployment } from "../../model/schema.ts";
 import type * as ast from "../../syntax/ast.ts";
-import { type Level, setStatements } from "../../syntax/edit.ts";
+import { type Level, setStatements, withoutEqualEnds } from "../../syntax/edit.ts";
 import { clusterAt } from "../../syntax/find.ts";
 import { removalOfAll } from "../../syntax/remove.ts";
 import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { mayHaveReplicas } from "../ports/shared-host-port.ts";
 import type { Statement, StoreChange } from "./remedies.ts";
-import { withoutEqualEnds } from "./role-patch.ts";
 
 /** The settings of a store that do not fit another product. */
 export const productSettings: readonly string[] = ["image", "version", "variables"];

@@ -1,6 +1,6 @@
 import { imageOf, releaseOf } from "../../catalog/images.ts";
 import { lineName } from "../../catalog/version.ts";
-import { write } from "../fixes.ts";
+import { guarded, write } from "../fixes.ts";
 import { imageName, imageVersion } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
@@ -23,11 +23,15 @@ export const attuVersionMismatch = defineRule({
       const its = lineName(imageVersion(image) ?? "");
       // Check only Attu 2.x. Later releases support several Milvus minor versions, and custom tags reveal no version.
       if (!its.startsWith("2.") || its === line) continue;
-      const known = imageOf("attu", line);
+
+      // The repository stays, because it may be a mirror.
+      const release = releaseOf(imageOf("attu", line));
+      const known = image.replace(/@.*/, "").replace(/[^:]*$/, `v${release}`);
+      const obstacle = findObstacle(image, release);
       report("other", {
         at: ["components", name, "image"],
         params: { release: releaseOf(image), its, line },
-        fixes: [write(`image "${known}"`)],
+        fixes: [guarded(write(`image "${known}"`), { obstacle })],
       });
     }
   },
@@ -41,3 +45,10 @@ export const attuVersionMismatch = defineRule({
     },
   },
 });
+
+function findObstacle(image: string, release: string): string | undefined {
+  if (image.includes("@")) return "the image is pinned by a digest";
+  return release.startsWith("2.")
+    ? undefined
+    : `Attu ${release} needs other settings than this release`;
+}

@@ -1,14 +1,19 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { firstSiloOperator } from "../../catalog/charts/silo.ts";
+import { originOf } from "../../catalog/image-traits.ts";
 import { imageOf, releaseOf } from "../../catalog/images.ts";
-import { hasRelease } from "../../catalog/stores/store-releases.ts";
 import {
   adviseSuccessor,
+  describeDataRisk,
   findPublicCopy,
   findWithdrawal,
+  hasOldFormat,
+  isSameRelease,
   siloImage,
 } from "../../catalog/stores/withdrawn-images.ts";
+import { hasLogInObjects } from "../../catalog/stores/woodpecker-log.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
+import type { Component, Deployment } from "../../model/schema.ts";
 import { settingsNamed } from "../../model/target-settings.ts";
 import {
   findSuccessor,
@@ -17,7 +22,7 @@ import {
   type WithdrawnImage,
 } from "../../read/images.ts";
 import type { View } from "../../read/view.ts";
-import { write } from "../fixes.ts";
+import { type FixMaker, guarded, write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { membersOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
@@ -80,6 +85,41 @@ function listReported({ view, earlier }: LintContext): readonly WithdrawnImage[]
   });
 }
 
+/** Only Silo fits all releases of the operator, so it is preferred there to a newer MinIO. */
+function chooseSuccessor(
+  { image, count }: Component,
+  targets: readonly string[],
+): string | undefined {
+  const successor = findWithdrawal(image)?.to(image, count);
+  const isNewerMinio = successor && originOf(image) === "minio" && !isSameRelease(image, successor);
+  return isNewerMinio && targets.includes("operator") ? siloImage : successor;
+}
+
+function replaceImage(store: Component, successor: string, deployment: Deployment): FixMaker {
+  const setting = `image "${successor}"`;
+  const obstacle = findObstacle(store, successor, deployment);
+  if (obstacle) return guarded(write(setting), { obstacle });
+
+  if (isSameRelease(store.image, successor)) return write(setting, "safe");
+  return guarded(write(setting), { warning: describeDataRisk(store.image, successor) });
+}
+
+function findObstacle(
+  { image, count, mounts = [] }: Component,
+  successor: string,
+  { dependencies }: Deployment,
+): string | undefined {
+  if (image.includes("@")) return "the image is pinned by a digest";
+  if (originOf(image) === "minio" && count > 1 && hasLogInObjects(dependencies))
+    return "the members hold Woodpecker's log: stop Milvus before you deploy this edit";
+  if (originOf(image) === "minio" && hasOldFormat(releaseOf(image)))
+    return "the release is too old for an upgrade without a test";
+
+  const inHome =
+    successor === siloImage ? mounts.find(({ path }) => path.startsWith("/root/")) : undefined;
+  return inHome && `Silo may ignore ${inHome.path}: its home folder is /tmp`;
+}
+
 export const unavailableImage = defineRule({
   code: "unavailable-image",
   severity: "error",
@@ -93,7 +133,7 @@ export const unavailableImage = defineRule({
     wrong: 'storage minio { image "minio/minio:RELEASE.2024-12-18T13-15-44Z" }',
     right: 'storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z" }',
   },
-  check({ deployment, report }) {
+  check({ deployment, targets, report }) {
     // An imported release runs already, and must be built as it is.
     const isAdopted = Object.keys(deployment.targets).some((target) =>
       hasChartDefaults(deployment, target),
@@ -101,17 +141,15 @@ export const unavailableImage = defineRule({
     // So does an imported Compose project, which takes a public copy if there is one.
     const hasProject = settingsNamed(deployment, "compose", "project").length > 0;
 
-    for (const { name, image, count } of deployment.components) {
+    for (const store of deployment.components) {
+      const { name, image, count } = store;
       const found = findWithdrawal(image);
       if (found === undefined) continue;
       // A machine that runs the image still has it, and another release may not read its data.
       const isAllowed = deployment.allowances.some(
         ({ code, component = name }) => code === "unavailable-image" && component === name,
       );
-      const there = found.to(image, count);
-      const isSame = there !== undefined && releaseOf(there) === releaseOf(image);
-      // Behind `latest`, a release may have written the disks that Silo cannot follow.
-      const hasFix = there !== undefined && (there !== siloImage || hasRelease(image));
+      const successor = chooseSuccessor(store, targets);
       report("moved", {
         at: ["components", name, "image"],
         params: { image, because: found.because },
@@ -119,8 +157,8 @@ export const unavailableImage = defineRule({
           isAllowed || isAdopted || (hasProject && !findPublicCopy(image))
             ? "warning"
             : found.severity,
-        help: adviseSuccessor(image, count),
-        fixes: hasFix ? [write(`image "${there}"`, isSame ? "safe" : "unsafe")] : [],
+        help: adviseSuccessor(image, count, successor),
+        fixes: successor ? [replaceImage(store, successor, deployment)] : [],
       });
     }
   },

@@ -1,5 +1,12 @@
 /** Changes of Milvus' resource groups, the sets of query nodes into which collections are loaded. */
-import { milvusDefaultGroup, withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
+import { counted } from "../../../base/text/lists.ts";
+import { isTrue } from "../../../compiler/catalog/keys/values.ts";
+import {
+  groupKeys,
+  milvusDefaultGroup,
+  withoutGroup,
+} from "../../../compiler/catalog/milvus/groups.ts";
+import { smallestShare } from "../../../compiler/catalog/sizing/copies.ts";
 import { byResourceGroup, loadDefault, resourceGroupOf } from "../../../compiler/read/groups.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
@@ -24,7 +31,7 @@ export const movedCollections = defineChange({
   find({ before, after, isOtherInstallation }) {
     const [from, to] = [before, after].map(loadGroupsOf);
     // The coordinator moves nothing if the new files name no default groups to load collections into.
-    if (isOtherInstallation || from === to || !to) return [];
+    if (isOtherInstallation || (from || milvusDefaultGroup) === to || !to) return [];
     return [
       {
         object: "collections",
@@ -34,6 +41,58 @@ export const movedCollections = defineChange({
     ];
   },
 });
+
+export const changedCopies = defineChange({
+  code: "changed-copies",
+  rank: "restart",
+  summary: "collections are loaded more or fewer times",
+  why:
+    "The copies divide the query nodes among them, and each needs memory for all loaded data. " +
+    "With one copy, searches stop while a lost node's data is loaded again.",
+  source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
+  example: {
+    target: "k8s",
+    before: "distributed < milvus 2.6.27; querynode x4; streamingnode x2 >",
+    after: `distributed < milvus 2.6.27; querynode x4; streamingnode x2; config { ${groupKeys.replicas} 2 } >`,
+  },
+  find({ before, after, isOtherInstallation }) {
+    const [from, to] = [copiesOf(before), copiesOf(after)];
+    const becomesForced = to > 1 && forcesCopies(after) && !forcesCopies(before);
+    const isKnown = !Number.isNaN(from) && !Number.isNaN(to);
+    if (isOtherInstallation || !isKnown || (from === to && !becomesForced)) return [];
+
+    const change =
+      from === to
+        ? `${to} loaded copies, now also for clients that ask for one`
+        : `from ${from} to ${counted(to, "loaded copy", "loaded copies")}`;
+    return [
+      {
+        object: "collections",
+        message: change + describeRoom(after, to),
+        causes: [["configuration", from === to ? groupKeys.override : groupKeys.replicas]],
+      },
+    ];
+  },
+});
+
+function copiesOf(view: View): number {
+  return Math.max(1, Number(currentText(loadDefault(view, "replicas"))));
+}
+
+function forcesCopies(view: View): boolean {
+  return isTrue(currentText(loadDefault(view, "override")));
+}
+
+/** Returns no text for resource groups, in which each copy has nodes of its own. */
+function describeRoom({ workloads }: View, copies: number): string {
+  const nodes = workloads
+    .filter(({ component }) => component === "querynode")
+    .flatMap(byResourceGroup);
+  const total = nodes.reduce((sum, { count }) => sum + count, 0);
+  if (copies === 1 || total < copies || nodes.some(resourceGroupOf)) return "";
+
+  return `: the data must fit ${smallestShare(total, copies)} of the ${total} query nodes`;
+}
 
 function loadGroupsOf(view: View): string {
   return currentText(loadDefault(view, "load")).split(",").sort().join(", ");

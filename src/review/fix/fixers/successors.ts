@@ -1,10 +1,11 @@
 /** Chooses the image that takes the place of a withdrawn one, and says what the change risks. */
 import { firstSiloOperator } from "../../../compiler/catalog/charts/silo.ts";
 import { originOf } from "../../../compiler/catalog/image-traits.ts";
-import { isReleaseAtLeast, releaseOf } from "../../../compiler/catalog/images.ts";
-import { hasRelease, minioWithoutFiles } from "../../../compiler/catalog/stores/store-releases.ts";
+import { releaseOf } from "../../../compiler/catalog/images.ts";
 import {
+  describeDataRisk,
   firstChartWithQuay,
+  hasOldFormat,
   isClientImage,
   isSameRelease,
   siloImage,
@@ -45,10 +46,6 @@ export function chooseSuccessor(
   return view.target === "operator" ? siloImage : successor;
 }
 
-function hasOldFormat(release: string): boolean {
-  return !isReleaseAtLeast(release, minioWithoutFiles);
-}
-
 export function describeOperators(successor: string): string {
   return successor === siloImage
     ? `; it fits operators before and since ${firstSiloOperator}`
@@ -73,14 +70,8 @@ export function describeRisk(
     return "Try your scripts: this client is newer, and lacks `mc config` and `mc policy`.";
 
   const isMinio = originOf(image) === "minio";
-  const old = hasRelease(image) ? releaseOf(image) : "the release that you ran";
-  const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
-  const mayHaveOldFormat =
-    isMinio && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);
   return [
-    `Make a backup first: ${old} may not read what ${writer} writes.`,
-    mayHaveOldFormat &&
-      `${successor === siloImage ? "Silo" : "It"} may refuse a disk that MinIO set up before ${minioWithoutFiles}.`,
+    describeDataRisk(image, successor, possibleTags),
     membersOf(view, workload) > 1 && isMinio && "Restart all members together.",
     possibleTags && view.isChartAssumed && `The chart's version is assumed: ${nameTheChart}.`,
   ]
