@@ -189,3 +189,47 @@ describe("advice", () => {
     expect(errors).toMatch(/By hand: +docker compose up/);
   });
 });
+
+describe("a key in a `config file`", () => {
+  const [file, key] = ['config file "a.yaml"', "config { proxy.maxFieldNum 128 }"];
+
+  test.each([
+    [key, "", file, true],
+    [key, file, "", true],
+    [key.replace("config", 'config file "b.yaml"'), "", file, true],
+    [key.replace("128", "200"), "", file, false],
+    [file, key, "", false],
+    [`${file}; ${key}`, "", "", false],
+    [key, "", `${file}; ${key}`, false],
+  ])(
+    "with %j, %j and %j from parent to child: a warning is %s",
+    async (top, middle, own, warns) => {
+      const text = `cluster top < ${top} >\ncluster base extends top < ${middle} >\n${child("a", own)}`;
+      const files = {
+        "a.mvs": text,
+        "a.yaml": "proxy: { maxFieldNum: 200 }",
+        "b.yaml": "log: { level: warn }",
+      };
+      const { exit, errors } = await milvusc(["check", "a.mvs"], { files });
+      expect([exit, errors.includes("inherited from here")]).toEqual([0, warns]);
+    },
+  );
+});
+
+test.each([
+  ["", false],
+  ["PORT=19600\n", true],
+])("a port from a variable, with .env %j: it moves is %s", async (env, moves) => {
+  const text =
+    'cluster a standalone < milvus 2.6.27; expose client 127.0.0.1:19530; target compose { out "dev" } >';
+  const built = await run(text, "build");
+  const edited = {
+    ...built.files,
+    "a.mvs": text.replace("client", "client env PORT"),
+    "dev/.env": env,
+  };
+
+  const { errors, files } = await milvusc(["build"], { files: edited });
+  expect(errors.includes("no longer published")).toBe(moves);
+  expect(files["dev/.gitignore"]).toContain("\n/.env\n");
+});

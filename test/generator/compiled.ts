@@ -20,7 +20,7 @@ const codes = knownCodes();
 const checked = ["compose", "k8s"];
 
 /** The files that `values` names in whole.ts. */
-const ownValues = {
+export const ownValues = {
   "./helm.yaml": "metrics: { serviceMonitor: { interval: 45s } }\n",
   "./operator.yaml": "spec: { components: { metricLabels: { team: search } } }\n",
 };

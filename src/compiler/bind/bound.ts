@@ -53,6 +53,8 @@ export interface Bound extends Statement {
   readonly repeats?: Bound[];
   /** Of a store without a number, whose parent has several members. */
   readonly droppedCount?: ParentCount;
+  /** Of a `config file`: the keys in the `config` blocks of its parents, which override the file. */
+  readonly parentKeys?: readonly Span[];
 }
 
 /** A statement or setting with its evaluated values. */

@@ -87,11 +87,21 @@ export function inherit(parent: Body, child: Body): Body {
       settings: bodyOf(settings, store.settings.invalid ?? new Map()),
     });
   }
-  for (const [key, bound] of child) {
+  for (const [key, written] of child) {
+    const bound = withParentKeys(written, parent);
     const earlier = body.get(key);
     body.set(key, earlier === undefined ? bound : inheritOne(earlier, bound));
   }
   return bodyOf(body, new Map([...(parent.invalid ?? []), ...(child.invalid ?? [])]));
+}
+
+function withParentKeys(statement: Bound, parent: Body): Bound {
+  if (statement.keyword !== "config" || !hasWord(statement, "file")) return statement;
+
+  const keys = entriesOf(parent, "config").flatMap(({ settings }) => [...settings.values()]);
+  return keys.length === 0
+    ? statement
+    : { ...statement, parentKeys: keys.map(({ words }) => words) };
 }
 
 function inheritedPart(block: Bound): Bound {

@@ -67,7 +67,9 @@ function withRoles(body: Body, successor: Successor): Body {
     });
     const settings = withRoles(bound.settings, successor);
     const changed = { ...bound, args: new Map([...bound.args, ...lists]), settings };
-    const key = keyOf(changed);
+    // The key of a repeated `clients` depends on its neighbours, so only a new name may change a key.
+    const isRenamed = lists.some(([name, values]) => values[0] !== bound.args.get(name)?.[0]);
+    const key = isRenamed ? keyOf(changed) : written;
     if (key === written || !body.has(key)) result.set(key, { ...changed, key });
   }
   return bodyOf(result, body.invalid ?? new Map());

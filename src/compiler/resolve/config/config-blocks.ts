@@ -16,6 +16,8 @@ export interface WrittenKey {
   readonly span: Span;
   /** Undefined for a key in a configuration file. */
   readonly bound?: Bound;
+  /** For a key in a configuration file: the keys in blocks that the cluster with this file inherits. */
+  readonly parentKeys?: readonly Span[] | undefined;
   /** The file to mount at the path in `value`. */
   readonly file?: Component["secretFiles"][number] | undefined;
 }
@@ -63,6 +65,29 @@ export function keysAfterFiles(
       });
     return winner === undefined;
   });
+}
+
+/** Warns of each key in a child's file that a parent's block overrides. Running clusters have the parent's value. */
+export function reportLostFileKeys(
+  { report }: DeployContext,
+  { inFiles, afterFiles, inConfig }: Layers,
+): void {
+  const byName = (keys: readonly WrittenKey[]) =>
+    new Map(keys.map((written) => [written.key.name, written]));
+  const inBlocks = byName([...afterFiles, ...inConfig]);
+
+  for (const [key, { value, span, parentKeys }] of byName(inFiles)) {
+    const winner = inBlocks.get(key);
+    if (winner === undefined || !parentKeys?.includes(winner.span)) continue;
+    if (comparable(winner.value) === comparable(value)) continue;
+
+    report("unused-setting", "overridden", {
+      at: span,
+      params: { key },
+      see: [{ span: winner.span, message: "inherited from here" }],
+      help: "To use this value, write it into a `config { … }` of the child. Otherwise, remove it from the file.",
+    });
+  }
 }
 
 function comparable(value: unknown): string {

@@ -4,12 +4,14 @@ import { createReport } from "../../../base/diagnostics/define.ts";
 import { createCollector, invariant, type Result } from "../../../base/diagnostics/diagnostic.ts";
 import { once } from "../../../base/text/once.ts";
 import type { FileKey, FileKeysReader, Load } from "../../../base/text/source.ts";
-import { argumentOf, entriesOf } from "../../bind/bound.ts";
+import { argumentOf, type Bound, entriesOf } from "../../bind/bound.ts";
 import { bindCodes } from "../../bind/diagnostics.ts";
 import { reportUnreadable } from "../../bind/load.ts";
 import type { BoundCluster } from "../../bind/program.ts";
 import { keysOf } from "../../catalog/configuration.ts";
 import { lines } from "../../catalog/version.ts";
+
+export type ConfigFileKey = FileKey & Pick<Bound, "parentKeys">;
 
 const noKeys: readonly FileKey[] = [];
 
@@ -39,11 +41,15 @@ export function readConfigFiles(
         see: [{ span: at, message: "named here" }],
         params: { file: file.text, problem: read.problem },
       });
-    else lists.push(withoutEmptyGroups(read.keys));
+    else lists.push(withParentKeys(withoutEmptyGroups(read.keys), bound));
   }
   // For a single file, return its list without copying, so that editors can reuse the cached deployment.
   const [only = noKeys] = lists;
   return { value: lists.length > 1 ? lists.flat() : only, diagnostics: log.diagnostics };
+}
+
+function withParentKeys(keys: readonly FileKey[], { parentKeys }: Bound): readonly ConfigFileKey[] {
+  return parentKeys === undefined ? keys : keys.map((key) => ({ ...key, parentKeys }));
 }
 
 /** A group whose keys are all commented out reads as a key without a value. */

@@ -3,7 +3,7 @@
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
 import { compareText, uniqueBy } from "../../../base/text/lists.ts";
-import type { FileKey, Span } from "../../../base/text/source.ts";
+import type { Span } from "../../../base/text/source.ts";
 import {
   argumentOf,
   type Body,
@@ -30,7 +30,8 @@ import type { Component, Configuration, Template, Variable } from "../../model/s
 import { removal } from "../../syntax/remove.ts";
 import type { DeployContext } from "../context.ts";
 import { settingFile, settingValue } from "../secrets.ts";
-import { keysAfterFiles, type WrittenKey } from "./config-blocks.ts";
+import { keysAfterFiles, reportLostFileKeys, type WrittenKey } from "./config-blocks.ts";
+import type { ConfigFileKey } from "./config-files.ts";
 import { correctedForm, expectationOf, fitsFileValue, readScalar } from "./config-values.ts";
 import { knownKey } from "./key-names.ts";
 import { keysOfSettings } from "./setting-keys.ts";
@@ -45,12 +46,13 @@ export interface Configured {
 type Setting = Configuration["settings"][number];
 
 /** Returns the valid keys of settings such as `copies`, of configuration files, and of blocks. The later ones win. */
-export function readKeys(context: DeployContext, fileKeys: readonly FileKey[]): WrittenKey[] {
+export function readKeys(context: DeployContext, fileKeys: readonly ConfigFileKey[]): WrittenKey[] {
   const inFiles: WrittenKey[] = [];
-  for (const { key: written, value, span } of fileKeys) {
+  for (const { key: written, value, span, parentKeys } of fileKeys) {
     const key = knownKey(context, written, span);
     if (key === undefined) continue;
-    if (fitsFileValue(key, value)) inFiles.push({ key, value: value as Setting["value"], span });
+    if (fitsFileValue(key, value))
+      inFiles.push({ key, value: value as Setting["value"], span, parentKeys });
     else reportType(context, key, typeof value === "string" ? value : JSON.stringify(value), span);
   }
   const keysOf = (form: "file" | "plain"): WrittenKey[] =>
@@ -58,6 +60,8 @@ export function readKeys(context: DeployContext, fileKeys: readonly FileKey[]): 
       .filter((statement) => hasWord(statement, "file") === (form === "file"))
       .flatMap(({ settings }) => [...settings.values()].flatMap((one) => readKey(context, one)));
   const [afterFiles, inConfig] = [keysOf("file"), keysOf("plain")];
+  reportLostFileKeys(context, { inFiles, afterFiles, inConfig });
+
   const keys = [
     ...inFiles,
     ...keysAfterFiles(context, { inFiles, afterFiles, inConfig }),
