@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Iterator
 
-from project import PROJECT_NAME, Project, find_cgroup
+from project import Project, find_cgroup
 from rounds import run
 
 # ext4 and XFS share this request, which stops a file system at once, without writing its cache or its journal.
@@ -20,8 +20,9 @@ NO_LOG_FLUSH = struct.pack("I", 2)
 class Disk:
     """A file system in a file, which is mounted at `folder` within a `with` block."""
 
-    def __init__(self, folder: Path, file_system: str, options: str):
+    def __init__(self, folder: Path, file_system: str, options: str, size: str):
         self.folder = folder
+        self.size = size
         self.image = folder.with_suffix(".img")
         self.file_system = file_system
         # XFS otherwise refuses the copy that `recover` makes.
@@ -29,7 +30,7 @@ class Disk:
 
     def __enter__(self) -> "Disk":
         self.folder.mkdir()
-        run("truncate", "--size=20G", self.image)
+        run("truncate", f"--size={self.size}", self.image)
         run(f"mkfs.{self.file_system}", "-q", self.image)
         run("mount", "-o", self.options, self.image, self.folder)
         return self
@@ -106,29 +107,30 @@ def stop_processes(cgroup: Path) -> None:
                 os.kill(int(process), signal.SIGSTOP)
 
 
-def create_volume(name: str, disk: Disk) -> None:
-    """Creates the volume before Compose does, so that the Compose file stays as it was emitted."""
+def place_volume(name: str, disk: Disk) -> dict:
+    """Creates a folder on the disk, and returns the settings of a volume that is bound to it."""
     folder = disk.folder / name
     folder.mkdir()
     run("sync", "--file-system", folder)
-
-    labels = [f"--label=com.docker.compose.project={PROJECT_NAME}", f"--label=com.docker.compose.volume={name}"]
-    binding = ["--opt=type=none", "--opt=o=bind", f"--opt=device={folder}"]
-    run("docker", "volume", "create", *labels, *binding, f"{PROJECT_NAME}_{name}")
+    return {"driver_opts": {"type": "none", "o": "bind", "device": str(folder)}}
 
 
 @contextmanager
-def start_host(project: Project, file_system: str, mount_options: str) -> Iterator[Host]:
+def start_host(project: Project, file_system: str, mount_options: str, size: str) -> Iterator[Host]:
     """Starts a project on one ext4 for all volumes, or on an XFS for each."""
     volumes = project.compose("config", "--volumes").split()
 
     with TemporaryDirectory(prefix="milvusc-disks-") as folder, ExitStack() as mounts:
-        witness = mounts.enter_context(Disk(Path(folder, "witness"), "ext4", "commit=600,noinit_itable"))
+        witness = mounts.enter_context(Disk(Path(folder, "witness"), "ext4", "commit=600,noinit_itable", "64M"))
         count = len(volumes) if file_system == "xfs" else 1
-        disks = [mounts.enter_context(Disk(Path(folder, str(n)), file_system, mount_options)) for n in range(count)]
+        disks = [
+            mounts.enter_context(Disk(Path(folder, str(number)), file_system, mount_options, size))
+            for number in range(count)
+        ]
+
+        placed = {volume: place_volume(volume, disks[number % count]) for number, volume in enumerate(volumes)}
+        project.add_override("volumes", placed)
 
         with project:
-            for number, volume in enumerate(volumes):
-                create_volume(volume, disks[number % count])
             project.compose("up", "--wait")
             yield Host(project, disks, witness)

@@ -1,18 +1,17 @@
-"""The programs whose durability and its price are measured: those of the README, the starters, and each store."""
+"""The programs whose durability and its price are measured: the README's first line, the starters, and each store."""
 import json
 import os
 import re
 import subprocess
 from pathlib import Path
 
-from project import ADDRESS, Project
+from project import ADDRESS, PROJECT_NAME, Project
 from rounds import run
 
 VERSION = os.environ.get("MILVUSC_LIVE_MILVUS")
 # The value of each secret.
 PASSWORD = "bench-password"
 
-README_PROGRAMS = ["one-line", "ten-lines"]
 STARTERS = {
     "production": ["--as", "production"],
     "distributed-production": ["distributed", "--as", "production"],
@@ -21,23 +20,23 @@ STARTERS = {
 }
 # The stores of a standalone.
 STORES = {
-    "kafka": "kafka, seaweedfs",
+    "kafka": "kafka, minio",
     "pulsar": "pulsar, seaweedfs",
     "pulsar-cluster": "pulsar(3), seaweedfs",
     "seaweedfs": "woodpecker, seaweedfs",
     "rocksmq": "rocksmq, seaweedfs",
     "local": "woodpecker, local",
 }
-PROGRAMS = [*README_PROGRAMS, *STARTERS, *STORES]
+PROGRAMS = ["one-line", *STARTERS, *STORES]
 
 
 def write_program(name: str, file: Path, milvusc: Path) -> None:
     """`name` is one of PROGRAMS, or a path. The README and the starters are those of `milvusc`."""
     if name in STARTERS:
         run("node", milvusc, "init", *STARTERS[name], folder=file.parent)
-    elif name in README_PROGRAMS:
+    elif name == "one-line":
         readme = (milvusc.parents[1] / "README.md").read_text()
-        file.write_text(re.findall(r"```mvs\n(.*?)```", readme, re.DOTALL)[README_PROGRAMS.index(name)])
+        file.write_text(re.findall(r"```mvs\n(.*?)```", readme, re.DOTALL)[0])
     elif name in STORES:
         file.write_text(f"cluster stores standalone < storage {STORES[name]}; config {{ rootCoord.dmlChannelNum 2 }} >")
     else:
@@ -50,8 +49,8 @@ def build_project(name: str, folder: Path, milvusc: Path) -> Project:
     program = folder / "cluster.mvs"
     write_program(name, program, milvusc.resolve())
 
-    text = re.sub(r"expose client [\d.:]+", "", program.read_text())
-    statements = [f"expose client {ADDRESS}"]
+    text = re.sub(r'expose client [\d.:]+|^ *(project|out) \S+$', "", program.read_text(), flags=re.MULTILINE)
+    statements = [f"expose client {ADDRESS}", f'target compose {{ out "."; project {PROJECT_NAME} }}']
     if VERSION:
         text = re.sub(r"\bmilvus \d[\d.]+", "", text)
         statements.append(f"milvus {VERSION}")

@@ -26,6 +26,7 @@ class Project:
 
     def __init__(self, file: Path):
         self.file = file
+        self.override = file.with_name("compose.override.yaml")
         prepare_images("MILVUSC_LIVE_PREPARE", file)
 
     @classmethod
@@ -42,8 +43,14 @@ class Project:
     def __exit__(self, *_: object) -> None:
         self.compose("down", "--volumes", "--timeout", "0")
 
+    def add_override(self, section: str, entries: dict) -> None:
+        """The Compose file stays as it was emitted."""
+        with self.override.open("a") as file:
+            file.write(f"{section}: {json.dumps(entries)}\n")
+
     def compose(self, *words: str) -> str:
-        return run("docker", "compose", "-p", PROJECT_NAME, "-f", self.file, *words)
+        override = ["-f", self.override] if self.override.exists() else []
+        return run("docker", "compose", "-p", PROJECT_NAME, "-f", self.file, *override, *words)
 
     def measure_idling(self, seconds: float) -> Figures:
         processes = run("docker", "inspect", "-f", "{{.State.Pid}}", *self.compose("ps", "-q").split()).split()

@@ -20,14 +20,16 @@ PRIMARY_KEY_FIELD = "100"
 BINLOGS, LOG_ID = 2, 6
 
 # Runs in a container of Milvus, and prints each file as a line of base64, or an empty line.
+# One byte shows that a file of another field is there.
 READ_FILES = """
 for path; do
+  case $path in */100/*) bytes=1G ;; *) bytes=1 ;; esac
   if [ "$COMMON_STORAGETYPE" = local ]; then
     cat "/var/lib/milvus/data/$path"
   else
     curl -fs -m 30 --aws-sigv4 aws:amz:us-east-1:s3 -u "$MINIO_ACCESS_KEY_ID:$MINIO_SECRET_ACCESS_KEY" \\
       -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$MINIO_ADDRESS/a-bucket/files/$path"
-  fi | base64 -w0
+  fi | head -c $bytes | base64 -w0
   echo
 done
 """

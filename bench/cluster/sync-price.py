@@ -1,4 +1,4 @@
-"""Measures what syncing costs: inserts and a bulk load with the programs of power-cuts.py, beside another release.
+"""Measures what syncing costs: inserts and a bulk load with the programs of programs.py, beside another release.
 
 The exit code is 1 if a time is above 1.5 times that of the other release, or above 1.1 times for `init`.
 """
