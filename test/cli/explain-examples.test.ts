@@ -31,7 +31,6 @@ const earlier: Readonly<Record<string, readonly [target: string, program: string
 const withNoteOfCompose = [
   "backup-beside-data",
   "dropped-members",
-  "expiring-queue",
   "known-data-loss",
   "multiple-pulsar-addresses",
   "old-dependency",
@@ -116,8 +115,7 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
   test("wrong", async () => {
     const notes = withNoteOfCompose.includes(code) ? ["unsupported-by-compose"] : [];
     // These need several members of the default etcd in production.
-    if (["expiring-queue", "ineffective-redundancy", "single-replica"].includes(code))
-      notes.push("known-data-loss");
+    if (["ineffective-redundancy", "single-replica"].includes(code)) notes.push("known-data-loss");
     expect(new Set(await codesOf(code, about.wrong))).toEqual(new Set([code, ...notes]));
   });
 

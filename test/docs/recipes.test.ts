@@ -144,6 +144,7 @@ const needCluster = [
   "Give an application its own user",
   "Renew a certificate",
   "Stop a cluster",
+  "Empty a full queue",
   "Stop for more than a week",
   "Remove a cluster",
   "Roll back an upgrade",

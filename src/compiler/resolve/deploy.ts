@@ -24,7 +24,6 @@ import { autoscaledRoleSizes, defaultRoleSizes, planMilvus } from "../catalog/mi
 import { waitsFor } from "../catalog/processes.ts";
 import { productOf } from "../catalog/products.ts";
 import { smallestShare } from "../catalog/sizing/copies.ts";
-import { withRetentionBySize } from "../catalog/stores/retention.ts";
 import type { Resolved } from "../model/origins.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Connection, Deployment } from "../model/schema.ts";
@@ -107,10 +106,9 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
     all
       .map((one) => finish(context, one, statements.get(one.group), configured))
       .map((component) => withHardeningOfImage(context, clusterContext, component));
-  const running = withRetentionBySize(
-    { milvusVersion, components: finished(planned), configuration },
-    record,
-  ).map((component) => withSyncedFolders(component, chosen, config));
+  const running = finished(planned).map((component) =>
+    withSyncedFolders(component, chosen, config),
+  );
   const backup = backupOf(context, { milvusVersion, components: running, configuration });
   const backups =
     backup === undefined ? [] : [planProduct(context, { ...clusterContext, backup }, "backup")];

@@ -8,6 +8,7 @@ import { keyOfVariable } from "../catalog/configuration.ts";
 import { correctionOf } from "../catalog/milvus/corrections.ts";
 import { defaultRestart } from "../catalog/processes.ts";
 import { exposableEndpoints } from "../catalog/products.ts";
+import { isSameLimit } from "../catalog/stores/retention.ts";
 import { isMilvus } from "../model/queries.ts";
 import { redirected } from "../model/registry.ts";
 import type { Component, Variable } from "../model/schema.ts";
@@ -51,6 +52,7 @@ export function overlay(
   const keyOf = (variable: string) => keyOfVariable(variable, context.milvusVersion);
   const replaces = (written: string, one: Variable) =>
     written === one.name ||
+    isSameLimit(written, one.name) ||
     (isMilvus(planned) &&
       (one.value === "" || correctionOf(one)?.key !== undefined) &&
       keyOf(written) === keyOf(one.name));

@@ -17,6 +17,7 @@ import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
 import { isUsedUp, singleUseCodes } from "./record/allows.ts";
 import { findOutdatedData, type History, readHistory, type Sides } from "./record/history.ts";
+import { warnAfterStop } from "./record/long-stop.ts";
 import { refuseDroppedProtections, warnOfDroppedProtections } from "./record/protections.ts";
 import { compareSummaries } from "./record/summary.ts";
 import { describeHistory, describeStart } from "./record/texts.ts";
@@ -115,6 +116,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     created: presence === "none" && steps.length > 0 ? nameComponents(wanted) : [],
     notes: [
       ...(history ? describeHistory(history) : []),
+      ...(presence !== "whole" && history?.existing.length ? warnAfterStop(built) : []),
       ...installed.notes,
       ...(caveat ? [caveat] : []),
       ...remindOfAllows(built, usesAllow),

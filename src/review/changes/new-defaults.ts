@@ -12,8 +12,17 @@ import {
   metadataSwitch,
   syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
-import { cookieSync, pulsarWeek } from "../../compiler/catalog/stores/pulsar-processes.ts";
-import { findOwnRetention, findQueue } from "../../compiler/catalog/stores/retention.ts";
+import { cookieSync, noOldJournals } from "../../compiler/catalog/stores/pulsar-processes.ts";
+import { reserveName } from "../../compiler/catalog/stores/reserve.ts";
+import {
+  describeLongStop,
+  findBroker,
+  isSameLimit,
+  isSizeSetting,
+  kafkaDelay,
+  kafkaRetention,
+  pulsarRetention,
+} from "../../compiler/catalog/stores/retention.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { syncsFolders } from "../../compiler/read/cluster/sync.ts";
 import { settingOf, type View } from "../../compiler/read/view.ts";
@@ -100,17 +109,33 @@ export const newDefaults: readonly NewDefault[] = [
   },
   describeFolderSync("SeaweedFS", ["health check", "cap_add"]),
   describeFolderSync("RocksMQ", ["command"]),
-  describeRetention("Kafka", 'KAFKA_LOG_RETENTION_HOURS "168"', [
-    "KAFKA_LOG_RETENTION_HOURS",
-    "KAFKA_LOG_RETENTION_BYTES",
+  describeRetention("Kafka", [
+    ...Object.keys(kafkaRetention),
     "logRetentionHours",
     "logRetentionBytes",
   ]),
   describeRetention(
     "Pulsar",
-    'PULSAR_PREFIX_defaultRetentionTimeInMinutes "10080"',
-    Object.keys(pulsarWeek).flatMap((key) => [key, `PULSAR_PREFIX_${key}`]),
+    Object.keys(pulsarRetention).flatMap((key) => [key, `PULSAR_PREFIX_${key}`]),
   ),
+  describeStoreVariable({
+    since: "0.16.0",
+    variable: kafkaDelay.name,
+    text:
+      "Kafka waits 15 minutes after its start before it deletes, so that Milvus reads first. " +
+      keepWith(`${kafkaDelay.name} "30000"`, "kafka"),
+  }),
+  describeStoreVariable({
+    since: "0.16.0",
+    variable: noOldJournals.name,
+    text: `Pulsar keeps no old journals, which took 10Gi. ${keepWith(`${noOldJournals.name} "5"`, "pulsar")}`,
+  }),
+  {
+    since: "0.16.0",
+    text: `the queue reserves 256Mi of its disk in the file ${reserveName}, as a way out of a full disk.`,
+    labels: ["health check", "command"],
+    reaches: (component) => gainsCommand(component, reserveName),
+  },
   describeStoreVariable({
     since: "0.15.0",
     variable: "KAFKA_LOG4J_ROOT_LOGLEVEL",
@@ -160,26 +185,26 @@ function keepWith(variable: string, product: string): string {
   return `To keep the old behaviour, write \`variables { ${variable} }\` in the block of \`storage ${product}\`.`;
 }
 
-function describeRetention(queue: string, oldValue: string, labels: readonly string[]): NewDefault {
-  const diskSizes = (workloads: ComponentChange["before"]): string =>
-    workloads.flatMap(({ mounts }) => mounts.flatMap(({ size }) => size?.text ?? [])).join();
-
+/** The text does not say how to keep a limit of size, because that loses rows. */
+function describeRetention(queue: string, labels: readonly string[]): NewDefault {
   return {
-    since: "0.15.0",
+    since: "0.16.0",
     text:
-      `${queue} deletes messages by size, and no longer after a week, so that a long stop loses no rows. ` +
-      keepWith(oldValue, queue.toLowerCase()),
+      `${queue} deletes messages by age alone, after a week, because a limit of size loses rows. ` +
+      `Its disk must hold the writes of that time. ${describeLongStop(queue.toLowerCase())}`,
     labels,
-    reaches(component, _, { deployment, origins }) {
-      const deployed = findQueue(deployment);
-      if (deployed === undefined || findOwnRetention(deployed, origins)) return false;
+    reaches({ what }, _, { deployment, origins }) {
+      const broker = findBroker(deployment);
+      const isDefault = (label: string): boolean =>
+        broker?.variables.some(
+          ({ name }) =>
+            isSameLimit(name, label) &&
+            origins.get(["components", broker.name, "variables", name])?.kind !== "written",
+        ) === true;
 
-      // A larger disk turns the limit of the age off too.
-      const isSameDisk = diskSizes(component.before) === diskSizes(component.after);
-      return (
-        isSameDisk &&
-        gains(component, "-1") &&
-        labels.some((label) => mentions(component.after, label))
+      // An age alone also changes when the user removes an own one.
+      return what.some(
+        (label) => isSizeSetting(label) && labels.includes(label) && isDefault(label),
       );
     },
   };

@@ -51,8 +51,8 @@ function listSyncedFiles(script, volume, setup) {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, "sync"), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
 
-  const stage = `PATH=$PWD:$PATH; create() { mkdir -p "$(dirname "$1")"; touch "$1"; }; ${setup}`;
-  const words = ["-c", `${stage}\n${script.replace(volume, ".")}`];
+  const stage = `PATH=$PWD:$PATH; fallocate() { :; }; create() { mkdir -p "$(dirname "$1")"; touch "$1"; }; ${setup}`;
+  const words = ["-c", `${stage}\n${script.replaceAll(volume, ".")}`];
   return spawnSync("bash", words, { cwd: folder, encoding: "utf8" }).stdout.trim().split(/\s/);
 }
 

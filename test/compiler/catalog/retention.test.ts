@@ -1,81 +1,124 @@
 /** How long the queues keep messages, and whether the disks of the stores hold a workload. */
+import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
+import { printReserve } from "../../../src/compiler/catalog/stores/reserve.ts";
+import { kafkaWithDisk, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../../src/index.ts";
 import { program, targets, World } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";
 
-const gibibyte = 2 ** 30;
 const cluster = (statements, mode = "distributed") =>
   `cluster shop ${mode} < milvus 2.6.27; ${statements} >\n`;
 const run = (words, text) => milvusc([...words, "a.mvs"], { files: { "a.mvs": text } });
 
-/** The emitted age, and the size of a topic in Gi. */
-async function retention(target, statements) {
+async function emitted(target, statements) {
   const { output, errors, exit } = await run(["build", "--target", target], cluster(statements));
   expect(exit, errors).toBe(0);
-
-  const numberAfter = (key) => new RegExp(`(?:${key})[^\\d-]{1,30}(-?\\d+)`, "i").exec(output)?.[1];
-  const size =
-    numberAfter("Retention_?Bytes") / gibibyte || numberAfter("RetentionSizeInMB") / 1024;
-  return [numberAfter("Retention_?Hours|RetentionTimeInMinutes"), size || undefined];
+  return output;
 }
 
-const unset = [undefined, undefined];
+/** All emitted ages, and all emitted sizes. */
+async function retention(target, statements) {
+  const output = await emitted(target, statements);
+  return ["Retention_?Hours|RetentionTimeInMinutes", "Retention_?Bytes|RetentionSizeInMB"].map(
+    (key) => {
+      const matches = output.matchAll(new RegExp(`(?:${key})[^\\d-]{1,30}(-?\\d+)`, "gi"));
+      return [...new Set([...matches].map((match) => match[1]))].join();
+    },
+  );
+}
 
 describe("the retention", () => {
-  test.each(targets)("is by size on %s", async (target) => {
-    expect(await retention(target, "storage kafka(3)")).toEqual(["-1", 12]);
-    expect(await retention(target, "storage pulsar")).toEqual(["-1", 4]);
-    expect(await retention(target, "storage pulsar(3)")).toEqual(["-1", 10]);
+  test.each(targets)("is a week, without a size, on %s", async (target) => {
+    expect(await retention(target, "storage kafka(3)")).toEqual(["168", "-1"]);
+    expect(await retention(target, "storage pulsar { disk 20Gi }")).toEqual(["10080", "-1"]);
+    expect(await retention(target, "storage pulsar(3)")).toEqual(["10080", "-1"]);
   });
 
   test.each([
-    ["kafka { disk 96Gi }", ["-1", 4]],
-    ["kafka { disk 95Gi }", unset],
-    ["kafka { disk off }", unset],
-    ["pulsar { disk 95Gi }", ["10080", 8]],
-    ["kafka; config { rootCoord.dmlChannelNum 32 }", ["-1", 6]],
-    ['kafka { variables { KAFKA_LOG_RETENTION_MS "60000" } }', unset],
-    [`kafka { variables { KAFKA_LOG_RETENTION_BYTES "${50 * gibibyte}" } }`, [undefined, 50]],
-    ['pulsar { variables { PULSAR_PREFIX_defaultRetentionTimeInMinutes "60" } }', ["60", 8]],
-  ])("of storage %s", async (store, expected) => {
-    expect(await retention("compose", `storage ${store}`)).toEqual(expected);
+    ["compose", 'kafka { variables { KAFKA_LOG_RETENTION_BYTES "5" } }', ["168", "5"]],
+    ["compose", 'pulsar { variables { defaultRetentionSizeInMB "5" } }', ["10080", "5"]],
+    [
+      "k8s",
+      'pulsar(3) { variables { PULSAR_PREFIX_defaultRetentionTimeInMinutes "60" } }',
+      ["60", "-1"],
+    ],
+    ["helm", 'kafka { variables { KAFKA_CFG_LOG_RETENTION_HOURS "24" } }', ["24", "-1"]],
+    ["helm", 'kafka; target helm { set kafka.logRetentionHours "24" }', ["24", "-1"]],
+    ["helm", "kafka; target helm { defaults chart }", ["", ""]],
+    ["helm", "pulsar; target helm { defaults chart }", ["", ""]],
+  ])("on %s follows `storage %s`", async (target, store, expected) => {
+    expect(await retention(target, `storage ${store}`)).toEqual(expected);
+  });
+
+  test("begins 15 minutes after the start of a Kafka that knows the setting", async () => {
+    expect(await emitted("compose", "storage kafka")).toContain('INITIAL_TASK_DELAY_MS: "900000"');
+    expect(await emitted("helm", "storage kafka")).not.toContain("INITIAL_TASK_DELAY");
   });
 
   test.each([
-    ["kafka", "defaults chart", unset],
-    ["pulsar", "defaults chart", unset],
-    ["kafka", 'set kafka.logRetentionHours "24"', ["24", undefined]],
-    ["kafka", "claims { existing kafka old }", unset],
-    ["pulsar(3)", "claims { ledgers 20Gi }", ["10080", 8]],
-    ["pulsar(3)", "claims { ledgers 200Gi }", ["-1", 10]],
-  ])("of %s with `%s`", async (store, setting, expected) => {
-    expect(await retention("helm", `storage ${store}; target helm { ${setting} }`)).toEqual(
-      expected,
-    );
-  });
+    ["k8s", "storage kafka", false, false],
+    ["k8s", 'storage kafka { image "apache/kafka:3.7.1" }', true, true],
+    ["helm", "storage kafka", true, true],
+    ["compose", "storage pulsar", true, true],
+    ["k8s", 'storage pulsar { variables { defaultRetentionTimeInMinutes "-1" } }', false, false],
+    ["k8s", 'external kafka "kafka.example.com:9092"', true, false],
+  ])(
+    "on %s with `%s`: destroy warns %s, the next apply %s",
+    async (target, statements, before, after) => {
+      const world = new World(program(target, statements));
+      expect((await world.apply()).said).not.toContain("stopped without a flush");
 
-  test("is imported with its age and its size", async () => {
-    const built = await run(
-      ["build", "--target", "compose"],
-      cluster("storage pulsar { disk 200Gi }"),
-    );
-    const files = { "compose.yaml": built.output.replace(/^#.*\n/gm, "") };
-    const { output, errors } = await milvusc(["import", "compose.yaml"], { files });
-    expect(output, errors).toMatch(/RetentionTimeInMinutes "?-1/);
-    expect(output).toMatch(/RetentionSizeInMB "?8192/);
-  });
+      const destroyed = await world.destroy(["--yes"]);
+      expect(destroyed.said.includes("flush each collection"), destroyed.said).toBe(before);
+      const started = await world.apply();
+      expect(started.said.includes("stopped without a flush"), started.said).toBe(after);
+    },
+  );
+});
+
+test.each([
+  [512, "-l 256M /absent/milvusc-reserve\n"],
+  [256, ""],
+])("with %sMi free, the reserve's script allocates %j", (mebibytes, expected) => {
+  const tools = `stat() { echo "${mebibytes * 256} * 4096"; }; fallocate() { echo "$@"; }`;
+  const script = `${tools}\n${printReserve("/absent")}`;
+  expect(execFileSync("bash", ["-c", script], { encoding: "utf8" })).toBe(expected);
+});
+
+describe("a limit of size", () => {
+  const values = "cluster: { enabled: true }\nimage: { all: { tag: v2.6.15 } }\n";
+  const withKafka = (line) =>
+    yamlOf({
+      standalone: ["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka:9092"],
+      kafka: [...kafkaWithDisk, line],
+    });
 
   test.each([
-    ["storage kafka", false],
-    ["storage kafka { disk 20Gi }", true],
-    ['external kafka "kafka.example.com:9092"', true],
-  ])("makes destroy warn of `%s`: %s", async (statements, warns) => {
-    const world = new World(program("k8s", statements));
-    await world.apply();
-    const { said } = await world.destroy(["--yes"]);
-    expect(said.includes("flush each collection"), said).toBe(warns);
+    ["a.mvs", cluster('storage pulsar(3) { variables { defaultRetentionSizeInMB "SIZE" } }')],
+    ["a.mvs", cluster('storage kafka; target helm { set kafka.logRetentionBytes "_SIZE" }')],
+    [
+      "values.yaml",
+      `${values}pulsarv3: { broker: { configData: { defaultRetentionSizeInMB: "SIZE" } } }`,
+    ],
+    [
+      "values.yaml",
+      `${values}pulsarv3: { enabled: false }\nkafka: { enabled: true, logRetentionBytes: _SIZE }`,
+    ],
+    [
+      "values.yaml",
+      `${values}pulsarv3: { enabled: false }\nkafka: { enabled: true, extraEnvVars: [{ name: KAFKA_CFG_LOG_RETENTION_BYTES, value: "SIZE" }] }`,
+    ],
+    ["compose.yaml", withKafka("command: start --override log.retention.bytes=SIZE")],
+  ])("gets one warning in %s, row %#", async (name, text) => {
+    const warningsFor = async (size) => {
+      const files = { [name]: text.replace("SIZE", size) };
+      const { errors, output } = await milvusc(["check", name], { files });
+      return (errors + output).match(/warning\[queue-size-limit/g) ?? [];
+    };
+    expect(await warningsFor("8192")).toHaveLength(1);
+    expect(await warningsFor("-1")).toHaveLength(0);
   });
 });
 
@@ -86,9 +129,9 @@ describe("the disks of a workload", () => {
     [cluster(workload, "standalone"), "storage minio { disk 124Gi }"],
     [cluster(`${workload}; storage seaweedfs`), "seaweedfs { disk 177Gi }"],
     [cluster(`${workload}; storage local`, "standalone"), "standalone { disk 124Gi }"],
-    [cluster(`${workload}; storage kafka(3), minio(4)`), "kafka(3) { disk 96Gi }, minio(4) >"],
-    [cluster(`${workload}; storage kafka { disk 5Gi }, minio(4)`), "kafka { disk 96Gi }"],
-    [cluster(`${workload}; storage pulsar, minio(4)`), "pulsar { disk 96Gi }"],
+    [cluster(`${workload}; storage kafka(3), minio(4)`), "kafka(3) { disk 58Gi }, minio(4) >"],
+    [cluster(`${workload}; storage kafka { disk 5Gi }, minio(4)`), "kafka { disk 58Gi }"],
+    [cluster(`${workload}; storage pulsar, minio(4)`), "pulsar { disk 60Gi }"],
     [
       cluster(
         "workload { vectors 50M; dim 768 }; storage kafka, minio(4); target helm { defaults chart }",
@@ -96,8 +139,10 @@ describe("the disks of a workload", () => {
       "kafka { disk 287Gi }",
     ],
     [
-      cluster("workload { vectors 50M; dim 768; index diskann }; storage kafka, minio"),
-      "kafka, minio { disk 481Gi }",
+      cluster(
+        "workload { vectors 50M; dim 768; index diskann }; storage kafka { disk 287Gi }, minio",
+      ),
+      "minio { disk 481Gi }",
     ],
   ])("%s gets a warning, also in production, and then %s", async (text, expected) => {
     const { errors } = await run(["check", "--as", "production"], text);

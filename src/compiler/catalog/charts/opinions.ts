@@ -18,6 +18,8 @@ export const tuningVariables: Readonly<Record<string, readonly string[]>> = {
     "KAFKA_CFG_REPLICA_FETCH_MAX_BYTES",
     "KAFKA_CFG_NUM_PARTITIONS",
     "KAFKA_CFG_LOG_FLUSH_INTERVAL_MESSAGES",
+    "KAFKA_CFG_LOG_RETENTION_HOURS",
+    "KAFKA_CFG_LOG_RETENTION_BYTES",
     "KAFKA_CFG_GROUP_INITIAL_REBALANCE_DELAY_MS",
     // Milvus uses no transactions, and the chart's 1 works with any number of brokers.
     "KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR",

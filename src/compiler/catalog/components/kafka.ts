@@ -29,6 +29,8 @@ import {
   volume,
 } from "../processes.ts";
 import { isAtLeastMillions, processSize } from "../sizing/footprint.ts";
+import { printReserve } from "../stores/reserve.ts";
+import { kafkaDelay, kafkaRetention } from "../stores/retention.ts";
 import {
   addresses,
   authorityPath,
@@ -101,6 +103,8 @@ function variables(cluster: string, count: number, memoryBytes: number): Variabl
     variable("KAFKA_REPLICA_FETCH_MAX_BYTES", "10485760"),
     variable("KAFKA_NUM_PARTITIONS", "1"),
     variable("KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", "0"),
+    ...Object.entries(kafkaRetention).map(([key, value]) => variable(key, value)),
+    kafkaDelay,
     // With this variable, the image logs only to stdout. It never deletes its server.log (KafkaDockerWrapper.scala).
     variable("KAFKA_LOG4J_ROOT_LOGLEVEL", "INFO"),
     variable("KAFKA_HEAP_OPTS", `-Xms${heap}m -Xmx${heap}m`),
@@ -126,7 +130,11 @@ export const bootstrapSync = `find ${volumePath} -name bootstrap.checkpoint -exe
 /** Milvus writes only to a broker that is ready, and the image keeps its own command. */
 const syncingCheck: Check = {
   kind: "exec",
-  command: ["bash", "-c", `${bootstrapSync} 2>/dev/null; exec 3<>/dev/tcp/127.0.0.1/${brokerPort}`],
+  command: [
+    "bash",
+    "-c",
+    `${printReserve(volumePath)}${bootstrapSync} 2>/dev/null; exec 3<>/dev/tcp/127.0.0.1/${brokerPort}`,
+  ],
 };
 
 const defaultSizes = (): DefaultSizes => ({

@@ -7,7 +7,8 @@ import type { Component, Deployment } from "../../model/schema.ts";
 import type { Footprint } from "../catalog.ts";
 import { garbageShare } from "../components/seaweedfs.ts";
 import { parityOf } from "../stores/object-stores.ts";
-import { diskPerTopicByte, findQueue, retainedBytes } from "../stores/retention.ts";
+import { journalFileBytes } from "../stores/pulsar-processes.ts";
+import { findBroker } from "../stores/retention.ts";
 
 export interface DiskNeed {
   readonly store: "objects" | "queue";
@@ -54,16 +55,17 @@ function objectNeed(deployment: Deployment, footprint: Footprint): DiskNeed | un
 
 /** A collection has one topic by default, so further members may take none of its messages. */
 function queueNeed(deployment: Deployment, { rawBytes }: Footprint): DiskNeed | undefined {
-  const queue = findQueue(deployment);
-  if (queue === undefined) return undefined;
-
-  const { holder } = queue;
-  const isBounded = retainedBytes(queue) * diskPerTopicByte <= totalBytes(holder.volumes);
-  if (isBounded) return undefined;
+  const holder =
+    deployment.components.find(({ role }) => role === "bookie") ?? findBroker(deployment);
+  if (holder === undefined) return undefined;
 
   // Pulsar spreads even one topic, with two copies of each entry.
   const dataDisks = holder.role === "bookie" ? holder.count / 2 : 1;
-  return needOf("queue", holder, dataDisks, { "one load": rawBytes, "a second": rawBytes });
+  return needOf("queue", holder, dataDisks, {
+    "one load": rawBytes,
+    "a second": rawBytes,
+    "the journal": holder.role === "standalone" ? journalFileBytes : 0,
+  });
 }
 
 function needOf(

@@ -21,6 +21,8 @@ import {
   volume,
 } from "../processes.ts";
 import { each, ownHost, ownName, text, variable } from "../variables.ts";
+import { printReserve } from "./reserve.ts";
+import { pulsarRetention } from "./retention.ts";
 
 export interface Request {
   readonly context: ClusterContext;
@@ -55,13 +57,14 @@ const maxMessageSize = "104857600";
 /** The maximum message size plus the protocol overhead. */
 const maxFrameSize = "104867840";
 
-/** Milvus reads consumed messages again from its last checkpoint. `withRetentionBySize` replaces these values. */
-export const pulsarWeek = {
-  defaultRetentionTimeInMinutes: "10080",
-  defaultRetentionSizeInMB: "8192",
-} as const;
+/** Milvus reads consumed messages again from its last checkpoint. */
+const retention = Object.entries(pulsarRetention);
 
-const retention = Object.entries(pulsarWeek);
+/** A bookie would keep five journals that it never reads again. The charts keep none either. */
+export const noOldJournals = { name: "PULSAR_PREFIX_journalMaxBackups", value: "0" } as const;
+
+/** The size at which a bookie begins a new journal. */
+export const journalFileBytes = 2 * gibibyte;
 
 /** Shares of the memory limit for Java's heap and direct memory. At least a quarter of the limit stays free. */
 const shares: Readonly<Record<keyof typeof names, JavaShares>> = {
@@ -174,7 +177,11 @@ const broker: Pick<Component, "endpoints" | "health"> = {
 export function standaloneOf(request: Request): PlannedComponent {
   return processOf(request, "standalone", {
     ...broker,
-    command: startWith("standalone.conf", "standalone -nss -nfw", printCookieSync(request)),
+    command: startWith(
+      "standalone.conf",
+      "standalone -nss -nfw",
+      printReserve(dataPath) + printCookieSync(request),
+    ),
     variables: [
       // Without an advertised address, Pulsar redirects clients to localhost.
       variable("advertisedAddress", [ownHost]),
@@ -182,6 +189,7 @@ export function standaloneOf(request: Request): PlannedComponent {
       variable("PULSAR_PREFIX_maxMessageSize", maxMessageSize),
       variable("PULSAR_PREFIX_nettyMaxFrameSizeBytes", maxFrameSize),
       ...retention.map(([key, value]) => variable(`PULSAR_PREFIX_${key}`, value)),
+      noOldJournals,
     ],
     volumes: [volume(dataPath, request.sizes, defaultSizes(1))],
   });

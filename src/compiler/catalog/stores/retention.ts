@@ -1,163 +1,119 @@
 /**
- * How long Kafka and Pulsar keep their messages. Milvus does not flush when it stops, so its last rows are only in the
- * queue. A queue that deletes by age deletes them after a long stop, and one that deletes by size does not.
+ * How long Kafka and Pulsar keep their messages. Milvus accepts rows while its flush lags, and silently skips what the
+ * queue has deleted. So a queue deletes by age alone, and a full disk refuses writes.
  */
-import type { IrPath, Origins } from "../../model/origins.ts";
-import { totalBytes } from "../../model/queries.ts";
-import type { Component, Deployment, Variable } from "../../model/schema.ts";
-import { normalizeKey } from "../configuration.ts";
-import { type Configured, valuesByKey } from "../data-names.ts";
-import { gibibyte, mebibyte } from "../processes.ts";
+import type { Component, Deployment } from "../../model/schema.ts";
+import { isReleaseAtLeast, releaseOf } from "../images.ts";
 import { plainText } from "../variables.ts";
-import { pulsarWeek } from "./pulsar-processes.ts";
 
-interface RetentionKeys {
-  /** The variables for the age, of which the first one that is set counts. milvusc sets the last. */
-  readonly ages: readonly string[];
-  /** The variable for the size of a topic. */
-  readonly size: string;
-  readonly sizeUnit: number;
-  /** The values with which the queue keeps its messages for a week. Kafka needs none. */
-  readonly weekly: Readonly<Record<string, string>>;
-}
+/** These are Kafka's own defaults. Without them, the operator would fall back to the subchart's limit of 1Gi. */
+export const kafkaRetention = {
+  KAFKA_LOG_RETENTION_HOURS: "168",
+  KAFKA_LOG_RETENTION_BYTES: "-1",
+} as const;
 
-const keysByProduct: Readonly<Record<string, RetentionKeys>> = {
-  kafka: {
-    ages: ["KAFKA_LOG_RETENTION_MS", "KAFKA_LOG_RETENTION_MINUTES", "KAFKA_LOG_RETENTION_HOURS"],
-    size: "KAFKA_LOG_RETENTION_BYTES",
-    sizeUnit: 1,
-    weekly: {},
-  },
-  pulsar: {
-    ages: ["defaultRetentionTimeInMinutes"],
-    size: "defaultRetentionSizeInMB",
-    sizeUnit: mebibyte,
-    weekly: pulsarWeek,
-  },
+export const pulsarRetention = {
+  defaultRetentionTimeInMinutes: "10080",
+  defaultRetentionSizeInMB: "-1",
+} as const;
+
+/**
+ * From 3.8 on, Kafka deletes nothing for this long after its start. Milvus needs up to five minutes until Kubernetes
+ * starts it again, and up to ten to flush. The delay also holds back Kafka's checkpoints, its syncs by time and the
+ * removal of deleted topics (LogManager.scala, startupWithConfigOverrides), so it is no longer than that.
+ */
+export const kafkaDelay = { name: "KAFKA_LOG_INITIAL_TASK_DELAY_MS", value: "900000" } as const;
+
+/** By product, the keys of the age with their unit in seconds. The first one that is set counts. */
+const ageKeys: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  kafka: { logretentionms: 0.001, logretentionminutes: 60, logretentionhours: 3600 },
+  pulsar: { defaultretentiontimeinminutes: 60 },
 };
 
-const unlimited = "-1";
-
-/** A queue deletes only whole files, and Pulsar has a journal too. */
-export const diskPerTopicByte = 1.5;
-
-/** A topic must hold all that is not flushed, for up to ten minutes. A bulk load would soon overrun a smaller limit. */
-const leastTopicBytes = 4 * gibibyte;
-
-/** Returns the name without the prefixes that only some images need. */
-function bareName(name: string): string {
-  return name.replace(/^PULSAR_PREFIX_/, "").replace(/^KAFKA_CFG_/, "KAFKA_");
+/** A variable, a flag or a value of a chart. */
+export interface QueueSetting {
+  readonly name: string;
+  readonly text: string;
 }
 
-export function isRetentionVariable(name: string): boolean {
-  const key = bareName(name);
-  return Object.values(keysByProduct).some(({ ages, size }) => key === size || ages.includes(key));
+/** Returns one key for all spellings of a setting, such as `KAFKA_CFG_LOG_RETENTION_MS` and `log.retention.ms`. */
+function keyOf(name: string): string {
+  return name
+    .replace(/^(?:PULSAR_PREFIX_|KAFKA_(?:CFG_)?)/, "")
+    .replace(/[._]/g, "")
+    .toLowerCase();
+}
+
+/** Returns whether two variables set the same limit, so that a default must give way to the user's spelling. */
+export function isSameLimit(name: string, otherName: string): boolean {
+  return /retention|journalMax/i.test(name) && keyOf(name) === keyOf(otherName);
+}
+
+export function isSizeSetting(name: string): boolean {
+  return ["logretentionbytes", "defaultretentionsizeinmb"].includes(keyOf(name));
 }
 
 export function hasRetention(product: string): boolean {
-  return Object.hasOwn(keysByProduct, product);
+  return Object.hasOwn(ageKeys, product);
 }
 
-/** A Kafka or Pulsar that milvusc deploys. */
-export interface Queue {
-  readonly keys: RetentionKeys;
-  /** The component whose variables set the retention. */
-  readonly broker: Component;
-  /** The component whose disks hold the messages. */
-  readonly holder: Component;
-  /** One for each channel of Milvus. NaN if the program does not tell. */
-  readonly topics: number;
+/** Returns the Kafka or Pulsar whose variables set the retention, unless the queue is another one, or external. */
+export function findBroker({ components }: Deployment): Component | undefined {
+  return components.findLast(({ product }) => hasRetention(product));
 }
 
-export function findQueue(cluster: Configured & Pick<Deployment, "components">): Queue | undefined {
-  const components: readonly Component[] = cluster.components;
-  const broker = components.findLast(({ product }) => hasRetention(product));
-  const keys = broker && keysByProduct[broker.product];
-  if (broker === undefined || keys === undefined) return undefined;
-
-  const holder = components.find(({ role }) => role === "bookie") ?? broker;
-  const topics = Number(valuesByKey(cluster).get(normalizeKey("rootCoord.dmlChannelNum")) ?? 16);
-  return { keys, broker, holder, topics: topics >= 1 ? topics : Number.NaN };
+export function settingsOfBroker({ variables }: Component): readonly QueueSetting[] {
+  return variables.map(({ name, value }) => ({ name, text: plainText(value) }));
 }
 
-/** Returns the smallest disk with which milvusc lets the queue delete by size. */
-export function leastDiskOf({ topics }: Queue): number {
-  return topics * leastTopicBytes * diskPerTopicByte;
+/** Returns the setting that limits the size of a topic. The last one wins, and a negative size is no limit. */
+export function findSizeLimit<Setting extends QueueSetting>(
+  settings: readonly Setting[],
+): Setting | undefined {
+  const size = settings.findLast(({ name }) => isSizeSetting(name));
+  // Bitnami's chart marks a large number with an underscore.
+  return size && /^_?\d/.test(size.text) ? size : undefined;
 }
 
-/** Returns the values that divide the disk among the topics. Undefined if the disk is too small. */
-function valuesBySize(queue: Queue): Readonly<Record<string, string>> | undefined {
-  const { keys, holder, topics } = queue;
-  const diskBytes = totalBytes(holder.volumes.filter(({ persistent }) => persistent));
-  if (!(diskBytes >= leastDiskOf(queue))) return undefined;
-
-  const topicBytes = Math.floor(diskBytes / diskPerTopicByte / topics / gibibyte) * gibibyte;
-  return {
-    [String(keys.ages.at(-1))]: unlimited,
-    [keys.size]: String(topicBytes / keys.sizeUnit),
-  };
+export interface Age {
+  readonly name: string;
+  /** Infinite if the queue never deletes by age. */
+  readonly seconds: number;
 }
 
-/** Returns the components with no other retention than `values`. A variable keeps its spelling and its place. */
-function withValues(
-  components: readonly Component[],
-  { broker }: Queue,
-  values: Readonly<Record<string, string>>,
-): Component[] {
-  const kept = broker.variables.flatMap((variable): readonly Variable[] => {
-    if (!isRetentionVariable(variable.name)) return [variable];
-    const value = values[bareName(variable.name)];
-    return value === undefined ? [] : [{ ...variable, value }];
-  });
-  const added = Object.entries(values)
-    .filter(([key]) => kept.every(({ name }) => bareName(name) !== key))
-    .map(([name, value]) => ({ name, value }));
+/** Returns the age at which the queue deletes a message. Undefined if no setting tells it. */
+export function findAge(product: string, settings: readonly QueueSetting[]): Age | undefined {
+  for (const [key, unit] of Object.entries(ageKeys[product] ?? {})) {
+    const setting = settings.findLast(({ name }) => keyOf(name) === key);
+    if (setting === undefined) continue;
+    if (!/^-?\d+$/.test(setting.text)) return undefined;
 
-  const changed = { ...broker, variables: [...kept, ...added] };
-  return components.map((component) => (component === broker ? changed : component));
+    const seconds = Number(setting.text) * unit;
+    return { name: setting.name, seconds: seconds < 0 ? Number.POSITIVE_INFINITY : seconds };
+  }
+  return undefined;
 }
 
-/** Returns the path of a variable with which the program chooses the retention. */
-export function findOwnRetention({ broker }: Queue, origins: Origins): IrPath | undefined {
-  return broker.variables
-    .filter(({ name }) => isRetentionVariable(name))
-    .map(({ name }): IrPath => ["components", broker.name, "variables", name])
-    .find((path) => origins.get(path)?.kind === "written");
+/** Returns whether Milvus gets the time to read its last rows after a stop of any length. */
+export function outlastsStops(broker: Component, target: string): boolean {
+  const settings = settingsOfBroker(broker);
+  if (findAge(broker.product, settings)?.seconds === Number.POSITIVE_INFINITY) return true;
+
+  // The charts run Kafka 3.1. Other makers number their images in other ways.
+  const readsDelay =
+    ["compose", "k8s"].includes(target) &&
+    /\bapache\/kafka/.test(broker.image) &&
+    isReleaseAtLeast(releaseOf(broker.image), "3.8");
+  const delay = settings.find(({ name }) => name === kafkaDelay.name);
+  return readsDelay && Number(delay?.text) >= Number(kafkaDelay.value);
 }
 
-/** Returns the components with a queue that deletes by size. An own age or size relies on the other's old value. */
-export function withRetentionBySize(
-  cluster: Configured & Pick<Deployment, "components">,
-  origins: Origins,
-): readonly Component[] {
-  const queue = findQueue(cluster);
-  if (queue === undefined || findOwnRetention(queue, origins)) return cluster.components;
-
-  const values = valuesBySize(queue);
-  return values ? withValues(cluster.components, queue, values) : cluster.components;
-}
-
-/** Undoes `withRetentionBySize`. A saved IR has no origins, so the values must tell that they are milvusc's. */
-export function withWeeklyRetention(deployment: Deployment, queue: Queue): Deployment {
-  const values = valuesBySize(queue);
-  const isDerived =
-    values && Object.entries(values).every(([key, value]) => textOf(queue, key) === value);
-  if (!isDerived) return deployment;
-
-  return { ...deployment, components: withValues(deployment.components, queue, queue.keys.weekly) };
-}
-
-function textOf({ broker }: Queue, key: string): string | undefined {
-  const variable = broker.variables.findLast(({ name }) => bareName(name) === key);
-  return variable && plainText(variable.value);
-}
-
-export function deletesByAge(queue: Queue): boolean {
-  return queue.keys.ages.map((key) => textOf(queue, key)).find(Boolean) !== unlimited;
-}
-
-/** Returns the most that all topics keep together. Infinite without a limit. */
-export function retainedBytes(queue: Queue): number {
-  const bytes = Number(textOf(queue, queue.keys.size)) * queue.keys.sizeUnit * queue.topics;
-  return bytes > 0 ? bytes : Number.POSITIVE_INFINITY;
+/** Returns what keeps the last rows of a cluster that is stopped already. */
+export function describeLongStop(product: string): string {
+  const age =
+    product === "kafka" ? "KAFKA_LOG_RETENTION_MS" : "PULSAR_PREFIX_defaultRetentionTimeInMinutes";
+  return (
+    `If the cluster was stopped without a flush over a week ago, write \`variables { ${age} "-1" }\` ` +
+    `in the block of \`storage ${product}\` before you start it. Remove that after a flush.`
+  );
 }

@@ -1,7 +1,6 @@
 /** What the Helm chart and the operator have in common: both install the same subcharts beside Milvus. */
 
 import type { Chart } from "../../catalog/charts/index.ts";
-import { withRetentionFor } from "../../catalog/charts/retention.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import type { Component, TargetSetting } from "../../model/schema.ts";
@@ -59,8 +58,7 @@ export function layOutShared(
   { deployment, origins }: Resolved,
   target: string,
 ): Layout & Pick<Installation, "slots" | "claims" | "hasChartDefaults" | "isWritten"> {
-  const deployed = withRetentionFor(target, { deployment, origins });
-  const layout = layOut(withoutGivenLogins(deployed, target), target);
+  const layout = layOut(withoutGivenLogins(deployment, target), target);
   return {
     ...layout,
     slots: layout.deployment.components.flatMap((component) => {

@@ -188,7 +188,8 @@ function pulsarSettings(part: PulsarPart, placed: Pulsar, layout: Installation):
 
   for (const { name, value } of passedVariables(placed)) {
     const key = isWhole ? name.replace(/^PULSAR_PREFIX_/, "") : name;
-    // The chart's bookies sync by themselves.
+    // The chart's bookies sync by themselves, and keep no old journals.
+    if (isWhole && key === "journalMaxBackups" && value === "0") continue;
     if (isWhole && key === "journalSyncData" && value === "true") continue;
     if (!isWhole || concerns(part, key)) own.set(key, knownText(value));
   }
@@ -200,7 +201,7 @@ function pulsarSettings(part: PulsarPart, placed: Pulsar, layout: Installation):
 
 /** Whether a setting of standalone Pulsar applies to this process of the chart. */
 function concerns(part: PulsarPart, key: string): boolean {
-  const isOfBookie = key.startsWith("netty") || key === "journalSyncData";
+  const isOfBookie = /^(?:netty|journalSyncData$|diskUsage|gcWaitTime$|minorCompaction)/.test(key);
   if (key === "PULSAR_MEM") return true;
   return part === "bookkeeper" ? isOfBookie : part === "broker" && !isOfBookie;
 }

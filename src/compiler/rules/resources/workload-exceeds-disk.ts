@@ -1,14 +1,6 @@
 import type { Fix } from "../../../base/diagnostics/diagnostic.ts";
-import { followsDisk, withRetentionFor } from "../../catalog/charts/retention.ts";
 import { gibibyte } from "../../catalog/processes.ts";
 import { type DiskNeed, diskNeedsOf } from "../../catalog/sizing/disks.ts";
-import {
-  diskPerTopicByte,
-  findQueue,
-  leastDiskOf,
-  retainedBytes,
-} from "../../catalog/stores/retention.ts";
-import type { Resolved } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
 import { edit, withSettings, write } from "../fixes.ts";
 import { formatAmount, isKubernetes, isMilvus, listed } from "../queries.ts";
@@ -34,7 +26,7 @@ export const workloadExceedsDisk = defineRule({
       "distributed < workload { vectors 10M; dim 768 }; storage pulsar(3), minio(4) { disk 100Gi } >",
   },
   check(context) {
-    const { deployment, origins, targets, written, report } = context;
+    const { deployment, targets, written, report } = context;
     const sizing = sizingOf(deployment);
     if (sizing === undefined) return;
 
@@ -44,13 +36,7 @@ export const workloadExceedsDisk = defineRule({
     // `workload-exceeds-standalone` asks for another cluster.
     const isWrongMode = deployment.mode === "standalone" && scale.standalone === "is-too-small";
 
-    // The target that keeps messages for a week needs the most.
-    const deployed = targets.reduce(
-      (cluster, target) => withRetentionFor(target, { deployment: cluster, origins }),
-      deployment,
-    );
-
-    for (const need of diskNeedsOf(deployed, footprint)) {
+    for (const need of diskNeedsOf(deployment, footprint)) {
       const { store, component, usableBytes, neededBytes } = need;
       const at = ["components", component.group, "volumes"] as const;
       const lacksRoomAtRest =
@@ -73,11 +59,7 @@ export const workloadExceedsDisk = defineRule({
         see: written(at) ? [{ at: ["workload"], message: "the workload" }] : [],
         why: explainNeed(need),
         help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
-        fixes: diskFixes(
-          context,
-          component,
-          advisedBytes({ deployment: deployed, origins }, targets, need),
-        ),
+        fixes: diskFixes(context, component, neededBytes / need.dataDisks),
       });
     }
   },
@@ -94,27 +76,14 @@ function explainNeed({ store, component: { count }, dataDisks, parts }: DiskNeed
     .map(([purpose, bytes]) => `${formatAmount(bytes)} for ${purpose}`);
   const sum = `A full store rejects every write. It needs ${listed(amounts)}.`;
 
-  if (store === "queue") return `${sum} The queue keeps rows after Milvus has flushed them.`;
+  if (store === "queue")
+    return `${sum} The queue keeps all writes of a week, also after Milvus has flushed them.`;
   if (dataDisks === count) return sum;
   return `${sum} Parity takes the space of ${count - dataDisks} of the ${count} disks.`;
 }
 
-/** Returns the disk of one member. A queue gets the size with which it deletes by size, and then holds any load. */
-function advisedBytes(
-  { deployment, origins }: Resolved,
-  targets: readonly string[],
-  need: DiskNeed,
-): number {
-  const memberBytes = need.neededBytes / need.dataDisks;
-  const queue = findQueue(deployment);
-  if (need.store !== "queue" || queue === undefined) return memberBytes;
-
-  if (followsDisk({ deployment, origins }, targets, queue)) return leastDiskOf(queue);
-  return Math.min(memberBytes, retainedBytes(queue) * diskPerTopicByte);
-}
-
 /** Returns the fix that writes `disk`, whether or not the component has that setting, or a statement at all. */
-export function diskFixes(
+function diskFixes(
   {
     deployment,
     written,

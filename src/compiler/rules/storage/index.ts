@@ -9,6 +9,7 @@ export { expiringQueue } from "./expiring-queue.ts";
 export { fixedVolumeName } from "./fixed-volume-name.ts";
 export { messageSizeMismatch } from "./message-size-mismatch.ts";
 export { partlyEphemeralData } from "./partly-ephemeral-data.ts";
+export { queueSizeLimit } from "./queue-size-limit.ts";
 export { regionMismatch } from "./region-mismatch.ts";
 export { sharedBucket } from "./shared-bucket.ts";
 export { sharedChannels } from "./shared-channels.ts";

@@ -1,16 +1,10 @@
 /** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
-import { withRetentionFor } from "../../../compiler/catalog/charts/retention.ts";
-import {
-  deletesByAge,
-  findQueue,
-  hasRetention,
-} from "../../../compiler/catalog/stores/retention.ts";
-import { dependencyOf } from "../../../compiler/model/queries.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
 import { openReader } from "../procedures/reader.ts";
+import { warnBeforeStop } from "../record/long-stop.ts";
 import { renderDestruction, renderSections } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printStep } from "../steps/print.ts";
@@ -29,7 +23,7 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
 
   const heading = plan.steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
   output.print(`${cluster}, ${target}: ${heading}\n`);
-  const warnings = [...plan.warnings, ...(plan.steps.length > 0 ? expiryWarnings(session) : [])];
+  const warnings = [...plan.warnings, ...(plan.steps.length > 0 ? warnBeforeStop(built) : [])];
   output.print(renderDestruction({ ...plan, warnings }, output.style));
   if (request.isDryRun || plan.steps.length === 0) {
     printDataDeletions(session, plan);
@@ -45,19 +39,6 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   printDataDeletions(session, { ...plan, dataDeletions });
   printRestart(session, `${cluster} is removed. To start it again, with its data:`);
   return "applied";
-}
-
-/** Returns a warning unless the queue is known to keep unflushed rows during a stop of any length. */
-function expiryWarnings({ built }: Session): readonly string[] {
-  const deployment = withRetentionFor(built.snapshot.target, built.resolved);
-  const { product } = dependencyOf(deployment, "queue");
-  const queue = findQueue(deployment);
-  if (!hasRetention(product) || (queue !== undefined && !deletesByAge(queue))) return [];
-
-  return [
-    `the rows of the last ten minutes may be only in ${product}, which may delete them by age. ` +
-      "Before a long stop, flush each collection: see `milvusc explain stopping`.",
-  ];
 }
 
 /** Returns the commands that delete the data, and the record as it is named now. */

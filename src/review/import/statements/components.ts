@@ -11,7 +11,6 @@ import {
 import { milvusImage } from "../../../compiler/catalog/images.ts";
 import { correctionOf } from "../../../compiler/catalog/milvus/corrections.ts";
 import { credentialVariables, productNames } from "../../../compiler/catalog/products.ts";
-import { isRetentionVariable } from "../../../compiler/catalog/stores/retention.ts";
 import { findPublicCopy } from "../../../compiler/catalog/stores/withdrawn-images.ts";
 import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quantity.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
@@ -211,13 +210,7 @@ const logins: readonly string[] = productNames.flatMap(credentialVariables).flat
 
 function ownVariables(draft: Draft, plain: Component, workload: Workload): Maybe[] {
   const variables = [...workload.variables, ...etcdOptions(workload)];
-  // An own age or size of a queue turns the defaults of both off, so both must be written.
-  const hasOwnRetention = variables.some(
-    ([name, setting]) => isRetentionVariable(name) && variable(draft, plain, name, setting),
-  );
-  return variables.map(([name, setting]) =>
-    variable(draft, plain, name, setting, hasOwnRetention && isRetentionVariable(name)),
-  );
+  return variables.map(([name, setting]) => variable(draft, plain, name, setting));
 }
 
 function variable(
@@ -225,12 +218,11 @@ function variable(
   plain: Component,
   name: string,
   { value, at, isShared }: Variable,
-  repeatsDefault = false,
 ): Maybe {
   const { version } = draft;
   const usual = plain.variables.find((one) => one.name.replace("PULSAR_PREFIX_", "") === name);
   const given = (usual ?? plain.variables.find((one) => one.name === name))?.value;
-  if (typeof given === "object" || (given === value.text && !repeatsDefault)) return undefined;
+  if (typeof given === "object" || given === value.text) return undefined;
   if (name === "" || wiring.some((pattern) => pattern.test(name))) return undefined;
   if (isMilvus(plain)) {
     const found = findKey(version, keyOfVariable(name, version)) ?? findKey(version, name);

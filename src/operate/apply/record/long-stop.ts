@@ -1,0 +1,30 @@
+/** Milvus does not flush when it stops, so its last rows wait in a queue that deletes by age. */
+
+import {
+  describeLongStop,
+  findBroker,
+  hasRetention,
+  outlastsStops,
+} from "../../../compiler/catalog/stores/retention.ts";
+import { dependencyOf } from "../../../compiler/model/queries.ts";
+import type { Built } from "../installer.ts";
+
+/** Returns a warning unless the queue is known to keep unflushed rows during a stop of any length. */
+export function warnBeforeStop({ resolved: { deployment }, snapshot }: Built): readonly string[] {
+  const { product } = dependencyOf(deployment, "queue");
+  const broker = findBroker(deployment);
+  if (!hasRetention(product) || (broker && outlastsStops(broker, snapshot.target))) return [];
+
+  return [
+    `the rows of the last ten minutes may be only in ${product}, which may delete them by age. ` +
+      "Before a long stop, flush each collection: see `milvusc explain stopping`.",
+  ];
+}
+
+/** Returns the advice for a start on old data. Nothing tells how long ago `docker compose down` ran. */
+export function warnAfterStop({ resolved: { deployment }, snapshot }: Built): readonly string[] {
+  const broker = findBroker(deployment);
+  return broker && !outlastsStops(broker, snapshot.target)
+    ? [describeLongStop(broker.product)]
+    : [];
+}
