@@ -46,6 +46,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ],
     ["etcd", "No active endpoints in cluster", "milvus-io/bitnami-docker-etcd libetcd.sh"],
   ],
+  "stopped-bookie": [["server", "Not enough non-faulty bookies available", seen]],
   "lost-bookie": [["server", "There are directories without a cookie", "apache/pulsar#23047"]],
   "damaged-store": [
     ["server", "walpb: crc mismatch", "etcd-io/etcd#11220"],
@@ -57,6 +58,7 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   "full-disk": [
     ["server", "Storage backend has reached its minimum free drive threshold", seen, "2.3"],
     ["server", "no space left on device", "golang/go syscall"],
+    ["server", "All ledger directories are non writable", seen],
     ["engine", "no space left on device", "golang/go syscall"],
   ],
   "refused-store-login": [

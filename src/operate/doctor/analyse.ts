@@ -5,6 +5,7 @@ import { uniqueBy } from "../../base/text/lists.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { addressOf } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
+import { flushGaps } from "./evidence/flush.ts";
 import { healingGaps } from "./evidence/healing.ts";
 import { checksOf } from "./evidence/health.ts";
 import { comparisonGaps } from "./evidence/missing.ts";
@@ -71,6 +72,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
         ...comparisonGaps(system),
         ...placementGaps(system),
         ...healingGaps(system),
+        ...flushGaps(system),
       ],
       ({ what, why }) => what + why,
     ),

@@ -40,6 +40,10 @@ const Channels = z.object({
   states: z.record(text, text),
   /** By channel, from the node that writes it: how old its last confirmed time is, in seconds. */
   lags: z.record(text, number),
+  /** By the ID of a collection, from a coordinator: how old its oldest checkpoint is, in seconds. */
+  checkpoints: maybe(z.record(text, number)),
+  /** From a node that flushes: how far it is behind in reading a channel, at most. */
+  unreadSeconds: maybe(number),
 });
 
 const Space = z.object({ size: number, free: number, freeInodes: maybe(number) });

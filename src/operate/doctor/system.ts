@@ -165,7 +165,10 @@ export function isCoordinator({ role, component }: Pick<Member, "role" | "compon
 
 /** Whether it is a role that assigns or writes the channels of the write-ahead log. */
 export function hasChannels({ role, component }: Pick<Member, "role" | "component">): boolean {
-  return role === "milvus" && /^(?:standalone|mixcoord|rootcoord|streamingnode)$/.test(component);
+  return (
+    role === "milvus" &&
+    /^(?:standalone|mixcoord|rootcoord|datacoord|streamingnode)$/.test(component)
+  );
 }
 
 /** A process that a signal ends has the exit code 128 plus the signal's number. */

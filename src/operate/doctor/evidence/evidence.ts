@@ -156,14 +156,18 @@ export function namesOf(containers: readonly Container[]): string {
 }
 
 export function ago(time: number | undefined, { at }: Pick<System, "at">): string {
-  const seconds = Math.max(0, at - (time ?? at));
+  return `${formatPeriod(Math.max(0, at - (time ?? at)))} ago`;
+}
+
+/** Returns a rough time, such as `3 hours`. */
+export function formatPeriod(seconds: number): string {
   const units = [
     ["day", 86_400],
     ["hour", 3600],
     ["minute", 60],
   ] as const;
   const [unit, length] = units.find(([, one]) => seconds >= 2 * one) ?? ["second", 1];
-  return `${counted(Math.round(seconds / length), unit)} ago`;
+  return counted(Math.round(seconds / length), unit);
 }
 
 /** Such as `standalone ended with exit code 137 5 seconds ago, and was restarted 3 times`. */

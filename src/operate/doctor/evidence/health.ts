@@ -18,6 +18,7 @@ import {
 import { wayOf } from "./address.ts";
 import { certificateOutcome } from "./certificates.ts";
 import { namesOf } from "./evidence.ts";
+import { describeFlush } from "./flush.ts";
 import { groupsWithoutNodes } from "./groups.ts";
 import { listOutcome, quotaOutcome, readOutcome, writeOutcome } from "./requests.ts";
 import { brokenRouteOf } from "./store-routes.ts";
@@ -180,7 +181,8 @@ function channels(system: System): Outcome | undefined {
     Math.min(...all.map((one) => one.channels?.lags[name] ?? Infinity));
   const late = names.filter((name) => lagOf(name) > mostLagSeconds);
   const [name] = late;
-  if (name === undefined) return passed(`the logs of all ${total} are open and current`);
+  if (name === undefined)
+    return passed(`the logs of all ${total} are open and take writes${describeFlush(system)}`);
   const lag = lagOf(name);
   const writers = all.filter(({ component }) => /^(?:standalone|streamingnode)$/.test(component));
   if (

@@ -81,6 +81,7 @@ import { disagreeingStores } from "./stores/disagreeing-stores.ts";
 import { fullQueue } from "./stores/full-queue.ts";
 import { healingMember } from "./stores/healing-member.ts";
 import { incompleteObjects } from "./stores/incomplete-objects.ts";
+import { laggingFlush } from "./stores/lagging-flush.ts";
 import { lockedData } from "./stores/locked-data.ts";
 import { lostBookie } from "./stores/lost-bookie.ts";
 import { missingData } from "./stores/missing-data.ts";
@@ -88,6 +89,7 @@ import { missingObjects } from "./stores/missing-objects.ts";
 import { refusedConditionalWrites } from "./stores/refused-conditional-writes.ts";
 import { refusedStoreLogin } from "./stores/refused-store-login.ts";
 import { skewedClock } from "./stores/skewed-clock.ts";
+import { stoppedBookie } from "./stores/stopped-bookie.ts";
 import { uncheckedData } from "./stores/unchecked-data.ts";
 import { unreadyMember } from "./stores/unready-member.ts";
 import { unsafeWoodpeckerStore } from "./stores/unsafe-woodpecker-store.ts";
@@ -142,6 +144,7 @@ export const systemRules: readonly SystemRule[] = [
   sharedMetadata,
   stoppedContainer,
   unresponsiveContainer,
+  stoppedBookie,
   unreadyMember,
   leaderlessEtcd,
   wrongStoreAddress,
@@ -169,6 +172,7 @@ export const systemRules: readonly SystemRule[] = [
   driftedPolicy,
   unenforcedPolicies,
   foreignPolicy,
+  laggingFlush,
   unkeptData,
   unsafeWoodpeckerStore,
   unsyncedFolder,

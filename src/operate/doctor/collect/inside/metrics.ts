@@ -39,15 +39,29 @@ export function channelsOf(metrics: string, now: number): Channels {
   const samples = (name: string): readonly Sample[] => samplesOf(metrics, `milvus_${name}`);
   const byChannel = <T>(name: string, pick: (sample: Sample) => T): Record<string, T> =>
     Object.fromEntries(samples(name).map((one) => [one.labels.channel_name, pick(one)]));
+  const ageOf = ({ value }: Sample): number => Math.max(0, Math.round(now - value) || 0);
+  // A time is 0 until it is first set.
+  const timesOf = (name: string): Sample[] => samples(name).filter(({ value }) => value > 0);
+
+  // A channel's name ends with its collection and its shard. The oldest shard comes last, and so wins.
+  const checkpoints = timesOf("datacoord_channel_checkpoint_unix_seconds")
+    .sort((sample, other) => other.value - sample.value)
+    .flatMap((sample) => {
+      const collection = sample.labels.channel_name?.match(/_(\d+)v\d+$/)?.[1];
+      // The checkpoint of a dropped collection is far in the future.
+      const isDropped = sample.value > 2 * now;
+      return collection && !isDropped ? [[collection, ageOf(sample)] as const] : [];
+    });
+
   return {
     version: /^v?(\d+\.\d+)/.exec(samples("build_info")[0]?.labels.version ?? "")?.[1],
     queue: samples("wal_info")[0]?.labels.wal_name,
     states: byChannel("streamingcoord_pchannel_info", ({ labels }) =>
       (labels.state ?? "").replace("PCHANNEL_META_STATE_", "").toLowerCase(),
     ),
-    lags: byChannel("wal_last_confirmed_time_tick", ({ value }) =>
-      Math.max(0, Math.round(now - value) || 0),
-    ),
+    lags: byChannel("wal_last_confirmed_time_tick", ageOf),
+    checkpoints: Object.fromEntries(checkpoints),
+    unreadSeconds: Math.max(0, ...timesOf("wal_flusher_time_tick").map(ageOf)),
   };
 }
 

@@ -1,15 +1,17 @@
 import { counted } from "../../../../base/text/lists.ts";
+import { shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
 import { familyOf, isLikeMinio } from "../../../../compiler/catalog/products.ts";
+import { reserveName } from "../../../../compiler/catalog/stores/reserve.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
 import { describe, hasSignature, logged, loggedBeforeRestart } from "../../evidence/evidence.ts";
 import type { Space } from "../../observations.ts";
-import { isKubernetes, onEach, toolStep } from "../../remedies.ts";
+import { exec, isKubernetes, onEach, type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
 import { type Member, nameOf, type System } from "../../system.ts";
-import { mebibyte } from "./queries.ts";
+import { holdsMessages, mebibyte } from "./queries.ts";
 
 interface Disk {
   readonly name: string;
@@ -37,11 +39,26 @@ function disksOf({ members, machine, file, files }: System): readonly Disk[] {
   return [...mounted, ...folders, ...engine];
 }
 
-/** MinIO and SeaweedFS refuse to write with less than 1 % of the space, MinIO also with less than 1,000 inodes. */
+/** The share of its disk that a store must have free, or it refuses to write. */
+const leastShares: Readonly<Record<string, number>> = {
+  minio: 0.01,
+  seaweedfs: 0.01,
+  pulsar: 0.01,
+};
+const leastShareOfBookie = 0.05;
+
 function isFull(disk: Disk): boolean {
-  const { free, size } = disk.space;
+  const {
+    space: { free, size },
+    member,
+  } = disk;
   if (free < 16 * mebibyte || lacksInodes(disk)) return true;
-  return ["minio", "seaweedfs"].includes(familyOf(disk.member?.product ?? "")) && free < size / 100;
+
+  const share =
+    member?.component === "pulsar-bookie"
+      ? leastShareOfBookie
+      : leastShares[familyOf(member?.product ?? "")];
+  return free < size * (share ?? 0);
 }
 
 function lacksInodes({ space: { freeInodes = Infinity }, member }: Disk): boolean {
@@ -62,8 +79,8 @@ export const fullDisk = defineSystemRule({
   symptoms: ["Milvus restarts while MinIO stays healthy", "`flush` never returns"],
   why: "Milvus exits when it cannot write its segments. The stores' health checks do not notice a full disk.",
   help:
-    "Free space on that disk, or enlarge it: see `milvusc explain disks`. Never delete files in the folders of " +
-    "etcd, MinIO or Milvus.",
+    "Free space on that disk, or enlarge it: see `milvusc explain disks`. Never delete the files of a store or of " +
+    "Milvus. Then run the doctor again, because a queue may need a restart.",
   source: "minio/minio cmd/globals.go; milvus-io/milvus#24889",
   messages: {
     full: message`${"disk"} is full`,
@@ -110,6 +127,13 @@ export const fullDisk = defineSystemRule({
       ? "the disk of the object store"
       : `a disk of ${owner ? nameOf(owner) : "the cluster"}`;
     const state = full && lacksInodes(full) ? "inodes" : "full";
+    const queues = system.members
+      .filter(holdsMessages)
+      .filter(
+        (queue) =>
+          found.some(({ member }) => member === queue) ||
+          disks.some((candidate) => candidate.member === queue && isFull(candidate)),
+      );
     report(isNow ? state : "low", {
       at: disk?.at,
       seen: [
@@ -122,7 +146,58 @@ export const fullDisk = defineSystemRule({
       commands: isKubernetes(system)
         ? [toolStep(system, "get pvc")]
         : [toolStep(system, "system df")],
+      ...(queues.length > 0 && adviseOnQueue(system, queues)),
       params: { disk: disk?.name ?? name },
     });
   },
 });
+
+interface Advice {
+  readonly help: string;
+  readonly commands: readonly RemedyStep[];
+}
+
+function adviseOnQueue(system: System, queues: readonly Member[]): Advice {
+  const deletions = queues.flatMap((queue) => deleteReserve(system, queue));
+  const steps =
+    deletions.length > 0
+      ? "Free space on that disk, or enlarge it, if you can. " +
+        "Then run these commands, which free the queue's reserve and restart it."
+      : "Free space on that disk, or enlarge it. Then restart the queue.";
+  return {
+    help:
+      `Stop your writers first. ${steps} Never delete its messages by hand: they have rows that are not flushed. ` +
+      'If the disk cannot grow, go on with "Empty a full queue" in `milvusc explain disks`.',
+    commands: [...deletions, ...restart(system, queues)],
+  };
+}
+
+/** Returns no step without a reserve. A Kafka with a full disk keeps crashing, so another container deletes it. */
+function deleteReserve(system: System, queue: Member): readonly RemedyStep[] {
+  const definition = JSON.stringify(queue.workload?.definition ?? queue.command);
+  const file = new RegExp(`[\\w/]+/${reserveName}`).exec(definition)?.[0];
+  if (file === undefined) return [];
+
+  const name = shellWord(queue.name);
+  if (queue.pod === undefined)
+    return [
+      toolStep(
+        system,
+        `run --rm --network none --volumes-from ${name} ` +
+          `--entrypoint rm ${shellWord(queue.image)} -f ${file}`,
+      ),
+    ];
+
+  // The copy has the pod's volumes, but neither its labels nor its probes.
+  const copy = shellWord(`${queue.name}-reserve`);
+  const container = shellWord(queue.pod.container);
+  return [
+    toolStep(
+      system,
+      `debug ${name} --copy-to ${copy} --same-node --profile baseline --container ${container} -- sleep 600`,
+    ),
+    toolStep(system, `wait pod/${copy} --for condition=Ready --timeout 5m`),
+    exec(system, { ...queue, name: `${queue.name}-reserve` }, `rm -f ${file}`),
+    toolStep(system, `delete pod ${copy} --now`),
+  ];
+}

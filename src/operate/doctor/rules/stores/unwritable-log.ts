@@ -16,7 +16,8 @@ export const unwritableLog = defineSystemRule({
     "store fails, or has other data than etcd expects.",
   help:
     "If a store has lost its data or was replaced by a copy, bring back the right data. Otherwise correct the " +
-    "store's error that the log names, and restart the standalone or the streaming nodes.",
+    "store's error that the log names, such as a full disk. Then restart the queue, and if that is not enough, " +
+    "the standalone or the streaming nodes.",
   source: "milvus-io/milvus#44851, milvus-io/milvus#43356",
   messages: { stuck: message`Milvus cannot write to its log, so writes hang` },
   check(system, report) {
