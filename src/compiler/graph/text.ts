@@ -71,7 +71,7 @@ function entranceLine(entrance: Entrance): string {
 
 function networkLine(network: Graph["networks"][number]): string {
   const { name, internal, members, neighbours = [] } = network;
-  const kind = internal ? " (internal: no connections from or to the outside)" : "";
+  const kind = internal ? " (internal: closed to the outside, but its host reaches it)" : "";
   const others = neighbours.length === 0 ? "" : `; of the application: ${neighbours.join(", ")}`;
   return `${name}${kind}: ${members.join(", ")}${others}`;
 }

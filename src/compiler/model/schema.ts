@@ -82,7 +82,7 @@ export const StartDependency = z.strictObject({
 
 export const Network = z.strictObject({
   name: Name,
-  /** No connections from or to the outside. */
+  /** Closed to the outside. The host itself still reaches its members. */
   internal: z.boolean(),
   mtuBytes: z.optional(z.int().check(z.positive())),
   members: z.array(Name),

@@ -43,7 +43,9 @@ export function zoneShape(
     x: 9,
     y: (area.height - label.width) / 2,
   };
-  const meaning = isInternal ? "no connections from or to the outside" : "open to the outside";
+  const meaning = isInternal
+    ? "closed to the outside, but its host reaches it"
+    : "open to the outside";
   return {
     look: isInternal ? "network" : "open-network",
     tone: isInternal ? "muted" : "open",
