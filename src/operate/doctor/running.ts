@@ -105,10 +105,14 @@ function processOf(
   const words = [own.entrypoint ?? [], own.command ?? []].flat();
   const wanted = plainCommand(resolved(words.join(" ")) ?? container.command.join(" "));
   const actual = plainCommand(container.command.join(" "));
+  // If the image is gone, its entry point counts as a part of the container's command.
+  const isAfterEntrypoint = container.isImageCommand === undefined && actual.endsWith(wanted);
   const isSameCommand =
     words.length === 0
       ? workload !== undefined && container.isImageCommand !== false
-      : wanted === actual || (own.entrypoint !== undefined && wanted.endsWith(actual));
+      : wanted === actual ||
+        isAfterEntrypoint ||
+        (own.entrypoint !== undefined && wanted.endsWith(actual));
   if (!isSameCommand) patch.command = container.command.map(literal);
   if (!isSameCommand && own.entrypoint !== undefined) patch.entrypoint = [];
   if (differs(own.user, container.user ?? "") && own.user !== undefined)

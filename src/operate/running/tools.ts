@@ -42,7 +42,7 @@ interface Options {
 
 interface ChangeOptions extends Options {
   readonly signal?: AbortSignal | undefined;
-  /** Replaces the limit of the environment. */
+  /** What is left of the environment's limit, for a command that is tried again. */
   readonly seconds?: number;
 }
 
@@ -108,7 +108,9 @@ export class Tools {
 
     this.stopIfInterrupted();
     if (ended.status !== 0 && limit.aborted)
-      throw new Failure(`\`${commandText(command)}\` did not end within ${seconds} seconds`);
+      throw new Failure(
+        `\`${commandText(command)}\` did not end within ${this.environment.seconds} seconds`,
+      );
     if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
   }
 

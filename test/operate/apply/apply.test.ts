@@ -524,3 +524,14 @@ describe("the objects beside a release", () => {
     expect(JSON.parse(output).removed).toContain("GRPCRoute shop-milvus-grpc");
   });
 });
+
+test("a removed variable that moves the data is refused, also after a rebuild has dropped the image's ID", async () => {
+  const world = await installed(program("compose", ""));
+  const milvus = world.docker.named("shop-standalone-1");
+  milvus.Image = "sha256:dropped";
+  expect((await world.apply(["--dry-run"])).said).toContain("nothing changes");
+
+  milvus.Config.Env.push("ETCD_META_SUB_PATH=other");
+  milvus.Config.Labels["com.docker.compose.config-hash"] = "other";
+  await expectRefusal(world, /metaSubPath/);
+});

@@ -95,7 +95,12 @@ export class Docker {
       return JSON.stringify(this.containers.filter(({ Id }) => words.includes(Id)));
     if (verb === "volume") return this.#volume(words.slice(1), valuesOf("--label="));
     if (verb === "image")
-      return JSON.stringify(words.slice(2).map(() => ({ Id: "sha256:1", Config: {} })));
+      return JSON.stringify(
+        words
+          .slice(2)
+          .filter((name) => name !== "dropped")
+          .map((name) => ({ Id: "sha256:1", RepoTags: [name], Config: {} })),
+      );
     if (verb === "create")
       return this.add(valuesOf("--name=")[0][0], Object.fromEntries(valuesOf("--label=")));
     const named = this.containers.filter(

@@ -2,7 +2,7 @@
 
 import { procedureInMarkers } from "../../doctor/collect/procedures.ts";
 import type { Engine } from "../../running/docker/engine.ts";
-import { type Inspected, listImageIds, projectLabel } from "../../running/docker/objects.ts";
+import { type Inspected, projectLabel, readImages } from "../../running/docker/objects.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Lock, Refusal } from "../installer.ts";
 import {
@@ -77,7 +77,7 @@ export class ProjectLock implements Lock {
     if (present !== undefined) return present;
 
     const containers = await engine.containers(`${projectLabel}=${this.#project}`);
-    const [used] = await engine.images(listImageIds(containers));
+    const [used] = await readImages(containers, (references) => engine.images(references));
     const image = used?.Id ?? missing[0];
     if (image === undefined)
       throw new Failure("the files name no image for the container of the lock");

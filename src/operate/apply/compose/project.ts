@@ -20,8 +20,8 @@ import {
   type Inspected,
   isOneOff,
   labelOf,
-  listImageIds,
   type Network,
+  readImages,
   type Volume,
 } from "../../running/docker/objects.ts";
 import { type Command, commandText, type Environment } from "../../running/tools.ts";
@@ -113,7 +113,7 @@ export async function takeInventory({ engine, name, built }: Project): Promise<I
   ]);
   const own = all.filter((raw) => labelOf(raw, "project") === name && !isOneOff(raw));
   // Only its image tells which variables a container has from the file.
-  const images = await engine.images(listImageIds(own));
+  const images = await readImages(own, (references) => engine.images(references));
 
   const containers = all.map((raw): EngineContainer => {
     const image = findImage(raw, images);

@@ -10,7 +10,7 @@ import {
   type Image,
   ImageList,
   type Inspected,
-  listImageIds,
+  readImages,
 } from "../../running/docker/objects.ts";
 import { parsed } from "../../running/output.ts";
 import { type RootPassword, readRootPassword } from "../../running/root-password.ts";
@@ -45,7 +45,7 @@ export async function observeEngine(
   const { session, all, localRoot } = survey;
   // Requests may take many seconds, and must not make the lines of the logs look old.
   const at = session.machine.now() + survey.ahead;
-  const images = await imagesOf(own, session);
+  const images = await readImages(own, (references) => inspectImages(references, session));
   const raws = new Map<Container, Inspected>(
     own.map((raw) => {
       const image = findImage(raw, images);
@@ -159,10 +159,8 @@ async function findRootPassword(
   return isOwnProject ? password : undefined;
 }
 
-async function imagesOf(own: readonly Inspected[], session: Session): Promise<readonly Image[]> {
-  const ids = listImageIds(own);
-  if (ids.length === 0) return [];
-  return (await session.read(ImageList, "the images", engineCommands.images, [ids])) ?? [];
+async function inspectImages(references: string[], session: Session): Promise<readonly Image[]> {
+  return (await session.read(ImageList, "the images", engineCommands.images, [references])) ?? [];
 }
 
 async function composeVersionOf(session: Session): Promise<string | undefined> {

@@ -2,7 +2,7 @@
 import * as z from "zod/mini";
 import { type Environment, failureOf, parseOutput, Tools } from "../tools.ts";
 import { Info } from "./info.ts";
-import { Image, Inspected, Network, projectLabel, Volume } from "./objects.ts";
+import { hasName, Image, Inspected, Network, projectLabel, Volume } from "./objects.ts";
 
 const programs = ["docker", "podman"] as const;
 
@@ -44,10 +44,7 @@ export class Engine {
     return this.#inspect("volume", Volume, names);
   }
 
-  /**
-   * Returns those of the images that the engine has. With the containerd image store, a rebuild drops the image of a
-   * container that still runs (docker/compose#14014).
-   */
+  /** Returns those of the images that the engine has. */
   images(references: readonly string[]): Promise<readonly Image[]> {
     return this.#inspect("image", Image, references);
   }
@@ -103,15 +100,6 @@ export function reportsOnlyAbsence(lines: readonly string[]): boolean {
     /no such (?:container|image|network|volume|object)|image not known|network (?:\S+ )?not found/i;
   const errors = lines.filter((line) => !remark.test(line));
   return errors.length > 0 && errors.every((line) => absence.test(line));
-}
-
-function hasName({ RepoTags, RepoDigests }: Image, name: string): boolean {
-  const [, digest] = name.split("@");
-  if (digest !== undefined) return RepoDigests?.some((entry) => entry.endsWith(digest)) === true;
-
-  const shorten = (tag: string): string =>
-    tag.replace(/^(?:docker\.io\/(?:library\/)?|localhost\/)|:latest$/g, "");
-  return RepoTags?.some((tag) => shorten(tag) === shorten(name)) === true;
 }
 
 /** Returns the engine that is named, or has containers of the project, or its volumes, or else the first installed. */

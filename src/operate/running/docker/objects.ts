@@ -137,14 +137,43 @@ function plainId(id: string): string {
   return id.replace("sha256:", "");
 }
 
-/** Returns the container's image, if it is among these. */
-export function findImage({ Image: id }: Inspected, images: readonly Image[]): Image | undefined {
-  return images.find(({ Id }) => id !== undefined && plainId(Id) === plainId(id));
+/** Returns whether the image has this tag or digest. */
+export function hasName({ RepoTags, RepoDigests }: Image, name: string): boolean {
+  const [, digest] = name.split("@");
+  if (digest !== undefined) return RepoDigests?.some((entry) => entry.endsWith(digest)) === true;
+
+  const shorten = (tag: string): string =>
+    tag.replace(/^(?:docker\.io\/(?:library\/)?|localhost\/)|:latest$/g, "");
+  return RepoTags?.some((tag) => shorten(tag) === shorten(name)) === true;
 }
 
-/** Returns the IDs of the containers' images, each once. */
-export function listImageIds(containers: readonly Inspected[]): string[] {
-  return [...new Set(containers.flatMap(({ Image: id }) => (id ? plainId(id) : [])))];
+/** Returns the container's image, or else the one that has its name now. */
+export function findImage(
+  { Image: id, Config: config }: Inspected,
+  images: readonly Image[],
+): Image | undefined {
+  return (
+    images.find(({ Id }) => id !== undefined && plainId(Id) === plainId(id)) ??
+    images.find((image) => config?.Image && hasName(image, config.Image))
+  );
+}
+
+/**
+ * Returns the images of these containers. In containerd's image store, a rebuild drops the image of a container that
+ * still runs (docker/compose#14014). The rebuilt image then tells which entry point and variables are not from the files.
+ */
+export async function readImages(
+  containers: readonly Inspected[],
+  inspect: (references: string[]) => Promise<readonly Image[]>,
+): Promise<readonly Image[]> {
+  const inspectOnce = async (references: readonly string[]): Promise<readonly Image[]> =>
+    references.length === 0 ? [] : await inspect([...new Set(references)]);
+
+  const images = await inspectOnce(containers.flatMap(({ Image: id }) => (id ? plainId(id) : [])));
+  const lacking = containers.filter(
+    (container) => container.Image && !findImage(container, images),
+  );
+  return [...images, ...(await inspectOnce(lacking.flatMap(({ Config }) => Config?.Image ?? [])))];
 }
 
 export const Volume = z.object({

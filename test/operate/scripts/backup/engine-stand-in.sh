@@ -4,8 +4,10 @@
 # The file `binds` has the host paths that a container mounts, and $ENGINE_STATE/collections what Milvus has.
 # A container with the file `writes` mounts that volume. PROJECT-SERVICE+NAME has no labels but these two.
 # $BEFORE_COPY, $BEFORE_COMPARE and $BEFORE_EXTRACT are commands that disturb a backup and a restore.
+# $LOST_IMAGE is a name or an ID that the engine no longer knows.
 state=$ENGINE_STATE
 echo "${0##*/} $*" >>"$state/log"
+case " $* " in *" ${LOST_IMAGE:-no image} "*) echo "No such image" >&2; exit 1 ;; esac
 . "$STAND_INS/markers.sh"
 case $1 in
   compose)
@@ -35,6 +37,7 @@ case $1 in
       *.RW*) cat "$state/$last/writes" ;;
       *bind*) cat "$state/$last/binds" 2>/dev/null || true ;;
       *Mounts*) path=${4#*\"}; path=$state/$last/root${path%\"*}; [ ! -d "$path" ] || echo "$path" ;;
+      '{{.Image}}') echo sha256:1 ;;
       *Image*) echo "${IMAGE:-milvusdb/milvus:v2.6.27}" ;;
     esac ;;
   run)

@@ -26,6 +26,13 @@ describe("a backup", () => {
     expect(statSync(join(one.backups, one.list()[0])).mode & 0o077).toBe(0);
   });
 
+  test.each(["sha256:1", "milvusdb/milvus:v2.6.27"])(
+    "works although the engine has lost %s",
+    async (LOST_IMAGE) => {
+      expect((await machine()).run("", { LOST_IMAGE })).toMatchObject({ exit: 0, errors: "" });
+    },
+  );
+
   test("stops nothing while the application can write to a store, and neither does a restore", async () => {
     const one = await machine();
     one.run();

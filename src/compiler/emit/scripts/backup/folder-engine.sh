@@ -41,13 +41,19 @@ open_project() {
     abort "Another backup or restore is running in $here."
   fi
   container=$(containers "$milvus" | head -n 1)
-  if [ -n "$container" ]; then helper_image=$(inspect '{{.Image}}' "$container"); else helper_image=$(image_of "$milvus"); fi
+  if [ -n "$container" ]; then helper_image=$(image_of_container "$container"); else helper_image=$(image_of "$milvus"); fi
   trap 'end_run $?' EXIT
   lock_project
   show_step "1 of 4: checks"
 }
 
 image_of() { printf '%s\n' "$config" | sed -n "/^  $1:/,/^  [^ ]/ s/^    image: //p" | tr -d "\"'"; }
+
+# Prints the name of the image, or its ID if the name is gone. In containerd's image store, a rebuild drops the ID.
+image_of_container() {
+  image_name=$(inspect '{{.Config.Image}}' "$1") || return
+  if engine image inspect "$image_name" >/dev/null 2>&1; then echo "$image_name"; else inspect '{{.Image}}' "$1"; fi
+}
 
 # show_step TEXT: prints it now, and every 15 seconds until the next step.
 show_step() {
