@@ -4,7 +4,7 @@ import { printable } from "../../base/diagnostics/render/cells.ts";
 import { createMachine } from "../../base/host/machine.ts";
 import { analyse, subjectOf } from "../../operate/doctor/analyse.ts";
 import type { Diagnosis } from "../../operate/doctor/diagnosis.ts";
-import { findObjection } from "../../operate/doctor/evidence/gate.ts";
+import { findObjection, harmlessForDrain } from "../../operate/doctor/evidence/gate.ts";
 import {
   type Observations,
   parseObservations,
@@ -50,7 +50,8 @@ export const doctor: Command = {
       "answered the requests of a client. Without --write, it only reads.",
     "Without an argument, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
       "1 if it does, and 2 if there is nothing to look at, or if --write could not try its steps. " +
-      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster, and has no warning.",
+      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster, and has no warning. " +
+      "--before-drain does the same, but ignores warnings that do not concern a drain, such as those about isolation.",
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },
   options: [
@@ -87,6 +88,10 @@ export const doctor: Command = {
       summary: "log in to Milvus with the USER:PASSWORD in this environment variable",
     },
     { name: "strict", summary: "exit with code 0 only for a ready cluster without warnings" },
+    {
+      name: "before-drain",
+      summary: "exit with code 0 only if the cluster is whole, so that a node may be drained",
+    },
     { name: "timeout", value: "TIME", summary: "how long the doctor may look (default: 24s)" },
     {
       name: "save",
@@ -105,7 +110,7 @@ export const doctor: Command = {
   ],
   examples: {
     "look at the deployment of this folder": "milvusc doctor",
-    "decide whether the next node may be drained": "milvusc doctor --strict --timeout 5m",
+    "decide whether the next node may be drained": "milvusc doctor --before-drain --timeout 5m",
     "also try a write, with credentials": "milvusc doctor --write --token-env MILVUS_TOKEN",
     "look at a namespace, whichever installer was used": "milvusc doctor --namespace search",
     "keep what was seen, to send it to somebody": "milvusc doctor --save observations.json",
@@ -153,11 +158,16 @@ async function examine(call: Call): Promise<number> {
     writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
 
   const exitCode = exitCodeOf(diagnosis);
-  if (exitCode !== exitCodes.success || !call.has("strict")) return exitCode;
+  const gate = ["strict", "before-drain"].find((name) => call.has(name));
+  if (exitCode !== exitCodes.success || gate === undefined) return exitCode;
 
-  const objection = findObjection(diagnosis, seen);
+  const againstDrain = findObjection(diagnosis, seen, harmlessForDrain);
+  const objection = gate === "strict" ? findObjection(diagnosis, seen) : againstDrain;
   if (objection === undefined) return exitCode;
-  host.writeError(`--strict fails, because ${printable(objection, style.ascii)}.\n`);
+
+  host.writeError(`--${gate} fails, because ${printable(objection, style.ascii)}.\n`);
+  if (againstDrain === undefined && seen.platform.tool === "kubectl")
+    host.writeError("To ask only whether a node may be drained, use --before-drain instead.\n");
   return exitCodes.errors;
 }
 

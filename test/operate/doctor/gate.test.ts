@@ -1,9 +1,10 @@
-/** `doctor --strict` and `--timeout`. */
+/** `doctor --strict`, `--before-drain` and `--timeout`. */
 import { expect, test } from "vitest";
 import { describeService } from "../../../src/operate/apply/flow/finding.ts";
 import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
-import { findObjection } from "../../../src/operate/doctor/evidence/gate.ts";
+import { findObjection, harmlessForDrain } from "../../../src/operate/doctor/evidence/gate.ts";
 import { partsQuestion } from "../../../src/operate/doctor/evidence/healing.ts";
+import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { examine } from "./cluster.ts";
 import { reply } from "./milvus.ts";
@@ -33,11 +34,12 @@ test.each([
       milvusc(["doctor", "--from", "a.json", "--format=json", ...more], { files });
     const { exit, output } = await run();
     expect(exit).toBe(usual);
-    expect(await run("--strict")).toMatchObject({
-      exit: strict,
-      output,
-      errors: expect.stringMatching(reason),
-    });
+    for (const gate of ["--strict", "--before-drain"])
+      expect(await run(gate)).toMatchObject({
+        exit: strict,
+        output,
+        errors: expect.stringMatching(reason),
+      });
   },
 );
 
@@ -55,6 +57,21 @@ test.each([
     expect(findObjection(diagnosis, { objects, containers, notLookedAt })).toBe(objection);
   },
 );
+
+test.each([
+  [["unenforced-policies", "expired-certificate"], undefined],
+  [["unenforced-policies", "healing-member"], "the doctor warns of healing-member"],
+  [["incomplete-objects"], "the doctor warns of incomplete-objects"],
+  [["of-a-later-release"], "the doctor warns of of-a-later-release"],
+])("a drain after the warnings %j", (codes, objection) => {
+  const diagnostics = codes.map((code) => ({ code, severity: "warning" }));
+  const diagnosis = { status: "ready", diagnostics };
+  expect(findObjection(diagnosis, { notLookedAt: [] }, harmlessForDrain)).toBe(objection);
+});
+
+test("each warning that a drain ignores exists", () => {
+  expect(systemRules.map(({ code }) => code)).toEqual(expect.arrayContaining(harmlessForDrain));
+});
 
 test("a ready cluster with a warning does not pass", async () => {
   const diagnosis = await examine({

@@ -44,7 +44,7 @@ const advice: Partial<Record<Assumption, { readonly why: string; readonly step: 
   },
   healing: {
     why: "The chart's members are ready while they still heal. A disk that fails meanwhile can lose files.",
-    step: "Run `milvusc doctor --strict` before you drain or replace the next node.",
+    step: "Run `milvusc doctor --before-drain` before you drain or replace the next node.",
   },
   taints: {
     why: "`spread` counts that node as an empty one, so each other node takes only one member.",

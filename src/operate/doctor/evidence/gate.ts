@@ -1,4 +1,4 @@
-/** Decides whether `doctor --strict` passes. Scripts ask it before they take the next node away. */
+/** Decides whether `doctor --strict` and `doctor --before-drain` pass. */
 
 import { counted, listed } from "../../../base/text/lists.ts";
 import type { Diagnosis } from "../diagnosis.ts";
@@ -18,13 +18,32 @@ const unreadyStates: Readonly<Record<Exclude<Diagnosis["status"], "ready">, stri
 /** Only these lists show that a pod is missing. */
 const workloadLists = ["deployments", "statefulsets"];
 
+/** A drain makes none of these worse, and waiting ends none. Any other warning holds the next drain. */
+export const harmlessForDrain: readonly string[] = [
+  "unenforced-policies",
+  "foreign-policy",
+  "drifted-policy",
+  "expired-certificate",
+  "public-root-password",
+  "drifted-release",
+  "drifted-pod",
+  "unsynced-folder",
+  "growing-log",
+];
+
 /** Returns why the cluster does not pass, as a clause, or undefined if it passes. */
-export function findObjection(diagnosis: Diagnosis, seen: Observations): string | undefined {
+export function findObjection(
+  diagnosis: Diagnosis,
+  seen: Observations,
+  ignoredWarnings: readonly string[] = [],
+): string | undefined {
   const { status, diagnostics, ranOutOfTime } = diagnosis;
   if (ranOutOfTime) return "the doctor ran out of time";
   if (status !== "ready") return unreadyStates[status];
 
-  const warnings = diagnostics.filter(({ severity }) => severity === "warning");
+  const warnings = diagnostics.filter(
+    ({ severity, code }) => severity === "warning" && !ignoredWarnings.includes(code),
+  );
   if (warnings.length > 0)
     return `the doctor warns of ${listed([...new Set(warnings.map(({ code }) => code))])}`;
 
