@@ -2,7 +2,8 @@
 import { type Body, hasWord } from "../bind/bound.ts";
 import { checkWithCurlOrClient } from "../catalog/components/minio.ts";
 import { isLikeMinio } from "../catalog/products.ts";
-import script from "../catalog/stores/heal.sh?raw";
+import currentScript from "../catalog/stores/heal.sh?raw";
+import frozenScript from "../catalog/stores/heal-0.15.sh?raw";
 import { healEntrypoint, healFiles, healVariables } from "../catalog/stores/healing.ts";
 import { objectPort } from "../catalog/stores/object-stores.ts";
 import { host, text, variable } from "../catalog/variables.ts";
@@ -22,6 +23,8 @@ export function withHealing(
   record.written(["components", name, "heals"], setting.words);
   if (!hasWord(setting, "on") || count === 1) return component;
 
+  // Another script would restart the members, which loses rows of Woodpecker's log. So never edit the frozen one.
+  const script = holdsWoodpeckerLog(health) ? frozenScript : currentScript;
   const added = [
     variable(healVariables.service, text(host(name))),
     variable(healVariables.script, script.replaceAll("\r\n", "\n")),
@@ -35,6 +38,11 @@ export function withHealing(
   };
 }
 
+/** The catalog gives all other stores with several members a readiness check of their own. */
+function holdsWoodpeckerLog({ otherReady }: Health): boolean {
+  return otherReady === undefined;
+}
+
 /** A probe's output becomes an event of its pod, so `kubectl describe` and `apply` can show why a member waits. */
 function withHealedReadiness(health: Health): Health {
   const { ready, status } = healFiles;
@@ -42,7 +50,7 @@ function withHealedReadiness(health: Health): Health {
   return {
     ...health,
     // A store with Woodpecker's log keeps the liveness probe that never restarts a slow member.
-    alive: health.otherReady ? health.alive : { kind: "tcp", port: objectPort },
+    alive: holdsWoodpeckerLog(health) ? { kind: "tcp", port: objectPort } : health.alive,
     otherReady: { kind: "shell", line },
   };
 }

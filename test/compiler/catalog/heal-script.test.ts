@@ -15,7 +15,7 @@ list() { printf 'own/%s\n' b/ b/old "b/new one"; }
 mend() { put "$1"; }
 reached() { echo 4; }
 serves() { true; }
-timeout() { shift; "$@"; }
+timeout() { local limit=$3; shift 3; "$@"; }
 sleep() { SECONDS=$((SECONDS + $1)); ((SECONDS < end)) || { trap - EXIT; exit; }; }
 touch() { [[ -e $1 ]] || echo ready; : >"$1"; }
 mc() {
@@ -97,6 +97,21 @@ test.each([
   ],
 ])("a member becomes ready if %s", (_, changes, expected) => {
   expect(run(changes)).toMatch(expected);
+});
+
+test("each call of mc has a time limit", () => {
+  expect(script.match(/^[^#\n]*(?<![\w/])mc .*/gm)).toEqual([expect.stringMatching(/^ +timeout /)]);
+});
+
+test.each([
+  ["all members are there", 4],
+  ["it has waited for others in vain", 2],
+])("a call that hangs keeps no member unready for six minutes if %s", (_, reached) => {
+  const changes = `end=999; reached() { echo ${reached}; }
+    put b/milvusc-mark; list() { echo own/b/milvusc-mark; echo own/b/new; }
+    mend() { SECONDS=$((SECONDS + limit)); false; }
+    touch() { echo "ready in minute $((SECONDS / 60))"; trap - EXIT; exit; }`;
+  expect(run(changes)).toMatch(/store\nready in minute 5\n$/);
 });
 
 test("a disk that was replaced counts once, although the server names it again in `heal_info`", () => {

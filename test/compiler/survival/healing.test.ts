@@ -1,6 +1,7 @@
 /** `heal on`, from the finding that asks for it to the files of each target. */
 import { expect, test } from "vitest";
 import { starter } from "../../../src/cli/starters.ts";
+import { frozenText } from "../../compat/releases.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const production = (target) => starter("distributed", target, "shop", "production");
@@ -22,6 +23,11 @@ test.each([
   ["operator", "heal on", ["note assumed-survival"]],
   ["compose", "", ["note manual-healing"]],
   ["compose", "heal off", []],
+  [
+    "k8s",
+    'heal on; image "pgsty/silo:RELEASE.2026-11-12T00-00-00Z-distroless"',
+    ["error unsupported-healing"],
+  ],
   ["k8s", 'heal on; image "example.com/store:1.0"', ["warning unsupported-healing"]],
   [
     "k8s",
@@ -41,4 +47,34 @@ test.each(["compose", "k8s", "helm", "operator"])("%s starts the script", async 
   expect(output).toContain("printenv HEAL_SCRIPT | bash");
   expect(output.match(/mc admin heal/g)).toHaveLength(1);
   expect(output.includes("test -e /tmp/heal/ready")).toBe(target === "k8s");
+});
+
+const withOwnValue = (setting, target, value) =>
+  `cluster a distributed < milvus 2.6.27; environment production; storage kafka, minio(4) { ${setting} }
+    target ${target} { set ${value} } >`;
+
+test.each([
+  ["helm", "minio.zones 1", true],
+  ["helm", "minio.zones 2", false],
+  ["helm", "minio.drivesPerNode 2", false],
+  ["helm", "minio.tls.enabled true", false],
+  ["helm", "minio.environment.MINIO_ERASURE_SET_DRIVE_COUNT 2", false],
+  ["helm", 'minio.image.tag "RELEASE.2023-03-20T20-16-18Z"', false],
+  ["operator", "spec.dependencies.storage.inCluster.values.zones 2", false],
+])("on %s with %s, the script works: %s", async (target, value, works) => {
+  const withHealing = await findings(withOwnValue("heal on", target, value));
+  const without = await findings(withOwnValue("", target, value));
+  expect([withHealing, without]).toEqual(
+    works ? [[], ["note manual-healing"]] : [["warning unsupported-healing"], []],
+  );
+});
+
+test("a store with Woodpecker's log keeps the script of 0.15, so that no update restarts it", async () => {
+  const files = {
+    "a.mvs": "cluster a distributed < milvus 2.6.27; storage woodpecker, minio(4) { heal on } >",
+  };
+  const { output } = await milvusc(["build", "a.mvs", "--target", "k8s"], { files });
+  const released = frozenText("544f9404", "production/k8s/statefulset-minio.yaml");
+
+  expect(output).toContain(/name: HEAL_SCRIPT.*main <\/dev\/null/s.exec(released)[0]);
 });

@@ -16,16 +16,21 @@ report() {
   echo "heal: $status"
 }
 
+# call_mc TIME ARGUMENTS: mc can wait for ever, as when the members disagree.
+call_mc() {
+  timeout -k 5 "$1" mc "${@:2}"
+}
+
 # log_in ALIAS HOST:PORT
 log_in() {
   printf '%s\n' "${MINIO_ROOT_USER:-$MINIO_ACCESS_KEY}" "${MINIO_ROOT_PASSWORD:-$MINIO_SECRET_KEY}" |
-    mc alias set --api=s3v4 "$1" "http://$2"
+    call_mc 60 alias set --api=s3v4 "$1" "http://$2"
 } >/dev/null
 
 # Asks the member with this alias. Sets "members", "disk" and "online", the number of disks that it reaches.
 read_layout() {
   local info drive='"endpoint":"http://([^/"]+)([^"]+)"(.*)'
-  info=$(timeout 60 mc admin info --json "$1")
+  info=$(call_mc 60 admin info --json "$1")
   [[ $info =~ \"onlineDisks\":([1-9][0-9]*) ]] || return
   online=${BASH_REMATCH[1]} members=()
   while [[ $info =~ $drive ]]; do
@@ -68,8 +73,14 @@ is_on_disk() {
   [[ -s $disk/${1#own/}/xl.meta ]]
 }
 
+# serve_if_stalled SINCE
+serve_if_stalled() {
+  ((SECONDS - $1 < patience)) || touch "$folder/ready"
+}
+
 heal_object() {
-  timeout "$patience" mc admin heal --json "$1" >/dev/null
+  local start=$SECONDS
+  call_mc "$patience" admin heal --json "$1" >/dev/null || serve_if_stalled "$start"
 }
 
 # Heals the objects in "batch", and counts them in "healed" or "failed".
@@ -86,14 +97,14 @@ heal_batch() {
     is_on_disk "$object" || heal_object "$object"
     if is_on_disk "$object"; then
       healed=$((healed + 1)) progress_at=$SECONDS
-    elif [[ $(timeout 60 mc stat "$object" 2>&1) != *"does not exist"* ]]; then
+    elif [[ $(call_mc 30 stat "$object" 2>&1) != *"does not exist"* ]]; then
       failed=$((failed + 1)) example=${object#own/}
     fi
   done
   batch=()
 
   report "healing: $healed of the first $compared objects had to be healed"
-  ((SECONDS - progress_at < patience)) || touch "$folder/ready"
+  serve_if_stalled "$progress_at"
 }
 
 # Reads the store's objects, and then the word "end". Succeeds if the disk had them all.
@@ -111,6 +122,7 @@ heal_listed() {
 
   if [[ $object != end ]]; then
     report "failed: the store did not list its objects"
+    serve_if_stalled "$progress_at"
   elif ((failed > 0)); then
     report "failed: $failed of $compared objects cannot be healed, such as $example"
   else
@@ -122,7 +134,7 @@ heal_listed() {
 # Sets "due", the time of the next comparison. A large store is compared less often.
 compare_disk() {
   local start=$SECONDS
-  if heal_listed < <(mc find own && echo end); then
+  if heal_listed < <(call_mc 1d find own && echo end); then
     due=$((SECONDS + interval + 50 * (SECONDS - start)))
   else
     due=$((SECONDS + 60 + 5 * (SECONDS - start)))
@@ -131,7 +143,7 @@ compare_disk() {
 
 # can_serve HOST SECONDS
 can_serve() {
-  MC_HOST_asked=http://$1:9000 timeout "$2" mc ready --cluster-read asked &>/dev/null
+  MC_HOST_asked=http://$1:9000 call_mc "$2" ready --cluster-read asked &>/dev/null
 }
 
 # If no other member is ready, as after a cold start, waiting would be an outage.
@@ -147,7 +159,12 @@ serve_if_alone() {
 # Ends with a ready member, whatever fails. Sets "is_behind" if another member stayed away.
 catch_up() {
   [[ -z $HEAL_SERVICE ]] || serve_if_alone &
-  if wait_for_members; then is_behind=; else is_behind=yes; fi
+  if wait_for_members; then
+    is_behind=
+  else
+    is_behind=yes
+    local patience=30 # It has waited long enough, so the calls below get less time.
+  fi
   if [[ $disk ]]; then
     report "healing: it compares its disk with the store"
     compare_disk

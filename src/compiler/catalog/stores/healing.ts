@@ -1,6 +1,4 @@
 /** `heal on`: how a member of MinIO or Silo starts heal.sh, and what that script needs. */
-import type { Component } from "../../model/schema.ts";
-import { hasMinioClient, originOf } from "../image-traits.ts";
 
 /** The script is in a variable, because MinIO's chart cannot mount a file. */
 export const healVariables = { script: "HEAL_SCRIPT", service: "HEAL_SERVICE" } as const;
@@ -23,16 +21,4 @@ export const healArgument = `$(${startInBackground})`;
 /** Returns whether each member has a part of each object. MinIO divides more than 16 drives into several sets. */
 export function isOneErasureSet(members: number, variables: readonly string[]): boolean {
   return members <= 16 && !variables.includes("MINIO_ERASURE_SET_DRIVE_COUNT");
-}
-
-/** Returns why the script may not work in this store. An `unknown` image can still have all that it needs. */
-export function findHealObstacle({
-  count,
-  variables,
-  image,
-}: Component): "sets" | "old" | "unknown" | undefined {
-  const names = variables.map(({ name }) => name);
-  if (!isOneErasureSet(count, names)) return "sets";
-  if (originOf(image) !== "minio") return "unknown";
-  return hasMinioClient(image) ? undefined : "old";
 }

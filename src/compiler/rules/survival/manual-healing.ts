@@ -1,15 +1,15 @@
 import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import { isLikeMinio } from "../../catalog/products.ts";
-import { findHealObstacle } from "../../catalog/stores/healing.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { type FixMaker, fixAt, withSettings } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { findHealObstacle } from "./heal-obstacles.ts";
 import { judgedTargets } from "./wording.ts";
 
 const byHand =
-  "`heal on` may not work with this image or number of members. Heal the store after each node, " +
+  "`heal on` may not work with this image or layout of the store. Heal the store after each node, " +
   "as `milvusc explain drain` shows, or use a cloud's object store.";
 
 const example = (setting: string): string =>
@@ -37,7 +37,7 @@ export const manualHealing = defineRule({
 
     const { name, product, count } = store;
     const turnedOff = written(["components", name, "heals"]);
-    const obstacle = findHealObstacle(store);
+    const obstacle = findHealObstacle(store, deployment, targets);
     const isForGoal = restsOnHealing(deployment, targets);
     const isWorthNote = environment === "production" && !turnedOff && !obstacle;
     if (!isForGoal && !isWorthNote) return;

@@ -1,8 +1,14 @@
-import { findHealObstacle } from "../../catalog/stores/healing.ts";
+import { placeOfKey } from "../../model/own-values.ts";
 import { defineRule, message } from "../rule.ts";
+import { findHealObstacle } from "./heal-obstacles.ts";
+
+const byHand = "Remove `heal on`, and heal the store by hand: see `milvusc explain drain`.";
 
 const helps = {
-  sets: "Remove `heal on`, and heal the store by hand: see `milvusc explain drain`.",
+  sets: byHand,
+  drives: byHand,
+  tls: byHand,
+  shell: "Use the same release without `-distroless`, or remove `heal on`.",
   old: "Use a release from November 2023 or later, or remove `heal on`.",
   unknown:
     "If the image is built on that of MinIO or Silo, `allow` this. If not, remove `heal on`.",
@@ -15,10 +21,13 @@ export const unsupportedHealing = defineRule({
   why:
     "Its script uses the tools and the entry point of the official image, " +
     "and expects a part of every object on every disk.",
-  help: helps.sets,
+  help: byHand,
   source: "minio/minio Dockerfile.release and cmd/endpoint-ellipses.go",
   messages: {
     sets: message`"heal on" needs all members of ${"store"} in one erasure set, which has at most 16`,
+    drives: message`"heal on" needs one disk for each member of ${"store"}`,
+    tls: message`"heal on" cannot connect to ${"store"} with TLS`,
+    shell: message`"heal on" needs bash, which the image of ${"store"} lacks`,
     old: message`"heal on" needs mc, which the image of ${"store"} lacks`,
     unknown: message`"heal on" needs bash, mc and docker-entrypoint.sh, which the image of ${"store"} may lack`,
   },
@@ -26,17 +35,23 @@ export const unsupportedHealing = defineRule({
     wrong: "distributed < storage kafka(3), minio(18) { heal on } >",
     right: "distributed < storage kafka(3), minio(18) >",
   },
-  check({ deployment, report }) {
+  check({ deployment, targets, ownPlaces, report }) {
     const store = deployment.components.find(({ heals }) => heals);
-    const obstacle = store && findHealObstacle(store);
+    const obstacle = store && findHealObstacle(store, deployment, targets);
     if (store === undefined || obstacle === undefined) return;
 
-    report(obstacle, {
+    const { reason, ownValue } = obstacle;
+    const places = ownValue && ownPlaces?.get(ownValue.target);
+    report(reason, {
+      see: places
+        ? [{ at: placeOfKey(places, ownValue.key), message: "because of this value" }]
+        : [],
       at: ["components", store.name, "heals"],
       component: store.name,
-      severity: obstacle === "unknown" ? "warning" : "error",
+      // A release that runs with such own values must still build.
+      severity: reason === "unknown" || ownValue ? "warning" : "error",
       params: { store: store.name },
-      help: helps[obstacle],
+      help: helps[reason],
     });
   },
   yaml: { via: "never", reason: "It is about the setting `heal`." },
