@@ -83,12 +83,12 @@ export class Output implements Printer {
 
   /** A container that restarts goes through the same reasons again and again, so each is shown once. */
   async #showCause(cause: Cause): Promise<void> {
-    const line = `${cause.component}: ${cause.reason}`;
+    const line = `${cause.component}: ${cause.reason}${cause.isFirstCrash ? " (once so far)" : ""}`;
     if (this.#shownCauses.has(line)) return;
     this.#shownCauses.add(line);
     this.error(`  ${printable(this.hide(line), this.style.ascii)}\n`);
 
-    const log = await readLog(cause);
+    const log = cause.isFirstCrash ? [] : await readLog(cause);
     // A log can also hold secrets that no file has, such as a value of a Secret.
     const source = { name: "log", text: log.join("\n") };
     for (const text of log) {

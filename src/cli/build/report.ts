@@ -84,7 +84,7 @@ async function changeLines(
       lines.push(procedure.title, "", ...procedure.commands, "");
     if (!isUnsafe) {
       const restarts = changes.filter(
-        ({ rank, needsManualStep, caveat }) => rank === "restart" && !needsManualStep && !caveat,
+        ({ rank, needsManualStep, caveats }) => rank === "restart" && !needsManualStep && !caveats,
       );
       if (restarts.length > 0)
         lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);

@@ -160,6 +160,8 @@ export interface Cause {
   readonly reason: string;
   /** Set after a crash. Returns the last lines of the log. The caller hides the secrets that it knows. */
   readLog?(): Promise<readonly string[]>;
+  /** The container starts again. Many exit once, as MinIO does before DNS has its name, so the log is not shown yet. */
+  readonly isFirstCrash?: boolean;
   /** Waiting cannot heal it, so the run ends. */
   readonly isPermanent?: boolean;
 }

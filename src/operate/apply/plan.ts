@@ -84,6 +84,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
 
   const isSettled = (change: Change): boolean =>
     removalCodes.includes(change.code) ||
+    change.code === "changed-store-login" ||
     (installed.isSettled?.(change) === true && !undoesStart(change, history));
   const changes = [...ofHistory.filter(isNew), ...ofObjects, ...installed.changes]
     .filter(({ code }) => !replacedCodes.includes(code))
@@ -294,7 +295,8 @@ async function compareSides(
   const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
-  return { changes: explained, warnings, installedView: views[0] };
+  const caveats = changes.flatMap((change) => change.caveats ?? []);
+  return { changes: explained, warnings: [...warnings, ...caveats], installedView: views[0] };
 }
 
 async function readSide(snapshot: Snapshot): Promise<ClusterView> {

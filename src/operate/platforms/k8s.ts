@@ -14,7 +14,7 @@ import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { adoptWith } from "../scripts/kubernetes/move/adopt.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
-import { ownNames } from "../scripts/kubernetes/own-workloads.ts";
+import { ownNames, restartTogether } from "../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
   deleteOwnObjects,
@@ -60,6 +60,7 @@ export const platform: Platform = {
   remove: removal,
   move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
   adopt: (comparison, source, rebuild) => adoptWith(platform.start, comparison, source, rebuild),
+  restartTogether,
   recreate: (view, workloads) => [`${deletion(view, workloads)} --cascade=orphan`],
   forget: (view) => `${kubectl(view)} delete configmap data-check`,
   upgrade: {

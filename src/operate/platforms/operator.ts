@@ -13,7 +13,7 @@ import { listCreatedClaims } from "../scripts/kubernetes/claims.ts";
 import { deletions } from "../scripts/kubernetes/deletions.ts";
 import type { Installer } from "../scripts/kubernetes/installer.ts";
 import { moveWith } from "../scripts/kubernetes/move/move.ts";
-import { ownWorkloads } from "../scripts/kubernetes/own-workloads.ts";
+import { ownWorkloads, restartTogether } from "../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
   deleteOwnObjects,
@@ -69,6 +69,7 @@ export const platform: Platform = {
   deletions,
   remove,
   move: (comparison, rebuild) => moveWith(installer, comparison, rebuild),
+  restartTogether,
   recreate: orphanOwners,
   whyNotRecreated,
   upgrade: {

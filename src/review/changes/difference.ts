@@ -229,7 +229,7 @@ async function compareCluster(
       ...warnings,
       ...update.warnings,
       ...applied.warnings,
-      ...changes.flatMap(({ caveat }) => caveat ?? []),
+      ...changes.flatMap(({ caveats }) => caveats ?? []),
       ...passwordWarnings(old.value, now.value),
       ...chartWarnings([before, old.value], [after, now.value]),
       ...unread,

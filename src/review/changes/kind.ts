@@ -48,6 +48,8 @@ export interface FoundChange {
   readonly rank?: Rank;
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
   readonly replacesContainers?: boolean;
+  /** Why a rolling restart may interrupt Milvus all the same. Each is printed as a warning. */
+  readonly caveats?: readonly string[] | undefined;
   /** Overrides `ChangeKind.why` with a more specific reason. */
   readonly why?: string;
   /** What the user can do about the change, in words that also fit hand-written YAML. */
@@ -71,8 +73,6 @@ export interface FoundChange {
 export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">, FoundChange {
   readonly rank: Rank;
   readonly why: string;
-  /** Why a rolling restart may interrupt Milvus all the same. It is printed as a warning. */
-  readonly caveat?: string;
   /** The reason in the `allow` that accepts the change. */
   readonly allowed?: string | undefined;
 }

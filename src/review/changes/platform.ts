@@ -44,6 +44,8 @@ export interface Platform {
   removalAdvice(view: View, workloads: readonly Workload[]): string;
   /** Deletes workloads but not their pods or data, so that fields that cannot change are set anew. */
   recreate?(view: View, workloads: readonly Workload[]): Commands;
+  /** Restarts all members of a store at once. Undefined if the store is no StatefulSet. */
+  restartTogether?(view: View, store: Workload): string | undefined;
   /** Why nothing would create this workload again once it is deleted, as a sentence. Undefined if something would. */
   whyNotRecreated?(view: View, workload: Workload): string | undefined;
   /** What stays in effect although the new files no longer have it. */

@@ -33,6 +33,7 @@ export const stepsOfApply = [
   "left-in-place",
   "dropped-replicas",
   "changed-patch",
+  "changed-store-login",
 ];
 
 type RankedChange = Pick<Change, "code" | "rank" | "needsManualStep">;

@@ -106,3 +106,18 @@ test.each([
   const { diagnostics } = await analyse(saved);
   expect(diagnostics.map(({ code, seen }) => [code, seen])).toEqual(expected);
 });
+
+test.each([
+  [{}, "Wait, and take no other member down"],
+  [{ MINIO_FS_OSYNC: "on" }, "Let the rollout go on"],
+])("a waiting member with %j is not to be restarted", async (variables, help) => {
+  const saved = JSON.parse(savedText("0.4/ready.hand-written"));
+  const member = saved.containers.find(({ service }) => service === "minio");
+  saved.containers.push(...[1, 2, 3].map((index) => ({ ...member, name: `peer-${index}` })));
+  member.variables = { ...member.variables, ...variables };
+  Object.assign(member, { health: "starting", healStatus: "waiting: a peer" });
+
+  const { diagnostics } = await analyse(saved);
+  for (const code of ["unready-member", "healing-member"])
+    expect(diagnostics.find((finding) => finding.code === code).help).toContain(help);
+});

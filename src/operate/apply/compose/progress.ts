@@ -130,6 +130,7 @@ export class Watch {
     return {
       reason: this.#ends.get(raw.Id) ?? "has crashed, and is starting again",
       readLog,
+      isFirstCrash: restarts <= 1 && health !== "unhealthy",
       isPermanent,
     };
   }

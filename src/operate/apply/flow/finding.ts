@@ -44,7 +44,7 @@ export function createRun(session: Session): Run {
     shownHints.add(finding.code);
     const advice = nodeFaults.includes(finding.code)
       ? "`milvusc doctor` prints the remedy."
-      : "To correct the program, press Ctrl-C.";
+      : "This may pass. If the program is wrong, press Ctrl-C.";
     output.error(
       `So far, the doctor finds ${finding.code}: ${finding.message}\n` +
         `  ${describeService(diagnosis)} ${advice}\n`,

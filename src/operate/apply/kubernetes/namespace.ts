@@ -1,11 +1,12 @@
 /** The namespace of the cluster, in the context that `apply` has named. */
 
 import { fullName } from "../../../../targets/helm/names.ts";
+import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
 import { containersOf, instanceNameOf } from "../../doctor/collect/pods.ts";
-import { identityOf } from "../../doctor/system.ts";
+import { identityOf, type Member } from "../../doctor/system.ts";
 import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { readOwnLabels } from "../../running/kubernetes/labels.ts";
 import { hasLoginHelper, kubeconfig, logIn } from "../../running/kubernetes/login.ts";
@@ -164,15 +165,23 @@ export async function openNamespace(view: View, environment: Environment): Promi
   return new Namespace(view, environment, context);
 }
 
-interface MilvusContainer {
-  readonly component: string;
-  readonly image: string;
+type KnownContainer = Pick<Member, "product" | "component" | "role" | "image" | "variables">;
+
+/** Returns what runs in the containers of a pod, or in the pods of a workload. */
+function identifyContainers({ kind, metadata, spec }: KubeObject): readonly KnownContainer[] {
+  const pod = { metadata, spec: kind === "Pod" ? spec : fieldsOf(spec?.template).spec } as Pod;
+  return containersOf(pod, 0).map((container) => {
+    const { image, variables } = container;
+    return { ...identityOf(container), image, variables };
+  });
 }
 
 /** The container of Milvus in a pod, or in the pods of a workload. */
-export function milvusIn({ kind, metadata, spec }: KubeObject): MilvusContainer | undefined {
-  const pod = { metadata, spec: kind === "Pod" ? spec : fieldsOf(spec?.template).spec } as Pod;
-  return containersOf(pod, 0)
-    .map((container) => ({ ...identityOf(container), image: container.image }))
-    .find(({ role }) => role === "milvus");
+export function milvusIn(object: KubeObject): KnownContainer | undefined {
+  return identifyContainers(object).find(({ role }) => role === "milvus");
+}
+
+/** The container of MinIO or Silo in a pod. */
+export function minioIn(pod: KubeObject): KnownContainer | undefined {
+  return identifyContainers(pod).find(({ product }) => isLikeMinio(product));
 }

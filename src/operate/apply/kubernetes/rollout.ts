@@ -19,6 +19,7 @@ import {
   selectPods,
 } from "./checks/pods.ts";
 import type { Namespace } from "./namespace.ts";
+import { hasOldLogin } from "./store-login.ts";
 import { describeUnreadyNodes, findStrandedPods, readSuspectNodes } from "./unready-nodes.ts";
 
 export const runningKinds = "deployments,statefulsets,jobs,pods";
@@ -72,6 +73,16 @@ export function progressOf(
   );
   const isHeldUp = isStoreDown || (held.length > 0 && held.length === waiting.length);
 
+  const planRepair = (statefulSet: KubeObject): readonly Step[] => {
+    const withOldLogin = findPodsWithOldLogin(statefulSet, live).filter(
+      (pod) => !stranded.has(pod),
+    );
+    if (withOldLogin.length > 0) return [restartTogether(namespace, withOldLogin)];
+
+    const stuck = findStuckPod(statefulSet, live, now, areStoresEmpty);
+    return stuck && !stranded.has(stuck) ? [replacePod(namespace, stuck)] : [];
+  };
+
   return {
     ready: awaited.filter(isDone).map(({ metadata }) => metadata.name),
     waiting: waiting.map(({ metadata }) => metadata.name),
@@ -79,10 +90,7 @@ export function progressOf(
       findCauses(namespace, workload, live, images, stranded),
     ),
     obstacle: isHeldUp ? describeUnreadyNodes(held.flatMap(nodesOf)) : undefined,
-    steps: unfinished
-      .flatMap((workload) => findStuckPod(workload, live, now, areStoresEmpty) ?? [])
-      .filter((pod) => !stranded.has(pod))
-      .map((pod) => replacePod(namespace, pod)),
+    steps: unfinished.filter(isRollingStatefulSet).flatMap(planRepair),
   };
 }
 
@@ -128,41 +136,60 @@ export function isLongUnready(pod: KubeObject, now: number): boolean {
   return !isReady(pod) && now - since >= patienceSeconds;
 }
 
+function isRollingStatefulSet(workload: KubeObject): boolean {
+  const hasRevision = workload.kind === "StatefulSet" && Boolean(workload.status?.updateRevision);
+  return hasRevision && isObserved(workload) && rollsByItself(workload);
+}
+
+function revisionOf({ metadata }: KubeObject): string | undefined {
+  return metadata.labels?.["controller-revision-hash"];
+}
+
+/** It asks the pods and not the plan, so that the next run finishes an interrupted one. */
+function findPodsWithOldLogin(
+  owner: KubeObject,
+  live: readonly KubeObject[],
+): readonly KubeObject[] {
+  return selectPods(owner, live)
+    .filter((pod) => revisionOf(pod) !== owner.status?.updateRevision && !isTerminating(pod))
+    .filter((pod) => hasOldLogin(pod, owner));
+}
+
 /**
  * Returns the next outdated pod to delete, which is never a ready one. A StatefulSet replaces pods only while they are
  * ready, so one that cannot start keeps its old template for ever (kubernetes/kubernetes#67250).
  */
-export function findStuckPod(
+function findStuckPod(
   owner: KubeObject,
   live: readonly KubeObject[],
   now: number,
-  areStoresEmpty = false,
+  areStoresEmpty: boolean,
 ): KubeObject | undefined {
   const { updateRevision, currentRevision } = owner.status ?? {};
-  if (
-    owner.kind !== "StatefulSet" ||
-    !updateRevision ||
-    !isObserved(owner) ||
-    !rollsByItself(owner)
-  )
-    return undefined;
-
   const pods = selectPods(owner, live);
   if (pods.some(isTerminating)) return undefined;
 
-  const revision = ({ metadata }: KubeObject) => metadata.labels?.["controller-revision-hash"];
-  const outdated = pods.filter((pod) => revision(pod) !== updateRevision && !isReady(pod));
+  const outdated = pods.filter((pod) => revisionOf(pod) !== updateRevision && !isReady(pod));
   if (areStoresEmpty || outdated.some(isBroken)) return outdated.find(isBroken) ?? outdated[0];
 
   // A member that runs may only lack its peers. It must not follow them into a template that fails.
   const isSettled = (pod: KubeObject): boolean =>
     isReady(pod) || (!isBroken(pod) && isLongUnready(pod, now));
-  if (!pods.filter((pod) => revision(pod) === updateRevision).every(isSettled)) return undefined;
+  if (!pods.filter((pod) => revisionOf(pod) === updateRevision).every(isSettled)) return undefined;
 
   // A pod with neither revision comes from an edit that was never rolled out.
-  return outdated.find((pod) => revision(pod) !== currentRevision || isLongUnready(pod, now));
+  return outdated.find((pod) => revisionOf(pod) !== currentRevision || isLongUnready(pod, now));
 }
 
 function replacePod({ name }: Namespace, pod: KubeObject): Step {
   return { action: "replace-pod", pod: identify(pod, name), version: pod.metadata.resourceVersion };
+}
+
+function restartTogether(namespace: Namespace, pods: readonly KubeObject[]): Step {
+  const names = pods.map(({ metadata }) => metadata.name);
+  return {
+    action: "run",
+    command: namespace.kubectl("delete", "pod", ...names, "--ignore-not-found", "--wait=false"),
+    comment: "they have the old credentials",
+  };
 }

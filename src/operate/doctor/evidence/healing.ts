@@ -1,11 +1,18 @@
 /** A ready member of MinIO can lack what was written while it was away. */
 import { counted } from "../../../base/text/lists.ts";
+import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
+import { lacksMatchingPeers } from "../../../compiler/catalog/stores/minio-peers.ts";
 import type { Container, Gap } from "../observations.ts";
-import { nameOf, type System } from "../system.ts";
+import { type Member, nameOf, type System } from "../system.ts";
 
 /** The subject of the gap that a partial comparison of the disks leaves. */
 export const partsQuestion = "whether each member of the object store has all objects";
+
+export const healingAdvice = {
+  why: "With `heal on`, a member first waits until all members reach each other. It then heals what its disk lacks.",
+  help: "Wait, and take no other member down. A member stops waiting for an absent one after five minutes.",
+};
 
 export function healsItself({ variables }: Container): boolean {
   return healVariables.script in variables;
@@ -26,6 +33,22 @@ export function describeHealing(member: Container): readonly string[] {
       ? [`${name} lacks ${parts.lacking} of ${counted(parts.compared, "object")}`]
       : []),
   ];
+}
+
+/** Returns the reason and the help, if the `waiting` members run, but differ from too many of their peers to join them. */
+export function explainMismatch(
+  waiting: readonly Member[],
+  { members }: System,
+): { readonly why: string; readonly help: string } | undefined {
+  const servers = members.filter(({ product }) => isLikeMinio(product));
+  const cannotJoin = (member: Member): boolean =>
+    servers.includes(member) && member.state === "running" && lacksMatchingPeers(member, servers);
+  if (waiting.length === 0 || !waiting.every(cannotJoin)) return undefined;
+
+  return {
+    why: "The members differ in their image or their MINIO_ variables. A restarted member joins only when half of all members match it.",
+    help: "Let the rollout go on, or finish it: the other members need the change too. Meanwhile, drain no node.",
+  };
 }
 
 /** Members that start within this time count as started together. */

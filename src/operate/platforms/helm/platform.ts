@@ -11,7 +11,11 @@ import type { Commands } from "../../../review/changes/shell.ts";
 import { deletions } from "../../scripts/kubernetes/deletions.ts";
 import { chartMemberMove } from "../../scripts/kubernetes/move/chart.ts";
 import { moveWith } from "../../scripts/kubernetes/move/move.ts";
-import { chartDeployments, ownNames } from "../../scripts/kubernetes/own-workloads.ts";
+import {
+  chartDeployments,
+  ownNames,
+  restartTogether,
+} from "../../scripts/kubernetes/own-workloads.ts";
 import {
   deleteOwnClaims,
   deleteOwnObjects,
@@ -53,6 +57,7 @@ export const platform: Platform = {
     }),
   move: (comparison, rebuild) =>
     moveWith({ ...installer, memberMove: chartMemberMove }, comparison, rebuild),
+  restartTogether,
   recreate: orphanOwners,
   upgrade: {
     ...upgradeWith(installer, (versions, remove) =>

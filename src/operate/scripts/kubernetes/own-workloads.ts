@@ -4,12 +4,13 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
+import { shellWord } from "../../../base/text/shell.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
 import { fullName } from "../../../compiler/read/kubernetes/subcharts.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { known } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { isMilvus, objectOf } from "./workloads.ts";
+import { isMilvus, kubectl, objectOf } from "./workloads.ts";
 
 export interface OwnWorkloads {
   /** What stops with Milvus. With the operator, `milvus/NAME` stands for all that this resource owns. */
@@ -30,6 +31,16 @@ export function ownWorkloads(...views: readonly View[]): OwnWorkloads {
 export function ownNames(...views: readonly View[]): readonly string[] {
   const { milvus, stores } = ownWorkloads(...views);
   return [...milvus, ...stores];
+}
+
+/** Returns the command that deletes all pods of a store's StatefulSet. */
+export function restartTogether(view: View, store: Workload): string | undefined {
+  const [kind, name] = workloadsOf({ ...view, workloads: [store] }).stores[0]?.split("/") ?? [];
+  if (kind !== "statefulset") return undefined;
+
+  const first = Number(store.firstOrdinal?.text ?? 0);
+  const pods = Array.from({ length: store.count }, (_, index) => `${name}-${first + index}`);
+  return `${kubectl(view)} delete pod ${pods.map(shellWord).join(" ")} --ignore-not-found`;
 }
 
 /** The names for a sentence. */

@@ -4,7 +4,6 @@
  * files start a second cluster under another name, so the running one is not interrupted.
  */
 
-import { findKey } from "../../../compiler/catalog/configuration.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
 import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { roleNames } from "../../../compiler/catalog/products.ts";
@@ -12,15 +11,15 @@ import { seaweedLossOf } from "../../../compiler/catalog/stores/store-releases.t
 import { hasFeature, lineName } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
-import { known, resolvedOf } from "../../../compiler/read/value.ts";
-import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import { settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
-import { isSameResolved } from "../stores.ts";
 import { causesOf } from "./causes.ts";
 import { explainLostGroup, movedCollections } from "./groups.ts";
+import { changedStoreLogin } from "./store-logins.ts";
 import { unmergedRoles } from "./versions.ts";
 
 /** Whether a component does not serve for a while, because its containers are replaced. */
@@ -242,46 +241,6 @@ function findSwitchedSetting(
   if (isOtherInstallation || old === now) return [];
   const message = now === "" ? "no longer required" : old === "" ? "now required" : "changed";
   return [{ object, message, causes: [cause], at: settingOf(after, key)?.at }];
-}
-
-const changedStoreLogin = defineChange({
-  code: "changed-store-login",
-  rank: "outage",
-  summary: "Milvus and its store get other credentials",
-  why: "Both sides must change together. Until all their containers are replaced, the store refuses Milvus.",
-  help: "`milvusc explain passwords` has the steps.",
-  source: "min.io/docs, Root Credentials",
-  example: {
-    target: "helm",
-    before: "distributed < milvus 2.6.27; storage pulsar, minio(4) >",
-    after:
-      "distributed < milvus 2.6.27; " +
-      'storage pulsar, minio(4) { credentials { access-key "ops"; secret-key "password2" } } >',
-  },
-  find: ({ kept, isOtherInstallation, before, after }) =>
-    kept.flatMap((store) => {
-      const { kind, placement, product } = store.after;
-      const [old, now] = [loginOf(store.before, before), loginOf(store.after, after)];
-      const isSameLogin =
-        isSameResolved(old.user, now.user) && isSameResolved(old.password, now.password);
-      if (isOtherInstallation || placement !== "deployed" || isSameLogin) return [];
-      return {
-        object: product,
-        message: "credentials changed",
-        causes: [["dependencies", kind, "credentials"]],
-      };
-    }),
-});
-
-/** The login of a store. An object store gets Milvus' defaults, so that writing them out does not count as a change. */
-function loginOf({ kind, login }: Store, { milvus }: View): NonNullable<Store["login"]> {
-  if (kind !== "objects") return login ?? {};
-  const defaultValueOf = (key: string) =>
-    known(String(findKey(catalogVersion(milvus), key)?.key.default));
-  return {
-    user: login?.user ?? defaultValueOf("minio.accessKeyID"),
-    password: login?.password ?? defaultValueOf("minio.secretAccessKey"),
-  };
 }
 
 const movedSegments = defineChange({

@@ -4,10 +4,13 @@
  */
 
 import { listed } from "../../../base/text/lists.ts";
+import { isLikeMinio } from "../../../compiler/catalog/products.ts";
+import { areMatchingPeers, type Peer } from "../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import { itemsAt, textAt } from "../../../compiler/read/node.ts";
+import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { namesOf } from "../components.ts";
+import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
 import { findRedeclared } from "./compose-volumes.ts";
 import { unusedDisks } from "./data.ts";
@@ -22,6 +25,7 @@ import {
   stopsRole,
 } from "./outage.ts";
 import { isImmutable } from "./refused.ts";
+import { findJointRestart } from "./store-logins.ts";
 import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
 
 const rollingRestart = defineChange({
@@ -43,11 +47,34 @@ const rollingRestart = defineChange({
     // Tasks change along with the component whose image or settings they use. List them only if nothing else changed.
     const isTask = ({ after }: (typeof components)[number]) => after.every((one) => one.isTask);
     const onlyTasksChange = components.every(isTask);
+    const restartedTogether = findJointRestart(comparison);
     return restarted
+      .filter(({ replaced }) => replaced.every((workload) => workload !== restartedTogether))
       .filter((change) => onlyTasksChange || !isTask(change))
-      .map((change) => ({ ...describeReplacement(change), replacesContainers: !isTask(change) }));
+      .map((change) => ({
+        ...describeReplacement(change),
+        replacesContainers: !isTask(change),
+        caveats: warnOfWaitingMembers(change),
+      }));
   },
 });
+
+/** Restarting all members together would be worse here: the store would be wholly away. */
+function warnOfWaitingMembers(change: ComponentChange): readonly string[] | undefined {
+  const [[old], [now]] = [change.before, change.after];
+  if (!old || !now || !isLikeMinio(now.product) || now.count < 3) return undefined;
+  if (areMatchingPeers(asPeer(old), asPeer(now))) return undefined;
+
+  return [
+    `the first restarted members of ${change.name} refuse requests until half of the members have the new image and ` +
+      "MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish",
+  ];
+}
+
+function asPeer({ image, variables }: Workload): Peer {
+  const values = [...variables].map(([name, { value }]) => [name, currentText(value)]);
+  return { image: currentText(image), variables: Object.fromEntries(values) };
+}
 
 const otherReplicas = defineChange({
   code: "other-replicas",

@@ -118,6 +118,18 @@ describe("a run", () => {
   });
 });
 
+test("the log of a crash is shown only when the crash repeats", async () => {
+  const host = createMemoryHost();
+  const output = new Output(host, []);
+  const cause = { component: "minio", reason: "exited with 1", readLog: async () => ["FATAL"] };
+
+  for (const isFirstCrash of [true, false]) {
+    await output.progress({ ready: [], waiting: ["minio"], causes: [{ ...cause, isFirstCrash }] });
+    expect(host.written.errors).toContain("minio: exited with 1");
+    expect(host.written.errors.includes("FATAL")).toBe(!isFirstCrash);
+  }
+});
+
 test("the log of a crash is shown once, without secrets", async () => {
   const host = createMemoryHost();
   const output = new Output(host, [{ name: ".env", text: "ROOT_PASSWORD=first-k3y-Zq\n" }]);

@@ -116,6 +116,16 @@ describe("a StatefulSet", () => {
     expect(causes.map(({ isPermanent }) => isPermanent === true)).toEqual([ends]);
   });
 
+  test.each([
+    [0, { waiting: {} }, true],
+    [1, { running: {} }, true],
+    [1, { waiting: {} }, false],
+  ])("with %i restarts and %j has crashed only once: %s", (restartCount, state, isFirstCrash) => {
+    const container = { restartCount, state, lastState, started: false };
+    const pod = { ...members("new crashing")[0], status: status("Running", false, 5, container) };
+    expect(progressOf(namespace, [etcd], [etcd, pod]).causes).toMatchObject([{ isFirstCrash }]);
+  });
+
   test("shows the reason of a crash, without the stack and the values of Secrets", async () => {
     const read = () =>
       `panic: hunter222 is wrong\n${"goroutine 1 [running]:\n\tmain.go:1\n".repeat(50)}`;
@@ -126,6 +136,68 @@ describe("a StatefulSet", () => {
       [etcd, ...members("new crashing")],
     ).causes;
     expect(await cause.readLog()).toEqual(["panic: HIDDEN is wrong"]);
+  });
+});
+
+describe("MinIO", () => {
+  const plain = (value) => ({ env: [{ name: "MINIO_ROOT_PASSWORD", value }] });
+  const secret = (name, key = "secretkey") => ({
+    env: [{ name: "MINIO_SECRET_KEY", valueFrom: { secretKeyRef: { name, key } } }],
+  });
+  const chart = (secrets, config) => ({
+    ...secret("minio"),
+    annotations: { "checksum/secrets": secrets, "checksum/config": config },
+  });
+  const template = ({ annotations, ...container }) => ({
+    metadata: { annotations },
+    spec: {
+      containers: [
+        { name: "main", image: "minio/minio", args: ["minio", "server", "/data"], ...container },
+      ],
+    },
+  });
+
+  function judge(versions, text) {
+    const store = { ...etcd, spec: { replicas: 3, template: template(versions.new) } };
+    const pods = members(text).map((pod, index) => {
+      const { metadata, spec } = template(
+        versions[pod.metadata.labels["controller-revision-hash"]],
+      );
+      return { ...pod, spec, metadata: { ...pod.metadata, ...metadata, name: `minio-${index}` } };
+    });
+    return progressOf(namespace, [store], [store, ...pods]);
+  }
+  const deletedPods = (progress) => texts(progress).map((text) => text.match(/minio-\d/g).join());
+
+  test.each([
+    ["another password", plain("a"), plain("b"), true],
+    ["a first Secret", plain("a"), secret("a"), true],
+    ["another Secret", secret("a"), secret("b"), true],
+    ["another key", secret("a"), secret("a", "other"), true],
+    ["another password in the chart's Secret", chart("1", "1"), chart("2", "1"), true],
+    ["another chart", chart("1", "1"), chart("2", "2"), false],
+    ["another image", plain("a"), { ...plain("a"), image: "minio/minio:2" }, false],
+  ])("with %s", (_, old, now, isTogether) => {
+    const progress = judge({ old, new: now }, "old ready, old ready, old ready");
+    expect(deletedPods(progress)).toEqual(isTogether ? ["minio-0,minio-1,minio-2"] : []);
+  });
+
+  test.each([
+    ["old ready, old electing, new hanging", ["minio-0,minio-1"]],
+    ["old ready, old ready foreign, old ready terminating", ["minio-0"]],
+    ["old ready terminating, new electing, new ready", []],
+  ])("after an interrupted change of credentials, with %s", (pods, deleted) => {
+    expect(deletedPods(judge({ old: plain("a"), new: plain("b") }, pods))).toEqual(deleted);
+  });
+
+  test.each([
+    ["MINIO_FS_OSYNC", "old ready, old ready, new electing", "cannot join"],
+    ["MINIO_FS_OSYNC", "old ready, new electing, new ready", "heals its disk"],
+    ["GOGC", "old ready, old ready, new electing", "heals its disk"],
+  ])("with a new %s and %s, the member %s", (name, pods, reason) => {
+    const env = [{ name: "HEAL_SERVICE", value: "minio" }];
+    const { causes } = judge({ old: { env }, new: { env: [...env, { name, value: "on" }] } }, pods);
+    expect(causes).toMatchObject([{ reason: expect.stringContaining(reason) }]);
   });
 });
 

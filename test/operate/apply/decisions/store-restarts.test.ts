@@ -97,3 +97,16 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
   await world.destroy(["--yes"]);
   expect((await world.apply()).exit).toBe(0);
 });
+
+test.each([
+  ["credentials generated secret minio", "all members restart together"],
+  ["sync on", "refuse requests until"],
+])("the plan for %s says: %s", async (setting, text) => {
+  const world = new World(stores("k8s", "minio(4)", "4Gi"));
+  await world.apply();
+  world.edit(stores("k8s", "minio(4)", `4Gi; ${setting}`));
+
+  const { said } = await world.apply(["--dry-run"]);
+  expect(said).toContain(text);
+  expect(said).not.toContain("As soon as");
+});

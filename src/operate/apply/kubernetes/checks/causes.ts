@@ -2,11 +2,12 @@
 
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { healVariables } from "../../../../compiler/catalog/stores/healing.ts";
+import { lacksMatchingPeers } from "../../../../compiler/catalog/stores/minio-peers.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { pickCrashLines, searchedLines } from "../../../running/crash-log.ts";
 import { conditionOf, type KubeObject } from "../../../running/kubernetes/objects.ts";
 import type { Cause } from "../../installer.ts";
-import type { Namespace } from "../namespace.ts";
+import { minioIn, type Namespace } from "../namespace.ts";
 import { describeUnreadyNodes } from "../unready-nodes.ts";
 import {
   type ContainerStatus,
@@ -57,7 +58,7 @@ export function findCauses(
   const reasons = [
     ...explainWorkload(namespace, workload),
     ...(nodes.length > 0 ? [{ reason: describeUnreadyNodes(nodes) }] : []),
-    ...unready.flatMap((pod) => explainPod(namespace, pod, wantedImages)),
+    ...unready.flatMap((pod) => explainPod(namespace, pod, allPods, wantedImages)),
     ...explainEvents(
       [...(lacksPods ? [workload] : []), ...pending],
       live,
@@ -94,6 +95,7 @@ function explainWorkload(namespace: Namespace, workload: KubeObject): readonly R
 function explainPod(
   namespace: Namespace,
   pod: KubeObject,
+  peers: readonly KubeObject[],
   wantedImages: readonly string[],
 ): readonly Reason[] {
   const scheduling = conditionOf(pod, "PodScheduled");
@@ -126,13 +128,20 @@ function explainPod(
     const heals = listContainers(pod).some(({ env }) =>
       env.some(({ name }) => name === healVariables.service),
     );
-    if (heals) return [{ reason: `${pod.metadata.name} catches up with the other members` }];
+    if (heals) return [{ reason: `${pod.metadata.name} ${explainHealing(pod, peers)}` }];
 
     const isInit = parsePodSpec(pod).initContainers.some(({ name }) => name === status.name);
     return [
       { reason: isInit ? `runs the init container ${status.name}` : "runs, but is not ready yet" },
     ];
   });
+}
+
+function explainHealing(pod: KubeObject, peers: readonly KubeObject[]): string {
+  const [member, members] = [minioIn(pod), peers.flatMap((peer) => minioIn(peer) ?? [])];
+  return member && lacksMatchingPeers(member, members)
+    ? "cannot join until more members have its image and variables. The rollout goes on by itself"
+    : "waits until all members reach each other, and then heals its disk";
 }
 
 function explainCrash(namespace: Namespace, pod: KubeObject, status: ContainerStatus): Reason {
@@ -143,8 +152,10 @@ function explainCrash(namespace: Namespace, pod: KubeObject, status: ContainerSt
 
   const event =
     reason === "OOMKilled" ? "ran out of memory (OOMKilled)" : `exited with code ${exitCode}`;
+  const exits = status.restartCount + (status.state?.running ? 0 : 1);
   return {
     reason: `the container ${status.name} ${event}`,
+    isFirstCrash: exits === 1 && pod.spec?.restartPolicy !== "Never",
     readLog: () => readCrashLog(namespace, pod, status),
   };
 }

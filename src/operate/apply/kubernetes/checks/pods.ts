@@ -23,7 +23,10 @@ const container = z.object({
   env: list(
     z.object({
       name: text,
-      valueFrom: z.nullish(z.object({ secretKeyRef: z.nullish(z.object({ name: text })) })),
+      value: z.optional(z.unknown()),
+      valueFrom: z.nullish(
+        z.object({ secretKeyRef: z.nullish(z.object({ name: text, key: text })) }),
+      ),
     }),
   ),
   envFrom: list(z.object({ secretRef: z.nullish(z.object({ name: text })) })),

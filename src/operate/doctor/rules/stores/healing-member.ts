@@ -1,5 +1,10 @@
 import { namesOf } from "../../evidence/evidence.ts";
-import { describeHealing, isCatchingUp } from "../../evidence/healing.ts";
+import {
+  describeHealing,
+  explainMismatch,
+  healingAdvice,
+  isCatchingUp,
+} from "../../evidence/healing.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 
 export const healingMember = defineSystemRule({
@@ -11,17 +16,20 @@ export const healingMember = defineSystemRule({
     "a pod of MinIO runs but is not ready",
     "a drain waits after the last node has returned",
   ],
-  why: "With `heal on`, a member first waits until all members reach each other. It then heals what its disk lacks.",
-  help: "Wait, and take no other member down. A member stops waiting for an absent one after five minutes.",
+  ...healingAdvice,
   source: "measured: milvusc explain verification",
   messages: { healing: message`healing is not finished on ${"who"}` },
-  check(system, report) {
+  check(system, report, earlier) {
+    // Its remedy restarts all members, and waiting does not help.
+    if (earlier.some(({ code }) => code === "refused-store-login")) return;
+
     const members = system.members.filter(isCatchingUp);
     if (members.length === 0) return;
 
     report("healing", {
       at: serviceSpanOf(members[0]),
       seen: members.flatMap(describeHealing),
+      ...explainMismatch(members, system),
       params: { who: namesOf(members) },
     });
   },

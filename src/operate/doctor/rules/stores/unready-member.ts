@@ -2,6 +2,7 @@ import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { spareMembers } from "../../../../compiler/survival/members.ts";
 import { logged, stateOf, tellingLines } from "../../evidence/evidence.ts";
+import { explainMismatch, healingAdvice, isCatchingUp } from "../../evidence/healing.ts";
 import { checksOf } from "../../evidence/health.ts";
 import { logs, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
@@ -51,6 +52,8 @@ export const unreadyMember = defineSystemRule({
           ...unready.map((member) => stateOf(member, system)),
           ...tellingLines(unready, system),
         ],
+        ...(missing.length === 0 && unready.every(isCatchingUp) && healingAdvice),
+        ...explainMismatch(unready, system),
         commands: [inspect(unready[0], first.service, system)],
         params: {
           who: `${listed(names)} ${names.length === 1 ? "is" : "are"}`,
