@@ -50,7 +50,7 @@ export const doctor: Command = {
       "answered the requests of a client. Without --write, it only reads.",
     "Without an argument, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
       "1 if it does, and 2 if there is nothing to look at, or if --write could not try its steps. " +
-      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster, and has no warning. " +
+      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster without warnings. " +
       "--before-drain does the same, but ignores warnings that do not concern a drain, such as those about isolation.",
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },

@@ -57,7 +57,8 @@ function isBrief({ code }: Diagnostic, { environment = "production" }: Diagnosis
 }
 
 function renderLine({ severity, code, message }: Diagnostic, style: PrettyStyle): string {
-  return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)}. See \`milvusc explain ${code}\`.`;
+  const label = paint(style, severity, `${severity}[${code}]`);
+  return `${label}: ${printable(message, style.ascii)}. See \`milvusc explain ${code}\`.`;
 }
 
 const mostGaps = 3;

@@ -45,7 +45,7 @@ test.each(["compose", "k8s", "helm", "operator"])("%s starts the script", async 
   const { output } = await milvusc(["build", "a.mvs", "--target", target], { files });
 
   expect(output).toContain("printenv HEAL_SCRIPT | bash");
-  expect(output.match(/mc admin heal/g)).toHaveLength(1);
+  expect(output.match(/admin heal --json/g)).toHaveLength(1);
   expect(output.includes("test -e /tmp/heal/ready")).toBe(target === "k8s");
 });
 

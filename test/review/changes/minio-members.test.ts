@@ -15,9 +15,9 @@ test.each([
   const command = `kubectl --namespace a delete pod ${name}-0 ${name}-1 ${name}-2 ${name}-3 `;
 
   expect(errors).toContain(command);
-  expect(changes.filter(({ object }) => /minio|silo|storage/.test(object))).toMatchObject([
-    { code: "changed-store-login", rank: "outage", help: expect.stringContaining(command) },
-  ]);
+  expect(changes.filter(({ object }) => /(?<!-)(?:minio|silo|storage)/.test(object))).toMatchObject(
+    [{ code: "changed-store-login", rank: "outage", help: expect.stringContaining(command) }],
+  );
 });
 
 test.each([

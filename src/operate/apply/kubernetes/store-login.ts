@@ -13,7 +13,7 @@ export function hasOldLogin(pod: KubeObject, statefulSet: KubeObject): boolean {
   if (minioIn(pod) === undefined) return false;
   if (!isSame(readLogin(pod), readLogin(statefulSet))) return true;
 
-  // The chart's own Secret keeps its name, so only its checksum tells. Another version of the chart changes both checksums.
+  // The chart's own Secret keeps its name, so only its checksum tells. A newer chart changes both checksums.
   const annotations = fieldsOf(fieldsOf(findTemplate(statefulSet).metadata).annotations);
   const differs = (key: string): boolean => pod.metadata.annotations?.[key] !== annotations[key];
   return differs("checksum/secrets") && !differs("checksum/config");

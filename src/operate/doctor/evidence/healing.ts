@@ -35,7 +35,7 @@ export function describeHealing(member: Container): readonly string[] {
   ];
 }
 
-/** Returns the reason and the help, if the `waiting` members run, but differ from too many of their peers to join them. */
+/** Returns the reason and the help, if the `waiting` members run, but differ from too many peers to join them. */
 export function explainMismatch(
   waiting: readonly Member[],
   { members }: System,
@@ -46,7 +46,9 @@ export function explainMismatch(
   if (waiting.length === 0 || !waiting.every(cannotJoin)) return undefined;
 
   return {
-    why: "The members differ in their image or their MINIO_ variables. A restarted member joins only when half of all members match it.",
+    why:
+      "The members differ in their image or their MINIO_ variables. " +
+      "A restarted member joins only when half of all members match it.",
     help: "Let the rollout go on, or finish it: the other members need the change too. Meanwhile, drain no node.",
   };
 }

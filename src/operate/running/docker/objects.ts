@@ -160,7 +160,7 @@ export function findImage(
 
 /**
  * Returns the images of these containers. In containerd's image store, a rebuild drops the image of a container that
- * still runs (docker/compose#14014). The rebuilt image then tells which entry point and variables are not from the files.
+ * still runs (docker/compose#14014). The rebuilt image then tells what the container has inherited.
  */
 export async function readImages(
   containers: readonly Inspected[],
