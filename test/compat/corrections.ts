@@ -33,6 +33,7 @@ export const corrections = [
   { field: /WEED_MASTER_MAINTENANCE_SCRIPTS/, word: "log of changes" },
   { field: /standalone\.(?:.*\.)?(?:command|args)\.\d+$/, word: "RocksMQ" },
   { field: /\.(?:cap_add|cap_drop|security_opt)\.\d+$/, word: "cap_drop" },
+  { field: /HEAL_SCRIPT/, word: "healing script" },
   // The hash of the operator's configuration, whose keys have rows of their own.
   { field: /^Milvus .*\.podAnnotations\.milvusc\/config$/ },
   // The pause between the members of a store restarts nothing.

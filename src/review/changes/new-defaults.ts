@@ -12,6 +12,7 @@ import {
   metadataSwitch,
   syncIntervalKey,
 } from "../../compiler/catalog/milvus/corrections.ts";
+import { healVariables } from "../../compiler/catalog/stores/healing.ts";
 import { cookieSync, noOldJournals } from "../../compiler/catalog/stores/pulsar-processes.ts";
 import { reserveName } from "../../compiler/catalog/stores/reserve.ts";
 import {
@@ -178,6 +179,15 @@ export const newDefaults: readonly NewDefault[] = [
       "remove them there. To keep them off, see `milvusc explain cap_drop`.",
     labels: ["cap_add", "cap_drop", "security_opt", "entrypoint"],
     reaches: (component) => gains(component, "cap_drop") && !component.what.includes("image"),
+  },
+  {
+    since: "0.16.0",
+    text:
+      "each call of the healing script has a time limit. " +
+      `To keep the old script, copy ${healVariables.script} from the old files into the store's \`variables\`.`,
+    labels: [healVariables.script],
+    reaches: (component) =>
+      mentions(component.before, healVariables.script) && gainsCommand(component, "call_mc"),
   },
 ];
 
