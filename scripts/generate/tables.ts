@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import { keyTypes, units } from "../../src/compiler/catalog/configuration.ts";
 import { lines } from "../../src/compiler/catalog/version.ts";
 import { readKeyTable } from "../key-table.mjs";
+import { parseTable, tableFile } from "./chart/table.ts";
+import { buildTrees, withRetaggedCharts } from "./chart/tree.ts";
 
 export function generate(): Record<string, string> {
   return {
@@ -50,17 +52,16 @@ function shorten(entry: unknown[]): unknown[] {
 }
 
 function chartTable(): string {
-  const { charts, dependencies, keys, parts } = readJson(
-    "src/compiler/catalog/charts/milvus-helm.json",
-  );
-  const trees = Object.entries({ milvus: keys, ...(parts as object) }).map(
+  const charts = withRetaggedCharts(parseTable(readFileSync(tableFile, "utf8")));
+  const versions = charts.map(({ version, milvus }) => [version, milvus]);
+  const trees = Object.entries(buildTrees(charts)).map(
     ([name, tree]) => `  "${name}": ${literal(JSON.stringify(tree))},`,
   );
-  return `/** charts/milvus-helm.json as texts, made by \`npm run generate\`. */
+  return `/** charts/milvus-helm.txt as texts, made by \`npm run generate\`. */
 // biome-ignore format: one line, as it is generated
-export const chartTable = ${literal(JSON.stringify({ charts, dependencies }))};
+export const chartTable = ${literal(JSON.stringify(versions))};
 
-/** The values of the Milvus chart, and of each of its subcharts. */
+/** The values of the Milvus chart, by their first key. */
 // biome-ignore format: one line each, as it is generated
 export const valueTables: Readonly<Record<string, string>> = {
 ${trees.join("\n")}

@@ -22,9 +22,7 @@ const tableOf = (name) =>
   JSON.parse(readFileSync(`src/compiler/catalog/generated/${name}-fields.json`, "utf8"));
 const [kubernetes, operator] = ["kubernetes", "operator"].map(tableOf);
 const chart = chartNamed("5.0.19");
-const chartTop = Object.keys(
-  JSON.parse(readFileSync("src/compiler/catalog/charts/milvus-helm.json", "utf8")).keys,
-);
+const chartTop = chart.keysAt();
 const roleSections = chartTop.filter((key) => /Node$|Coordinator$|^proxy$|^standalone$/.test(key));
 const dashed = (word) => word.replace(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
 

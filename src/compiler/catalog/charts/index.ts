@@ -10,33 +10,27 @@ type Node = string | number | boolean | null | readonly [] | Branch;
 interface Branch {
   readonly [key: string]: Node | typeof anything | readonly History[];
 }
-type History = readonly [first: string, last: string | null, default_?: Node];
+/** The node from this chart on. Without a node, the charts no longer read the key. */
+type History = readonly [since: string, node?: Node];
 const anything = 0;
 
-interface Table {
-  /** Chart versions with the Milvus version of each, the oldest first. */
-  readonly charts: readonly (readonly [chart: string, milvus: string])[];
-  /** Subcharts by their key in the values. Each entry applies to chart version `from` and later. */
-  readonly dependencies: readonly (readonly [
-    from: string,
-    parts: Readonly<Record<string, string>>,
-  ])[];
-}
+/** Chart versions with the Milvus version of each, the oldest first. */
+type Releases = readonly (readonly [chart: string, milvus: string])[];
 
 /** Stored as a JSON string, like the table of configuration keys, and only parsed when a program needs it. */
-let table: Table | undefined;
-function read(): Table {
-  table ??= JSON.parse(chartTable) as Table;
-  return table;
+let releases: Releases | undefined;
+function readReleases(): Releases {
+  releases ??= JSON.parse(chartTable) as Releases;
+  return releases;
 }
 
-const trees = new Map<string, Branch>();
+const sections: Record<string, Node> = {};
 
-/** The values of `milvus` or of a subchart. Each is parsed at its first use, because most programs need few. */
-function valuesOf(name: string): Branch {
-  const tree = trees.get(name) ?? (JSON.parse(valueTables[name] ?? "{}") as Branch);
-  trees.set(name, tree);
-  return tree;
+/** Returns the top of the values, with this key. Each is parsed at its first use, because most programs need few. */
+function valuesWith(key: string): Branch {
+  if (Object.hasOwn(valueTables, key))
+    sections[key] ??= JSON.parse(valueTables[key] as string) as Node;
+  return sections;
 }
 
 /** The chart repository, for `helm repo add`. */
@@ -73,14 +67,15 @@ export interface Chart {
 
 /** The oldest comes first. */
 export function listKnownCharts(): readonly string[] {
-  return read().charts.map(([chart]) => chart);
+  return readReleases().map(([chart]) => chart);
 }
 
 export function chartNamed(version: string): Chart {
   const known = listKnownCharts();
   const keysOf =
     known.findLast((chart) => compareVersions(chart, version) <= 0) ?? (known[0] as string);
-  const find = finder(keysOf);
+  const find = (path: readonly string[]): Node | undefined =>
+    walk(valuesWith(path[0] ?? ""), path, keysOf);
   return {
     version,
     keysOf,
@@ -90,11 +85,10 @@ export function chartNamed(version: string): Chart {
       return typeof found === "object" && found !== null && !Array.isArray(found);
     },
     keysAt: (...path) => {
-      const [section = "", ...rest] = path;
-      const part = usedBy(keysOf)[section];
-      return [find(path), part && walk(valuesOf(part), rest, keysOf)]
-        .flatMap((node) => (typeof node === "object" && node !== null ? Object.keys(node) : []))
-        .filter((key) => /^\w/.test(key) && find([...path, key]) !== undefined);
+      const node = path.length === 0 ? valueTables : find(path);
+      return Object.keys(typeof node === "object" && node !== null ? node : {}).filter(
+        (key) => /^\w/.test(key) && find([...path, key]) !== undefined,
+      );
     },
     defaultOf: (...path) => {
       const found = find(path);
@@ -106,7 +100,7 @@ export function chartNamed(version: string): Chart {
 /** The release series of Milvus that a chart deploys by default. It can change with a patch release of the chart. */
 export function seriesOfChart(version: string): string | undefined {
   const [, milvus] =
-    read().charts.findLast(([chart]) => compareVersions(chart, version) <= 0) ?? [];
+    readReleases().findLast(([chart]) => compareVersions(chart, version) <= 0) ?? [];
   return milvus && lineName(milvus);
 }
 
@@ -117,7 +111,7 @@ export function isKnownChart({ version, keysOf }: Chart): boolean {
 
 /** The newest chart whose values are known, if `version` is newer than that. */
 export function lastKnownChartBefore(version: string): string | undefined {
-  const [newest = version] = read().charts.at(-1) ?? [];
+  const [newest = version] = readReleases().at(-1) ?? [];
   return compareVersions(version, newest) > 0 ? newest : undefined;
 }
 
@@ -126,27 +120,7 @@ export function leavesReplicas({ version }: Chart): boolean {
   return compareVersions(version, "4.1.5") >= 0;
 }
 
-function usedBy(chart: string): Readonly<Record<string, string>> {
-  return read().dependencies.findLast(([from]) => compareVersions(from, chart) <= 0)?.[1] ?? {};
-}
-
-/** Returns a path lookup for one chart version. The lookup returns undefined for paths that no template uses. */
-function finder(chart: string): (path: readonly string[]) => Node | undefined {
-  const uses = usedBy(chart);
-  return (path) => {
-    const own = walk(valuesOf("milvus"), path, chart);
-    if (own !== undefined) return own;
-    const [section = "", ...rest] = path;
-    // Helm passes these values to all subcharts.
-    if (section === "global")
-      return Object.values(uses)
-        .map((name) => walk(valuesOf(name), path, chart))
-        .find((node) => node !== undefined);
-    const part = uses[section];
-    return part === undefined ? undefined : walk(valuesOf(part), rest, chart);
-  };
-}
-
+/** Returns undefined for a path that no template of this chart uses. */
 function walk(root: Branch, path: readonly string[], chart: string): Node | undefined {
   let at: Node | undefined = root;
   let isOpen = false;
@@ -166,9 +140,5 @@ function resolved(node: Node, chart: string): Node | undefined {
   if (node === null || typeof node !== "object" || Array.isArray(node)) return node;
   const history = (node as Branch)["@"] as readonly History[] | undefined;
   if (history === undefined) return node;
-  const found = history.find(
-    ([first, last]) =>
-      compareVersions(first, chart) <= 0 && (last === null || compareVersions(chart, last) <= 0),
-  );
-  return found === undefined ? undefined : (found[2] ?? null);
+  return history.findLast(([since]) => compareVersions(since, chart) <= 0)?.[1];
 }

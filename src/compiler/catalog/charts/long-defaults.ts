@@ -1,5 +1,5 @@
 /**
- * Defaults of the Milvus chart that milvus-helm.json does not hold, for the rules that need them. They are the
+ * Defaults of the Milvus chart that milvus-helm.txt does not hold, for the rules that need them. They are the
  * same in charts 4.0 to 5.0 (zilliztech/milvus-helm charts/milvus/values.yaml, and that of its MinIO chart).
  */
 

@@ -1,0 +1,29 @@
+/**
+ * Adds charts to the catalog's table, and prints what each reads, drops and changes:
+ *
+ *     node scripts/read-chart.mjs FOLDER…
+ *
+ * A folder comes from `helm pull --untar`, or is charts/milvus of the chart's repository. Needs `tar` for the latter.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { loadSource } from "./load-generator.mjs";
+
+const folders = process.argv.slice(2);
+const { readChartFolder } = await loadSource("chart/folder");
+const { parseTable, printEntry, printTable, tableFile, withChart } =
+  await loadSource("chart/table");
+
+try {
+  if (folders.length === 0) throw new Error("usage: node scripts/read-chart.mjs FOLDER…");
+
+  const added = folders.map(readChartFolder);
+  const charts = added.reduce(withChart, parseTable(readFileSync(tableFile, "utf8")));
+  writeFileSync(tableFile, printTable(charts));
+
+  for (const [index, chart] of charts.entries())
+    if (added.includes(chart)) process.stdout.write(`${printEntry(chart, charts[index - 1])}\n\n`);
+  process.stdout.write(`wrote ${tableFile}. Now run \`npm run generate\`.\n`);
+} catch (error) {
+  process.stderr.write(`${error.message}\n`);
+  process.exitCode = 1;
+}
