@@ -13,7 +13,11 @@ const ofLines = lines.flatMap((line) =>
       ["newest", "newest patch", line.newest],
       ["fixes", "advisories", Object.keys(line.fixes).join(", ")],
       ["keysKnownUpTo", "configuration keys", line.keysKnownUpTo],
-      ["charts", "charts", `${line.charts.first} to ${line.charts.last}, uses ${line.charts.used}`],
+      [
+        "charts",
+        "charts",
+        `${line.charts.first} to ${line.charts.last}, uses ${Object.values(line.charts.defaults).join(", ")}`,
+      ],
     ] as const
   ).map(([field, kind, value]) => ({
     kind,

@@ -118,8 +118,11 @@ export interface Charts {
   /** `first` is the oldest chart that can deploy this Milvus line, and `last` the newest chart made for it. */
   readonly first: string;
   readonly last: string;
-  /** The chart that milvusc uses if the program names none. */
-  readonly used: string;
+  /**
+   * The chart for programs that name none, by the first patch that gets it, the oldest first. Add a chart only for a
+   * new patch: another chart can restart the stores of a pinned cluster.
+   */
+  readonly defaults: Readonly<Record<string, string>>;
   /** Charts after `last` can deploy the line too. */
   readonly supportsNewerCharts?: true;
 }
@@ -139,7 +142,7 @@ export interface Upgrade {
   readonly coversComposeClusters: boolean;
   /** The oldest Milvus operator that supports the upgrade. */
   readonly operator: string;
-  /** The Helm chart version that Milvus tested the upgrade with. Defaults to `charts.used`. */
+  /** The Helm chart version that Milvus tested the upgrade with. */
   readonly chart?: string;
 }
 

@@ -117,12 +117,6 @@ export function isNewerThanCatalog(version: string): boolean {
   return lines.every(({ newest }) => compareVersions(version, newest) > 0);
 }
 
-/** Whether this version of the Helm chart is newer than all that milvusc knows. */
-export function isNewerChart(version: string): boolean {
-  const isExact = /^\d+\.\d+\.\d+$/.test(version);
-  return isExact && lines.every(({ charts }) => compareVersions(version, charts.last) > 0);
-}
-
 /** Undefined if this release cannot protect its management API. */
 export function managementSwitchOf(version: string): ManagementSwitch | undefined {
   const found = lineNamed(lineName(version))?.managementSwitch;

@@ -3,8 +3,8 @@
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { chartRepository } from "../../compiler/catalog/charts/index.ts";
-import { isNewerChart, isNewerThanCatalog } from "../../compiler/catalog/version.ts";
+import { chartRepository, lastKnownChartBefore } from "../../compiler/catalog/charts/index.ts";
+import { isNewerThanCatalog } from "../../compiler/catalog/version.ts";
 import { type Unread, unreadClausesOf } from "../../compiler/read/view.ts";
 import { dialledHosts } from "../../compiler/rules/dialled.ts";
 import { isWhole, objectNamed } from "../../compiler/rules/pods.ts";
@@ -27,12 +27,12 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
           ...(isNewerThanCatalog(milvus.text) && { help: "Update milvusc." }),
         };
   const newChart =
-    chart && isNewerChart(chart.text)
+    chart && lastKnownChartBefore(chart.text)
       ? [
           {
-            why: `milvusc does not know chart ${chart.text}`,
+            why: `milvusc does not know chart ${chart.text}${view.isChartAssumed ? ", which it assumes" : ""}`,
             at: chart.at ?? at,
-            help: "Update milvusc.",
+            help: view.isChartAssumed ? "Name your chart with --chart." : "Update milvusc.",
           },
         ]
       : [];

@@ -1,19 +1,34 @@
 /** The table of chart keys: queries answer like the chart. */
 import { describe, expect, test } from "vitest";
 import { chartFor, chartNamed, isKnownChart } from "../../../src/compiler/catalog/charts/index.ts";
-import { lines } from "../../../src/compiler/catalog/version.ts";
+import { compareVersions, lines } from "../../../src/compiler/catalog/version.ts";
 
 describe("the chart of a Milvus version", () => {
-  test("is in the table, or newer than all known ones", () => {
-    for (const { name, newest } of lines) {
-      const chart = chartNamed(chartFor(newest));
-      const isNewer = chart.keysOf === chartNamed("999.0.0").keysOf;
-      expect(isKnownChart(chart) || isNewer, name).toBe(true);
-    }
+  test("is in the table, except that of 3.0", () => {
+    const defaults = lines.flatMap(({ charts }) => Object.values(charts.defaults));
+    const unread = defaults.map(chartNamed).filter((chart) => !isKnownChart(chart));
+    for (const { version, keysOf } of unread)
+      expect([version, keysOf]).toEqual(["5.0.33", "5.0.22"]);
   });
 
-  test("ignores the second configuration file for 2.4.0, which reads only one", () => {
-    expect([chartFor("2.4.0"), chartFor("2.4.1")]).toEqual(["4.1.36", "4.2.20"]);
+  test.each([
+    ["2.2.16", "4.0.34"],
+    ["2.3.22", "4.1.28"],
+    ["2.4.0", "4.1.36"],
+    ["2.4.1", "4.2.20"],
+    ["2.4.24", "4.2.20"],
+    ["2.5.27", "4.2.58"],
+    ["2.6.0", "5.0.19"],
+    ["2.6.27", "5.0.19"],
+    ["3.0.6", "5.0.33"],
+  ])("never changes for a released patch: %s keeps %s", (milvus, chart) => {
+    expect(chartFor(milvus)).toBe(chart);
+  });
+
+  test.each(lines)("is listed by rising patches in $name", ({ oldest, charts }) => {
+    const patches = Object.keys(charts.defaults);
+    expect(patches).toEqual(patches.toSorted(compareVersions));
+    expect(patches[0]).toBe(oldest);
   });
 });
 

@@ -1,6 +1,6 @@
 /** The Milvus Helm chart: which chart version deploys a Milvus version, and which values it reads. */
 import { chartTable, valueTables } from "../generated/chart-table.ts";
-import { compareVersions, hasFeature, lineName, lineOf } from "../version.ts";
+import { compareVersions, isAtLeast, lineName, lineOf } from "../version.ts";
 
 /**
  * A node in the tree of chart values. A leaf is a default value: a scalar, `[]` for a list, or null if unknown.
@@ -37,19 +37,16 @@ function valuesWith(key: string): Branch {
 export const chartRepository = "https://zilliztech.github.io/milvus-helm/";
 export const chartName = "milvus/milvus";
 
-/**
- * The last chart that merges its configuration into milvus.yaml. Milvus 2.4.0 needs such a chart, because it reads no
- * other file.
- */
-const lastMerging = "4.1.36";
-
 /** The chart version for a Milvus version. */
 export function chartFor(milvusVersion: string): string {
-  const { used } = lineOf(milvusVersion).charts;
-  const isMerged =
-    !hasFeature(milvusVersion, "settingsFile") && compareVersions(used, lastMerging) > 0;
-  return isMerged ? lastMerging : used;
+  const { defaults, first } = lineOf(milvusVersion).charts;
+  return (
+    Object.entries(defaults).findLast(([patch]) => isAtLeast(milvusVersion, patch))?.[1] ?? first
+  );
 }
+
+/** For each default that the table lacks, the chart whose values it gets. A new chart in between thus changes no output. */
+const substitutes: ReadonlyMap<string, string> = new Map([["5.0.33", "5.0.22"]]);
 
 export interface Chart {
   readonly version: string;
@@ -72,8 +69,9 @@ export function listKnownCharts(): readonly string[] {
 
 export function chartNamed(version: string): Chart {
   const known = listKnownCharts();
+  const limit = known.includes(version) ? version : (substitutes.get(version) ?? version);
   const keysOf =
-    known.findLast((chart) => compareVersions(chart, version) <= 0) ?? (known[0] as string);
+    known.findLast((chart) => compareVersions(chart, limit) <= 0) ?? (known[0] as string);
   const find = (path: readonly string[]): Node | undefined =>
     walk(valuesWith(path[0] ?? ""), path, keysOf);
   return {
@@ -109,10 +107,12 @@ export function isKnownChart({ version, keysOf }: Chart): boolean {
   return version === keysOf;
 }
 
-/** The newest chart whose values are known, if `version` is newer than that. */
+/** Returns the older chart whose values stand in for those of `version`, if the table lacks that one. */
 export function lastKnownChartBefore(version: string): string | undefined {
-  const [newest = version] = readReleases().at(-1) ?? [];
-  return compareVersions(version, newest) > 0 ? newest : undefined;
+  const { keysOf } = chartNamed(version);
+  return /^\d+\.\d+\.\d+$/.test(version) && compareVersions(version, keysOf) > 0
+    ? keysOf
+    : undefined;
 }
 
 /** Whether the chart leaves `replicas` out of a Deployment if the value is -1. */

@@ -21,7 +21,7 @@ export const line22: MilvusLine = {
   oldest: "2.2.0",
   newest: "2.2.16",
   keysKnownUpTo: "2.2.16",
-  charts: { first: "4.0.0", last: "4.0.34", used: "4.0.34" },
+  charts: { first: "4.0.0", last: "4.0.34", defaults: { "2.2.0": "4.0.34" } },
   fixes: { "CVE-2025-64513": "none", "CVE-2026-26190": "none" },
   checked: {
     newest: "2026-11-23",

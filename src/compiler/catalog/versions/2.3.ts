@@ -15,7 +15,7 @@ export const line23: MilvusLine = {
   oldest: "2.3.0",
   newest: "2.3.22",
   keysKnownUpTo: "2.3.22",
-  charts: { first: "4.1.0", last: "4.1.28", used: "4.1.28" },
+  charts: { first: "4.1.0", last: "4.1.28", defaults: { "2.3.0": "4.1.28" } },
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.3.x/site/en/adminGuide/upgrade_milvus_*.md",

@@ -12,7 +12,12 @@ export const line24: MilvusLine = {
   newest: "2.4.24",
   keysKnownUpTo: "2.4.24",
   // Uses 4.2.20, because charts 4.2.21 to 4.2.29 swap the keys for Pulsar 2 and 3 (README.md of the chart).
-  charts: { first: "4.1.29", last: "4.2.25", used: "4.2.20" },
+  charts: {
+    first: "4.1.29",
+    last: "4.2.25",
+    // Milvus 2.4.0 reads only milvus.yaml, and 4.1.36 is the last chart that merges its configuration into that file.
+    defaults: { "2.4.0": "4.1.36", "2.4.1": "4.2.20" },
+  },
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.4.x/site/en/adminGuide/upgrade_milvus_*.md",

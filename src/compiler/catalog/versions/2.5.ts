@@ -13,7 +13,7 @@ export const line25: MilvusLine = {
   oldest: "2.5.0",
   newest: "2.5.27",
   keysKnownUpTo: "2.5.27",
-  charts: { first: "4.2.33", last: "4.2.58", used: "4.2.58" },
+  charts: { first: "4.2.33", last: "4.2.58", defaults: { "2.5.0": "4.2.58" } },
   upgrade: {
     from: "2.2.0",
     source: "milvus-io/web-content v2.5.x/site/en/adminGuide/upgrade_milvus_*.md",

@@ -22,7 +22,12 @@ export const line26: MilvusLine = {
   oldest: "2.6.0",
   newest: "2.6.27",
   keysKnownUpTo: "2.6.22",
-  charts: { first: "5.0.0", last: "5.0.26", used: "5.0.19", supportsNewerCharts: true },
+  charts: {
+    first: "5.0.0",
+    last: "5.0.26",
+    defaults: { "2.6.0": "5.0.19" },
+    supportsNewerCharts: true,
+  },
   upgrade: {
     from: "2.5.16",
     source:

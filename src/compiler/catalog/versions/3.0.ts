@@ -12,7 +12,12 @@ export const line30: MilvusLine = {
   newest: "3.0.6",
   keysKnownUpTo: "3.0.0",
   // These chart versions are based on release notes only (zilliztech/milvus-helm PR #316).
-  charts: { first: "5.0.22", last: "5.0.33", used: "5.0.33", supportsNewerCharts: true },
+  charts: {
+    first: "5.0.22",
+    last: "5.0.33",
+    defaults: { "3.0.0": "5.0.33" },
+    supportsNewerCharts: true,
+  },
   upgrade: {
     // Milvus tested the upgrade with 2.6.20.
     from: "2.6.20",

@@ -22,7 +22,7 @@ export const unknownChartKey = defineFileRule({
   source: "zilliztech/milvus-helm charts/milvus/templates",
   messages: {
     unread: message`the chart does not read "${"key"}"`,
-    newer: message`"${"key"}" is ignored, or newer than chart ${"known"}, the newest that milvusc knows`,
+    newer: message`"${"key"}" is ignored, or newer than chart ${"known"}, the nearest that milvusc knows`,
   },
   examples: {
     wrong: values("queryNode: { replicaCount: 2 }"),

@@ -1,4 +1,5 @@
 import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
+import { chartFor } from "../../catalog/charts/index.ts";
 import { compareVersions, hasFeature, lineOf, readVersion } from "../../catalog/version.ts";
 import { writtenChartOf } from "../../model/target-settings.ts";
 import { write } from "../fixes.ts";
@@ -40,7 +41,7 @@ export const chartVersionMismatch = defineRule({
         params: { chart },
         fixes,
         why: "The names of the values differ between charts, so milvusc must know the exact version.",
-        help: `Write three numbers, e.g. \`chart ${lineOf(deployment.milvusVersion).charts.used}\`.`,
+        help: `Write three numbers, e.g. \`chart ${chartFor(deployment.milvusVersion)}\`.`,
       });
       return;
     }
@@ -87,7 +88,7 @@ export const chartVersionMismatch = defineRule({
           params,
           severity: "note",
           why: "Without `--version`, Helm installs the newest chart, whose roles and queue are those of Milvus 2.6.",
-          help: `Install with \`--version ${charts.used}\`, and name your chart with --chart.`,
+          help: `Install with \`--version ${chartFor(version)}\`, and name your chart with --chart.`,
         });
     },
   },

@@ -207,7 +207,7 @@ function assumedChart(root: YamlNode, milvus: Value): Chart {
   const isLater = ["pulsarv3", "woodpecker"].some(
     (name) => get(root, name, "enabled") && !usual.reads(name, "enabled"),
   );
-  const later = lines.map(({ charts }) => chartNamed(charts.used));
+  const later = lines.map(({ newest }) => chartNamed(chartFor(newest)));
   return (isLater && later.find(({ reads }) => reads("woodpecker", "enabled"))) || usual;
 }
 
@@ -216,7 +216,11 @@ function possibleCharts(version: Value): readonly Chart[] {
   const own = lines.findIndex(({ name }) => name === lineName(version.text));
   return lines
     .slice(Math.max(own, 0))
-    .flatMap(({ charts: { first, used, last } }) => [own < 0 ? used : first, used, last])
+    .flatMap(({ charts: { first, defaults, last } }) => [
+      ...(own < 0 ? [] : [first]),
+      ...Object.values(defaults),
+      last,
+    ])
     .map(chartNamed);
 }
 
