@@ -72,7 +72,7 @@ function readState(deployment: Deployment, texts: Texts): State {
   };
 
   const files = deployment.reading.files.flatMap(
-    (file) => parseAgain(file, edited(file.source)) ?? [],
+    (file) => parseAgain(file, edited(file.source), deployment.run.sources.load) ?? [],
   );
   const reading: Reading = {
     ...deployment.reading,
@@ -85,7 +85,7 @@ function readState(deployment: Deployment, texts: Texts): State {
 }
 
 /** `file` may be the values inside a file of Argo CD or Flux. */
-function parseAgain(file: YamlFile, source: SourceFile): YamlFile | undefined {
+function parseAgain(file: YamlFile, source: SourceFile, load: Load): YamlFile | undefined {
   if (source === file.source) return file;
 
   const [old, now] = [loadYaml(file.source).value, loadYaml(source).value];
@@ -93,9 +93,13 @@ function parseAgain(file: YamlFile, source: SourceFile): YamlFile | undefined {
     return undefined;
   if (old === file) return now;
 
-  const index = releasesIn(old).findIndex(({ values }) => values === file);
-  const values = releasesIn(now)[index]?.values;
+  const index = releasesIn(old, load).findIndex(({ values }) => startOf(values) === startOf(file));
+  const values = releasesIn(now, load)[index]?.values;
   return values instanceof YamlProblem ? undefined : values;
+}
+
+function startOf(values: YamlFile | YamlProblem | undefined): number | undefined {
+  return values instanceof YamlProblem ? undefined : values?.documents[0]?.at.start;
 }
 
 export const findingsOf = once(

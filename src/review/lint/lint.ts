@@ -80,7 +80,11 @@ export async function lintGroups(
 ): Promise<readonly LintResult[]> {
   const run = { ...plan, sources: [...new Set(groups.flat())] };
   const deployments = await findDeployments(groups, plan);
-  const results = deployments.map((found) => {
+  const copies = deployments.filter(
+    ({ state, release }) => state === "read" && release?.installation?.copy,
+  );
+  const installed = deployments.filter((found) => !copies.some((copy) => isCoveredBy(copy, found)));
+  const results = installed.map((found) => {
     const result = lintDeployment(found, run);
     return {
       ...result,
@@ -89,6 +93,16 @@ export async function lintGroups(
     };
   });
   return acrossEnvironments(results);
+}
+
+/** Whether `found` is only a layer of a release that installs a copy of the chart, or a file for that chart's own CI. */
+function isCoveredBy({ view, release }: FoundDeployment, found: FoundDeployment): boolean {
+  if (found.release || found.state === "invalid") return false;
+
+  const [{ name }] = found.sources;
+  const manifest = release?.installation?.copy?.manifest.at.source.name;
+  const isForCi = name.replace(/ci[\\/][^\\/]+$/, "Chart.yaml") === manifest && name !== manifest;
+  return isForCi || view?.files.some(({ source }) => source.name === name) === true;
 }
 
 interface Run extends LintPlan {

@@ -1,6 +1,6 @@
 /** What the files around Helm values say about them: the tool that installs them, or a parent chart. */
 
-import { once } from "../../../base/text/once.ts";
+import { createCache, once } from "../../../base/text/once.ts";
 import type { Load, SourceFile, Span } from "../../../base/text/source.ts";
 import { type Embedded, embeddedIn } from "../kubernetes/embedded.ts";
 import { entriesAt, flagAt, get, itemsAt, textAt, type YamlFile } from "../node.ts";
@@ -8,7 +8,27 @@ import { templateMarks } from "../outline.ts";
 import { normalPath } from "../paths.ts";
 import { loadYaml } from "../yaml.ts";
 
-export const releasesIn = once(embeddedIn);
+const releasesByFile = createCache<readonly Embedded[]>();
+
+/** Returns the values of Milvus' chart in a tool's file. With `load`, a local chart is recognised by its Chart.yaml. */
+export function releasesIn(file: YamlFile, load?: Load): readonly Embedded[] {
+  return releasesByFile([file, load ?? file], () =>
+    embeddedIn(file, (path, isFromTop) => {
+      const starts = isFromTop ? waysToTop(file.source) : [""];
+      const folders = starts.flatMap((start) => {
+        const way = `${start}${path.replace(/\/$/, "")}/`;
+        const manifest = fileBeside(file.source, `${way}Chart.yaml`, load)?.documents[0];
+        return manifest ? { way, manifest } : [];
+      });
+      return folders.at(-1);
+    }),
+  );
+}
+
+/** Returns the ways to the folders that may be the top of a file's repository, the outermost last. */
+export function waysToTop({ name }: SourceFile): readonly string[] {
+  return name.split(/[\\/]/).map((_, level) => "../".repeat(level));
+}
 
 export function fileBeside(
   source: SourceFile,
@@ -62,7 +82,7 @@ export function releasesOf(
   const beside = ["fleet.yaml", "kustomization.yaml"]
     .flatMap((name) => fileBeside(source, name, load) ?? [])
     .concat(helmfilesNear(source, load))
-    .flatMap(releasesIn);
+    .flatMap((file) => releasesIn(file, load));
   return [...known, ...beside].filter((one) => takesValues(one, source));
 }
 

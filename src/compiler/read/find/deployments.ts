@@ -29,7 +29,8 @@ export async function findDeployments(
 ): Promise<readonly FoundDeployment[]> {
   const sources = [...new Set(groups.flat())];
   const files = sources.flatMap((source) => loadYaml(source).value ?? []);
-  const search: Search = { ...plan, sources, files, releases: files.flatMap(releasesIn) };
+  const releases = files.flatMap((file) => releasesIn(file, plan.load));
+  const search: Search = { ...plan, sources, files, releases };
   const found = sources.flatMap((source) => {
     const { value, diagnostics } = loadYaml(source);
     return value ? [] : refused([source], diagnostics, search);

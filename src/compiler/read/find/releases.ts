@@ -6,7 +6,7 @@ import { fileOf, itemsAt, textAt, type YamlFile } from "../node.ts";
 import { formatOf, readFiles } from "../read.ts";
 import type { Given } from "../view.ts";
 import { explained, YamlProblem } from "../yaml.ts";
-import { fileBeside, leadsTo, releasesIn, takesValues } from "./charts.ts";
+import { fileBeside, leadsTo, releasesIn, takesValues, waysToTop } from "./charts.ts";
 import type { FoundDeployment, Reading, Search, WholeRelease } from "./found.ts";
 import { isGenerated } from "./signs.ts";
 import { type Reach, readValuesFrom } from "./values-from.ts";
@@ -20,42 +20,46 @@ export async function releasesWithin(
   const stateOf = (source: SourceFile) =>
     earlier.find(({ sources }) => sources.includes(source))?.state;
   const found: FoundDeployment[] = [];
-  for (const release of releasesIn(file)) {
+  for (const release of releasesIn(file, search.load)) {
     // A key `milvus` inside a deployment is a part of that deployment.
     if (!release.publisher && stateOf(file.source) === "read") continue;
     const hasFile = search.sources.some(
       (source) => takesValues(release, source) && stateOf(source) !== "foreign",
     );
     const whole = await wholeRelease(release, search);
-    const hasOutput = whole?.emitted !== undefined && Object.keys(whole.unread).length === 0;
+    const isComplete = whole !== undefined && Object.keys(whole.unread).length === 0;
+    const hasOutput = isComplete && whole.emitted !== undefined;
+    // A copy of the chart may have edited defaults, so only all layers together tell what runs.
+    const isLayered = isComplete && !hasOutput && release.installation?.copy !== undefined;
     const own: FoundDeployment | undefined =
-      (hasFile || hasOutput) && release.values === undefined
+      !isLayered && (hasFile || hasOutput) && release.values === undefined
         ? { state: "values-in-files", sources: [file.source], diagnostics: [] }
-        : await readValues(release, file.source, search);
+        : await readValues(release, file.source, search, isLayered ? whole : undefined);
     const readWithConfigMaps = () => wholeRelease(release, search, "nearby");
     if (own) found.push({ ...own, release, whole, readWithConfigMaps });
   }
   return found;
 }
 
-/** Reads what is written in the tool's file. Undefined if that is not for a chart of Milvus. */
+/** Reads what is written in the tool's file, or else `layers`. Undefined if that is not for a chart of Milvus. */
 async function readValues(
   release: Embedded,
   source: SourceFile,
   search: Search,
+  layers: Reading | undefined,
 ): Promise<FoundDeployment | undefined> {
   const { at, isNamed, values, isPart, publisher } = release;
   const sources = [source] as const;
   if (publisher === "other") return { state: "other-chart", sources, diagnostics: [], at };
   if (values instanceof YamlProblem)
     return isNamed ? { state: "invalid", sources, diagnostics: [explained(values)] } : undefined;
-  const reading = values && (await readingOf([values], release, search));
+  const reading = layers ?? (values && (await readingOf([values], release, search)));
   const { value: view, diagnostics = [] } = reading
     ? readFiles(reading.reader, reading.files, reading.given)
     : {};
   if (!publisher && !view?.chart) return undefined;
   const found = { sources, diagnostics, reading };
-  if (reading === undefined || isPart) return { ...found, state: "part", at, view };
+  if (reading === undefined || (isPart && !layers)) return { ...found, state: "part", at, view };
   return view ? { ...found, state: "read", view } : { ...found, state: "invalid" };
 }
 
@@ -107,9 +111,8 @@ function valuesFile(path: string, from: SourceFile, search: Search): YamlFile | 
   if (!path.startsWith("$")) return known ?? fileBeside(from, path, search.load);
   // The path starts at the top of a repository, which is one of the folders above.
   const fromTop = path.slice(path.indexOf("/") + 1);
-  const ways = from.name.split(/[\\/]/).map((_, level) => "../".repeat(level));
   const knownAt = (way: string) => search.files.find(({ source }) => leadsTo(way, from, source));
-  return ways
+  return waysToTop(from)
     .map((way) => knownAt(way + fromTop) ?? fileBeside(from, way + fromTop, search.load))
     .findLast(Boolean);
 }

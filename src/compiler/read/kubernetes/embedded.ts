@@ -13,7 +13,7 @@ import {
   type YamlNode,
 } from "../node.ts";
 import { parseYaml, YamlProblem } from "../yaml.ts";
-import { isOtherPublisher } from "./publishers.ts";
+import { isMilvusChart, isOtherPublisher } from "./publishers.ts";
 import { type ReleasePlace, releasePlaceOf } from "./release-place.ts";
 import { isToolObject, type ToolObject } from "./tool-object.ts";
 
@@ -45,16 +45,38 @@ export interface Installation {
   readonly references: Readonly<Record<string, unknown>>;
   /** The version of the chart as it is written, also a range. */
   readonly version: string;
+  /** Set if the chart is a copy of Milvus' own in the repository. Its values.yaml is then the first layer. */
+  readonly copy?: ChartFolder | undefined;
   /** All that is written about the release. */
   readonly node: YamlNode;
   /** The object around it, if Flux or Argo CD installs it. */
   readonly object?: ToolObject | undefined;
 }
 
-export function embeddedIn({ documents }: YamlFile): readonly Embedded[] {
-  const urls = repositoryUrls(documents);
+/** A chart in the repository. */
+export interface ChartFolder {
+  /** The way from the tool's file to the folder, with a slash at its end. */
+  readonly way: string;
+  /** Its Chart.yaml. */
+  readonly manifest: YamlNode;
+}
+
+/** `path` starts at the top of the repository, or else beside the tool's file. */
+export type FindChartFolder = (path: string, isFromTop: boolean) => ChartFolder | undefined;
+
+/** Where the charts of a file come from. */
+interface ChartSources {
+  readonly urls: RepositoryUrls;
+  readonly findFolder: FindChartFolder;
+}
+
+export function embeddedIn(
+  { documents }: YamlFile,
+  findFolder: FindChartFolder,
+): readonly Embedded[] {
+  const charts = { urls: repositoryUrls(documents), findFolder };
   return documents.flatMap((document) =>
-    textAt(document, "kind") === "ConfigMap" ? inConfigMap(document) : within(document, [], urls),
+    textAt(document, "kind") === "ConfigMap" ? inConfigMap(document) : within(document, [], charts),
   );
 }
 
@@ -88,18 +110,18 @@ function unnamed(node: YamlNode): Embedded {
 function within(
   node: YamlNode,
   above: readonly YamlNode[],
-  urls: RepositoryUrls,
+  charts: ChartSources,
 ): readonly Embedded[] {
-  const release = releaseIn(node, above, urls) ?? patchIn(node);
+  const release = releaseIn(node, above, charts) ?? patchIn(node);
   if (release !== undefined) return release;
   const way = [...above, node];
   return [
-    ...(node.items ?? []).flatMap((item) => within(item, way, urls)),
+    ...(node.items ?? []).flatMap((item) => within(item, way, charts)),
     // `milvus` at the top is a parent chart's, which the reader of values knows.
     ...entriesAt(node).flatMap(([key, one]) => {
       // Argo CD ignores `source` if there are `sources`.
       if (key === "source" && itemsAt(node, "sources").length > 0) return [];
-      const inner = within(one, way, urls);
+      const inner = within(one, way, charts);
       return key === "milvus" && above.length > 0 && one.fields && inner.length === 0
         ? unnamed(one)
         : inner;
@@ -121,6 +143,9 @@ const inlineKeys = ["valuesObject", "valuesContent", "valuesInline", "values"];
 const furtherKeys =
   /^(?:values?(?:_f|F)iles?|additionalValuesFiles|valuesFrom|parameters|set|set_values|secrets)$/;
 
+/** Without its Chart.yaml, only the name tells a chart: `milvus/milvus`, or `charts/milvus-5.0.14`. */
+const milvusPath = /(?:^|\/)milvus(?:-chart)?(?:[-_/]v?\d[\d.]*)?(?:\/|\.tgz)?$/;
+
 const fileKeys = /^values$|(?:_f|F)iles?$/;
 
 function pathOf(node: YamlNode): string | undefined {
@@ -131,7 +156,7 @@ function pathOf(node: YamlNode): string | undefined {
 function releaseIn(
   node: YamlNode,
   above: readonly YamlNode[],
-  urls: RepositoryUrls,
+  { urls, findFolder }: ChartSources,
 ): readonly Embedded[] | undefined {
   const reference = get(node, "chartRef");
   const own = get(node, "chart", "spec") ?? get(node, "chart") ?? reference;
@@ -141,7 +166,7 @@ function releaseIn(
   const origin = first(source, ["repoURL", "repo", "sourceRef", "chart_repo_url"]) ?? reference;
   const name = first(source, ["chart", "chart_ref", "path"]) ?? (origin && get(source, "name"));
   const text = textAt(name) ?? "";
-  if (name === undefined || !/(?:^|\/)milvus(?:-chart)?\/?$/.test(text)) return undefined;
+  if (name === undefined) return undefined;
   const holder = get(node, "helm") ?? node;
   const written = first(holder, inlineKeys);
   const hasMore = entriesAt(holder).some(([key]) => furtherKeys.test(key));
@@ -149,6 +174,16 @@ function releaseIn(
   const from = `${JSON.stringify(origin?.value)} ${url} ${text}`;
   // A label may be called `chart` too.
   if (!(origin || written || hasMore)) return undefined;
+
+  const isInGit =
+    origin !== undefined &&
+    (name === get(source, "path") || textAt(origin, "kind") === "GitRepository");
+  const folder = isInGit || !origin ? findFolder(text, isInGit) : undefined;
+  // With `valuesFiles`, Flux replaces the chart's values.yaml.
+  const hasOwnDefaults = source !== node && get(source, "valuesFiles") !== undefined;
+  const copy = isMilvusChart(folder?.manifest) && !hasOwnDefaults ? folder : undefined;
+  if (textAt(folder?.manifest, "name") !== "milvus" && !milvusPath.test(text)) return undefined;
+
   // Helmfile has a list of files and maps.
   const parts = written?.items ?? (written ? [written] : []);
   // argoproj/argo-cd pkg/apis/application/v1alpha1/values.go, ValuesYAML.
@@ -157,17 +192,31 @@ function releaseIn(
   const listed = entriesAt(holder)
     .filter(([key, one]) => fileKeys.test(key) && one !== ignored)
     .flatMap(([, one]) => one.items ?? [one]);
-  const valueFiles = listed.flatMap((one) => pathOf(one) ?? []);
-  const version = textAt(first(source, ["targetRevision", "version", "chart_version"])) ?? "";
+  // Argo CD looks for the files of values in the chart's folder.
+  const fileOf = (item: YamlNode): string | undefined =>
+    copy && isInGit
+      ? pathOf(item)
+          ?.replace(/^(?![$/])/, () => copy.way)
+          .replace(/^\//, "$top/")
+      : pathOf(item);
+  const valueFiles = listed.flatMap((one) => fileOf(one) ?? []);
+  const version =
+    textAt(copy?.manifest, "version") ??
+    textAt(first(source, ["targetRevision", "version", "chart_version"])) ??
+    "";
   const references = entriesAt(holder).filter(
     ([key]) => furtherKeys.test(key) && !fileKeys.test(key),
   );
   const object = above.findLast(isToolObject);
   const installation = {
     place: releasePlaceOf(node, above),
-    layers: [...listed.filter((one) => !parts.includes(one)), ...parts].map(
-      (one) => pathOf(one) ?? parseValues(one),
-    ),
+    layers: [
+      ...(copy ? [`${copy.way}values.yaml`] : []),
+      ...[...listed.filter((one) => !parts.includes(one)), ...parts].map(
+        (one) => fileOf(one) ?? parseValues(one),
+      ),
+    ],
+    copy,
     references: Object.fromEntries(references.map(([key, { value }]) => [key, value])),
     version,
     node,
@@ -183,11 +232,13 @@ function releaseIn(
   };
   const isPlain = /^(?:(?:milvus|zilliz)[\w-]*\/)?milvus$/.test(text);
   const isOfficial =
-    from.includes("milvus-helm") || (isPlain && !get(source, "path") && !reference);
+    copy !== undefined ||
+    from.includes("milvus-helm") ||
+    (isPlain && !get(source, "path") && !reference);
   // Other publishers have other keys.
   // For a chart in Git, the version is that of the repository.
   const isOther =
-    !get(source, "path") && isOtherPublisher(url ?? textAt(origin, "name") ?? "", version);
+    !copy && !get(source, "path") && isOtherPublisher(url ?? textAt(origin, "name") ?? "", version);
   if (isOther || from.includes("bitnami") || (!isOfficial && text.includes("://")))
     return [{ ...release, publisher: "other" }];
   if (!isOfficial && !reference)
@@ -199,7 +250,7 @@ function releaseIn(
     chart: /^(?:milvus-)?(\d+\.\d+\.\d+)$/.exec(version)?.[1],
     chartLimit: findChartLimit(from, version),
     values: hides && values && !(values instanceof YamlProblem) ? { ...values, hides } : values,
-    isPart: !isOfficial || hasMore || parts.length > 1,
+    isPart: !isOfficial || copy !== undefined || hasMore || parts.length > 1,
   }));
 }
 

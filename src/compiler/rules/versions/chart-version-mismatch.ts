@@ -2,8 +2,11 @@ import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { chartFor } from "../../catalog/charts/index.ts";
 import { compareVersions, hasFeature, lineOf, readVersion } from "../../catalog/version.ts";
 import { writtenChartOf } from "../../model/target-settings.ts";
+import { flagAt } from "../../read/node.ts";
+import type { View } from "../../read/view.ts";
 import { write } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { likelyVersion } from "../view-queries.ts";
 import { values } from "../yaml-examples.ts";
 
 /** Older charts cannot start streaming nodes and mixcoord. */
@@ -65,8 +68,11 @@ export const chartVersionMismatch = defineRule({
       wrong: values("# milvusc:place chart=4.2.58"),
       right: values("# milvusc:place chart=5.0.19"),
     },
-    check({ view: { chart, milvus, isChartAssumed, chartLimit }, version, report }) {
+    check(context) {
+      const { view, report } = context;
+      const { chart, milvus, isChartAssumed, chartLimit } = view;
       const isOpen = isChartAssumed && chartLimit === undefined;
+      const version = isOpen ? likelyVersion(context) : context.version;
       const at = chart?.at ?? milvus.at;
       if (!version || !chart || !at || readVersion(chart.text).kind !== "version") return;
       const { name: line, charts } = lineOf(version);
@@ -86,13 +92,20 @@ export const chartVersionMismatch = defineRule({
         report("unpinned", {
           at,
           params,
-          severity: "note",
+          ...(getsNewerRoles(view) ? { severity: "warning", harm: "start" } : { severity: "note" }),
           why: "Without `--version`, Helm installs the newest chart, whose roles and queue are those of Milvus 2.6.",
           help: `Install with \`--version ${chartFor(version)}\`, and name your chart with --chart.`,
         });
     },
   },
 });
+
+/** Whether the newest chart deploys a streaming node, or no index node. Milvus before 2.6 cannot run so. */
+function getsNewerRoles({ mode, root }: View): boolean {
+  const keepsOldRoles =
+    flagAt(root, "streaming", "enabled") === false && flagAt(root, "indexNode", "enabled") === true;
+  return mode === "distributed" && !keepsOldRoles;
+}
 
 function mismatchOf(chart: string, version: string): "old" | "other" | undefined {
   const { charts, roles } = lineOf(version);

@@ -26,6 +26,6 @@ async function findInstallation({ found, files }: Snapshot): Promise<Installatio
   if (found) return found.release?.installation;
 
   const { releasesIn } = await import("../../../compiler/read/find/charts.ts");
-  const releases = (await treesOf(files)).value.flatMap(releasesIn);
+  const releases = (await treesOf(files)).value.flatMap((file) => releasesIn(file));
   return releases.find(({ installation }) => installation?.object)?.installation;
 }

@@ -6,7 +6,7 @@ import { chartFor, chartNamed, isKnownChart } from "../../../compiler/catalog/ch
 import { stableVersion } from "../../../compiler/catalog/version.ts";
 import { fileBeside, wayToParentChart } from "../../../compiler/read/find/charts.ts";
 import { knownAt, objectsIn } from "../../../compiler/read/kubernetes/objects.ts";
-import { isOtherPublisher } from "../../../compiler/read/kubernetes/publishers.ts";
+import { isMilvusChart, isOtherPublisher } from "../../../compiler/read/kubernetes/publishers.ts";
 import {
   entriesAt,
   flagAt,
@@ -72,11 +72,7 @@ export function ownerOf([first]: readonly YamlFile[], given: Given): Owner | und
   const isExact = /^\d+\.\d+\.\d+$/.test(version?.text ?? "");
   const repository = textAt(dependency, "repository") ?? "";
   if (dependency === undefined) {
-    const isCopy =
-      textAt(chart, "name") === "milvus" &&
-      isExact &&
-      isKnownChart(chartNamed(version?.text ?? ""));
-    if (isCopy) return { version };
+    if (isMilvusChart(chart)) return { version };
     const hasCopy = beside("charts/milvus/Chart.yaml") !== undefined;
     // A file such as milvus-values.yaml may lie beside the chart of an application.
     return { isOther: !hasCopy && /(?:^|[\\/])values\.ya?ml$/.test(first.source.name) };

@@ -60,6 +60,7 @@ export function discover(
 ): Discovery {
   const closed = [...listing.closed];
   const usersOf = usersOfOwnFiles(host, listing.programs);
+  const namesChartFolder = createChartFolderTest(host, listing);
   const folders = listing.folders.map((folder): ScannedFolder => {
     const { files, isLeftOut } = folder;
     const [candidates, objects, milvus]: [string[], string[], string[]] = [[], [], []];
@@ -85,7 +86,8 @@ export function discover(
       if (mayBeCompose(source)) composeFiles.push(name);
       const isValues =
         (isParentChart && /values[^\\/]*$/.test(name)) || projects.defaultsOf(name).isValues;
-      if (!(isValues || mayDeployMilvus(source)) || isLeftOut(name)) continue;
+      if (!(isValues || mayDeployMilvus(source) || namesChartFolder(source)) || isLeftOut(name))
+        continue;
       candidates.push(name);
       if (hasObjects && deploysMilvus(source)) milvus.push(source.text);
     }
@@ -107,6 +109,22 @@ export function discover(
     ]),
   ]);
   return { groups, closed };
+}
+
+/** Returns a test for files that may install a local chart called `milvus`. They need not have that word. */
+function createChartFolderTest(
+  host: Files,
+  { folders }: FileListing,
+): (source: SourceFile) => boolean {
+  const names = folders
+    .flatMap(({ files }) => files.filter((file) => file.endsWith("Chart.yaml")))
+    .filter((file) => /\bname["']?: *["']?milvus(?![\w-])/.test(contentOf(host, file)))
+    .map((file) => host.paths.basename(host.paths.dirname(file)));
+
+  return ({ text }) =>
+    names.some((name) =>
+      text.match(/\b(?:path|chart\w*)["']?: .*/g)?.some((line) => line.includes(name)),
+    );
 }
 
 const kustomization = /(?:^|[\\/])kustomization\.ya?ml$/;

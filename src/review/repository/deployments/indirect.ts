@@ -62,7 +62,20 @@ export async function indirectDeployments(
         roots: rootsOf([deployment], "helm"),
       })),
     );
-  return { tree, templates, overlays: rootsOf(all, "kustomize") };
+  return {
+    tree,
+    templates: templates.filter(({ main }) => !isReadCopy(tree, main, found)),
+    overlays: rootsOf(all, "kustomize"),
+  };
+}
+
+/** Whether `chart` is a copy of Milvus' own, and the values of all its releases were read. A render would repeat the findings. */
+function isReadCopy(tree: Tree, chart: string, found: readonly FoundDeployment[]): boolean {
+  const releases = found.filter(({ release }) => {
+    const manifest = release?.installation?.copy?.manifest;
+    return manifest !== undefined && tree.absolute(manifest.at.source.name) === chart;
+  });
+  return releases.length > 0 && releases.every(({ state }) => state === "read");
 }
 
 function newDeployments(files: Files, found: FoundDeployment): readonly Difference[] {
