@@ -22,7 +22,8 @@ const tableOf = (name) =>
   JSON.parse(readFileSync(`src/compiler/catalog/generated/${name}-fields.json`, "utf8"));
 const [kubernetes, operator] = ["kubernetes", "operator"].map(tableOf);
 const chart = chartNamed("5.0.19");
-const chartTop = chart.keysAt();
+// `global` is a key of the subcharts.
+const chartTop = chart.keysAt().filter((key) => key !== "global");
 const roleSections = chartTop.filter((key) => /Node$|Coordinator$|^proxy$|^standalone$/.test(key));
 const dashed = (word) => word.replace(/(?<=[a-z])(?=[A-Z])/g, "-").toLowerCase();
 
