@@ -5,6 +5,9 @@ export function atRisk(consequence: string): string {
 }
 
 export const dataWarnings = {
+  leavesPrerelease: atRisk(
+    "a release may not read the data of a pre-release. Copy the rows into a new cluster.",
+  ),
   otherMembers: atRisk(
     "another number of replicas does not take it over. See `milvusc explain moving-data`.",
   ),

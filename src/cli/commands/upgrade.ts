@@ -6,6 +6,7 @@ import { textOfSpan } from "../../base/text/source.ts";
 import { unifiedDifference } from "../../base/text/unified-diff.ts";
 import {
   compareVersions,
+  isNewerSeries,
   lineName,
   lineNamed,
   lines,
@@ -251,7 +252,7 @@ function unknownSeries(version: string): Refusal {
   const known = lines.map(({ name }) => name).join(", ");
   return {
     reason: `Milvus ${lineName(version)} is unknown, so there is no plan for it`,
-    help: `Known are ${known}.`,
+    help: isNewerSeries(version) ? "Update milvusc." : `Known are ${known}.`,
   };
 }
 

@@ -110,6 +110,7 @@ export const bindCodes = defineCodes({
       image: message`"${"found"}" names an image, not a version`,
       form: message`"${"found"}" is not a version`,
       line: message`Milvus ${"line"} is not supported, only ${"known"}`,
+      newer: message`Milvus ${"line"} is newer than ${"known"}, the newest release series that milvusc knows`,
     },
     examples: {
       wrong: "cluster a standalone < milvus v2.6.27 >",

@@ -6,7 +6,7 @@ import type { Variable } from "../model/schema.ts";
 import type { ClusterContext } from "./catalog.ts";
 import { configurationTable } from "./generated/configuration-table.ts";
 import { portKeys } from "./milvus/roles.ts";
-import { compareVersions, hasFeature, isAtLeast, lineName, lines } from "./version.ts";
+import { compareVersions, findLine, hasFeature, isAtLeast, lineOf, lines } from "./version.ts";
 
 export const rootPasswordKey = "common.security.defaultRootPassword";
 
@@ -152,7 +152,7 @@ export function environmentName(key: string): string {
  * @2.6.22).
  */
 export function variableName(version: string, key: string): string {
-  if (mapAbove(lineName(version), key) === undefined) return environmentName(key);
+  if (mapAbove(lineOf(version).name, key) === undefined) return environmentName(key);
   return key.startsWith("knowhere.") ? key : key.toLowerCase();
 }
 
@@ -173,7 +173,7 @@ export interface FoundKey {
  * `2.6.27`. For a release, the result has the default of that release.
  */
 export function findKey(version: string, written: string): FoundKey | undefined {
-  const line = lineName(version);
+  const line = findLine(version)?.name ?? version;
   const key = keyNamed(line, normalizeKey(written));
   if (key !== undefined)
     return { key: version === line ? key : atPatch(key, version), isWithin: false };

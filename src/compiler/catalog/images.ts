@@ -1,6 +1,8 @@
 /** Looks up the default image of a product, and parses image tags. */
+
 import { dockerHub, splitRegistry } from "../model/registry.ts";
 import table from "./images.json" with { type: "json" };
+import { findLine } from "./version.ts";
 
 type Pins = Readonly<Record<string, { readonly image: string; readonly source: string }>>;
 
@@ -21,7 +23,7 @@ export const upstreams: readonly string[] = [
 /** The default image for a Milvus line. Throws for a line without one, which `Product.supports` should exclude. */
 export function imageOf(name: ImageName, line: string): string {
   const pins = images[name];
-  const pin = pins?.[line] ?? pins?.all;
+  const pin = pins?.[findLine(line)?.name ?? line] ?? pins?.all;
   if (pin === undefined) throw new RangeError(`no image of ${name} for Milvus ${line}`);
   return pin.image;
 }

@@ -69,7 +69,7 @@ export interface MilvusLine {
   readonly keysKnownUpTo: string;
   readonly charts: Charts;
   /** How to upgrade to this line. Undefined for 2.2, because Milvus 2.1 uses a different metadata format. */
-  readonly upgrade?: Upgrade;
+  readonly upgrade?: Upgrade | undefined;
   /** The first patch that fixes each vulnerability of this line, or `none` if it is unfixed. */
   readonly fixes: Readonly<Partial<Record<AdvisoryId, string>>>;
   /** The first patch that has a vulnerability, if the line's earlier patches do not. */

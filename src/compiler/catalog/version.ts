@@ -92,9 +92,17 @@ export function lineNamed(name: string): MilvusLine | undefined {
   return lines.find((line) => line.name === name);
 }
 
-/** The release line of a version. Assumes a supported version: `readMilvusVersion` rejects all others. */
+/** A newer series is built like the newest known one. Nothing is known about its upgrade or its vulnerabilities. */
+const newerLine: MilvusLine = { ...(lines.at(-1) as MilvusLine), upgrade: undefined, fixes: {} };
+
+/** Returns the line whose facts are used for a version. Undefined for a series that is too old, or never existed. */
+export function findLine(version: string): MilvusLine | undefined {
+  return lineNamed(lineName(version)) ?? (isNewerSeries(version) ? newerLine : undefined);
+}
+
+/** Like `findLine`, for a supported version: `readMilvusVersion` rejects all others. */
 export function lineOf(version: string): MilvusLine {
-  return lineNamed(lineName(version)) as MilvusLine;
+  return findLine(version) as MilvusLine;
 }
 
 export function hasFeature(version: string, feature: Feature): boolean {
@@ -112,14 +120,30 @@ export function isUnknownPatch(version: string): boolean {
   return compareVersions(version, lineOf(version).newest) > 0;
 }
 
-/** Whether this release is newer than every series that milvusc knows. */
-export function isNewerThanCatalog(version: string): boolean {
-  return lines.every(({ newest }) => compareVersions(version, newest) > 0);
+/** Whether a version such as `3.1.0` or `3.1` is of a later series than all that milvusc knows. */
+export function isNewerSeries(version: string): boolean {
+  return compareVersions(`${lineName(version)}.0`, newerLine.newest) > 0;
+}
+
+export interface Prerelease {
+  /** Such as `2.6.0-rc1`, without a suffix for the hardware. */
+  readonly name: string;
+  /** The release that it leads to. */
+  readonly release: string;
+}
+
+/** Reads a tag without its `v`, such as `2.6.0-rc1`, `2.4.0-rc.1-gpu` or `3.0-beta`. `2.4.13-hotfix` is a release. */
+export function readPrerelease(tag: string): Prerelease | undefined {
+  const [name, series, patch = ".0"] =
+    /^(\d{1,6}\.\d{1,6})(\.\d{1,6})?(?:-gpu)?[-._]?(?:rc|alpha|beta|preview|pre|dev|nightly)(?![a-z])(?:[-.]?\d+)?/i.exec(
+      tag,
+    ) ?? [];
+  return name === undefined ? undefined : { name, release: `${series}${patch}` };
 }
 
 /** Undefined if this release cannot protect its management API. */
 export function managementSwitchOf(version: string): ManagementSwitch | undefined {
-  const found = lineNamed(lineName(version))?.managementSwitch;
+  const found = findLine(version)?.managementSwitch;
   return found && isAtLeast(version, found.since) ? found : undefined;
 }
 
@@ -130,12 +154,14 @@ export interface Vulnerability {
   readonly fixedIn?: string;
 }
 
-export function vulnerabilitiesOf(version: string): readonly Vulnerability[] {
+/** A pre-release may lack the fixes that its release brings. */
+export function vulnerabilitiesOf(version: string, isPrerelease = false): readonly Vulnerability[] {
   const { fixes, affectedFrom = {} } = lineOf(version);
   return Object.entries(fixes).flatMap(([id, fixedIn]) => {
     if (!isAtLeast(version, affectedFrom[id as AdvisoryId] ?? version)) return [];
     const vulnerability = { id, summary: advisories[id as AdvisoryId] };
     if (fixedIn === "none") return [vulnerability];
-    return isAtLeast(version, fixedIn) ? [] : [{ ...vulnerability, fixedIn }];
+    const isFixed = isAtLeast(version, fixedIn) && !(isPrerelease && version === fixedIn);
+    return isFixed ? [] : [{ ...vulnerability, fixedIn }];
   });
 }

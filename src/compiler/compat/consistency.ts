@@ -4,7 +4,7 @@ import { targetBlocks } from "../../../grammar/blocks.ts";
 import { type Entries, own } from "../../../grammar/entry.ts";
 import { nameInGroup } from "../catalog/milvus/groups.ts";
 import { productOf, roleNames } from "../catalog/products.ts";
-import { lineName, lineNamed } from "../catalog/version.ts";
+import { findLine, isNewerSeries } from "../catalog/version.ts";
 import { accessRole, componentsByName, isMilvus, templateParts } from "../model/queries.ts";
 import type { Deployment, TargetSetting } from "../model/schema.ts";
 import { blockedByCycle } from "../rules/order/stages.ts";
@@ -31,7 +31,9 @@ export function inconsistencies(deployment: Deployment): Problem[] {
 
 function checkParts(deployment: Deployment, need: Require): void {
   const { milvusVersion: version, components, dependencies, externals } = deployment;
-  const isKnown = /^\d+\.\d+\.\d+$/.test(version) && lineNamed(lineName(version));
+  const isAllowed = deployment.allowances.some(({ code }) => code === "invalid-version");
+  const isKnown =
+    /^\d+\.\d+\.\d+$/.test(version) && findLine(version) && (isAllowed || !isNewerSeries(version));
   need(isKnown, `unsupported Milvus version "${version}"`, "milvusVersion");
   const roles = [
     accessRole(deployment),

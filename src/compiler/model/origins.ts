@@ -35,7 +35,7 @@ export type IrPath =
     ]
   | readonly ["dependencies", kind: Dependency["kind"], "credentials", setting?: string]
   | readonly [section: "externals", name: string, setting?: string]
-  | readonly [section: "allowances", code: string, component: string, value?: "code"]
+  | readonly [section: "allowances", code: string, component: string, value?: "code" | "finding"]
   | readonly [section: "startDependencies", component: string, awaited?: string]
   | readonly [section: "authorization", value: "root"]
   | readonly [section: "monitoring", value: keyof Monitoring]
@@ -70,6 +70,11 @@ export function allowancePath({ code, component = "" }: Omit<Allowance, "reason"
 
 export function allowedCodePath({ code, component = "" }: Omit<Allowance, "reason">): IrPath {
   return ["allowances", code, component, "code"];
+}
+
+/** Recorded if the `allow` has suppressed a warning before the rules ran. */
+export function allowedFindingPath({ code, component = "" }: Omit<Allowance, "reason">): IrPath {
+  return ["allowances", code, component, "finding"];
 }
 
 /** The number of members that a parent gives a store. */

@@ -2,8 +2,9 @@
 
 import { describeForm } from "../../../grammar/entry.ts";
 import type { Keyword } from "../../../grammar/vocabulary.ts";
+import { dataWarnings } from "../../base/diagnostics/data-warnings.ts";
 import { createReport, type Report, writeFix } from "../../base/diagnostics/define.ts";
-import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { compareText } from "../../base/text/lists.ts";
 import { argumentOf, type Bound, entriesOf, lacks, textArgument, wordOf } from "../bind/bound.ts";
 import { bindCodes } from "../bind/diagnostics.ts";
@@ -11,15 +12,16 @@ import type { BoundCluster } from "../bind/program.ts";
 import type { DependencyKind, SelectedDependency } from "../catalog/catalog.ts";
 import type { MilvusLine, Mode } from "../catalog/lines.ts";
 import {
-  isNewerThanCatalog,
+  findLine,
+  isNewerSeries,
   lineName,
-  lineNamed,
   lineOf,
   lines,
+  readPrerelease,
   readVersion,
   stableVersion,
 } from "../catalog/version.ts";
-import { Origins } from "../model/origins.ts";
+import { allowedFindingPath, Origins } from "../model/origins.ts";
 import type { Deployment, Secret } from "../model/schema.ts";
 
 export interface DeployContext {
@@ -50,8 +52,13 @@ export function createContext(
   add: (diagnostic: Diagnostic) => void,
 ): DeployContext {
   const { body, nameSpan, modeSpan } = cluster;
-  const report = createReport(bindCodes, add);
   const record = new Origins();
+  const report = createReport(bindCodes, (diagnostic) => {
+    const { code, primary } = diagnostic;
+    if (isError(diagnostic) || !isAllowed(cluster, code)) add(diagnostic);
+    else record.written(allowedFindingPath({ code }), primary);
+  });
+
   record.written([], nameSpan);
   record.written(["mode"], modeSpan);
   const version = body.get("milvus");
@@ -66,7 +73,7 @@ export function createContext(
     environment?.words,
     "`development`, because the cluster has no `environment`",
   );
-  const milvusVersion = readMilvusVersion(report, version);
+  const milvusVersion = readMilvusVersion(report, cluster);
   return {
     cluster,
     report,
@@ -80,16 +87,21 @@ export function createContext(
   };
 }
 
+function isAllowed({ body }: BoundCluster, code: string): boolean {
+  return entriesOf(body, "allow").some(
+    (allow) => textArgument(allow, "code") === code && !argumentOf(allow, "component"),
+  );
+}
+
 /** Returns the version in the `milvus` statement, or the default. Reports and replaces an invalid version. */
-function readMilvusVersion(report: DeployContext["report"], bound: Bound | undefined): string {
-  const written = argumentOf(bound, "version");
+function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluster): string {
+  const written = argumentOf(cluster.body.get("milvus"), "version");
   if (written === undefined) return stableVersion;
   const { text: found, span: at } = written;
   const { kind, releases } = readVersion(found);
-  const known = releases.filter((release) => lineNamed(lineName(release)) !== undefined);
+  const known = releases.filter((release) => findLine(release) !== undefined);
   const [version = stableVersion] = known;
-  const isNewSeries =
-    /^v?\d+\.\d+$/.test(found) && isNewerThanCatalog(`${found.replace("v", "")}.0`);
+  const isNewSeries = /^v?\d+\.\d+$/.test(found) && isNewerSeries(found.replace("v", ""));
 
   if (kind !== "version")
     report("invalid-version", kind, {
@@ -98,15 +110,24 @@ function readMilvusVersion(report: DeployContext["report"], bound: Bound | undef
       ...(isNewSeries && {
         help: "Update milvusc, which does not know this series. Then name an exact release.",
       }),
+      ...(readPrerelease(found.replace(/^v/, "")) && {
+        dataWarning: dataWarnings.leavesPrerelease,
+      }),
       fixes: known.map((text) => writeFix(at, text, kind === "prefix")),
     });
   else if (known.length === 0)
     report("invalid-version", "line", {
       at,
       params: { line: lineName(found), known: lines.map(({ name }) => name).join(", ") },
-      help: isNewerThanCatalog(found)
-        ? "Update milvusc, or use one of the listed versions."
-        : "Use one of the listed versions.",
+      help: "Use one of the listed versions.",
+    });
+  else if (isNewerSeries(version))
+    report("invalid-version", "newer", {
+      at,
+      params: { line: lineName(version), known: lineOf(version).name },
+      // `allow` suppresses only warnings.
+      severity: isAllowed(cluster, "invalid-version") ? "warning" : "error",
+      help: `Update milvusc. To build it like Milvus ${lineOf(version).name} meanwhile, add \`allow invalid-version "REASON"\`.`,
     });
   return version;
 }

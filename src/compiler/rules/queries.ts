@@ -8,6 +8,7 @@ import { releaseOf } from "../catalog/images.ts";
 import type { RoleName } from "../catalog/lines.ts";
 import { roleNames } from "../catalog/products.ts";
 import { plainText } from "../catalog/variables.ts";
+import { readPrerelease } from "../catalog/version.ts";
 import type { IrPath, Resolved } from "../model/origins.ts";
 import {
   componentsByName,
@@ -114,6 +115,13 @@ export function imageName(image: string): string {
 /** The Milvus version in an image's tag; undefined for custom tags. */
 export function imageVersion(image: string): string | undefined {
   return /^\d+\.\d+\.\d+(?=$|-)/.exec(releaseOf(image))?.[0];
+}
+
+/** Returns a name such as `2.6.0-rc1`, if an `image` gives Milvus a pre-release of its version. */
+export function findPrerelease(deployment: Deployment): string | undefined {
+  return milvusComponents(deployment)
+    .map(({ image }) => readPrerelease(releaseOf(image)))
+    .find((prerelease) => prerelease?.release === deployment.milvusVersion)?.name;
 }
 
 /** Formats two cluster names for a message: `"b" and "a"`. */

@@ -8,7 +8,7 @@ import { storeVariables } from "../catalog/charts/long-defaults.ts";
 import { normalizeKey } from "../catalog/configuration.ts";
 import { releaseOf } from "../catalog/images.ts";
 import { productOf } from "../catalog/products.ts";
-import { lineNamed } from "../catalog/version.ts";
+import { findLine, lineNamed } from "../catalog/version.ts";
 import { exposed, knownAt } from "../read/kubernetes/objects.ts";
 import { get } from "../read/node.ts";
 import { currentText } from "../read/value.ts";
@@ -198,10 +198,10 @@ export function didYouMean(word: string, names: readonly string[]): string | und
   return near && `Did you mean \`${near.name}\`?`;
 }
 
-/** The version, or else the newest one of the line that a tag such as `v3.0-beta` names. */
-export function likelyVersion({ version, roles }: LintContext): string | undefined {
+/** The version, also of a pre-release or a newer series. For a tag such as `2.4-latest`, the newest one of that line. */
+export function likelyVersion({ view, roles }: LintContext): string | undefined {
   const [line = ""] = /^\d+\.\d+/.exec(releaseOf(currentText(roles[0]?.image))) ?? [];
-  return version ?? lineNamed(line)?.newest;
+  return findLine(view.milvus.text) ? view.milvus.text : lineNamed(line)?.newest;
 }
 
 /** Whether a variable or the installer gives the key its value, so that no unread file can change it. */

@@ -7,7 +7,7 @@ import { compareText, groupBy } from "../../base/text/lists.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
-import { lineName, lineNamed, stableVersion } from "../../compiler/catalog/version.ts";
+import { findLine, isNewerSeries, stableVersion } from "../../compiler/catalog/version.ts";
 import { type Resolution, resolve } from "../../compiler/compile.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
 import { flagAt, get } from "../../compiler/read/node.ts";
@@ -63,7 +63,7 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
     view,
     given: plan.given ?? {},
     name: clusterName(plan.name),
-    version: lineNamed(lineName(version)) === undefined ? stableVersion : version,
+    version: findLine(version) === undefined ? stableVersion : version,
     isCheck: plan.purpose === "check",
     isAdoption: plan.purpose === "import" && plan.importer?.kind === "adoption",
     importer: plan.importer,
@@ -78,6 +78,9 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
   const clusterOf = (statements: readonly Maybe[]): Statement =>
     statement(`cluster ${draft.name} ${view.mode}`, roles[0]?.workloads[0]?.at, [
       statement(`milvus ${word(version)}`, view.milvus.at),
+      isNewerSeries(version)
+        ? statement('allow invalid-version "it runs already"', view.milvus.at)
+        : undefined,
       ...statements,
     ]);
   const file = `${view.root.at.source.name}.mvs`;
@@ -137,7 +140,10 @@ export function resolveProgram(
   for (const [component, [only, second]] of groupBy(workloads, (one) => one.component))
     if (only && !second) names.set(component, only.name);
   const load = () => ({ problem: "missing", text: "" }) as const;
-  const { resolved, diagnostics } = resolve([source], { load, knownCodes });
+  const { resolved, diagnostics } = resolve([source], {
+    load,
+    knownCodes: [...knownCodes, "invalid-version"],
+  });
   return { resolved: resolved.map((one) => ({ ...one, names })), diagnostics };
 }
 

@@ -8,7 +8,7 @@ import {
   oldestMinioOfPrograms,
   oldestSeaweedOfPrograms,
 } from "../../compiler/catalog/stores/store-releases.ts";
-import { lineName, lineNamed, lines } from "../../compiler/catalog/version.ts";
+import { findLine, isAtLeast, lines } from "../../compiler/catalog/version.ts";
 import { resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
   type Store,
@@ -37,13 +37,14 @@ export function unreadObstacles(view: View): Obstacle[] {
 
 function aboutVersion(milvus: Value): Obstacle[] {
   const version = resolvedOf(milvus);
-  if (version !== undefined && lineNamed(lineName(version))) return [];
+  if (version !== undefined && findLine(version)) return [];
   const span = milvus.at;
   if (version === undefined) {
     const help = "Pass the version that runs as --milvus VERSION.";
     return [{ what: "the Milvus version is not known", span, help, kind: "version" }];
   }
-  const help = `Move to one of ${lines.map(({ name }) => name).join(", ")} first, as Milvus' manual describes.`;
+  const later = lines.filter(({ oldest }) => isAtLeast(oldest, version));
+  const help = `Move to one of ${later.map(({ name }) => name).join(", ")} first, as Milvus' manual describes.`;
   return [{ what: `milvusc does not support Milvus ${version}`, span, help }];
 }
 

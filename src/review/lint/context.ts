@@ -1,6 +1,8 @@
 /** What the checks of one deployment share: its view, and how much of it could be read. */
+
 import { originOf } from "../../compiler/catalog/image-traits.ts";
 import { lineName, lineNamed } from "../../compiler/catalog/version.ts";
+import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
 import { get } from "../../compiler/read/node.ts";
 import { projectsAround } from "../../compiler/read/other-projects.ts";
 import { currentText } from "../../compiler/read/value.ts";
@@ -43,11 +45,13 @@ export function contextOf(
   const isLocated = ({ placement, unread: own, workloads }: Store) =>
     placement === "deployed" &&
     own.every(({ hides, workload = "" }) => hides !== "all" && !workloads.includes(workload));
+  const isKnownRelease =
+    lineNamed(lineName(view.milvus.text)) && listPrereleases(view).length === 0;
   return {
     view,
     spell,
     environment,
-    version: lineNamed(lineName(view.milvus.text)) && view.milvus.text,
+    version: isKnownRelease ? view.milvus.text : undefined,
     unread,
     isMain,
     servers,

@@ -8,6 +8,7 @@ import { environmentName } from "../../compiler/catalog/configuration.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
 import { lineName, lineOf, stableVersion } from "../../compiler/catalog/version.ts";
 import { check } from "../../compiler/compile.ts";
+import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
 import { known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import { settingOf, type Unread, type View } from "../../compiler/read/view.ts";
 import { fileRules } from "../../compiler/rules/file-rules.ts";
@@ -79,20 +80,27 @@ export function checkAsProgram(context: LintContext): RuleResult {
 
 /**
  * Without a version, a finding that needs one counts only if it holds for both the default and an old version. For a
- * tag such as `v2.4-latest`, those are the ends of its line.
+ * tag such as `v2.4-latest` or `v2.6.0-rc1`, those are the ends of its line. A pre-release has its vulnerabilities in any case.
  */
 function checkVersions(context: LintContext): RuleResult {
   const likely = likelyVersion(context);
   const result = checkAs(context, likely ?? stableVersion);
   const needsVersion = ({ code }: Diagnostic) => translations.get(code)?.needs?.includes("version");
   if (context.version !== undefined || !result.diagnostics.some(needsVersion)) return result;
-  const { diagnostics: old } = checkAs(context, likely ? lineOf(likely).oldest : oldVersion);
+
+  const isPrerelease = listPrereleases(context.view).length > 0;
+  const otherEnd = likely && lineOf(likely)[isPrerelease ? "newest" : "oldest"];
+  const { diagnostics: others } = checkAs(context, otherEnd ?? oldVersion);
   const holds = (one: Diagnostic): boolean =>
     !needsVersion(one) ||
     (one.component !== "attu" &&
-      old.some(({ code, primary }) => code === one.code && primary === one.primary));
-  const diagnostics = result.diagnostics.filter(holds);
-  return { ...result, diagnostics: diagnostics.map((one) => withoutGuess(one, likely)) };
+      others.some(({ code, primary }) => code === one.code && primary === one.primary));
+
+  const diagnostics = result.diagnostics.flatMap((finding) => {
+    if (isPrerelease && finding.code === "known-vulnerability") return finding;
+    return holds(finding) ? withoutGuess(finding, likely) : [];
+  });
+  return { ...result, diagnostics };
 }
 
 /** The message names only as much of the version as the files do: its line, or nothing. */

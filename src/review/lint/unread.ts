@@ -4,8 +4,9 @@ import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { chartRepository, lastKnownChartBefore } from "../../compiler/catalog/charts/index.ts";
-import { isNewerThanCatalog } from "../../compiler/catalog/version.ts";
-import { type Unread, unreadClausesOf } from "../../compiler/read/view.ts";
+import { isNewerSeries, lineOf } from "../../compiler/catalog/version.ts";
+import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
+import { type Unread, unreadClausesOf, type View } from "../../compiler/read/view.ts";
 import { dialledHosts } from "../../compiler/rules/dialled.ts";
 import { isWhole, objectNamed } from "../../compiler/rules/pods.ts";
 import type { LintContext } from "../../compiler/rules/yaml.ts";
@@ -17,15 +18,6 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
   const { view, version, unread } = context;
   const { milvus, chart, workloads, clusters = 1 } = view;
   const at = milvus.at ?? workloads[0]?.at ?? view.root.at;
-  const help = `Name the version with --milvus${chart ? " or --chart" : ""}.`;
-  const release =
-    milvus.kind === "unknown"
-      ? { why: milvus.why, at, help }
-      : {
-          why: `milvusc does not know Milvus ${milvus.text}`,
-          at,
-          ...(isNewerThanCatalog(milvus.text) && { help: "Update milvusc." }),
-        };
   const newChart =
     chart && lastKnownChartBefore(chart.text)
       ? [
@@ -44,14 +36,35 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
 
   return [
     ...(view.chartLimit?.isArchived ? [archive] : []),
+    ...(version === undefined ? [{ ...describeInexactVersion(view), at }] : []),
     ...newChart,
-    ...(version === undefined ? [release] : []),
     ...unread.filter(({ hides }) => hides !== "clusters" || clusters === 1),
     ...view.stores.flatMap((store) =>
       unreadClausesOf({ ...store, unread: [] }).map((why) => ({ why, at: store.at ?? at })),
     ),
     ...absentObjects(context),
   ];
+}
+
+function describeInexactVersion(view: View): Omit<UnreadPart, "at"> {
+  const { milvus, chart } = view;
+  if (milvus.kind === "unknown")
+    return {
+      why: milvus.why,
+      help: `Name the version with --milvus${chart ? " or --chart" : ""}.`,
+    };
+
+  const [prerelease] = listPrereleases(view);
+  const why = `milvusc does not know Milvus ${prerelease ?? milvus.text}`;
+  if (isNewerSeries(milvus.text))
+    return {
+      why,
+      help: `Update milvusc. It has checked the files as for Milvus ${lineOf(milvus.text).name}.`,
+    };
+  return {
+    why,
+    help: prerelease && "For a pre-release, rules that need the exact release are silent.",
+  };
 }
 
 /** The Services and claims without which a hand-written pod does not start. */

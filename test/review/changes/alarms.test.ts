@@ -109,6 +109,10 @@ test.each([
   ["latest", "2.5.27", "refused pinned-version"],
   ["2.5.27", "latest", "data unknown-version"],
   ["nightly-1", "2.5.27", "data unknown-version"],
+  ["2.6.0-rc1", "2.6.0", "data changed-prerelease"],
+  ["2.6.0-rc1", "2.6.0-rc2", "data changed-prerelease"],
+  ["2.6.27", "3.0-beta", "data changed-prerelease"],
+  ["3.0.6", "9.1.0", "data unknown-upgrade"],
 ])("Milvus %s to %s is %s", async (old, now, code) => {
   const tagged = (tag) => handWritten.replace("v2.6.27", tag.replace(/^\d/, "v$&"));
   const { codes, exit } = await compared(tagged(old), tagged(now));

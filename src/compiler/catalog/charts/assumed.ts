@@ -1,5 +1,5 @@
 /** Which versions of the chart files can mean, if they name none or only a range. */
-import { compareVersions, lineName, lineNamed } from "../version.ts";
+import { compareVersions, findLine } from "../version.ts";
 import { listKnownCharts } from "./index.ts";
 
 /** milvus-io/milvus-helm is archived, and its index ends with this chart. */
@@ -35,6 +35,6 @@ function isWithinUpperBound(chart: string, range: string): boolean {
 
 /** Returns the known charts that may run a Milvus, the oldest first. People run an old Milvus on a new chart. */
 export function listFittingCharts(milvus: string): readonly string[] {
-  const first = lineNamed(lineName(milvus))?.charts.first;
+  const first = findLine(milvus)?.charts.first;
   return listKnownCharts().filter((chart) => !first || compareVersions(chart, first) >= 0);
 }

@@ -3,7 +3,13 @@
 import { groupBy, mostCommon, uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { releaseOf } from "../../catalog/images.ts";
-import { lineName, lineNamed, stableVersion } from "../../catalog/version.ts";
+import {
+  findLine,
+  lineName,
+  lineNamed,
+  readPrerelease,
+  stableVersion,
+} from "../../catalog/version.ts";
 import { textAt } from "../node.ts";
 import { currentText, known, unknown, type Value } from "../value.ts";
 import type { Given, Unread, View, Workload } from "../view.ts";
@@ -147,8 +153,10 @@ function commonVersion(roles: readonly Workload[], given: Given): Value {
   return mostCommon(versions, ({ text }) => text) as Value;
 }
 
+/** Returns the release whose keys and defaults fit an image best. `listPrereleases` tells if the image only leads to it. */
 export function versionOf(image: Value | undefined, given: Given): Value {
-  const [version] = /^\d{1,6}\.\d{1,6}\.\d{1,6}/.exec(releaseOf(currentText(image))) ?? [];
+  const tag = releaseOf(currentText(image));
+  const version = readPrerelease(tag)?.release ?? /^\d{1,6}\.\d{1,6}\.\d{1,6}/.exec(tag)?.[0];
   // An image of one's own may have versions of its own.
   if (
     version !== undefined &&
@@ -162,9 +170,17 @@ export function versionOf(image: Value | undefined, given: Given): Value {
   );
 }
 
-/** The version whose keys and defaults are used: the given one if the catalog knows its line. */
+/** Returns the pre-releases that the roles run, such as `2.6.0-rc1`. */
+export function listPrereleases({ workloads }: Pick<Cluster, "workloads">): readonly string[] {
+  const tags = workloads
+    .filter(({ product, image }) => product === "milvus" && versionOf(image, {}).kind === "known")
+    .map(({ image }) => releaseOf(currentText(image)));
+  return [...new Set(tags.flatMap((tag) => readPrerelease(tag)?.name ?? []))].sort();
+}
+
+/** The version whose keys and defaults are used: the given one if the catalog has a line for it. */
 export function catalogVersion({ text }: Value): string {
-  return lineNamed(lineName(text)) === undefined ? stableVersion : text;
+  return findLine(text) === undefined ? stableVersion : text;
 }
 
 /** What a workload has if its format says nothing else. */

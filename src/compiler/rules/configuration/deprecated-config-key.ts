@@ -1,7 +1,7 @@
 import { normalizeKey } from "../../catalog/configuration.ts";
 import { isDataKey, valuesByKey } from "../../catalog/data-names.ts";
 import { hidesOldName, newNameOf, yieldsToOldName } from "../../catalog/keys/renamed.ts";
-import { hasFeature, lineName } from "../../catalog/version.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import { remove, rename, safeIfPinned } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { isCopiedKey } from "../view-queries.ts";
@@ -37,7 +37,7 @@ export const deprecatedConfigKey = defineRule({
 
       const found = {
         at: ["configuration", key] as const,
-        params: { key, current, line: lineName(version) },
+        params: { key, current, line: lineOf(version).name },
       };
       const wins =
         own !== undefined && own !== String(value) && yieldsToOldName(version, current, own);

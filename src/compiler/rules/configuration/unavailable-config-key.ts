@@ -1,5 +1,5 @@
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
-import { isAtLeast, lineName } from "../../catalog/version.ts";
+import { isAtLeast, isNewerSeries, lineName } from "../../catalog/version.ts";
 import { atKey, onVersion } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { userYaml, values } from "../yaml-examples.ts";
@@ -22,6 +22,8 @@ export const unavailableConfigKey = defineRule({
   },
   check({ deployment, written, report }) {
     const { milvusVersion: version, configuration } = deployment;
+    if (isNewerSeries(version)) return;
+
     for (const { key } of configuration.settings) {
       const known = findKey(version, key)?.key;
       if (known === undefined || isReadBy(version, known)) continue;

@@ -3,7 +3,7 @@ import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { keyNames, keyOfVariable, keysOf, normalizeKey } from "../../catalog/configuration.ts";
 import { choosesDataPlace } from "../../catalog/data-names.ts";
-import { hasFeature, lineName, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
+import { hasFeature, isNewerSeries, lineOf, lines, mayHaveNewKeys } from "../../catalog/version.ts";
 import type { Template } from "../../model/schema.ts";
 import { get } from "../../read/node.ts";
 import { currentText, type Value } from "../../read/value.ts";
@@ -47,7 +47,11 @@ export const unknownVariable = defineRule({
         if (found === undefined) continue;
         report(found.mayBeNew ? "newer" : "unread", {
           // Any other variable may be a setting with a wrong name, which its removal would hide.
-          ...atVariable(component, variable, isCoordinatorAddress(variable) ? "safe" : "unsafe"),
+          ...atVariable(
+            component,
+            variable,
+            isCoordinatorAddress(variable) && !found.mayBeNew ? "safe" : "unsafe",
+          ),
           params: { variable, because: found.because },
           help: found.help,
           dataWarning: found.dataWarning,
@@ -119,9 +123,11 @@ function unreadInFile(variable: string, context: LintContext): IgnoredVariable |
       because: "Milvus reads it only with minio.useIAM",
       help: `Rename it to ${variable.replace("AWS", "MINIO")}.`,
     };
-  const found = unreadByMilvus(variable, likelyVersion(context));
+  const likely = likelyVersion(context);
+  const found = unreadByMilvus(variable, likely);
   const because = `Milvus${version ? ` ${version}` : ""} does not read it`;
   if (found === undefined) return undefined;
+  if (likely && isNewerSeries(likely)) return { because, ...possiblyNew };
   if (found.meant) return { because, ...renaming(found.meant) };
   return { because, ...(version && ifMayBeNew(variable, version)) };
 }
@@ -135,7 +141,9 @@ function unreadInProgram(
     reasonFor(variable, version) ??
     (unreadByMilvus(variable, version) && `Milvus ${version} does not read it`);
   if (because === undefined) return undefined;
-  const key = keysOf(lineName(version))?.get(normalizeKey(variable.replace(prefixed, "$2")));
+  if (isNewerSeries(version)) return { because, ...possiblyNew };
+
+  const key = keysOf(lineOf(version).name)?.get(normalizeKey(variable.replace(prefixed, "$2")));
   if (key === undefined) return { because, ...ifMayBeNew(variable, version) };
 
   const isPlain = typeof value === "string" && /^[\w.-]+$/.test(value) && !namesSecret(variable);
@@ -151,17 +159,20 @@ function ifMayBeNew(variable: string, version: string): Partial<IgnoredVariable>
   if (!mayHaveNewKeys(version) || reasonFor(variable, version) !== undefined) return undefined;
   if (unreadByMilvus(variable, version)?.meant !== undefined) return undefined;
   const name = keyOfVariable(variable, version);
-  const sections = keyNames(lineName(version)).map((key) => key.replace(/\..*/, "").toLowerCase());
-  if (!sections.some((section) => name.startsWith(section))) return undefined;
-  return {
-    mayBeNew: true,
-    help: "Remove the variable, unless the milvus.yaml of your release has its key.",
-  };
+  const sections = keyNames(lineOf(version).name).map((key) =>
+    key.replace(/\..*/, "").toLowerCase(),
+  );
+  return sections.some((section) => name.startsWith(section)) ? possiblyNew : undefined;
 }
+
+const possiblyNew = {
+  mayBeNew: true,
+  help: "Remove the variable, unless the milvus.yaml of your release has its key.",
+} as const;
 
 /** The reasons that say more than "Milvus does not read it". */
 function reasonFor(variable: string, version: string): string | undefined {
-  const isKey = (name: string) => keysOf(lineName(version))?.has(normalizeKey(name)) === true;
+  const isKey = (name: string) => keysOf(lineOf(version).name)?.has(normalizeKey(name)) === true;
   if (minioServerVariables.includes(variable))
     return "Milvus gets its access keys for MinIO from `credentials`";
   // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.

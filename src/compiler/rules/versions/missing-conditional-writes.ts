@@ -1,11 +1,11 @@
 import { imageOf, isReleaseAtLeast, releaseOf } from "../../catalog/images.ts";
 import { cloudOf, conditionalWrites } from "../../catalog/stores/clouds.ts";
 import { conditionWriteKey, garageRegion } from "../../catalog/stores/other-stores.ts";
-import { hasFeature, isAtLeast, lineName } from "../../catalog/version.ts";
+import { hasFeature, isAtLeast, isNewerSeries, lineName, lineOf } from "../../catalog/version.ts";
 import { redirected } from "../../model/registry.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { write } from "../fixes.ts";
-import { dependencyOf, externalOf, imageName, valueOfKey } from "../queries.ts";
+import { dependencyOf, externalOf, findPrerelease, imageName, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { adviceForImage, imageSetting } from "./image-changes.ts";
 
@@ -56,6 +56,8 @@ export const missingConditionalWrites = defineRule({
     if (dependencyOf(deployment, "queue").product !== "woodpecker") return;
     // Before Milvus 2.6, `unsupported-queue` already rejects woodpecker.
     if (!hasFeature(milvusVersion, "woodpecker")) return;
+    // Woodpecker got its test of the store only after 2.6.0-rc1.
+    if (findPrerelease(deployment)) return;
     const hasLocks = hasFeature(milvusVersion, "etcdLocks");
     const { product: kind, login } = dependencyOf(deployment, "objects");
     const endpoints = externalOf(deployment, "objects")?.addresses;
@@ -94,7 +96,10 @@ export const missingConditionalWrites = defineRule({
       if (hasFeature(milvusVersion, "noAutomaticLocks") && !isDisabled)
         report("refused", {
           ...place,
-          params: { release, version: milvusVersion },
+          params: {
+            release,
+            version: isNewerSeries(milvusVersion) ? lineOf(milvusVersion).name : milvusVersion,
+          },
           // A cluster that comes from 2.6 has the choice of locks in its etcd, and starts.
           severity: "warning",
           why: "A new cluster does not start.",

@@ -1,4 +1,4 @@
-import { isUnknownPatch, lineOf } from "../../catalog/version.ts";
+import { isNewerSeries, isUnknownPatch, lineOf } from "../../catalog/version.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const unknownPatch = defineRule({
@@ -10,6 +10,7 @@ export const unknownPatch = defineRule({
   source: "milvus-io/milvus releases",
   messages: {
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
+    series: message`Milvus ${"version"} is built like ${"newest"}: its roles, ports, keys and vulnerabilities are unchecked`,
   },
   examples: {
     wrong: "milvus 2.6.99",
@@ -19,7 +20,10 @@ export const unknownPatch = defineRule({
     const { milvusVersion: version } = deployment;
     const line = lineOf(version);
     if (!isUnknownPatch(version)) return;
-    report("newer", {
+    const isSeries = isNewerSeries(version);
+    report(isSeries ? "series" : "newer", {
+      // The program has accepted the series with `allow invalid-version`.
+      ...(isSeries && { severity: "note" }),
       at: place(["milvusVersion"]),
       params: { version, newest: line.newest, line: line.name },
     });

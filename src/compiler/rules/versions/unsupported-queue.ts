@@ -1,7 +1,7 @@
 import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { productOf, queuesOf } from "../../catalog/products.ts";
-import { hasFeature, lineName } from "../../catalog/version.ts";
+import { hasFeature, lineOf } from "../../catalog/version.ts";
 import { catalogVersion } from "../../read/cluster/cluster.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf, storeOf } from "../../read/view.ts";
@@ -47,7 +47,7 @@ export const unsupportedQueue = defineRule({
       at: ["dependencies", "queue"],
       params: {
         queue: queue.product,
-        line: lineName(milvusVersion),
+        line: lineOf(milvusVersion).name,
         mode,
         supported: listed(supported),
       },

@@ -65,7 +65,14 @@ export function settlePlan(
   };
 }
 
-const versionCodes = [...downgradeCodes, "skipped-version", "unknown-version", "unreadable-store"];
+const versionCodes = [
+  ...downgradeCodes,
+  "skipped-version",
+  "unknown-version",
+  "unknown-upgrade",
+  "changed-prerelease",
+  "unreadable-store",
+];
 
 /** Returns a refusal if a run holds the lock, or if a job is unfinished that is none of `ownJobs`. */
 export function refuseLocked(

@@ -1,6 +1,6 @@
 /** Finds the copies of a Compose project, and reads their states. src/operate/scripts/docker writes them. */
 import * as z from "zod/mini";
-import { lineName, lineNamed } from "../../../compiler/catalog/version.ts";
+import { findLine } from "../../../compiler/catalog/version.ts";
 import { isMilvus } from "../../doctor/collect/survey.ts";
 import type { Engine } from "../../running/docker/engine.ts";
 import { projectLabel } from "../../running/docker/objects.ts";
@@ -76,7 +76,7 @@ async function readState(
 export function findCopies(volumes: Volumes, project: string): readonly Copy[] {
   const ofUpgrades = volumes.flatMap(({ Name, Labels }): readonly Copy[] => {
     const [, owner, version] = /^(.+)-(\d+\.\d+\.\d+)$/.exec(Name) ?? [];
-    const isRelease = version !== undefined && lineNamed(lineName(version)) !== undefined;
+    const isRelease = version !== undefined && findLine(version) !== undefined;
     const isCopy = isRelease && owner === project && Labels?.[projectLabel] === undefined;
     const objects = [{ kind: "volume", name: Name }] as const;
     return isCopy ? [{ version, time: undefined, state: "unknown", objects }] : [];

@@ -3,7 +3,13 @@
 import { listed } from "../../../base/text/lists.ts";
 import { unifiedDifference } from "../../../base/text/unified-diff.ts";
 import type { RoleName } from "../../../compiler/catalog/lines.ts";
-import { compareVersions, lineName, lineNamed, lineOf } from "../../../compiler/catalog/version.ts";
+import {
+  compareVersions,
+  isNewerSeries,
+  lineName,
+  lineNamed,
+  lineOf,
+} from "../../../compiler/catalog/version.ts";
 import { Sources } from "../../../review/repository/files/sources.ts";
 import {
   loadTarget,
@@ -57,7 +63,9 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
     return {
       code: "unsupported-upgrade",
       reason: `milvusc knows no upgrade from Milvus ${from} to ${to}`,
-      remedy: ["Restore a backup into a new cluster: see `milvusc explain backups`."],
+      remedy: [
+        `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new cluster: see \`milvusc explain backups\`.`,
+      ],
     };
 
   const successors = successorsAt(from, next);

@@ -7,6 +7,7 @@ import { compareVersions, isAtLeast, lineName, lineOf } from "../../../compiler/
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { contextOf } from "../../../compiler/model/target-settings.ts";
 import type { View } from "../../../compiler/read/view.ts";
+import { findPrerelease } from "../../../compiler/rules/queries.ts";
 import { filesFor } from "../../../review/changes/files/snapshot.ts";
 import { comparisonOf } from "../../../review/changes/pair.ts";
 import type { Platform, ProcedureObstacle, TargetEntry } from "../../../review/changes/platform.ts";
@@ -141,6 +142,13 @@ function notRolling({ reason, help }: ProcedureObstacle): Refusal {
 export function planVersions(request: UpgradeRequest): readonly ClusterVersion[] | Refusal {
   const { sources, cluster, to, viewOf } = request;
   const { milvusVersion: from } = cluster.deployment;
+  const prerelease = findPrerelease(cluster.deployment);
+  if (prerelease !== undefined)
+    return {
+      reason: `Milvus supports no upgrade from the pre-release ${prerelease}`,
+      help: "Copy the rows into a new cluster.",
+    };
+
   const path = upgradePath(from, to);
   if (path === undefined)
     return {

@@ -10,8 +10,16 @@ import {
   riskOfImageChange,
   storeReleaseSources,
 } from "../../../compiler/catalog/stores/store-releases.ts";
-import { isAtLeast, lineName, lineNamed } from "../../../compiler/catalog/version.ts";
-import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
+import {
+  isAtLeast,
+  isNewerSeries,
+  lineName,
+  lineNamed,
+} from "../../../compiler/catalog/version.ts";
+import {
+  listPrereleases,
+  versionOf as versionOfImage,
+} from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
@@ -164,6 +172,44 @@ const unknownVersion = defineChange({
     becomesPinned(comparison) ? [] : findUnversionedImageChange(comparison, "all data"),
 });
 
+const unknownUpgrade = defineChange({
+  code: "unknown-upgrade",
+  rank: "data",
+  summary: "Milvus is upgraded to a newer release series than milvusc knows",
+  why: "milvusc does not know which steps this upgrade needs, or whether the new release reads the data.",
+  help: "Update milvusc. Or make a backup, and follow the upgrade guide of Milvus.",
+  source: upgradeSource,
+  example: { target: "compose", before: exampleWithTag("v3.0.6"), after: exampleWithTag("v9.0.0") },
+  find: (comparison) =>
+    findVersionChange(
+      comparison,
+      (old, now) => isNewerSeries(now) && !isAtLeast(old, `${lineName(now)}.0`) && {},
+    ),
+});
+
+const changedPrerelease = defineChange({
+  code: "changed-prerelease",
+  rank: "data",
+  summary: "Milvus changes from or to a pre-release",
+  why: "Formats can change until the release: no release of Milvus 2.6 is compatible with 2.6.0-rc1.",
+  help: "Keep the image, and copy the rows into a new cluster.",
+  source: upgradeSource,
+  example: {
+    target: "compose",
+    before: exampleWithTag("v2.6.0-rc1"),
+    after: exampleWithTag("v2.6.27"),
+  },
+  find({ before, after }) {
+    const [old, now] = [before, after].map((view) => listPrereleases(view).join(" and "));
+    const [from, to] = [old || versionOf(before), now || versionOf(after)];
+    // `unknown-version` reports a side without a version.
+    if (old === now || from === undefined || to === undefined) return [];
+
+    const message = `Milvus ${from} becomes ${to}`;
+    return [{ object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at }];
+  },
+});
+
 const pinnedVersion = defineChange({
   code: "pinned-version",
   rank: "outage",
@@ -265,9 +311,10 @@ const otherMilvusLine = defineChange({
     findVersionChange(comparison, (old, now) => {
       if (lineName(old) === lineName(now) || isAtLeast(old, now) || requiredStepBetween(old, now))
         return false;
+      const change = { object: "milvus", message: `${old} becomes ${now}` };
+      if (isNewerSeries(now)) return change;
       return {
-        object: "milvus",
-        message: `${old} becomes ${now}`,
+        ...change,
         helpForProgram: chooseUpgradeHelp(
           comparison,
           "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.",
@@ -385,6 +432,8 @@ export const versionChanges = [
   olderMilvus,
   skippedVersion,
   unknownVersion,
+  unknownUpgrade,
+  changedPrerelease,
   unreadableStore,
   otherMilvusLine,
   skippedMerge,

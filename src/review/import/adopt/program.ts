@@ -149,7 +149,7 @@ function compiled(
   const source = formatted(joinCluster(cluster, name).source);
   const resolution = resolve([source], {
     load: () => ownFile ?? { problem: "missing", text: "" },
-    knownCodes: rules.map(({ code }) => code),
+    knownCodes: [...rules.map(({ code }) => code), "invalid-version"],
     readValues: readOwnValues,
   });
   // Fixes are left out: they would change the cluster.

@@ -1,7 +1,7 @@
 /** The commands that copy data out of containers into folders, and start the old services with these folders. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { lineName, lineNamed } from "../../../compiler/catalog/version.ts";
+import { findLine } from "../../../compiler/catalog/version.ts";
 import { etcdOption, flagOf } from "../../../compiler/read/cluster/commands.ts";
 import { get, itemsAt, textAt } from "../../../compiler/read/node.ts";
 import { isWithin, mountOf } from "../../../compiler/read/paths.ts";
@@ -104,7 +104,7 @@ function ofMilvus(
   if (isSaved && inner.length > 0) return undefined;
   const etcdFolder = outside.length > 0 ? `${milvusFolder}/copied-etcd` : undefined;
   const etcdCopy = shellWord(`${folder}${isSaved ? "-etcd" : "/copied-etcd"}`);
-  const user = lineNamed(lineName(view.milvus.text))?.imageUser;
+  const user = findLine(view.milvus.text)?.imageUser;
   return {
     service: service.name,
     commands: [

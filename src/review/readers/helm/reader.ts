@@ -9,7 +9,7 @@ import {
   chartRepository,
   isKnownChart,
 } from "../../../compiler/catalog/charts/index.ts";
-import { compareVersions, lineName, lineNamed, lines } from "../../../compiler/catalog/version.ts";
+import { compareVersions, findLine, lineNamed, lines } from "../../../compiler/catalog/version.ts";
 import { gitOpsToolIn, wrapperFiles } from "../../../compiler/model/gitops.ts";
 import { passwordsFileIn } from "../../../compiler/model/own-values.ts";
 import { catalogVersion, findCluster, versionOf } from "../../../compiler/read/cluster/cluster.ts";
@@ -82,10 +82,11 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
   const diagnostics = checkShape(root, valuesShape);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
   const tag = textAt(root, "image", "all", "tag");
+  const repository = textAt(root, "image", "all", "repository") ?? "milvusdb/milvus";
   const named = given.chart
     ? known(given.chart)
     : (fromComments(files, "chart", "--version") ?? owner?.version);
-  const version = versionOf(known(`milvus:${tag}`), given);
+  const version = versionOf(known(`${repository}:${tag}`), given);
   const chartLimit = named ? undefined : (given.chartLimit ?? owner?.limit);
   const stated = named?.text ?? chartLimit?.version;
   const chart = stated ? chartNamed(stated) : assumedChart(root, version);
@@ -213,7 +214,7 @@ function assumedChart(root: YamlNode, milvus: Value): Chart {
 
 /** People run an old Milvus on a new chart, but hardly the other way round. */
 function possibleCharts(version: Value): readonly Chart[] {
-  const own = lines.findIndex(({ name }) => name === lineName(version.text));
+  const own = lines.findIndex(({ name }) => name === findLine(version.text)?.name);
   return lines
     .slice(Math.max(own, 0))
     .flatMap(({ charts: { first, defaults, last } }) => [

@@ -7,7 +7,7 @@
 import { once, oncePerText } from "../../../../base/text/once.ts";
 import { spanOf } from "../../../../base/text/source.ts";
 import { separateCoordinators } from "../../../../compiler/catalog/milvus/roles.ts";
-import { lineName, lineNamed, lines } from "../../../../compiler/catalog/version.ts";
+import { findLine, lines } from "../../../../compiler/catalog/version.ts";
 import { isOwnHost } from "../../../../compiler/model/hosts.ts";
 import {
   catalogVersion,
@@ -94,7 +94,7 @@ function isConnectedDirectly(
  */
 function roleConnectsTo(role: string, kind: Store["kind"], version: string): boolean {
   if (role === "standalone" || kind === "metadata") return true;
-  const series = lineNamed(lineName(version));
+  const series = findLine(version);
   return (series ? [series] : lines).every((line) => {
     const roles = role === "mixcoord" ? [role, ...separateCoordinators(line)] : [role];
     return line.calls.some(({ from, to }) => to === kind && roles.includes(from));

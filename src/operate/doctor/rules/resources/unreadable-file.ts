@@ -1,5 +1,5 @@
 import { pathWord } from "../../../../base/text/shell.ts";
-import { lineName, lineNamed } from "../../../../compiler/catalog/version.ts";
+import { findLine } from "../../../../compiler/catalog/version.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import { hasSignature, loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { plainStep, restart } from "../../remedies.ts";
@@ -70,7 +70,6 @@ function findReadOnlyMount({ mounts }: Member, path: string): Member["mounts"][n
 function hostGroupOf({ role, user }: Member, { platform, running }: System): number | undefined {
   if (running === undefined || platform.isRootless) return undefined;
 
-  const ofImage =
-    role === "milvus" ? lineNamed(lineName(running.milvus.text))?.imageUser : undefined;
+  const ofImage = role === "milvus" ? findLine(running.milvus.text)?.imageUser : undefined;
   return Number(user?.split(":")[1]) || ofImage?.gid;
 }

@@ -2,7 +2,7 @@ import { listed, uniqueBy } from "../../../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../../../base/text/shell.ts";
 import type { Span } from "../../../../base/text/source.ts";
 import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
-import { lineName, lineNamed } from "../../../../compiler/catalog/version.ts";
+import { findLine } from "../../../../compiler/catalog/version.ts";
 import { textAt } from "../../../../compiler/read/node.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
@@ -20,7 +20,7 @@ export function userOf(
   { node, product }: Workload,
   { milvus }: View,
 ): readonly [user: number, group: number] | undefined {
-  const image = product === "milvus" ? lineNamed(lineName(milvus.text))?.imageUser : undefined;
+  const image = product === "milvus" ? findLine(milvus.text)?.imageUser : undefined;
   const written = textAt(node, "user") ?? (image && `${image.uid}:${image.gid}`) ?? "0";
   const [user = 0, group = 0] = written.split(":").map(Number);
   return user > 0 ? [user, group] : undefined;
