@@ -11,7 +11,12 @@ import {
 import { overlapsAny } from "../../base/text/lines.ts";
 import { createCache } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";
-import { allowancePath, allowedCodePath, type Resolved } from "../model/origins.ts";
+import {
+  allowancePath,
+  allowedCodePath,
+  allowedFindingPath,
+  type Resolved,
+} from "../model/origins.ts";
 import { kubernetesTargets } from "../model/queries.ts";
 import type { Allowance, Deployment } from "../model/schema.ts";
 import { checkWithDefaults } from "./configuration/variable-defaults.ts";
@@ -117,7 +122,11 @@ export function runRules(
   );
   const found = [...ruled, ...limited, ...resolved.flatMap(formerCodes)];
 
-  const used = new Set<Allowance>();
+  const used = new Set(
+    resolved.flatMap(({ deployment, origins }) =>
+      deployment.allowances.filter((allowance) => origins.get(allowedFindingPath(allowance))),
+    ),
+  );
   const kept = found.filter((finding) => {
     const allowance = allowanceFor(finding);
     if (allowance !== undefined) used.add(allowance);
