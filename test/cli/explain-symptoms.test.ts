@@ -31,6 +31,10 @@ test.each([
   ["milvus-standalone exited with code 132", "unsuitable-processor"],
   ["Exited (137) 2 minutes ago", "out-of-memory"],
   ["etcdserver: user name is empty", "ETCD_AUTH_USER_NAME"],
+  ["service unavailable: internal: Milvus Proxy is not ready yet. please wait", "/healthz"],
+  ['["fail to update resolver state"] [error="bad resolver state"]', "advertised-loopback"],
+  ["Drive /data: found backend type fs, expected xl or xl-single", "do not empty the disk"],
+  ['Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax)', "lost-etcd-member"],
 ])("%s leads to %s", (line, words) => expect(explainLogLine(line)).toContain(words));
 
 test.each(["docker compose up", "helm upgrade", "data check: passed", "Milvus was created"])(

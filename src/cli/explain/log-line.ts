@@ -2,6 +2,7 @@
 import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
 import { systemRules } from "../../operate/doctor/rules/index.ts";
 import { explainCode } from "./code.ts";
+import { reportedLines } from "./reported-lines.ts";
 
 const doctorAdvice =
   "`milvusc doctor` looks at the cluster, and prints the remedy with its names.\n";
@@ -26,11 +27,15 @@ export function explainLogLine(line: string): string | undefined {
     const match = specific.find((candidate) => candidate.code === code);
     return match ? `"${trim(match.text)}" is a sign of:\n\n${explainCode(code)}` : [];
   });
+  const meanings = reportedLines
+    .filter(({ text }) => isInLine(text))
+    .map(({ text, meaning, help }) => `"${text}" ${meaning}\n\n${help}\n`);
   const harmless = harmlessTexts.find(isInLine);
   const answers = harmless
     ? [`A healthy cluster also logs "${trim(harmless)}", so this line alone shows no fault.\n`]
     : faults;
-  return answers.length > 0 ? [...answers, doctorAdvice].join("\n") : undefined;
+  const parts = [...answers, ...meanings];
+  return parts.length > 0 ? [...parts, doctorAdvice].join("\n") : undefined;
 }
 
 interface Symptom {
