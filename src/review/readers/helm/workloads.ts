@@ -44,7 +44,7 @@ export const workloadSections: readonly string[] = [...roleSections, ...storeSec
 
 /** Values that change other objects, and replace no pod of Milvus. */
 const besidePods = {
-  sections: ["service", "ingress", "serviceAccount", "metrics", "tei", "cdc"],
+  sections: ["service", "ingress", "serviceAccount", "metrics", "tei"],
   ofRole: ["hpa", "strategy"],
 };
 
@@ -58,6 +58,7 @@ const ofClaim = [
 export function valuesBesidePods({ values }: Pick<Release, "values">): Fields {
   const paths = [
     ...besidePods.sections.map((name) => [name]),
+    ["cdc", "strategy"],
     ...roleSections.flatMap((name) => besidePods.ofRole.map((key) => [name, key])),
     ...storeSections.flatMap((name) => besideStorePods.map((path) => [name, ...path.split(".")])),
     ...["standalone", "minio", "log"].map((name) => [name, "persistence", "annotations"]),
@@ -96,6 +97,7 @@ export function readWorkloads(release: Release): readonly Workload[] {
       };
       return subchartWorkload({ ...chart, namespace: release.namespace }, release);
     }),
+    ...(isEnabled(release, "cdc") ? [replicator(full, release)] : []),
     ...(isEnabled(release, "attu") ? [attu(release)] : []),
   ];
 }
@@ -130,7 +132,13 @@ function role(name: string, full: Value, release: Release): Workload {
   const count = countOf(own.value("replicas"), scaled, leastReplicas(objects, component));
   const shared = {
     ...withoutPaths(
-      without(values.overrides(), ...workloadSections, ...besidePods.sections, ...release.ignored),
+      without(
+        values.overrides(),
+        ...workloadSections,
+        "cdc",
+        ...besidePods.sections,
+        ...release.ignored,
+      ),
       ["log.persistence.annotations"],
     ),
     // Another version of the chart can have another tag, which no written value shows.
@@ -175,6 +183,12 @@ function role(name: string, full: Value, release: Release): Workload {
         (values.value("fullnameOverride") && values.value("nameOverride")?.text) ?? "milvus",
     },
   };
+}
+
+/** cdc restarts with the roles. It is not read as one, because the chart gives it none of their variables. */
+function replicator(full: Value, release: Release): Workload {
+  const { component, count, definition, isRolling } = role("cdc", full, release);
+  return { ...pods("cdc", release), component, count, definition, isRolling };
 }
 
 function imageValues(image: Section): Fields {
