@@ -42,9 +42,17 @@ export function renderFixReport(
     ...(leftImages.length > 0
       ? [`${counted(leftImages.length, "withdrawn image is", "withdrawn images are")} left:`]
       : []),
-    ...leftImages.map(describeLeftImage),
+    ...[...groupBy(leftImages, ({ chart }) => chart)].flatMap(([chart, images]) =>
+      chart && images.length > 2 ? describeChart(chart, images) : images.map(describeLeftImage),
+    ),
   ];
   return lines.map((line) => `${printable(line, !host.utf8)}\n`).join("");
+}
+
+/** A copied chart has the images of all its options, and most of them never run. */
+function describeChart(chart: string, images: readonly LeftImage[]): string {
+  const names = new Set(images.map(({ image }) => image));
+  return `  ${chart}: ${images.length} in this chart, which your values may not use: ${[...names].join(", ")}`;
 }
 
 function describeLeftImage({ image, at: { source, start }, reason }: LeftImage): string {

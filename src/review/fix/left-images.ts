@@ -16,6 +16,8 @@ export interface LeftImage {
   /** In the text after the fixes. */
   readonly at: Span;
   readonly reason: string;
+  /** The folder of the chart that has the file, if no checked deployment runs the image. */
+  readonly chart?: string | undefined;
 }
 
 /** `paths` are the files and folders of the command line. */
@@ -34,12 +36,21 @@ export async function listLeftImages(
     );
   const inTexts = (await readFilesIn(host, paths, fixed))
     .flatMap(findInText)
-    .filter((left) => !isListed(left));
+    .filter((left) => !isListed(left))
+    .map((left) => ({ ...left, chart: findOuterChart(host, left.at.source.name) }));
 
   return uniqueBy(
     [...ofServices, ...inTexts],
     ({ image, at }) => `${at.source.name} ${at.start} ${image}`,
   );
+}
+
+function findOuterChart(host: Host, path: string): string | undefined {
+  const folder = host.paths.dirname(path);
+  if (folder === path) return undefined;
+
+  const isChart = host.kindOf(host.paths.join(folder, "Chart.yaml")) === "file";
+  return findOuterChart(host, folder) ?? (isChart ? folder : undefined);
 }
 
 function findReason({ unfixed }: FixedYaml, { image, at, workload }: PulledImage): string {

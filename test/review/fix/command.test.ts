@@ -279,6 +279,14 @@ test.each([
   expect(files[main]).toContain("minio: { condition: service_healthy }");
 });
 
+test("an interval of minutes stays, and Milvus does not wait for it", async () => {
+  const minio = "healthcheck: { test: mc ready local, interval: 300s }";
+  const text = yamlOf({ minio, standalone: "depends_on: [etcd, minio]" });
+  const { files, errors } = await check({ [main]: text }, "--fix-yaml");
+  expect(files[main]).toBe(text);
+  expect(errors).toContain("skipped unordered-start: Milvus could wait 300 seconds");
+});
+
 test.each([
   ["docker-compose.ci.yml", false],
   ["examples/search/compose.yaml", false],

@@ -89,3 +89,16 @@ test.each([
   const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);
   expect((await fix({ "milvus.yaml": text }, "--unsafe-fixes")).errors).toMatch(words);
 });
+
+test("the images of a copied chart and its subcharts share one line", async () => {
+  const values = "a:\n  repository: bitnami/kafka\nb:\n  repository: minio/mc\n";
+  const files = { [main]: yamlOf({}) };
+  for (const folder of ["chart", "chart/charts/kafka"]) {
+    files[`${folder}/Chart.yaml`] = "apiVersion: v2\nname: copied\nversion: 1.0.0\n";
+    files[`${folder}/values.yaml`] = values;
+  }
+
+  expect(lastLines(await fix(files))).toBe(
+    "  chart: 4 in this chart, which your values may not use: bitnami/kafka, minio/mc\n",
+  );
+});

@@ -126,8 +126,11 @@ function setInHealthCheck(
   return serviceEdit(server, "healthcheck", at, ...setEntries(check, { [key]: value }));
 }
 
-/** Docker waits one interval before the first check, and so does each service that waits for it. */
+/** Without `start_period`, or before release 25, Docker waits one interval for the first check. So would Milvus. */
 const awaitedSeconds = 5;
+
+/** Whoever writes a longer interval wants few checks. */
+const longestShortenedSeconds = 60;
 
 function secondsOf({ node }: Workload, key: string, standard: number): number | undefined {
   const written = textAt(node, "healthcheck", key);
@@ -154,8 +157,15 @@ function quickenHealthCheck(view: View, server: Workload): readonly FieldEdit[] 
   const edits = slow.map((key) => setInHealthCheck(view, server, key, `${awaitedSeconds}s`));
   if (!slow.includes("interval")) return edits;
 
+  const interval = secondsOf(server, "interval", 30) || 30;
+  if (interval > longestShortenedSeconds)
+    throw new Unfixable(
+      `Milvus could wait ${interval} seconds for the first health check of ${server.name}: ` +
+        "shorten its `interval`, or add `start_period` and `start_interval`",
+    );
+
   const retries = Number(textAt(server.node, "healthcheck", "retries") ?? 3);
-  const patience = retries * (secondsOf(server, "interval", 30) || 30);
+  const patience = retries * interval;
   return [
     ...edits,
     setInHealthCheck(view, server, "retries", Math.ceil(patience / awaitedSeconds)),
