@@ -77,7 +77,7 @@ export const targetBlocks = {
         },
       ),
       data: entry(
-        "folder for the data of all components, or folder or volume of one component. A `key` follows the project",
+        "the folder or volume in which a component keeps its data. `all` takes one folder for all components",
         dataForms,
         {
           keyBy: ["component"],

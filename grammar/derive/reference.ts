@@ -1,4 +1,5 @@
 /** Generates the language reference: a section for each statement, with tables of its settings. */
+import { targetBlocks } from "../blocks.ts";
 import { argumentsOf, settingsOf, usageOf } from "../describe.ts";
 import type { Entries, Entry } from "../entry.ts";
 import { roleStatement, statements } from "../vocabulary.ts";
@@ -92,8 +93,16 @@ function linkTo(path: string): string {
   return `[\`${path}\`](#${path.toLowerCase().replaceAll(" ", "-")})`;
 }
 
+/** The forms of `data` are combinations of a few parts, which examples show better than a list. */
+const dataRow =
+  '| `data COMPONENT PLACE` | The folder, such as `"./volumes"`, or the volume in which a component keeps its data. ' +
+  "`COMPONENT` can be `all`.<br>[Where the data is](../deploy/compose.md#where-the-data-is) shows the longer forms, " +
+  "with `each`, `external`, `key`, `env` and `below`.<br>Default: a volume for each component. |";
+
 function table(settings: readonly (readonly [name: string, entry: Entry])[]): string {
   const rows = settings.map(([name, entry]) => {
+    if (entry === targetBlocks.compose.settings?.data) return dataRow;
+
     const forms = joinedForms(usageOf(name, entry));
     const usage = forms.map((form) => `\`${form.replaceAll("|", "\\|")}\``);
     return `| ${usage.join("<br>")} | ${meaningOf(entry).join("<br>")} |`;
