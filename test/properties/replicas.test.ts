@@ -1,13 +1,13 @@
 /** More replicas remove no connection. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { reachablePairs } from "../../src/compiler/model/queries.ts";
 import type { Deployment } from "../../src/compiler/model/schema.ts";
 import { deployedFrom } from "../generator/compiled.ts";
 import { die, pick } from "../generator/facts.ts";
 import { soleCluster } from "../generator/program.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { type Cluster, entry, type Item } from "../generator/tree.ts";
+import { reachablePairs } from "../support/networks.ts";
 
 /** All connections: required ones, published ports, and pairs on one network. */
 function connectionsOf(deployment: Deployment): string[] {

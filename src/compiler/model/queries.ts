@@ -1,5 +1,5 @@
 /** Functions that derive facts from a deployment. The IR itself contains no derived values. */
-import { compareText, uniqueBy } from "../../base/text/lists.ts";
+import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type {
   Component,
@@ -205,17 +205,6 @@ export function shareNetwork(deployment: Deployment, one: string, other: string)
   const networks = networksOf(deployment);
   const theirs = networks.get(other);
   return networks.get(one)?.some((name) => theirs?.includes(name)) ?? false;
-}
-
-/** All pairs of components that share a network, sorted by name. */
-export function reachablePairs(deployment: Deployment): [string, string][] {
-  const names = deployment.components.map(({ name }) => name).sort(compareText);
-  return names.flatMap((one, index) =>
-    names
-      .slice(index + 1)
-      .filter((other) => shareNetwork(deployment, one, other))
-      .map((other): [string, string] => [one, other]),
-  );
 }
 
 /** All connections except those between components that share no network. */

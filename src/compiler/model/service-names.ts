@@ -66,12 +66,6 @@ export function serviceNames(component: Component, deployment: Deployment): read
   return defaultNames(component).map((name) => serviceOf(name, deployment));
 }
 
-export function componentOfService(service: string, deployment: Deployment): Component | undefined {
-  return deployment.components.find((component) =>
-    serviceNames(component, deployment).includes(service),
-  );
-}
-
 /** Returns undefined if Compose names the container. */
 export function containerNameOf({ name }: Component, deployment: Deployment): Place | undefined {
   return findName("container", name, deployment);

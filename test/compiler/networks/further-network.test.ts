@@ -3,7 +3,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
-import { reachablePairs } from "../../../src/compiler/model/queries.ts";
 import { compose } from "../../../targets/compose/target.ts";
 import { k8s } from "../../../targets/k8s/target.ts";
 import { deployedFrom, emitted, isSupported, resolvedFrom } from "../../generator/compiled.ts";
@@ -12,6 +11,7 @@ import { die, pick } from "../../generator/facts.ts";
 import { soleCluster } from "../../generator/program.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { type Cluster, entry, listed, withBlock } from "../../generator/tree.ts";
+import { reachablePairs } from "../../support/networks.ts";
 import { readCompose } from "../../targets/equivalence/from-compose.ts";
 
 interface Further {
