@@ -154,12 +154,17 @@ function relativeVariables({ before, after, folder }: Proven): Obstacle[] {
     .filter(({ source }) => !oldPaths.some((path) => currentText(source).startsWith(path)))
     .flatMap(({ source }) => variableNamesOf(source));
 
-  return (folder === "." ? [] : [...new Set(names)]).map((name) => ({
-    what: `${name} has a relative path, which would start at ${folder}/`,
-    span: dataFoldersOf(before).find(({ source }) => variableNamesOf(source).includes(name))?.source
-      .at,
-    help: "Write the absolute path into .env, and import again.",
-  }));
+  return (folder === "." ? [] : [...new Set(names)]).map((name) => {
+    const disk = dataFoldersOf(before).find(({ source }) => variableNamesOf(source).includes(name));
+    return {
+      what:
+        resolvedOf(disk?.source) === undefined
+          ? `the data folder ${currentText(disk?.source)} has a variable that is not set`
+          : `${name} has a relative path, which would start at ${folder}/`,
+      span: disk?.source.at,
+      help: "Write the absolute path into .env, and import again.",
+    };
+  });
 }
 
 /** Relative data folders and `.env` count from `out`, so no other folder would have the same data. */

@@ -316,3 +316,12 @@ test("explain reads the dictionary", () => {
   expect(searchText(["node", "pool"], {})).toContain("place COMPONENT { node-label KEY VALUE }");
   expect(searchText(["loadBalancerIP"], {})).toContain("service.loadBalancerIP");
 });
+
+test.each([
+  ["50m", "50m"],
+  ["50 MB", "50m"],
+  ["1.5Gi", "SIZE"],
+])("the help for a misplaced `logging` turns the size %s into %s", (written, advised) => {
+  const { help } = answerTo(`target compose { logging { max-size ${written} } }`);
+  expect(help).toContain(`\`logging { max-size ${advised} }\``);
+});

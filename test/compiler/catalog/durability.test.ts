@@ -238,3 +238,13 @@ describe("hand-written files", () => {
     expect(await listUnsynced({ "values.yaml": text })).toEqual(expected);
   });
 });
+
+test.each([
+  ["local", "LOCALSTORAGE_PATH"],
+  ["rocksmq", "ROCKSMQ_PATH"],
+  ["natsmq", "NATSMQ_SERVER_STORE_DIR"],
+])("`%s { sync on }` follows a moved folder", async (store, variable) => {
+  const moved = `standalone { variables { ${variable} "/var/lib/milvus/moved" } }`;
+  const { text } = await build(program("compose", `${store} { sync on }; ${moved}`));
+  expect(text).toMatch(/chattr .* \/var\/lib\/milvus\/moved\b/);
+});

@@ -92,6 +92,7 @@ test("what an override file says about Milvus stays there", async () => {
 test.each([
   ["keeps /etcd inside the container", standalone({ etcd: { volumes: [] } }), {}],
   ["querynode4 and querynode5 would be renamed", distributed(), {}],
+  ["has a variable that is not set", standalone().replaceAll("DATA:-.", "DATA"), {}],
   ["DATA has a relative path", standalone(), { ".env": "DATA=./data" }],
   [
     "yml:2: a service of Milvus defines the anchor &data",

@@ -30,8 +30,9 @@ const corrections: Readonly<Record<string, (question: Question) => string | unde
       ? authorizationSwitch(question)
       : undefined,
   "max-size": (question) => {
-    const size = types["log-size"].meant?.(valuesOf(question).join());
-    return size && `max-size ${size}`;
+    const { read, meant } = types["log-size"];
+    const size = valuesOf(question).join("");
+    return `max-size ${read(size) ?? meant?.(size) ?? "SIZE"}`;
   },
   "node-label": (question) => {
     const pair = valuesOf(question);

@@ -39,11 +39,13 @@ export const serviceLinkConflict = defineFileRule({
       (one) => !otherNamespace(role.node, one),
     );
     const addresses = view.stores.flatMap((store) => writtenAddress(view, store) ?? []);
-    // A host without a dot is a Service of the same namespace, also if the files do not have it.
-    const names = new Set([
-      ...services.map(nameOf),
-      ...addresses.map(({ host }) => host).filter((host) => !host.includes(".")),
-    ]);
+    // These hosts name a Service of the same namespace, also if the files do not have it.
+    const namespace = currentText(view.place.namespace);
+    const ownServices = addresses.flatMap(({ host }) => {
+      const [name = "", ...domain] = host.replace(/\.svc(?:\..*)?$/, "").split(".");
+      return domain.length === 0 || domain.join(".") === namespace ? name : [];
+    });
+    const names = new Set([...services.map(nameOf), ...ownServices]);
     for (const service of names) {
       const written = services.find((one) => nameOf(one) === service);
       const variable = `${service.toUpperCase().replaceAll("-", "_")}_PORT`;
