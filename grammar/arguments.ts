@@ -45,7 +45,7 @@ export const argumentTypes = {
   release: "a release such as 3.5.35",
   replicas: "a number or range of replicas such as x2 or x2..8",
   schedule: 'a cron schedule such as "0 2 * * *" (daily at 02:00)',
-  "secret-key": 'a key of a Secret (letters, digits, `.`, `_` and `-`) such as "ca.crt"',
+  "secret-key": 'a key (letters, digits, `.`, `_` and `-`) such as "ca.crt"',
   target: "a target such as compose",
   "optional-text": "a string, which may be empty",
   text: "a string",

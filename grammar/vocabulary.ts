@@ -52,7 +52,7 @@ export const statements = {
   survive: entry(
     "the loss that writes and searches must survive: one process, or one of COUNT hosts or zones, by default of 3",
     "process | host of COUNT:positive | host | zone of COUNT:positive | zone | off",
-    { default: "`off`", example: "survive off" },
+    { default: "`off`", example: "survive host of 5" },
   ),
   roles: entry("settings for all Milvus roles, unless the block of a role has its own", "", {
     example: 'roles { variables { TZ "Europe/Berlin" } }',

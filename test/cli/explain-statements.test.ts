@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { settingsOf } from "../../grammar/describe.ts";
 import type { Entries, Entry } from "../../grammar/entry.ts";
 import { roleStatement, statements } from "../../grammar/vocabulary.ts";
+import { statementsOf } from "../operate/doctor/nodes.ts";
 import { milvusc } from "../support/command-line.ts";
 
 /** All statements and settings by path, such as `target compose restart`. */
@@ -52,7 +53,9 @@ test("explains how to change a password", async () => {
 });
 
 async function build(statement: string, target: string): Promise<string> {
-  const mode = /querynode|workload|proxy;|proxy }/.test(statement) ? "distributed" : "standalone";
+  const mode = /querynode|survive host|workload|proxy;|proxy }/.test(statement)
+    ? "distributed"
+    : "standalone";
   const isComplete = /allow|milvus 2/.test(statement);
   const primary = statement.includes("standby-of")
     ? '\ncluster east standalone < host "east.example.com" >'
@@ -81,7 +84,8 @@ describe("examples compile", () => {
     const login =
       example === "environment production" ? "; storage minio { credentials secret keys }" : "";
     const target = /^target (\S+)/.exec(path)?.[1] ?? "k8s";
-    await build(example + login, target);
+    const replicas = path === "survive" ? `; ${statementsOf().replace("survive host;", "")}` : "";
+    await build(example + login + replicas, target);
   });
 });
 

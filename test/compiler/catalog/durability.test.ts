@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
+import { oncePerText } from "../../../src/base/text/once.ts";
 import { products } from "../../../src/compiler/catalog/products.ts";
 import {
   durabilities,
@@ -19,17 +20,18 @@ const program = (target, stores, { block = "", version = "2.5.27" } = {}) => `cl
   target ${target} { out "deploy"; ${block} }
 >`;
 
-async function build(text) {
+const build = oncePerText(async (text) => {
   const ran = await milvusc(["build", "a.mvs"], { files: { "a.mvs": text } });
   expect(ran.exit, ran.errors).toBe(0);
 
   const { "a.mvs": _, ...files } = ran.files;
   return { ...ran, files, text: Object.values(files).join("\n") };
-}
+});
 
 async function listUnsynced(files, path = Object.keys(files)[0]) {
-  const { output, errors } = await milvusc(["check", path, "--as", "production"], { files });
-  return (output + errors).match(/(?<=\[unsynced-store\]: )\w+/g) ?? [];
+  const { output } = await milvusc(["check", path, "--as=production", "--format=json"], { files });
+  const findings = JSON.parse(output).diagnostics.filter(({ code }) => code === "unsynced-store");
+  return findings.map(({ message }) => /\w+/.exec(message)[0]);
 }
 
 test("the catalog has an entry for each store", () => {

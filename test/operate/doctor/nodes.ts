@@ -1,7 +1,7 @@
 /** The emitted manifests as pods on three nodes with local volumes, and a kubectl that lists them. */
 import { oncePerText } from "../../../src/base/text/once.ts";
-import { doctor } from "../../../src/index.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { parseObservations, printObservations } from "../../../src/operate/doctor/observations.ts";
 import { emit } from "../apply/decisions/objects.ts";
 import { clock } from "./milvus.ts";
 import { observeWith } from "./support.ts";
@@ -144,6 +144,9 @@ function addPod(lists, { kind, metadata, spec }, name, nodeName) {
   });
 }
 
+/** Returns the same objects for equal files, whose YAML is then parsed only once. */
+const shareFiles = oncePerText(JSON.parse);
+
 /** The diagnosis comes from the saved observations. `logs` has a line for some pods. */
 async function examine(statements, lists, { forbidden = [], logs = {} } = {}) {
   const refusal = (resource) => ({ status: 1, errors: `cannot list resource "${resource}"` });
@@ -156,7 +159,9 @@ async function examine(statements, lists, { forbidden = [], logs = {} } = {}) {
   const program = `cluster shop distributed < milvus 2.6.27\n${statements}\ntarget k8s { namespace shop } >`;
   const { seen, calls } = await observeWith(answer, [], { files: { "cluster.mvs": program } });
 
-  const diagnosis = await doctor(printObservations(seen));
+  const saved = parseObservations(printObservations(seen));
+  saved.files.main = shareFiles(JSON.stringify(saved.files.main));
+  const diagnosis = await analyse(saved);
   const findings = (code) => diagnosis.diagnostics.filter((finding) => finding.code === code);
   return { ...diagnosis, calls, findings, codes: diagnosis.diagnostics.map(({ code }) => code) };
 }

@@ -33,7 +33,7 @@ describe("a mounted folder", () => {
     [words, { mode: 0o400, user: 999 }, false],
     ["/work/deploy", { mode: 0o700 }, false],
   ])("%s with %j stops the upgrade: %s", async (path, owner, isRefused) => {
-    const { refusals } = await planUpgrade(await prepare({ [path]: owner }));
+    const { refusals } = await planUpgrade(await prepare({ [path]: owner }), "in-place");
     expect(refusals.map(({ reason }) => reason)).toEqual(
       isRefused ? [`Milvus will run as user 999, who may not read ${path}`] : [],
     );
