@@ -10,11 +10,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { compose } from "../compiler/read/support.ts";
 import { isSample } from "../generator/runs.ts";
 import { command, commandOrThrow, lastOf } from "../support/command.ts";
 import { type Availability, isThere, lastLines, oracleFolder, run, withOracle } from "./support.ts";
+import { goodEdits, mistakes } from "./team-year.ts";
 
 const version = "4.7.0";
 const root = join(import.meta.dirname, "../..");
@@ -78,9 +79,13 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     return revision.trim();
   }
 
+  let revision: string;
+  beforeAll(async () => {
+    revision = await snapshot();
+  }, 300_000);
+
   test("a file with an error stops the commit until it is fixed", async ({ task }) => {
     task.meta.cases = 5;
-    const revision = await snapshot();
     mkdirSync(fresh);
     write(
       ".pre-commit-config.yaml",
@@ -152,10 +157,9 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   test("in a repository of YAML, the hook shows what can lose data, and fails only if asked to", async () => {
     const shop = join(work, "shop");
     cpSync(join(root, "fixtures/repository"), shop, { recursive: true });
-    const { output: revision } = await git(milvuscRepository, "rev-parse", "HEAD");
     const hooked = async (args: string, ...files: string[]) => {
       const hooks = `[{ id: milvusc-check-yaml, args: [${args}] }]`;
-      const config = `repos: [{ repo: ${milvuscRepository}, rev: ${revision.trim()}, hooks: ${hooks} }]\n`;
+      const config = `repos: [{ repo: ${milvuscRepository}, rev: ${revision}, hooks: ${hooks} }]\n`;
       writeFileSync(join(shop, ".pre-commit-config.yaml"), config);
       await git(shop, "add", "--all");
       return await command(["env", home, preCommit, "run", ...files], { cwd: shop });
@@ -172,18 +176,17 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 300_000);
 
   /** The blocks of the manual's page, with the address and the commit that it tells the reader to fill in. */
-  async function recipesWith(words: string) {
-    const { output: revision } = await git(milvuscRepository, "rev-parse", "HEAD");
-    const page = readFileSync(join(root, "docs/existing/hooks-and-ci.md"), "utf8")
+  async function recipesWith(words: string, path = "docs/existing/hooks-and-ci.md") {
+    const page = readFileSync(join(root, path), "utf8")
       .replaceAll("https://git.example.com/tools/milvusc.git", `file://${milvuscRepository}`)
       .replaceAll("https://git.example.com/tools/milvusc", milvuscRepository)
-      .replaceAll("COMMIT", revision.trim());
+      .replaceAll("COMMIT", revision);
     const blocks = [...page.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, text]) => text);
     return blocks.filter((text) => text.includes(words));
   }
 
   /** A new repository after `milvusc init` and `milvusc build`, and a shell in it. */
-  async function starter(name: string) {
+  async function starter(name: string, create = "milvusc init") {
     const folder = join(work, name);
     mkdirSync(folder);
     const prelude = `set -e; milvusc() { node '${join(root, "dist/milvusc.js")}' "$@"; }
@@ -196,7 +199,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
       return { ...ended, text: ended.output + ended.errors };
     };
 
-    const built = await shell("git init --quiet; milvusc init; milvusc build");
+    const built = await shell(`git init --quiet; ${create}; milvusc build`);
     expect(built.isGood, built.text).toBe(true);
     return { folder, shell };
   }
@@ -207,11 +210,16 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
 
     for (const [index, recipe] of recipes.entries()) {
       const { folder, shell } = await starter(`recipe-${index}`);
-      writeFileSync(join(folder, ".pre-commit-config.yaml"), recipe);
+      // The starter's output is committed, for which the manual adds a hook.
+      const isForProgram = recipe.includes("milvusc-fmt");
+      writeFileSync(
+        join(folder, ".pre-commit-config.yaml"),
+        isForProgram ? `${recipe}      - id: milvusc-build\n` : recipe,
+      );
       const first = await shell(`${preCommit} install; commit`);
       expect(first.isGood, first.text).toBe(true);
       expect(first.text).not.toContain("Skipped");
-      if (!recipe.includes("milvusc-build")) continue;
+      if (!isForProgram) continue;
 
       const stale = await shell(
         "sed -i.old 's/^>/  config { log.level warn }\\n>/' cluster.mvs; rm *.old; milvusc fmt cluster.mvs; commit",
@@ -240,7 +248,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 900_000);
 
   test("the hooks pass a README at once, and find a note that is an input, and a program in a subfolder", async () => {
-    const [recipe] = await recipesWith("id: milvusc-diff");
+    const [recipe] = await recipesWith("id: milvusc-check-yaml");
     const { folder, shell } = await starter("notes");
     const config = `${recipe}        verbose: true\n      - id: milvusc-build\n`;
     writeFileSync(join(folder, ".pre-commit-config.yaml"), config);
@@ -257,6 +265,44 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
 
     const { text } = await shell("echo ETCD_ROOTPATH=other >notes.txt; commit");
     expect(text).toMatch(/^milvusc diff\.+Failed$/m);
+  }, 900_000);
+
+  test("a team's year with the README's program and hooks", async ({ task }) => {
+    task.meta.cases = goodEdits.length + mistakes.length;
+    const [program] = await recipesWith("extends base", "README.md");
+    const [hooks] = await recipesWith("repos:", "README.md");
+    const [, ignored] = /Add `(.+)` to `\.gitignore`/.exec(
+      readFileSync(join(root, "README.md"), "utf8"),
+    );
+    writeFileSync(join(work, "year.mvs"), program);
+    const { folder, shell } = await starter("year", "cp ../year.mvs cluster.mvs");
+    writeFileSync(join(folder, ".pre-commit-config.yaml"), hooks);
+
+    const first = await shell(`echo ${ignored} >.gitignore; ${preCommit} install; commit`);
+    expect(first.isGood, first.text).toBe(true);
+
+    const edit = (old, now) => {
+      const text = readFileSync(join(folder, "cluster.mvs"), "utf8");
+      expect(text).toMatch(old);
+      writeFileSync(join(folder, "cluster.mvs"), text.replace(old, now));
+    };
+
+    for (const [name, old, now] of goodEdits) {
+      edit(old, now);
+      const { isGood, text } = await shell(
+        "commit; milvusc build; git status --short | wc -l | grep -qw 0",
+      );
+      expect.soft(isGood, `${name}\n${text}`).toBe(true);
+    }
+
+    // Nobody can forget a build, and a colleague's clone has no output for the hooks to rely on.
+    expect((await shell(`git ls-files ${ignored}; rm -r ${ignored}`)).text).toBe("");
+    for (const [name, old, now, report] of mistakes) {
+      edit(old, now);
+      const { isGood, text } = await shell("commit");
+      expect.soft([isGood, text], name).toEqual([false, expect.stringMatching(report)]);
+      await shell("git reset --hard");
+    }
   }, 900_000);
 
   test("the manual's commands for CI pass after `init` and `build`", async () => {

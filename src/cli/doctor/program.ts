@@ -60,15 +60,17 @@ export async function describeLeftOut(call: Call, files: Files | undefined): Pro
   if (["cluster", "project", "namespace", "release", "from"].some((option) => call.has(option)))
     return "";
 
+  // Only emitted files are a reason to search the subfolders for programs.
+  const stamp = readStamp(files?.main[0]?.text ?? "");
   const [folder = "."] = operands;
   const { programs, leftOut } =
     host.kindFollowingLinks(folder) === "directory"
-      ? await choosePrograms(host, { folder, isLive: true })
+      ? await choosePrograms(host, { folder, isLive: stamp === undefined })
       : { programs: operands.filter((name) => name.endsWith(".mvs")), leftOut: [] };
   const names = [...readClusters(host, programs), ...leftOut].map(({ name }) => name);
   if (names.length < 2) return "";
 
-  const others = names.filter((name) => name !== readStamp(files?.main[0]?.text ?? "")?.cluster);
+  const others = names.filter((name) => name !== stamp?.cluster);
   if (others.length === 0) return "";
 
   const command = [
