@@ -12,6 +12,7 @@ export const argumentTypes = {
   "config-value": "a value as in milvus.yaml",
   "container-path": 'an absolute path in the container such as "/milvus/dicts"',
   context: 'the name of a context such as "prod" or "admin@prod"',
+  copies: "a number of copies from 1 to 99",
   "cpu-range": "a number of cores such as 2, 500m or 1..2",
   duration: "a duration such as 30s or 1m30s",
   endpoint: 'an address and port such as "etcd-0:2379"',

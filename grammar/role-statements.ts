@@ -29,7 +29,7 @@ export const roleStatement = entry(
       ...nodeSettings,
       copies: entry(
         "only for `querynode`: how many times each collection is loaded. Each copy needs its own nodes and memory",
-        "off | COUNT:positive",
+        "off | COUNT:copies",
         {
           default: "as many as a client asks for, or else one",
           example: "querynode x3 { copies 2 }",

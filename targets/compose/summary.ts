@@ -37,6 +37,7 @@ const codes = defineCodes({
       label: message`"${"suffix"}" is part of the name of this folder, not a label for SELinux`,
       reserved: message`the label "${"key"}" is reserved for Compose or milvusc`,
       schedule: message`Compose runs no schedule: backups start only if you add a cron job`,
+      ownVersion: message`"version" turns off "cap_drop" and "no-new-privileges" for ${"store"}`,
       ownImage: message`"image" turns off "cap_drop" and "no-new-privileges" for ${"components"}`,
       noBalancer: message`"balancer" has no effect: this cluster needs no load balancer`,
       noCheck: message`"data-check-script" has no effect with "data-check off"`,

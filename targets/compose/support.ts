@@ -366,10 +366,21 @@ function checkSchedule({ deployment }: Layout, { ignored }: ComposeLimits): void
   );
 }
 
-/** `capabilities` has an origin only if `image` took them from a component: see src/compiler/resolve/hardening.ts. */
+/** `capabilities` has an origin only if another image took them: see src/compiler/resolve/hardening.ts. */
 function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeLimits): void {
   const pathOf = ({ name }: Component) => ["components", name, "capabilities"] as const;
-  const found = deployment.components.filter((one) => isWritten(pathOf(one)));
+  const hasVersion = ({ group }: Component): boolean =>
+    deployment.dependencies.some(
+      ({ kind, product }) => product === group && isWritten(["dependencies", kind, "version"]),
+    );
+  const unhardened = deployment.components.filter((one) => isWritten(pathOf(one)));
+
+  const help =
+    "If this release starts with both, add them yourself: see `milvusc explain compose`.";
+  for (const store of unhardened.filter(hasVersion))
+    ignored("ownVersion", pathOf(store), { store: store.group }, help);
+
+  const found = unhardened.filter((component) => !hasVersion(component));
   if (found.length === 0) return;
   ignored(
     "ownImage",

@@ -33,7 +33,6 @@ const withNoteOfCompose = [
   "dropped-members",
   "known-data-loss",
   "multiple-pulsar-addresses",
-  "old-dependency",
   "shared-channels",
   "single-member",
   "single-replica",

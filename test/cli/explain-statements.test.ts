@@ -95,6 +95,7 @@ describe("writing a default value changes nothing", () => {
     "storage credentials keys": 'storage minio { credentials secret "b" { … } }',
     "external credentials keys":
       'external s3 "s3.example.com:443" { bucket demo; credentials secret "b" { … } }',
+    "authorization management": "authorization on { root secret r; … }",
     "storage heal": "storage kafka, minio(4) { … }",
     monitor: "monitor { … }",
     "target compose join ports": 'target compose { join "apps" { members standalone; … } }',

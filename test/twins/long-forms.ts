@@ -1,4 +1,4 @@
-/** Rewrites a starter of Milvus 2.6 between `copies`, `management` and `version`, and their long forms. */
+/** Rewrites a program for Milvus 2.6 between `copies`, `management` and `version`, and their long forms. */
 
 const managementKey = "config { common.security.managementMetricsOnly true }";
 const copiesKeys =
@@ -8,8 +8,8 @@ const copiesKeys =
 
 export const inLongForm = (text) =>
   text
-    .replace("; copies 2 }", ` }; ${copiesKeys}`)
-    .replace(/^( *authorization.*); management closed \}/m, `$1 }; ${managementKey}`)
+    .replace(/;? copies 2 \}/, ` }; ${copiesKeys}`)
+    .replace(/(?<!\/\/ )(authorization on \{[^}]*); management closed \}/, `$1 }; ${managementKey}`)
     .replace(/version (3\.5\.\d+)/, 'image "quay.io/coreos/etcd:v$1"');
 
 export const inShortForm = (text) =>

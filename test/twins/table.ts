@@ -242,7 +242,7 @@ export const twins: readonly Twin[] = [
   },
   {
     name: "keys and an image in place of settings",
-    scenarios: /^\w+ starter/,
+    scenarios: /^build starter|^check example (?:unloadable-replicas|unprotected-port)/,
     plain: unchanged,
     twin: (input) => ({ ...input, text: inLongForm(input.text) }),
   },

@@ -298,8 +298,10 @@ export const bindCodes = defineCodes({
     background: "The cluster would run without the setting, although the program has it.",
     messages: { later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}` },
     examples: {
-      wrong: "cluster a distributed < milvus 2.3.22; querynode x2 { copies 2 } >",
-      right: "cluster a distributed < milvus 2.6.27; querynode x2 { copies 2 } >",
+      wrong:
+        "cluster a standalone < milvus 2.5.27; authorization on { root secret r; management closed } >",
+      right:
+        "cluster a standalone < milvus 2.6.27; authorization on { root secret r; management closed } >",
     },
   },
   "unknown-code": {

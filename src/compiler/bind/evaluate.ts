@@ -78,6 +78,7 @@ export const types: Readonly<Record<ArgumentType, Reader>> = {
     meant: (text) => text.replace(/\/+$/, ""),
   },
   context: matching(/^[\p{L}\w](?: ?[\p{L}\w.:/@#+=,()|~-])*$/u),
+  copies: integer(1, 99),
   "cpu-range": {
     read: (text) => readRange(text, parseCpu),
     meant: (text) => dashedRange(text) ?? /^(\d+(?:\.\d+)?)(?:c|cpus?|cores?)$/i.exec(text)?.[1],

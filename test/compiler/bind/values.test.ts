@@ -91,6 +91,7 @@ test.each([
   ["env dev { querynode x1 }", /extends base/],
   ["environments { dev { proxy x1 }; prod { proxy x2 } }", /extends base/],
   ["staging { querynode x2 }", /extends base/],
+  ["querynode; group g { querynode x2 { copies 2 } }", /write `default` in each group/],
   ["network myapp", /join myapp/],
   ["allow namespace app", /clients namespace/],
   ["backup", /^Its block needs `to s3 /],

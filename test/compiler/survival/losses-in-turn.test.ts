@@ -1,9 +1,11 @@
 /** A goal holds through a node upgrade: the log is safe, the copies are forced, and updates keep the spread. */
+
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvusc, milvuscOn } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { inLongForm } from "../../twins/long-forms.ts";
 import { followHelps } from "./follow.ts";
 
 const code = "unsafe-woodpecker-store";
@@ -92,9 +94,12 @@ describe("a goal", () => {
       const text = goal();
       expect(findings(text, "unforced-copies")).toEqual([]);
 
-      const unforced = text.replace(new RegExp(`queryCoord.clusterLevelLoad${key} [\\w"]+;?`), "");
+      const unforced = inLongForm(text).replace(
+        new RegExp(`queryCoord.clusterLevelLoad${key} [\\w"]+;?`),
+        "",
+      );
       expect(findings(unforced, "unforced-copies")).toMatchObject([
-        { help: expect.stringContaining(key) },
+        { help: expect.stringContaining("querynode { copies 2 }") },
       ]);
     },
   );
@@ -102,6 +107,20 @@ describe("a goal", () => {
   test("notes copies that an older Milvus cannot force", () => {
     expect(assumed(goal("2.6.21"))).toContain("copies");
     expect(assumed(goal("2.6.22"))).not.toContain("copies");
+  });
+
+  test.each([
+    ['s3 "s3.eu-west-1.amazonaws.com:443"', false],
+    ['gcs "storage.googleapis.com:443"', false],
+    ['s3 "s3express-euw1-az1.eu-west-1.amazonaws.com:443"', true],
+    ['s3 "s3.example.com:443"', true],
+  ])("notes external %s: %s, and an `allow` stays quiet", (store, isNoted) => {
+    const body = `survive process; mixcoord x2; proxy x2; streamingnode x3; querynode x3 { copies 2 }
+      storage etcd(3); external ${store} { bucket acme; credentials secret s3 }; target k8s { }`;
+    expect(assumed(cluster(body))).toEqual(isNoted ? ["external"] : []);
+
+    const allowed = cluster(`${body}; allow assumed-survival for external "zones"`);
+    expect(described(compileText(allowed))).toBe("");
   });
 
   test("accepts each assumption alone, and all without `for`", () => {

@@ -358,6 +358,7 @@ export const typeValues: Readonly<Record<string, readonly string[]>> = {
   cidr: ['"192.0.2.0/24"', '"198.51.100.0/24"'],
   "config-value": ["first", "second"],
   "container-path": ['"/first"', '"/second"'],
+  copies: ["2", "3"],
   "cpu-range": ["3", "4"],
   duration: ["7s", "8s"],
   endpoint: ['"a.example.com:443"', '"b.example.com:443"'],

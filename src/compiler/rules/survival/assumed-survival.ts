@@ -124,12 +124,16 @@ function assumptionsOf(
       loss.unit !== "process" && part.spread !== undefined && part.count > 1 && !isTied(part, loss),
   );
   const { unit } = loss;
+  // An `allow` that matched nothing would get a warning.
+  const isAccepted = deployment.allowances.some(
+    ({ code, component = "external" }) => code === "assumed-survival" && component === "external",
+  );
 
   return {
     external: deployment.dependencies
       .filter(
         ({ placement, product }) =>
-          placement === "external" && !isInSeveralZones(product, deployment),
+          placement === "external" && (isAccepted || !isInSeveralZones(product, deployment)),
       )
       .map(({ product }) => product),
     spread: spread

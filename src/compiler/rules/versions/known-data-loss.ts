@@ -1,7 +1,7 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import {
   imageOf,
-  imageOfRelease,
+  isCopyOfDefault,
   isDefaultImage,
   isReleaseAtLeast,
   releaseOf,
@@ -75,12 +75,6 @@ function etcdAdvisory(
   return { finding: { ...finding, why, severity: "note" }, fixedImage };
 }
 
-/** Also true for a mirror's copy of a default etcd. */
-function isDefaultRelease(image: string): boolean {
-  const usual = imageOfRelease("etcd", releaseOf(image));
-  return usual !== undefined && isDefaultImage(usual);
-}
-
 function milvusFinding(release: string, environment: Environment): Advisory["finding"] | undefined {
   // The bug needs more shards than channels, which is rare outside production.
   if (environment !== "production" || hasFeature(release, "safeChannelSharing")) return undefined;
@@ -147,7 +141,12 @@ export const knownDataLoss = defineRule({
 
       const known =
         product === "etcd"
-          ? etcdAdvisory(image, count, environment, !isWritten || isDefaultRelease(image))
+          ? etcdAdvisory(
+              image,
+              count,
+              environment,
+              isUsual ? isCopyOfDefault(image) : isDefaultImage(image),
+            )
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
 

@@ -132,6 +132,12 @@ export const clusterRows: readonly ValueRow[] = [
     write: "environment development",
   },
   {
+    words: "copies",
+    in: "querynode streamingnode group",
+    when: /^[1-9]$/,
+    note: "With groups, write `default` in each group that should hold a copy: see `milvusc explain groups`.",
+  },
+  {
     words: "size profile preset tier",
     in: "cluster",
     when: /^(?:tiny|minimal|small|medium|large)$/,
