@@ -182,9 +182,7 @@ export const newDefaults: readonly NewDefault[] = [
   },
   {
     since: "0.16.0",
-    text:
-      "each call of the healing script has a time limit. " +
-      `To keep the old script, copy ${healVariables.script} from the old files into the store's \`variables\`.`,
+    text: "each call of the script of `heal on` now has a time limit. No setting keeps the old healing script.",
     labels: [healVariables.script],
     reaches: (component) =>
       mentions(component.before, healVariables.script) && gainsCommand(component, "call_mc"),
