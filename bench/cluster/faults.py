@@ -105,7 +105,8 @@ def fill_fixed_queue_disk(trial: Trial) -> None:
             raise Failure("`milvusc apply` failed")
 
     def require_room() -> None:
-        if any(shutil.disk_usage(disk.folder).free < 512 * 2**20 for disk in disks):
+        mebibytes = run("du", "-sm", "--exclude=filler", "--exclude=milvusc-reserve", disks[0].folder).split()[0]
+        if int(mebibytes) > QUEUE_ROOM_MEBIBYTES / 4:
             raise Failure("the queue deletes nothing")
 
     if preparations:
@@ -113,8 +114,11 @@ def fill_fixed_queue_disk(trial: Trial) -> None:
     trial.recover()
     trial.flush()
     apply([*preparations, deletion])
-    retry(require_room, seconds=900, pause=5)
+    retry(require_room, seconds=480, pause=5)
     apply([])
+
+    # Milvus must also start from a checkpoint whose message is gone.
+    trial.project.compose("restart", "--no-deps", "--timeout", "5", *trial.find_services("standalone", "streamingnode"))
 
 
 def stop_for_long(trial: Trial) -> None:

@@ -117,7 +117,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     created: presence === "none" && steps.length > 0 ? nameComponents(wanted) : [],
     notes: [
       ...(history ? describeHistory(history) : []),
-      ...(presence !== "whole" && history?.existing.length ? warnAfterStop(built) : []),
+      ...(presence === "none" && history?.existing.length ? warnAfterStop(built) : []),
       ...installed.notes,
       ...(caveat ? [caveat] : []),
       ...remindOfAllows(built, usesAllow),

@@ -70,8 +70,13 @@ describe("the retention", () => {
       const world = new World(program(target, statements));
       expect((await world.apply()).said).not.toContain("stopped without a flush");
 
+      const name = target === "helm" ? "data-shop-etcd-0" : "data-etcd-0";
+      world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name }, spec: {} });
+
       const destroyed = await world.destroy(["--yes"]);
       expect(destroyed.said.includes("flush each collection"), destroyed.said).toBe(before);
+      // The mock of Helm keeps its history.
+      world.helm.revisions.length = 0;
       const started = await world.apply();
       expect(started.said.includes("stopped without a flush"), started.said).toBe(after);
     },

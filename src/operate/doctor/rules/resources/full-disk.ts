@@ -77,7 +77,7 @@ export const fullDisk = defineSystemRule({
   effect: "none",
   summary: "a disk of the cluster is full, or nearly so",
   symptoms: ["Milvus restarts while MinIO stays healthy", "`flush` never returns"],
-  why: "Milvus exits when it cannot write its segments. The stores' health checks do not notice a full disk.",
+  why: "Writes hang, or Milvus exits. The stores' health checks do not notice a full disk.",
   help:
     "Free space on that disk, or enlarge it: see `milvusc explain disks`. Never delete the files of a store or of " +
     "Milvus. Then run the doctor again, because a queue may need a restart.",
@@ -99,7 +99,7 @@ export const fullDisk = defineSystemRule({
     const own = disks.filter(({ member }) =>
       isOfStore ? member?.role === "objects" : member === sighting?.member,
     );
-    const full = [...own, ...disks].find(isFull);
+    const full = [...(sighting ? own : []), ...disks].find(isFull);
     const low = disks.find(
       ({ space: { free, size } }) => free < Math.min(size / 10, 5120 * mebibyte),
     );

@@ -1,0 +1,107 @@
+/** A flush that lags and a queue that is full, put into the observations of a standalone with Pulsar. */
+import { expect, test } from "vitest";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
+import { channelsOf } from "../../../src/operate/doctor/collect/inside/metrics.ts";
+import { savedText } from "./support.ts";
+
+const day = 86_400;
+
+/** The cluster has run for a month, and has space again. */
+async function diagnose(change) {
+  const seen = JSON.parse(savedText("full-disk.pulsar"));
+  const [milvus, pulsar, objects] = ["standalone", "pulsar", "seaweedfs"].map((name) =>
+    seen.containers.find(({ service }) => service === name),
+  );
+  const refusals = pulsar.log.filter(({ text }) => text.includes("non-faulty"));
+
+  for (const container of seen.containers)
+    Object.assign(container, { log: [], startedAt: seen.at - 30 * day });
+  for (const { space } of [...pulsar.mounts, ...seen.machine.folders]) space.free = space.size;
+  for (const channel of Object.keys(milvus.channels.lags)) milvus.channels.lags[channel] = 0;
+  milvus.channels.unreadSeconds = 0;
+
+  change({ at: seen.at, milvus, pulsar, objects, refusals });
+  return await analyse(seen);
+}
+
+async function findLag(seconds, change = () => {}) {
+  const { diagnostics } = await diagnose((cluster) => {
+    cluster.milvus.channels.checkpoints = { 7: seconds };
+    change(cluster);
+  });
+  return diagnostics.find(({ code }) => code === "lagging-flush");
+}
+
+const stopObjects = ({ objects, at }) =>
+  Object.assign(objects, { state: "exited", exitCode: 137, endedAt: at - 240 });
+const setPulsar =
+  (key, value) =>
+  ({ pulsar }) =>
+    Object.assign(pulsar.variables, { [`PULSAR_PREFIX_${key}`]: value });
+
+test.each([
+  ["a buffer waits for its time", 700, undefined],
+  ["an idle collection needs no object store", 70, stopObjects],
+  [
+    "Milvus has just started",
+    8 * day,
+    ({ milvus, at }) => Object.assign(milvus, { startedAt: at - 30 }),
+  ],
+  [
+    "the old checkpoint is of a dropped collection",
+    day,
+    ({ milvus }) => Object.assign(milvus.channels.checkpoints, { 8: 30 }),
+  ],
+  [
+    "the user lets buffers wait longer",
+    3000,
+    ({ milvus }) => Object.assign(milvus.variables, { DATANODE_SEGMENT_SYNCPERIOD: "3600" }),
+  ],
+])("no lag if %s", async (_, seconds, change) => {
+  expect(await findLag(seconds, change)).toBeUndefined();
+});
+
+test.each([
+  [240, "4 minutes", "begins to delete them in 7 days", stopObjects],
+  [
+    240,
+    "4 minutes",
+    "in 7 days",
+    ({ milvus }) => Object.assign(milvus.channels, { unreadSeconds: 200 }),
+  ],
+  [6 * day, "6 days", "in 24 hours", undefined],
+  [8 * day, "8 days", "may have deleted some", undefined],
+  [1200, "20 minutes", "in 40 minutes", setPulsar("defaultRetentionTimeInMinutes", "60")],
+  [1200, "20 minutes", "does not delete", setPulsar("defaultRetentionTimeInMinutes", "-1")],
+  [1200, "20 minutes", "at any time", setPulsar("defaultRetentionSizeInMB", "4096")],
+])("a lag of %s seconds is %s: %s", async (seconds, period, deletion, change) => {
+  expect(await findLag(seconds, change)).toMatchObject({
+    message: `the flush is ${period} behind`,
+    seen: [expect.stringContaining("ID 7"), expect.stringContaining(deletion)],
+  });
+});
+
+test("metrics without a checkpoint are no all-clear", async () => {
+  const { notLookedAt } = await diagnose(({ milvus }) =>
+    Object.assign(milvus.channels, { checkpoints: {} }),
+  );
+  expect(notLookedAt.map(({ what }) => what)).toContain("whether the flush lags");
+});
+
+test("a collection is as far as its slowest shard", () => {
+  const metrics = Object.entries({ "0_7v0": 900, "1_7v1": 400, "2_7v2": 950, "0_8v0": 7e10 }).map(
+    ([channel, time]) =>
+      `milvus_datacoord_channel_checkpoint_unix_seconds{channel_name="dml_${channel}"} ${time}`,
+  );
+  expect(channelsOf(metrics.join("\n"), 1000).checkpoints).toEqual({ 7: 600 });
+});
+
+test("a bookie that stays stopped in a healthy container gets a restart", async () => {
+  const { diagnostics } = await diagnose(({ pulsar, refusals, at }) => {
+    pulsar.log = refusals.map((entry) => ({ ...entry, first: at - 120 }));
+  });
+  expect(diagnostics[0]).toMatchObject({
+    code: "stopped-bookie",
+    commands: ["docker restart shop-pulsar-1"],
+  });
+});
