@@ -144,13 +144,15 @@ function joinEqualFindings(diagnostics: readonly Diagnostic[]): readonly Diagnos
     const offers = findings.map(({ fixes }) => fixes).filter((fixes) => fixes.length > 0);
     const shown = offers.find(([first]) => first?.obstacle === undefined) ?? offers[0] ?? [];
     const fixes = shown.map((fix, index) => {
-      const alike = offers
+      const alike = [shown, ...offers.filter(({ length }) => length === shown.length)]
         .flatMap((offer) => offer[index] ?? [])
         .filter((other) => isAlike(fix, other));
       // Two different edits of one body could overlap.
       const apart = uniqueBy(alike, (other) => listEdited(other)[0]);
+      const isSame = apart.every(({ title }) => title === fix.title);
       return {
         ...fix,
+        title: isSame ? fix.title : `${fix.title}, and likewise for the other children`,
         edits: uniqueBy(
           apart.flatMap(({ edits }) => edits),
           keyOfEdit,
@@ -163,10 +165,7 @@ function joinEqualFindings(diagnostics: readonly Diagnostic[]): readonly Diagnos
 
 function isAlike(fix: Fix, other: Fix): boolean {
   return (
-    fix.title === other.title &&
-    fix.safe === other.safe &&
-    fix.warning === other.warning &&
-    fix.obstacle === other.obstacle
+    fix.safe === other.safe && fix.warning === other.warning && fix.obstacle === other.obstacle
   );
 }
 

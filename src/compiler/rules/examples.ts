@@ -2,7 +2,7 @@
 
 const stores =
   'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio"; sync on }';
-const login = 'authorization on { root secret "root" }';
+const login = 'authorization on { root secret "root"; management closed }';
 
 /** The start of a production cluster, without `authorization` or a memory limit for Milvus. */
 export const withoutLogin = `cluster a standalone < milvus 2.6.27; environment production; ${stores}`;

@@ -50,7 +50,6 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["workload-exceeds-memory", newSizes],
   ["workload-exceeds-disk", newDisks],
   ["small-etcd-disk", newDisks],
-  ["expiring-queue", newDisks],
   ["unsynced-store", "The patch makes stores sync, which slows writes."],
   ["few-channels", "The patch adds channels, which cannot be removed later."],
   ["enabled-introspection", "The patch turns off the debug endpoint. Check who uses it."],

@@ -1,6 +1,6 @@
 /**
- * The fixes that `--unsafe-fixes` applies in any environment, as it does in YAML files (src/review/fix/). A rule holds
- * one of them back with an `obstacle`. production-patch.ts has those that need `--as production`.
+ * The fixes that `--unsafe-fixes` applies in any environment. Most have a twin for YAML in src/review/fix/. A rule
+ * holds one of them back with an `obstacle`. production-patch.ts has those that need `--as production`.
  */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Deployment } from "../model/schema.ts";
@@ -21,6 +21,10 @@ const warnings: ReadonlyMap<string, string> = new Map([
   [
     "attu-version-mismatch",
     "The patch changes Attu, which may then not fit another Milvus that you open in it.",
+  ],
+  [
+    "manual-healing",
+    "The patch turns on healing: a member is then ready only when it has caught up.",
   ],
   ["exposed-console", closedPorts],
   ["exposed-metrics", closedPorts],

@@ -22,6 +22,7 @@ export function createProgramGuard(host: Host, root: string | undefined): FixGua
     const [fix, ...others] = finding.fixes;
     if (fix?.warning === undefined) return finding;
 
+    await projects.load(host.paths.dirname(finding.primary.source.name));
     try {
       if (projects.applyAllows([finding]).length === 0)
         throw new Unfixable("the project file accepts the finding");

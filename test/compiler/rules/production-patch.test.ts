@@ -89,3 +89,80 @@ test("the note about etcd's image keeps the members of a child", () => {
   const { diagnostics } = compileText(text, { checkAs: "production" });
   expect(diagnostics.find(({ code }) => code === "known-data-loss").help).toContain("etcd(3) {");
 });
+
+const patch = (text, ...words) =>
+  milvusc(["check", ...patchOptions, ...words], { files: { "a.mvs": text } });
+const oneLine = `cluster a ${bodies[0]} >`;
+
+test("the patch closes port 9091 without a target, adds no copy, and names its price", async () => {
+  const { files, errors } = await patch(oneLine);
+
+  expect(files["a.mvs"]).toMatch(/environment production.*management closed/);
+  expect(files["a.mvs"]).not.toMatch(/copies|ReplicaNumber/);
+  expect(errors).toMatch(/before: .* 12.5Gi of memory.*\n +after: .* 30 cores, 114Gi of memory/);
+  expect(errors).toContain("must then fit 1 query node");
+});
+
+test("a check without `--fix` has no notes about the patch", async () => {
+  const { errors } = await milvusc(["check", "--as", "production"], {
+    files: { "a.mvs": oneLine },
+  });
+  expect(errors).toContain("try --fix --unsafe-fixes");
+  expect(errors).not.toContain("The patch");
+});
+
+test.each(["standalone", "distributed"])(
+  "the patch gives a %s cluster the sizes of the starter",
+  async (mode) => {
+    const sizesOf = (text) =>
+      compileText(text).workspace.deployments[0].components.map(
+        ({ name, requirements: { cpu, memory } }) => [name, cpu, memory],
+      );
+    const starter = await milvusc(["init", mode, "--as", "production", "--target", "k8s"], {
+      files: {},
+    });
+    const { files } = await patch(`cluster a ${mode} < target k8s { } >`);
+
+    expect(sizesOf(files["a.mvs"])).toEqual(sizesOf(starter.files["cluster.mvs"]));
+  },
+);
+
+test.each([
+  ["expose etcd 2379", "expose etcd 127.0.0.1:2379"],
+  ["expose etcd 10.0.0.5:2379", "expose etcd 127.0.0.1:2379"],
+  ["expose etcd 2379; target k8s { }", "expose etcd off"],
+])("the patch closes the store of `%s`", async (statements, closed) => {
+  const { files, exit } = await patch(`cluster a standalone < ${statements} >`);
+  expect(files["a.mvs"]).toContain(closed);
+  expect(exit).toBe(0);
+});
+
+test.each([
+  ["environment test", []],
+  ["", ["--cluster", "prod"]],
+])(
+  "the patch leaves alone a sibling with `%s` %j, and their template",
+  async (statement, words) => {
+    const others = `cluster base < milvus 2.6.4; storage etcd, kafka, minio(4); proxy x1; querynode x2; target k8s { } >
+cluster staging distributed extends base < ${statement} >
+`;
+    const { files } = await patch(`${others}cluster prod distributed extends base < >`, ...words);
+
+    expect(files["a.mvs"].slice(0, others.length)).toBe(others);
+    for (const added of ["environment production", "etcd(3)", "proxy x2", "heal on"])
+      expect(files["a.mvs"]).toContain(added);
+    expect((await milvusc(["check"], { files })).exit).toBe(0);
+  },
+);
+
+test("`diff` names a second loaded copy, and no move", async () => {
+  const program = (setting) =>
+    `cluster a distributed < milvus 2.6.27; querynode x4 { ${setting} }; streamingnode x2 >`;
+  const files = { "a.mvs": program(""), "b.mvs": program("copies 2") };
+
+  for (const target of targets) {
+    const { output } = await milvusc(["diff", "a.mvs", "b.mvs", "--target", target], { files });
+    expect(output).toContain("from 1 to 2 loaded copies: the data must fit 2 of the 4 query nodes");
+    expect(output).not.toContain("moved-collections");
+  }
+});

@@ -13,7 +13,7 @@ export const workloadExceedsDisk = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the disk of the object store or of the queue is too small for the workload",
   why: "A full store rejects every write: inserts and index builds stop.",
-  help: "Increase `disk`.",
+  help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts; minio/minio docs/erasure (parity by drives)",
   messages: {
@@ -58,7 +58,6 @@ export const workloadExceedsDisk = defineRule({
         },
         see: written(at) ? [{ at: ["workload"], message: "the workload" }] : [],
         why: explainNeed(need),
-        help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
         fixes: diskFixes(context, component, neededBytes / need.dataDisks),
       });
     }

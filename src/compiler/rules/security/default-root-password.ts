@@ -22,7 +22,7 @@ export const defaultRootPassword = defineRule({
     unset: message`Milvus ${"version"} cannot set the password of root: change it after the first start`,
   },
   examples: {
-    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on >`,
+    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on { management closed } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, report }) {

@@ -74,10 +74,12 @@ export const openManagementPort = defineRule({
 
     const isOpen = ({ kind, protection }: Listener) =>
       kind === "management" && protection === "none";
+    // Without a target, production is checked for Compose.
+    const checked = targets.length === 0 && environment === "production" ? ["compose"] : targets;
     const audiences = tables().flatMap((table) => {
       const exposure = exposuresOf(table).find(({ listener }) => isOpen(listener));
       if (exposure !== undefined) return audienceOf(exposure.row, deployment);
-      if (!targets.includes(table.target) || !table.listeners.some(isOpen)) return [];
+      if (!checked.includes(table.target) || !table.listeners.some(isOpen)) return [];
       if (table.platform === "docker") return own;
       return environment === "production" ? pastPolicies : [];
     });

@@ -16,7 +16,7 @@ export const fixedVolumeName = defineWorkspaceRule({
   why:
     "Under any other project name, Compose mounts this same volume. " +
     "`COMPOSE_PROJECT_NAME=test docker compose down -v` deletes it while its own project is down.",
-  help: "Write the volume's key. This project restarts on the same volume, and any other gets its own.",
+  help: "Write the volume's key. This project keeps its volume, and any other gets its own.",
   source: "compose-spec/compose-spec 07-volumes.md, name",
   messages: {
     fixed: message`the volume "${"name"}" keeps this name outside the project ${"project"}`,

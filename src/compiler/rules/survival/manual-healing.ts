@@ -1,9 +1,8 @@
-import { unsafeFix } from "../../../base/diagnostics/define.ts";
 import { isLikeMinio } from "../../catalog/products.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
-import { type FixMaker, fixAt, withSettings } from "../fixes.ts";
+import { edit, fixAt, withSettings } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { findHealObstacle } from "./heal-obstacles.ts";
 import { judgedTargets } from "./wording.ts";
@@ -47,12 +46,7 @@ export const manualHealing = defineRule({
       words: written(["components", name]),
       setting: "heal on",
     };
-    const turnOn: FixMaker = (cluster) => [
-      {
-        ...unsafeFix("write `heal on`", ...withSettings(cluster, [setting])),
-        warning: `The members of ${name} restart once, in turn.`,
-      },
-    ];
+    const turnOn = edit("write `heal on`", (cluster) => withSettings(cluster, [setting]));
     report(isForGoal ? "goal" : "production", {
       severity: isForGoal ? "warning" : "note",
       at: turnedOff ?? ["dependencies", "objects"],
