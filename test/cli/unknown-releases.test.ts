@@ -63,7 +63,7 @@ describe("a newer series", () => {
     ["--namespace a", resource("components: { image: milvusdb/milvus:v9.1.0 }")],
   ])("is imported with its `allow`: %s", async (flags, text) => {
     const { output, errors } = await run(`import a.yaml ${flags}`, { "a.yaml": text });
-    expect(output, errors).toMatch(/milvus 9\.1\.0;.*allow invalid-version/s);
+    expect(output, errors).toMatch(/milvus 9\.1\.0\s+allow invalid-version/);
   });
 });
 
