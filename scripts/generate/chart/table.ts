@@ -14,8 +14,8 @@ export interface ChartValues {
 /** The default of a map that takes any key. */
 export const openMap = "{}";
 
-const header = `# The values that each version of the chart zilliztech/milvus-helm charts/milvus reads, with its subcharts.
-# Written by \`node scripts/read-chart.mjs FOLDER\`. Facts that it cannot derive are in scripts/generate/chart/by-hand.ts.
+const header = `# The values that each version of zilliztech/milvus-helm charts/milvus reads, with its subcharts.
+# Written by \`node scripts/read-chart.mjs FOLDER\`. Facts kept by hand are in scripts/generate/chart/by-hand.ts.
 # Each chart lists how it differs from the one before it. After "=" stands the default:
 # {} is a map that takes any key, [] a list, and null no default, or a text of several lines.`;
 

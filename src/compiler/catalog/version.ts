@@ -132,12 +132,12 @@ export interface Prerelease {
   readonly release: string;
 }
 
+const prereleaseTag =
+  /^(\d{1,6}\.\d{1,6})(\.\d{1,6})?(?:-gpu)?[-._]?(?:rc|alpha|beta|preview|pre|dev|nightly)(?![a-z])(?:[-.]?\d+)?/i;
+
 /** Reads a tag without its `v`, such as `2.6.0-rc1`, `2.4.0-rc.1-gpu` or `3.0-beta`. `2.4.13-hotfix` is a release. */
 export function readPrerelease(tag: string): Prerelease | undefined {
-  const [name, series, patch = ".0"] =
-    /^(\d{1,6}\.\d{1,6})(\.\d{1,6})?(?:-gpu)?[-._]?(?:rc|alpha|beta|preview|pre|dev|nightly)(?![a-z])(?:[-.]?\d+)?/i.exec(
-      tag,
-    ) ?? [];
+  const [name, series, patch = ".0"] = prereleaseTag.exec(tag) ?? [];
   return name === undefined ? undefined : { name, release: `${series}${patch}` };
 }
 

@@ -127,7 +127,9 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
       params: { line: lineName(version), known: lineOf(version).name },
       // `allow` suppresses only warnings.
       severity: isAllowed(cluster, "invalid-version") ? "warning" : "error",
-      help: `Update milvusc. To build it like Milvus ${lineOf(version).name} meanwhile, add \`allow invalid-version "REASON"\`.`,
+      help:
+        `Update milvusc. To build it like Milvus ${lineOf(version).name} meanwhile, ` +
+        'add `allow invalid-version "REASON"`.',
     });
   return version;
 }

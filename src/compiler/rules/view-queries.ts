@@ -198,7 +198,7 @@ export function didYouMean(word: string, names: readonly string[]): string | und
   return near && `Did you mean \`${near.name}\`?`;
 }
 
-/** The version, also of a pre-release or a newer series. For a tag such as `2.4-latest`, the newest one of that line. */
+/** The version, also of a pre-release or a newer series. For the tag `2.4-latest`, the newest one of that line. */
 export function likelyVersion({ view, roles }: LintContext): string | undefined {
   const [line = ""] = /^\d+\.\d+/.exec(releaseOf(currentText(roles[0]?.image))) ?? [];
   return findLine(view.milvus.text) ? view.milvus.text : lineNamed(line)?.newest;

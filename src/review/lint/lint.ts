@@ -95,7 +95,7 @@ export async function lintGroups(
   return acrossEnvironments(results);
 }
 
-/** Whether `found` is only a layer of a release that installs a copy of the chart, or a file for that chart's own CI. */
+/** Whether `found` is only a layer of a release that installs a copy of the chart, or a file for its CI. */
 function isCoveredBy({ view, release }: FoundDeployment, found: FoundDeployment): boolean {
   if (found.release || found.state === "invalid") return false;
 

@@ -11,6 +11,10 @@ const files = {
   target k8s { out "manifests.yaml" }
 >
 `,
+  "unreleased.mvs": `cluster b standalone < milvus 9.1.0; target k8s { } >
+cluster c standalone < milvus 9.1.0; allow invalid-version "a trial"; target k8s { } >
+cluster d standalone < milvus 2.6.0; standalone { image "milvusdb/milvus:v2.6.0-rc1" }; target k8s { } >
+`,
   "compose.yaml": `services:
   objects:
     image: chrislusf/seaweedfs:4.18

@@ -45,7 +45,7 @@ export function chartFor(milvusVersion: string): string {
   );
 }
 
-/** For each default that the table lacks, the chart whose values it gets. A new chart in between thus changes no output. */
+/** The stand-in for each default that the table lacks, so that a new chart between the two changes no output. */
 const substitutes: ReadonlyMap<string, string> = new Map([["5.0.33", "5.0.22"]]);
 
 export interface Chart {

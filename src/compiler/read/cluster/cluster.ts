@@ -153,7 +153,7 @@ function commonVersion(roles: readonly Workload[], given: Given): Value {
   return mostCommon(versions, ({ text }) => text) as Value;
 }
 
-/** Returns the release whose keys and defaults fit an image best. `listPrereleases` tells if the image only leads to it. */
+/** Returns the release whose keys and defaults fit an image best: for a pre-release, the one that it leads to. */
 export function versionOf(image: Value | undefined, given: Given): Value {
   const tag = releaseOf(currentText(image));
   const version = readPrerelease(tag)?.release ?? /^\d{1,6}\.\d{1,6}\.\d{1,6}/.exec(tag)?.[0];

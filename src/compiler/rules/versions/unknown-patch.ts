@@ -10,7 +10,7 @@ export const unknownPatch = defineRule({
   source: "milvus-io/milvus releases",
   messages: {
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
-    series: message`Milvus ${"version"} is built like ${"newest"}: its roles, ports, keys and vulnerabilities are unchecked`,
+    series: message`Milvus ${"version"} is built like ${"newest"}: its roles, keys and vulnerabilities are unchecked`,
   },
   examples: {
     wrong: "milvus 2.6.99",

@@ -64,7 +64,8 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
       code: "unsupported-upgrade",
       reason: `milvusc knows no upgrade from Milvus ${from} to ${to}`,
       remedy: [
-        `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new cluster: see \`milvusc explain backups\`.`,
+        `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new cluster: ` +
+          "see `milvusc explain backups`.",
       ],
     };
 

@@ -69,7 +69,7 @@ export async function indirectDeployments(
   };
 }
 
-/** Whether `chart` is a copy of Milvus' own, and the values of all its releases were read. A render would repeat the findings. */
+/** Whether `chart` is a copy of Milvus' own, whose releases were all read. A render would repeat the findings. */
 function isReadCopy(tree: Tree, chart: string, found: readonly FoundDeployment[]): boolean {
   const releases = found.filter(({ release }) => {
     const manifest = release?.installation?.copy?.manifest;
