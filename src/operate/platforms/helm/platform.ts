@@ -84,6 +84,7 @@ export const platform: Platform = {
         ? undefined
         : {
             reason: `the chart would change from ${old?.text} to ${now?.text}, which replaces all roles at once`,
+            help: `To keep the chart, write \`target helm { chart ${old?.text} }\` first.`,
           },
     ...rollingCommands,
     replace: replaceRoles,
