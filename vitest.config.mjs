@@ -12,6 +12,7 @@ const slow = [
   "base/diagnostics/{planted-secrets,secret-names,shown}",
   "checkout",
   "cli/{action,explain-examples,folder-backup*,init-engine,interrupted,selection,start}",
+  "cli/unknown-releases",
   "compat/rebuild",
   "compiler/bind/{inherited-fixes,repeated-fixes,values}",
   "compiler/catalog/{corrections,upstream}",

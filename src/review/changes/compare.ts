@@ -21,6 +21,7 @@ import { refusals } from "./kinds/refused.ts";
 import { releaseChanges } from "./kinds/releases.ts";
 import { restarts } from "./kinds/restart.ts";
 import { changedStoreSetting, replacedStore } from "./kinds/store-settings.ts";
+import { unknownReleaseChanges } from "./kinds/unknown-releases.ts";
 import { versionChanges } from "./kinds/versions.ts";
 import { type ClusterView, type Comparison, comparisonOf } from "./pair.ts";
 import type { Platform } from "./platform.ts";
@@ -37,6 +38,7 @@ export const changeKinds: readonly ChangeKind[] = [
   refusedClaim,
   ...outages,
   ...versionChanges,
+  ...unknownReleaseChanges,
   addedMembers,
   ...manualSteps,
   ambiguousStore,

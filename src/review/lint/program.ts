@@ -80,7 +80,8 @@ export function checkAsProgram(context: LintContext): RuleResult {
 
 /**
  * Without a version, a finding that needs one counts only if it holds for both the default and an old version. For a
- * tag such as `v2.4-latest` or `v2.6.0-rc1`, those are the ends of its line. A pre-release has its vulnerabilities in any case.
+ * tag such as `v2.4-latest` or `v2.6.0-rc1`, those are the ends of its line.
+ * A pre-release has its vulnerabilities in any case.
  */
 function checkVersions(context: LintContext): RuleResult {
   const likely = likelyVersion(context);

@@ -16,10 +16,7 @@ import {
   lineName,
   lineNamed,
 } from "../../../compiler/catalog/version.ts";
-import {
-  listPrereleases,
-  versionOf as versionOfImage,
-} from "../../../compiler/read/cluster/cluster.ts";
+import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
@@ -44,7 +41,7 @@ function changedVersions(before: View, after: View): readonly (string | undefine
 }
 
 /** Reports a change of the Milvus version, if both are known. `more` returns details, or false to report nothing. */
-function findVersionChange(
+export function findVersionChange(
   { before, after }: Comparison,
   more: (old: string, now: string) => Partial<FoundChange> | false,
 ): readonly FoundChange[] {
@@ -82,7 +79,7 @@ export function seriesUpgrade({
   return lineName(old) === lineName(now) || isAtLeast(old, now) ? undefined : [old, now];
 }
 
-const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0";
+export const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0";
 
 const downgradeHelp =
   "If the upgrade made a copy, run `milvusc apply --rollback`. Otherwise keep the version, or restore a backup. " +
@@ -172,44 +169,6 @@ const unknownVersion = defineChange({
     becomesPinned(comparison) ? [] : findUnversionedImageChange(comparison, "all data"),
 });
 
-const unknownUpgrade = defineChange({
-  code: "unknown-upgrade",
-  rank: "data",
-  summary: "Milvus is upgraded to a newer release series than milvusc knows",
-  why: "milvusc does not know which steps this upgrade needs, or whether the new release reads the data.",
-  help: "Update milvusc. Or make a backup, and follow the upgrade guide of Milvus.",
-  source: upgradeSource,
-  example: { target: "compose", before: exampleWithTag("v3.0.6"), after: exampleWithTag("v9.0.0") },
-  find: (comparison) =>
-    findVersionChange(
-      comparison,
-      (old, now) => isNewerSeries(now) && !isAtLeast(old, `${lineName(now)}.0`) && {},
-    ),
-});
-
-const changedPrerelease = defineChange({
-  code: "changed-prerelease",
-  rank: "data",
-  summary: "Milvus changes from or to a pre-release",
-  why: "Formats can change until the release: no release of Milvus 2.6 is compatible with 2.6.0-rc1.",
-  help: "Keep the image, and copy the rows into a new cluster.",
-  source: upgradeSource,
-  example: {
-    target: "compose",
-    before: exampleWithTag("v2.6.0-rc1"),
-    after: exampleWithTag("v2.6.27"),
-  },
-  find({ before, after }) {
-    const [old, now] = [before, after].map((view) => listPrereleases(view).join(" and "));
-    const [from, to] = [old || versionOf(before), now || versionOf(after)];
-    // `unknown-version` reports a side without a version.
-    if (old === now || from === undefined || to === undefined) return [];
-
-    const message = `Milvus ${from} becomes ${to}`;
-    return [{ object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at }];
-  },
-});
-
 const pinnedVersion = defineChange({
   code: "pinned-version",
   rank: "outage",
@@ -227,7 +186,7 @@ const pinnedVersion = defineChange({
     becomesPinned(comparison) ? findUnversionedImageChange(comparison, "milvus") : [],
 });
 
-function exampleWithTag(tag: string): string {
+export function exampleWithTag(tag: string): string {
   return `services: { milvus: { image: milvusdb/milvus:${tag}, volumes: [./m:/var/lib/milvus] } }`;
 }
 
@@ -432,8 +391,6 @@ export const versionChanges = [
   olderMilvus,
   skippedVersion,
   unknownVersion,
-  unknownUpgrade,
-  changedPrerelease,
   unreadableStore,
   otherMilvusLine,
   skippedMerge,

@@ -1,0 +1,46 @@
+/** Finds steps of Milvus about which the catalog has no facts: to a newer series, and from or to a pre-release. */
+
+import { isAtLeast, isNewerSeries, lineName } from "../../../compiler/catalog/version.ts";
+import { listPrereleases } from "../../../compiler/read/cluster/cluster.ts";
+import { defineChange } from "../kind.ts";
+import { exampleWithTag, findVersionChange, upgradeSource, versionOf } from "./versions.ts";
+
+const unknownUpgrade = defineChange({
+  code: "unknown-upgrade",
+  rank: "data",
+  summary: "Milvus is upgraded to a newer release series than milvusc knows",
+  why: "milvusc does not know which steps this upgrade needs, or whether the new release reads the data.",
+  help: "Update milvusc. Or make a backup, and follow the upgrade guide of Milvus.",
+  source: upgradeSource,
+  example: { target: "compose", before: exampleWithTag("v3.0.6"), after: exampleWithTag("v9.0.0") },
+  find: (comparison) =>
+    findVersionChange(
+      comparison,
+      (old, now) => isNewerSeries(now) && !isAtLeast(old, `${lineName(now)}.0`) && {},
+    ),
+});
+
+const changedPrerelease = defineChange({
+  code: "changed-prerelease",
+  rank: "data",
+  summary: "Milvus changes from or to a pre-release",
+  why: "Formats can change until the release: no release of Milvus 2.6 is compatible with 2.6.0-rc1.",
+  help: "Keep the image, and copy the rows into a new cluster.",
+  source: upgradeSource,
+  example: {
+    target: "compose",
+    before: exampleWithTag("v2.6.0-rc1"),
+    after: exampleWithTag("v2.6.27"),
+  },
+  find({ before, after }) {
+    const [old, now] = [before, after].map((view) => listPrereleases(view).join(" and "));
+    const [from, to] = [old || versionOf(before), now || versionOf(after)];
+    // `unknown-version` reports a side without a version.
+    if (old === now || from === undefined || to === undefined) return [];
+
+    const message = `Milvus ${from} becomes ${to}`;
+    return [{ object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at }];
+  },
+});
+
+export const unknownReleaseChanges = [unknownUpgrade, changedPrerelease];
