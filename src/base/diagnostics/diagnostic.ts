@@ -112,7 +112,7 @@ export function isError({ severity }: Diagnostic): boolean {
   return severity === "error";
 }
 
-const severityRank: Record<Severity, number> = { error: 0, warning: 1, note: 2 };
+export const severityRank: Record<Severity, number> = { error: 0, warning: 1, note: 2 };
 
 /** Converts spans to offsets in the whole file. Needed because editors compile a file in separate parts. */
 export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {

@@ -110,7 +110,7 @@ test("the `storage` line keeps the user's settings, but shows no password", asyn
     cluster(`survive zone; storage minio { disk 1Ti }; storage minio { ${login} }`),
   );
   expect(diagnostics.find(({ code }) => code === "unmet-survival").help).toContain(
-    "`storage minio(6) { disk 1Ti; credentials { access-key env U; secret-key … }; spread zone }, kafka(3) { spread zone }, etcd(3)",
+    "`storage minio(6) { disk 1Ti; credentials { access-key env U; secret-key … }; spread zone; heal on }, kafka(3) { spread zone }, etcd(3)",
   );
 });
 

@@ -2,7 +2,7 @@
 
 import { positionAt } from "../../text/lines.ts";
 import { groupBy } from "../../text/lists.ts";
-import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
+import { type Diagnostic, severityRank, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
 import { printable } from "./cells.ts";
 import { excerpt, gutterOf, type Mark } from "./excerpt.ts";
@@ -54,13 +54,21 @@ function partsOf(diagnostics: readonly Diagnostic[], style: PrettyStyle, statusO
   return { parts, worst: worstOf(shown, style) };
 }
 
-/** Names the worst findings again, because a terminal shows only the end of a long report. */
+/** Repeats the worst finding of each risk, and names the other codes: a terminal shows only the end of a report. */
 function worstOf(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
   const lines = (["data", "start"] as const).flatMap((harm) => {
-    const codes = new Set(diagnostics.flatMap((one) => (one.harm === harm ? one.code : [])));
-    return codes.size === 0
-      ? []
-      : `${paint(style, "error", `${harms[harm]}:`)} ${[...codes].join(", ")}\n`;
+    const findings = diagnostics.filter((finding) => finding.harm === harm);
+    const [worst] = findings.toSorted(
+      (a, b) => severityRank[a.severity] - severityRank[b.severity],
+    );
+    if (worst === undefined) return [];
+
+    const codes = new Set([worst, ...findings].map(({ code }) => code));
+    const place = worst.primary.source.text === "" ? "" : `${placeText(worst)}: `;
+    return [
+      `${paint(style, "error", `${harms[harm]}:`)} ${[...codes].join(", ")}\n`,
+      `  ${printable(place + withoutSecrets(worst).message, style.ascii)}\n`,
+    ];
   });
   return diagnostics.length > 1 ? lines.join("") : "";
 }
