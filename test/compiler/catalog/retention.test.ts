@@ -76,7 +76,7 @@ describe("the retention", () => {
       const destroyed = await world.destroy(["--yes"]);
       expect(destroyed.said.includes("flush each collection"), destroyed.said).toBe(before);
       // The mock of Helm keeps its history.
-      world.helm.revisions.length = 0;
+      world.helm.history = [];
       const started = await world.apply();
       expect(started.said.includes("stopped without a flush"), started.said).toBe(after);
     },

@@ -3,6 +3,14 @@
  * what is dropped, so a gap in them costs an `omit`, and never the effect of a statement.
  */
 
+import { kafkaDelay } from "../stores/retention.ts";
+
+/** The charts never get these: their Kafka logs to stdout anyway, and is too old for the delay. */
+export const apacheKafkaDefaults: ReadonlyMap<string, string> = new Map([
+  ["KAFKA_LOG4J_ROOT_LOGLEVEL", "INFO"],
+  [kafkaDelay.name, kafkaDelay.value],
+]);
+
 /** By kind of store. A store runs well with what its chart sets in their place. */
 export const tuningVariables: Readonly<Record<string, readonly string[]>> = {
   metadata: [

@@ -1,5 +1,5 @@
 /** Which variables a chart takes for a dependency or for Attu, and which it needs in addition for Milvus. */
-import { kafkaDelay } from "../../catalog/stores/retention.ts";
+import { apacheKafkaDefaults } from "../../catalog/charts/opinions.ts";
 import type { Component, Variable } from "../../model/schema.ts";
 import { knownText, onlySecret, refersToComponents } from "../kubernetes/text.ts";
 import { type Installation, type Placed, slotsOf } from "./installation.ts";
@@ -54,10 +54,7 @@ export function passedVariables({ component, slot }: Placed): readonly Variable[
   return component.variables.filter(({ name, value }) => {
     switch (slot.kind) {
       case "brokers":
-        // Only Apache's image needs this variable to log to stdout.
-        if (name === "KAFKA_LOG4J_ROOT_LOGLEVEL" && value === "INFO") return false;
-        // The chart's Kafka is too old for this one.
-        if (name === kafkaDelay.name && value === kafkaDelay.value) return false;
+        if (apacheKafkaDefaults.get(name) === value) return false;
         return !kafkaIdentity.test(name) && !refersToComponents(value);
       // A Secret overrides the plain text that the chart writes.
       case "log":
