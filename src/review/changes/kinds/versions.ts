@@ -272,13 +272,10 @@ const otherMilvusLine = defineChange({
         return false;
       const change = { object: "milvus", message: `${old} becomes ${now}` };
       if (isNewerSeries(now)) return change;
-      return {
-        ...change,
-        helpForProgram: chooseUpgradeHelp(
-          comparison,
-          "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.",
-        ),
-      };
+
+      const help =
+        "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.";
+      return { ...change, helpForProgram: chooseUpgradeHelp(comparison, help) };
     }),
 });
 
