@@ -37,10 +37,11 @@ test("the examples have no finding, also beside each other", async () => {
   expect(findings.map(({ message }) => message)).toEqual([]);
 });
 
-/** These are true, and ask for a step before each drain. No program can change what MinIO's chart does. */
+/** These are true, and ask for a step before a drain or a long stop. No program can change what the charts' stores do. */
 const notesOnCharts = [
   "note: the chart cannot hold a drain until minio has healed, and the goal assumes that you wait",
   "note: the chart only prefers to spread minio, and the goal assumes that the scheduler does",
+  "note: pulsar deletes messages by age, so a long stop can lose the last rows",
 ];
 
 test.each(targets)(

@@ -70,7 +70,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     const note =
       hasGoal &&
       target !== "k8s" &&
-      /cannot hold a drain.*only prefers to spread minio,.*: 2 notes\n$/s;
+      /cannot hold a drain.*only prefers to spread minio,.*long stop.*: 3 notes\n$/s;
     expect(await check(text)).toMatchObject({
       exit: 0,
       errors: note ? expect.stringMatching(note) : "",

@@ -92,6 +92,16 @@ test.each([
   expect(execFileSync("bash", ["-c", script], { encoding: "utf8" })).toBe(expected);
 });
 
+test.each([
+  ["k8s", "kafka", false],
+  ["helm", "kafka", true],
+  ["compose", "pulsar", true],
+])("in production on %s, %s gets a note about long stops: %s", async (target, queue, hasNote) => {
+  const words = ["check", "--as", "production", "--target", target];
+  const { errors } = await run(words, cluster(`storage ${queue}`));
+  expect(errors.includes("note[expiring-queue]")).toBe(hasNote);
+});
+
 describe("a limit of size", () => {
   const values = "cluster: { enabled: true }\nimage: { all: { tag: v2.6.15 } }\n";
   const withKafka = (line) =>

@@ -12,6 +12,10 @@ export const kafkaRetention = {
   KAFKA_LOG_RETENTION_BYTES: "-1",
 } as const;
 
+/**
+ * Pulsar has no delay like Kafka's. A longer `retentionCheckIntervalInSeconds` does not help: Milvus 2.6 moves its
+ * subscription to the end when it starts, and that makes Pulsar delete at once.
+ */
 export const pulsarRetention = {
   defaultRetentionTimeInMinutes: "10080",
   defaultRetentionSizeInMB: "-1",

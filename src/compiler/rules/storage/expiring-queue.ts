@@ -1,4 +1,9 @@
-import { findAge, findBroker, settingsOfBroker } from "../../catalog/stores/retention.ts";
+import {
+  findAge,
+  findBroker,
+  outlastsStops,
+  settingsOfBroker,
+} from "../../catalog/stores/retention.ts";
 import { formatDuration } from "../../model/quantity.ts";
 import { atVariable } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
@@ -11,29 +16,43 @@ const example = (hours: number): string =>
 
 export const expiringQueue = defineRule({
   code: "expiring-queue",
-  severity: "note",
-  summary: "the message queue deletes messages after less than three days",
+  severity: { development: "off", test: "off", production: "note" },
+  // A short time that the user has set is reported in each environment.
+  hasOwnSeverities: true,
+  summary: "the message queue can delete rows that Milvus has not flushed",
   why:
     "A row is only in the queue until Milvus flushes it. If Milvus is stopped or cannot flush for longer than the " +
     "queue keeps messages, the row is lost without an error.",
-  help:
-    "Remove the variable, so that the queue keeps a week of writes. " +
-    "Its disk must hold them: see `milvusc explain disks`.",
+  help: "Flush each collection before a long stop. See `milvusc explain stopping`.",
   source: "milvus-io/milvus#53581; pkg/streaming/walimpls/impls/kafka/builder.go",
   messages: {
+    stop: message`${"queue"} deletes messages by age, so a long stop can lose the last rows`,
     age: message`${"queue"} deletes rows after ${"age"}, even if Milvus has not flushed them`,
   },
   examples: { wrong: example(1), right: example(168) },
-  check({ deployment, report }) {
+  check({ deployment, targets, report }) {
     const broker = findBroker(deployment);
-    const age = broker && findAge(broker.product, settingsOfBroker(broker));
-    if (broker === undefined || age === undefined || age.seconds >= leastSeconds) return;
+    if (broker === undefined) return;
 
-    report("age", {
-      ...atVariable(broker.name, age.name),
-      component: broker.name,
-      params: { queue: broker.product, age: formatDuration(age.seconds) },
-    });
+    const { name: component, product: queue } = broker;
+    const age = findAge(queue, settingsOfBroker(broker));
+    if (age !== undefined && age.seconds < leastSeconds) {
+      report("age", {
+        ...atVariable(component, age.name),
+        component,
+        severity: "note",
+        params: { queue, age: formatDuration(age.seconds) },
+        help:
+          "Remove the variable, so that the queue keeps a week of writes. " +
+          "Its disk must hold them: see `milvusc explain disks`.",
+      });
+      return;
+    }
+
+    const isSafe = (targets.length > 0 ? targets : ["compose"]).every((target) =>
+      outlastsStops(broker, target),
+    );
+    if (!isSafe) report("stop", { at: ["dependencies", "queue"], component, params: { queue } });
   },
   yaml: {
     via: "never",
