@@ -69,7 +69,7 @@ test.each([
   "survive zone; roles { spread host }; proxy { spread host }; proxy x1; querynode x6",
   "survive zone; workload { vectors 50M; dim 768 }; querynode { memory 32Gi }; storage seaweedfs",
   `survive host of 5\n  querynode x3; streamingnode x2\n  ${twice}\n`,
-])("one patch, one `storage` line and healing meet the goal of `%s`", async (body) => {
+])("one patch and one `storage` line meet the goal of `%s`", async (body) => {
   const text = `cluster a distributed < milvus 2.6.27; ${body} >`;
   const { sources, diagnostics, warnings, count } = await patched(text);
   const errors = diagnostics.filter(({ severity }) => severity === "error");
@@ -80,12 +80,12 @@ test.each([
   expect(warnings[0]).toContain(`adds ${podsOf(sources[0].text) - podsOf(text)} pod`);
   expect(deployed(sources[0].text).dependencies).toEqual(deployed(text).dependencies);
 
-  // A goal that includes lost disks also asks for `heal on`.
+  // The new Kafka needs a larger disk for a large workload.
   let program = followed(sources[0].text, errors[0]);
-  if (body !== "survive process") {
+  if (body.includes("workload")) {
     const left = compileText(program).diagnostics;
-    expect(left.map(({ code }) => code)).toEqual(["manual-healing"]);
-    program = followed(program, left[0]);
+    expect(left.map(({ code }) => code)).toEqual(["workload-exceeds-disk"]);
+    program = applyEdits(program, left[0].fixes[0].edits);
   }
   expect(described(compileText(program))).toBe("");
 });

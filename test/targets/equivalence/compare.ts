@@ -3,6 +3,7 @@
 import { parse, parseAllDocuments, stringify } from "yaml";
 import type { OutputFile } from "../../../src/compiler/emit/artifact.ts";
 import { asDeployed } from "../../../src/compiler/emit/kubernetes/layout.ts";
+import { withQuickStart } from "../../../src/compiler/emit/quick-start.ts";
 import type { Resolved } from "../../../src/compiler/model/origins.ts";
 import { isMilvus, shareNetwork } from "../../../src/compiler/model/queries.ts";
 import { nameSettingsOf } from "../../../src/compiler/model/service-names.ts";
@@ -46,7 +47,7 @@ export function composeDifferences(one: Resolved, files: readonly OutputFile[]):
   const names = new Set(deployment.components.map(({ name }) => name));
   const text = withoutAliases(withComponentNames(files, deployment), deployment);
   const found = readCompose(text, (name) => names.has(name), isConfigured(one));
-  const wanted = withDataPaths(graphOf(deployment), deployment);
+  const wanted = withDataPaths(graphOf(withQuickStart(deployment)), deployment);
   const ports = new Set(deployment.publications.map(({ port }) => String(port)));
   return [
     ...shown(differences(named({ ...wanted, edges: new Set(), published: ports }, found), found)),

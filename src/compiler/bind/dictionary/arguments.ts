@@ -32,7 +32,8 @@ const corrections: Readonly<Record<string, (question: Question) => string | unde
   "max-size": (question) => {
     const { read, meant } = types["log-size"];
     const size = valuesOf(question).join("");
-    return `max-size ${read(size) ?? meant?.(size) ?? "SIZE"}`;
+    const word = question.written?.items[0]?.values[0];
+    return `max-size ${(word && read(size, word)) ?? meant?.(size) ?? "SIZE"}`;
   },
   "node-label": (question) => {
     const pair = valuesOf(question);
