@@ -51,6 +51,8 @@ describe("keys", () => {
 
   test("include those of subcharts, and everything below maps that are used as a whole", () => {
     expect(has("5.0.19", "minio.replicas")).toBe(true);
+    // Only later charts give this key a default.
+    expect(has("4.2.21", "pulsarv3.bookkeeper.configData.nettyMaxFrameSizeBytes")).toBe(true);
     expect(has("5.0.19", "minio.nonsense")).toBe(false);
     expect(has("5.0.19", "queryNode.resources.limits.memory")).toBe(true);
     expect(has("5.0.19", "minio.resources.requests.cpu")).toBe(true);

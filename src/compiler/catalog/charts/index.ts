@@ -130,8 +130,8 @@ function walk(root: Branch, path: readonly string[], chart: string): Node | unde
     const branch: Branch = at as Branch;
     const next = branch[key] as Node | undefined;
     isOpen ||= branch["*"] === anything;
-    if (next === undefined) return isOpen ? null : undefined;
-    at = resolved(next, chart);
+    at = next === undefined ? undefined : resolved(next, chart);
+    if (at === undefined) return isOpen ? null : undefined;
   }
   return at;
 }
