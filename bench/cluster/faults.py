@@ -105,8 +105,8 @@ def fill_fixed_queue_disk(trial: Trial) -> None:
             raise Failure("`milvusc apply` failed")
 
     def require_room() -> None:
-        mebibytes = run("du", "-sm", "--exclude=filler", "--exclude=milvusc-reserve", disks[0].folder).split()[0]
-        if int(mebibytes) > QUEUE_ROOM_MEBIBYTES / 4:
+        usage = run("du", "-sm", "--apparent-size", "--exclude=filler", "--exclude=milvusc-reserve", disks[0].folder)
+        if int(usage.split()[0]) > QUEUE_ROOM_MEBIBYTES / 4:
             raise Failure("the queue deletes nothing")
 
     if preparations:

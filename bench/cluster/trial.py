@@ -67,7 +67,8 @@ class Trial:
 
     def ask_doctor(self) -> list[dict]:
         """Returns its errors and warnings."""
-        saving = ["--save", f"{self.options.logs.resolve()}/{self.folder.name}-{time.strftime('%H%M%S')}.json"] if self.options.logs else []
+        file = f"{self.folder.name}-{time.strftime('%H%M%S')}.json"
+        saving = ["--save", self.options.logs.resolve() / file] if self.options.logs else []
         report = json.loads(self.run_milvusc("doctor", "--format", "json", "--timeout", "2m", *saving).stdout)
 
         findings = [finding for finding in report["diagnostics"] if finding["severity"] != "note"]

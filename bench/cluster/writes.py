@@ -23,7 +23,8 @@ INSERTED, UPSERTED, DELETED = 1, 2, None
 
 
 def connect(timeout: float = 10) -> Client:
-    return Client(ADDRESS, PASSWORD, timeout, {"grpc.max_reconnect_backoff_ms": 1000, "grpc.max_receive_message_length": -1})
+    options = {"grpc.max_reconnect_backoff_ms": 1000, "grpc.max_receive_message_length": -1}
+    return Client(ADDRESS, PASSWORD, timeout, options)
 
 
 def create_collection(client: Client) -> None:
