@@ -20,7 +20,7 @@ export const corrections = [
   { field: /pulsar-bookie(?:-\d+)?\.(?:.*\.)?(?:command|args)\.\d+$/, word: "new bookie" },
   { field: /zookeeper.configData.PULSAR_GC/, word: "ZooKeeper syncs" },
   { field: /seaweedfs\..*(?:healthcheck\.test|cap_add|Probe\.exec)/, word: "chattr" },
-  { field: /log_?Retention_?(?:Hours|Bytes)/i, word: "Kafka deletes" },
+  { field: /KAFKA_LOG_RETENTION_(?:HOURS|BYTES)/, word: "Kafka deletes" },
   { field: /defaultRetention(?:TimeInMinutes|SizeInMB)/, word: "Pulsar deletes" },
   { field: /KAFKA_LOG_INITIAL_TASK_DELAY_MS/, word: "Kafka waits" },
   { field: /journalMaxBackups/, word: "old journals" },
@@ -34,6 +34,8 @@ export const corrections = [
   { field: /standalone\.(?:.*\.)?(?:command|args)\.\d+$/, word: "RocksMQ" },
   { field: /\.(?:cap_add|cap_drop|security_opt)\.\d+$/, word: "cap_drop" },
   { field: /HEAL_SCRIPT/, word: "healing script" },
+  // The frozen programs have the charts' week already, so nothing restarts. catalog/retention.test.ts has a limit.
+  { field: /\.logRetention(?:Hours|Bytes)$/ },
   // The hash of the operator's configuration, whose keys have rows of their own.
   { field: /^Milvus .*\.podAnnotations\.milvusc\/config$/ },
   // The pause between the members of a store restarts nothing.
