@@ -18,7 +18,7 @@ const unreadyStates: Readonly<Record<Exclude<Diagnosis["status"], "ready">, stri
 /** Only these lists show that a pod is missing. */
 const workloadLists = ["deployments", "statefulsets"];
 
-/** A drain makes none of these worse, and waiting ends none. Any other warning holds the next drain. */
+/** A cluster with these is whole, and no short wait ends them. Any other warning holds the next drain. */
 export const harmlessForDrain: readonly string[] = [
   "unenforced-policies",
   "foreign-policy",
@@ -29,6 +29,10 @@ export const harmlessForDrain: readonly string[] = [
   "drifted-pod",
   "unsynced-folder",
   "growing-log",
+  // A drain can itself cause these. The last two are past crashes, which are reported for a day.
+  "slow-etcd-disk",
+  "stalled-etcd",
+  "unexplained-restart",
 ];
 
 /** Returns why the cluster does not pass, as a clause, or undefined if it passes. */
