@@ -33,7 +33,6 @@ export const stepsOfApply = [
   "left-in-place",
   "dropped-replicas",
   "changed-patch",
-  "changed-store-login",
 ];
 
 type RankedChange = Pick<Change, "code" | "rank" | "needsManualStep">;

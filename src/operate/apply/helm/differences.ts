@@ -13,6 +13,7 @@ import { objectChange } from "../installer.ts";
 import { readRole } from "../kubernetes/pruning/leftovers.ts";
 
 const mostPaths = 3;
+const restartCodes = ["rolling-restart", "replaced-together", "changed-store-login"];
 
 /** Returns the objects of `now` that are new or changed. */
 export function selectChanged(
@@ -85,7 +86,7 @@ export function findOtherRestarts(
   ranked: readonly Change[],
 ): readonly Change[] {
   const sections = ranked
-    .filter(({ code }) => code === "rolling-restart" || code === "replaced-together")
+    .filter(({ code }) => restartCodes.includes(code))
     .flatMap(({ object, objects = [object] }) => objects)
     .map((name) => name.toLowerCase().replaceAll("coordinator", "coord"));
   const isRanked = ({ metadata }: KubeObject): boolean =>

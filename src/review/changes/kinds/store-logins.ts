@@ -54,7 +54,7 @@ function adviseJointRestart(comparison: Comparison, platform: Platform): Partial
     why:
       "The members accept each other and Milvus only with the same credentials. " +
       "Milvus is down for a minute or two if they restart together, and for much longer if they restart in turn.",
-    help: `As soon as the StatefulSet has the new credentials, run \`${command}\`.`,
+    help: `Without \`milvusc apply\`, run \`${command}\` as soon as the StatefulSet has the new credentials.`,
   };
 }
 

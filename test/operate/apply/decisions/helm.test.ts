@@ -1,6 +1,9 @@
 /** What `apply` decides about a Helm release: whether it exists, what may be deleted, and what a patch costs. */
 import { describe, expect, test } from "vitest";
-import { hasOtherTemplates } from "../../../../src/operate/apply/helm/differences.ts";
+import {
+  findOtherRestarts,
+  hasOtherTemplates,
+} from "../../../../src/operate/apply/helm/differences.ts";
 import { markRemovals } from "../../../../src/operate/apply/helm/drift.ts";
 import {
   markRelease,
@@ -155,4 +158,17 @@ test("the dry run removes the fields that Helm would remove, so that the server 
     selector: { a: "1", b: null, c: "3" },
     modes: ["x"],
   });
+});
+
+test("a store with new credentials is not also listed as a rolling restart", () => {
+  const store = (checksum) => [
+    object("StatefulSet", "shop-minio", {
+      replicas: 4,
+      template: { metadata: { annotations: { checksum } } },
+    }),
+  ];
+  const find = (ranked) => findOtherRestarts(store("1"), store("2"), ranked);
+
+  expect(find([])).toMatchObject([{ code: "rolling-restart" }]);
+  expect(find([{ code: "changed-store-login", object: "minio" }])).toEqual([]);
 });

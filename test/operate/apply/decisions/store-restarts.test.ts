@@ -108,5 +108,5 @@ test.each([
 
   const { said } = await world.apply(["--dry-run"]);
   expect(said).toContain(text);
-  expect(said).not.toContain("As soon as");
+  expect(said).not.toContain("as soon as");
 });
