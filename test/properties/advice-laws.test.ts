@@ -18,7 +18,13 @@ import { applyFix } from "../support/fixes.ts";
 import { listFiles } from "../support/fixture.ts";
 
 /** Each pattern matches `CODE: VIOLATION`. */
-const exceptions = [];
+const exceptions = [
+  {
+    pattern: /^single-member: the family no longer builds: plaintext-credentials$/,
+    reason:
+      "A child that replaces SeaweedFS inherits no settings for MinIO. That error has a fix of its own.",
+  },
+];
 
 const targets = ["compose", "k8s", "helm", "operator"];
 const isError = ({ severity }) => severity === "error";
@@ -118,11 +124,17 @@ async function followInFamily(text, environment) {
     const ofSibling = (await compile(others)).findings.map(({ code }) => code);
 
     await followFixes(`${others}\n${child}`, undefined, ({ finding, before, after }) => {
-      const errorsIn = (compiled) => compiled.findings.filter(isError).length;
+      const errorsIn = (compiled) =>
+        compiled.findings
+          .filter(isError)
+          .map(({ code }) => code)
+          .join();
       const isSame = JSON.stringify(before.clusters[0]) === JSON.stringify(after.clusters[0]);
       return [
         ...(isSame || ofSibling.includes(finding.code) ? [] : ["the sibling changes"]),
-        ...(errorsIn(before) === 0 && errorsIn(after) > 0 ? ["the family no longer builds"] : []),
+        ...(!errorsIn(before) && errorsIn(after)
+          ? [`the family no longer builds: ${errorsIn(after)}`]
+          : []),
       ];
     });
   }

@@ -176,7 +176,7 @@ export const newDefaults: readonly NewDefault[] = [
     since: "0.16.0",
     text:
       "a known `image` no longer turns off `cap_drop` and `no-new-privileges`. If your override file sets them, " +
-      "remove them there. To keep them off, see `milvusc explain cap_drop`.",
+      "remove them there. To keep them off, see `milvusc explain compose`.",
     labels: ["cap_add", "cap_drop", "security_opt", "entrypoint"],
     reaches: (component) => gains(component, "cap_drop") && !component.what.includes("image"),
   },

@@ -43,7 +43,7 @@ test("a file with five mistakes has five diagnostics", () => {
   network front { members proxy, attu };
   network back internal { members all except proxy, attu };
   querynode { memory 100Mi };
-  authorization on { root secret "r" };
+  authorization on { root secret "r"; management closed };
   allow missing-memory-limit "a small machine"; allow missing-cpu-request "the same"
 >`);
   const codes = checked.diagnostics.map(({ code }) => code);
