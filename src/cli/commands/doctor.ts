@@ -153,13 +153,18 @@ async function examine(call: Call): Promise<number> {
   if (from !== undefined) onSubject(subjectOf(seen));
   const diagnosis = await analyse(seen);
   host.writeOutput(isJson ? renderReportJson(diagnosis) : renderReport(diagnosis, style));
-  host.writeError(await describeLeftOut(call, seen.files));
+  const leftOut = await describeLeftOut(call, seen.files);
+  host.writeError(leftOut);
   if (save !== undefined)
     writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
 
   const exitCode = exitCodeOf(diagnosis);
   const gate = ["strict", "before-drain"].find((name) => call.has(name));
   if (exitCode !== exitCodes.success || gate === undefined) return exitCode;
+
+  // In a folder with all environments, a plain `doctor` takes the one on Compose, which says nothing about a node.
+  if (call.has("before-drain") && leftOut !== "" && seen.platform.tool !== "kubectl")
+    throw new UsageError("--before-drain has not looked at Kubernetes", "Add --cluster NAME.");
 
   const againstDrain = findObjection(diagnosis, seen, harmlessForDrain);
   const objection = gate === "strict" ? findObjection(diagnosis, seen) : againstDrain;
