@@ -18,6 +18,7 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
   const { view, version, unread } = context;
   const { milvus, chart, workloads, clusters = 1 } = view;
   const at = milvus.at ?? workloads[0]?.at ?? view.root.at;
+  const release = version === undefined ? [{ ...describeInexactVersion(view), at }] : [];
   const newChart =
     chart && lastKnownChartBefore(chart.text)
       ? [
@@ -36,8 +37,8 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
 
   return [
     ...(view.chartLimit?.isArchived ? [archive] : []),
-    ...(version === undefined ? [{ ...describeInexactVersion(view), at }] : []),
-    ...newChart,
+    // The first part gives the help, and an unknown chart is why Milvus can be unknown.
+    ...(milvus.kind === "unknown" ? [...newChart, ...release] : [...release, ...newChart]),
     ...unread.filter(({ hides }) => hides !== "clusters" || clusters === 1),
     ...view.stores.flatMap((store) =>
       unreadClausesOf({ ...store, unread: [] }).map((why) => ({ why, at: store.at ?? at })),

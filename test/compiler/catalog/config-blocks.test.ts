@@ -42,7 +42,11 @@ test.each([
   ],
   [child('config file "m" { proxy.maxNameLength 77 }', "config { proxy.maxNameLength 88 }"), 88],
   [child("config { proxy.maxNameLength 88 }", 'config file "m" { proxy.maxNameLength 77 }'), 77],
-  [child('config file "m" { proxy.maxNameLength 77 }', 'config file "m"'), 77],
+  [
+    child('config file "m" { proxy.maxNameLength 77 }', 'config file "m"'),
+    77,
+    "warning unused-setting",
+  ],
 ])("%s gives %s", (text, ...expected) => {
   expect(outcome(text, "proxy.maxNameLength")).toEqual(expected);
 });

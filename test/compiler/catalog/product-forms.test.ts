@@ -152,7 +152,8 @@ describe("images", () => {
   it("exist for each line that a product supports", () => {
     expect(imageOf("etcd", "2.6")).toBe("quay.io/coreos/etcd:v3.5.25");
     expect(imageOf("silo", "2.2")).toMatch(/^pgsty\/silo:/);
-    expect(() => imageOf("etcd", "9.9")).toThrow("no image of etcd");
+    expect(imageOf("etcd", "9.9")).toBe(imageOf("etcd", "3.0"));
+    expect(() => imageOf("etcd", "1.1")).toThrow("no image of etcd");
   });
 
   it("contain their release", () => {

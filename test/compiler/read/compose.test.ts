@@ -189,7 +189,7 @@ test("ports are read in all forms", async () => {
   const ports =
     "'[::1]:81:80', 8000-8001:9000-9001, { target: 1, published: 2, host_ip: 0.0.0.0 }, '${P:-5}:6/tcp', 53:53/udp, 7";
   const { value } = await read(overridden(`milvus: { ports: !override [${ports}] }`));
-  expect(value.addresses).toEqual(["::1:81", "8000", "8001", "2", "${P:-5}"]);
+  expect(value.addresses).toEqual(["::1:81", "8000", "8001", "2", "5"]);
 });
 
 const laughs = Array.from(

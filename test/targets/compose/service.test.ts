@@ -62,7 +62,7 @@ describe("deploy", () => {
 
 test("checks run inside of the container, without a shell if possible", () => {
   const of = (inside: Check) =>
-    plain(healthcheck({ ...component("one", { image: "x" }).health, inside }));
+    plain(healthcheck({ ...component("one", { image: "x" }).health, inside }, { targets: {} }));
   expect(of({ kind: "exec", command: ["a", "$b"] })).toEqual({
     test: ["CMD", "a", "$$b"],
     interval: "5s",
