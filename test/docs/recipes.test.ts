@@ -160,6 +160,8 @@ const background = [
   "Where the copy is",
   "What changes in the program",
   "What Milvus 3.0 changes",
+  "A newer release series than milvusc knows",
+  "Release candidates",
 ];
 
 const recipes = [

@@ -90,6 +90,10 @@ function expectConvergence(text: string): number {
   return once.count;
 }
 
+/** The last patch of an old series closes some vulnerabilities. Those that remain need another series. */
+const lacksPatch = ({ code, fixes }: Diagnostic) =>
+  code === "known-vulnerability" && fixes.length === 0;
+
 /** Expects that each fix alone solves its diagnostic. Returns the number of fixes. */
 function expectAnswers(text: string): number {
   const before = check(sourceOf(text));
@@ -97,7 +101,8 @@ function expectAnswers(text: string): number {
   for (const { code, title, edits } of fixes) {
     const changed = sourceOf(applyEdits(text, edits));
     const context = `${title}: ${changed.text}`;
-    const count = (list: readonly Diagnostic[]) => list.filter((one) => one.code === code).length;
+    const count = (list: readonly Diagnostic[]) =>
+      list.filter((one) => one.code === code && !lacksPatch(one)).length;
     expect(count(check(changed)), context).toBeLessThan(count(before));
     expectNoNewErrors(before, changed, context);
     const kept = parse(sourceOf(text)).value.comments.filter(

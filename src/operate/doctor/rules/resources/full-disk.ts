@@ -80,7 +80,7 @@ export const fullDisk = defineSystemRule({
   why: "Writes hang, or Milvus exits. The stores' health checks do not notice a full disk.",
   help:
     "Free space on that disk, or enlarge it: see `milvusc explain disks`. Never delete the files of a store or of " +
-    "Milvus. Then run the doctor again, because a queue may need a restart.",
+    "Milvus. Then run the doctor again, because a queue may not recover by itself.",
   source: "minio/minio cmd/globals.go; milvus-io/milvus#24889",
   messages: {
     full: message`${"disk"} is full`,
