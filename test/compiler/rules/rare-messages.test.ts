@@ -1,4 +1,4 @@
-/** Messages that only a newer Milvus, a folder or a hand-written SeaweedFS causes. `UPDATE=1` overwrites them. */
+/** Messages that only a newer Milvus, a folder or an unusual object store causes. `UPDATE=1` overwrites them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
@@ -14,6 +14,15 @@ const files = {
   "unreleased.mvs": `cluster b standalone < milvus 9.1.0; target k8s { } >
 cluster c standalone < milvus 9.1.0; allow invalid-version "a trial"; target k8s { } >
 cluster d standalone < milvus 2.6.0; standalone { image "milvusdb/milvus:v2.6.0-rc1" }; target k8s { } >
+`,
+  "healing.mvs": `cluster healed < milvus 2.6.27; storage kafka, minio(4) { heal on } >
+cluster pools standalone extends healed < target helm { set minio.zones 2 } >
+cluster encrypted standalone extends healed < target helm { set minio.tls.enabled true } >
+cluster bare standalone <
+  milvus 2.6.27
+  storage kafka, silo(4) { heal on; image "pgsty/silo:RELEASE.2026-09-16T00-00-00Z-distroless" }
+  target k8s { }
+>
 `,
   "compose.yaml": `services:
   objects:
