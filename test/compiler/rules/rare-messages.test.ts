@@ -16,7 +16,7 @@ cluster c standalone < milvus 9.1.0; allow invalid-version "a trial"; target k8s
 cluster d standalone < milvus 2.6.0; standalone { image "milvusdb/milvus:v2.6.0-rc1" }; target k8s { } >
 `,
   "healing.mvs": `cluster healed < milvus 2.6.27; storage kafka, minio(4) { heal on } >
-cluster pools standalone extends healed < target helm { set minio.zones 2 } >
+cluster drives standalone extends healed < target helm { set minio.drivesPerNode 2 } >
 cluster encrypted standalone extends healed < target helm { set minio.tls.enabled true } >
 cluster bare standalone <
   milvus 2.6.27
