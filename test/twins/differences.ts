@@ -7,6 +7,12 @@ export const trueDifferences = [
     why: "`workload` does not size `storage silo`. That would change the PVCs of running clusters.",
   },
   {
+    twins: /Silo as a product/,
+    scenarios: /unsafe-woodpecker-store|moved-objects/,
+    marks: /^-note\[unsupported-by-compose\]/,
+    why: "With an `image`, several members under Woodpecker stay without hardening, since a restart can lose rows.",
+  },
+  {
     twins: /bound/,
     scenarios: /^check (?:example|case) shared-data-folder/,
     marks: /^-exit 1|^\+exit 0|^-error\[shared-data-folder|^\+warning\[shared-data-folder/,

@@ -143,6 +143,8 @@ export const versionFaults: readonly Fault[] = [
         ? storeSetting(subject, "metadata", "image", '"quay.io/coreos/etcd:v3.4.27"')
         : undefined,
     follows: {
+      "unmirrored-image": "the cluster has a registry",
+      "duplicate-statement": "the store has a version already",
       "unsupported-by-helm": "the chart starts etcd by scripts of its own image",
       "unsupported-by-operator": "it installs the same chart",
     },
@@ -156,6 +158,7 @@ export const versionFaults: readonly Fault[] = [
       !subject.deployment.targets.operator?.some(({ name }) => name === "defaults")
         ? storeSetting(subject, "objects", "image", '"minio/minio:RELEASE.2024-12-18T13-15-44Z"')
         : undefined,
+    follows: { "unmirrored-image": "the cluster has a registry" },
   },
   {
     name: "one role in an image of another version",
@@ -165,7 +168,10 @@ export const versionFaults: readonly Fault[] = [
       if (milvus === undefined) return undefined;
       return roleSetting(subject, milvus.name, "image", '"milvusdb/milvus:v2.1.4"');
     },
-    follows: { "partly-checked": "own values cannot be checked for an unknown Milvus" },
+    follows: {
+      "partly-checked": "own values cannot be checked for an unknown Milvus",
+      "unmirrored-image": "the cluster has a registry",
+    },
   },
   {
     name: "a console that is made for another line",
