@@ -105,3 +105,17 @@ test("a bookie that stays stopped in a healthy container gets a restart", async 
     commands: ["docker restart shop-pulsar-1"],
   });
 });
+
+test.each([
+  [55, 0, true],
+  [55, 10, false],
+  [2, 0, false],
+])(
+  "%i refusals within three seconds, %i seconds ago, show a stopped bookie: %s",
+  async (count, age, isStopped) => {
+    const { diagnostics } = await diagnose(({ pulsar, refusals, at }) => {
+      pulsar.log = [{ ...refusals[0], count, first: at - age - 3, last: at - age }];
+    });
+    expect(diagnostics.some(({ code }) => code === "stopped-bookie")).toBe(isStopped);
+  },
+);

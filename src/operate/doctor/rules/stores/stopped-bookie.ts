@@ -1,10 +1,16 @@
 import { logged } from "../../evidence/evidence.ts";
+import type { LogEntry } from "../../observations.ts";
 import { restart } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { holdsMessages } from "../resources/queries.ts";
 
-/** A broker also logs this for a moment while a bookie restarts. */
-const leastSeconds = 15;
+/**
+ * A broker also logs its refusal for a moment while a bookie restarts. Under writes it logs so much that the lines which
+ * the doctor reads cover only seconds, so a flood that still goes on counts too.
+ */
+function isLasting({ first, last, count }: LogEntry, now: number): boolean {
+  return last - first > 15 || (count >= 10 && now - last < 5);
+}
 
 export const stoppedBookie = defineSystemRule({
   code: "stopped-bookie",
@@ -18,8 +24,8 @@ export const stoppedBookie = defineSystemRule({
   source: "measured by bench/cluster/events.py",
   messages: { stopped: message`Pulsar has no bookie that takes writes` },
   check(system, report) {
-    const sightings = logged(system, "stopped-bookie").filter(
-      ({ entry }) => entry.last - entry.first > leastSeconds,
+    const sightings = logged(system, "stopped-bookie").filter(({ entry }) =>
+      isLasting(entry, system.at),
     );
     if (sightings.length === 0) return;
 
