@@ -4,6 +4,7 @@ import { once } from "../../base/text/once.ts";
 import { compareViews } from "../../review/changes/compare.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import { platform } from "../platforms/compose/platform.ts";
+import { listIncluderServices } from "./files.ts";
 import { divergenceOf } from "./settings.ts";
 import type { System } from "./system.ts";
 
@@ -11,7 +12,7 @@ import type { System } from "./system.ts";
 const notDrift = ["unknown-data", "missing-secret", "variable-place", "reduced-resources"];
 
 /** What applying the files would do to the containers. */
-export const changesOf = once(({ running, file, members }: System): readonly Change[] => {
+export const changesOf = once(({ running, file, files, members }: System): readonly Change[] => {
   if (running?.mode === undefined || file?.mode === undefined) return [];
   const lacking = file.workloads.filter(
     ({ name }) => !members.some(({ service }) => service === name),
@@ -27,7 +28,11 @@ export const changesOf = once(({ running, file, members }: System): readonly Cha
       ),
   );
   if (isIncomplete) return [];
-  const { changes } = compareViews({ ...running, others: file.others }, file, platform);
+
+  // The application's own Attu or MinIO is no leftover of the cluster.
+  const foreign = listIncluderServices(files, file);
+  const workloads = running.workloads.filter(({ name }) => !foreign.includes(name));
+  const { changes } = compareViews({ ...running, workloads, others: file.others }, file, platform);
   // To take back the name that only one role has leaves no data behind. `divergent-role` asks for it.
   const odd = divergenceOf(members, running);
   const isCorrection = ({ rank, message }: Change): boolean =>

@@ -2,8 +2,10 @@
 
 import type { Result } from "../../base/diagnostics/diagnostic.ts";
 import { type Environment, readVariables } from "../../compiler/project/variables.ts";
+import { entriesAt } from "../../compiler/read/node.ts";
 import { readView } from "../../compiler/read/read.ts";
 import type { Given, View } from "../../compiler/read/view.ts";
+import { loadYaml } from "../../compiler/read/yaml.ts";
 import { targetEntries } from "../../review/targets.ts";
 import type { Files } from "./observations.ts";
 
@@ -21,6 +23,17 @@ export function readFileView(files: Files, given: Given): Promise<Result<View | 
   const { main, includedBy } = files;
   const hasAllFiles = includedBy !== undefined && includedBy.length > 1;
   return readView(main, entries, { ...given, includedBy, hasAllFiles });
+}
+
+/** Returns the services that only the including application defines. The view of the included file lacks them. */
+export function listIncluderServices(files: Files | undefined, view: View): readonly string[] {
+  if (files?.includedBy === undefined) return [];
+
+  return Object.values(files.loaded)
+    .filter(({ name }) => /\.ya?ml$/.test(name))
+    .flatMap((source) => loadYaml(source).value?.documents ?? [])
+    .flatMap((document) => entriesAt(document, "services").map(([name]) => name))
+    .filter((service) => !view.workloads.some(({ name }) => name === service));
 }
 
 /** The variables that Compose fills in. The collector has added those of the shell to `.env`. */

@@ -4,6 +4,7 @@ import { parseArguments } from "../../../src/cli/arguments.ts";
 import { doctor } from "../../../src/cli/commands/doctor.ts";
 import { findDeployments, withOwner } from "../../../src/cli/doctor/deployment.ts";
 import { currentText } from "../../../src/compiler/read/value.ts";
+import { changesOf } from "../../../src/operate/doctor/changes.ts";
 import { givenOf, readFileView } from "../../../src/operate/doctor/files.ts";
 import { redact } from "../../../src/operate/doctor/redact.ts";
 import { apply } from "../../../src/operate/doctor/remedies.ts";
@@ -89,6 +90,20 @@ test("a remedy starts the containers through the application", async () => {
   const { files, view } = await observe(override("./ssd:/etcd"));
   const [{ command }] = apply({ files, file: view, platform: { tool: "docker" } }, "etcd");
   expect(command).toBe("docker compose up -d etcd");
+});
+
+test.each([
+  ["compose.yaml", 0],
+  ["compose.override.yaml", 0],
+  ["unused.yaml", 1],
+])("a running Attu that %s defines makes %i unapplied changes", async (name, count) => {
+  const attu = "services: {attu: {image: zilliz/attu:v2.6}}";
+  const text = name === "compose.yaml" ? application.replace(/^services.*/m, attu) : attu;
+  const { files, view: file } = await observe({ [name]: text });
+  const { view: running } = await observe({ "cluster.mvs": program.replace(";", "; attu;") });
+
+  const changes = changesOf({ files, file, running, members: [] });
+  expect(changes.filter(({ object }) => object === "attu")).toHaveLength(count);
 });
 
 test("a broken override file is reported, and not left out", async () => {
