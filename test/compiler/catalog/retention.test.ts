@@ -122,6 +122,7 @@ describe("a limit of size", () => {
 
   test.each([
     ["a.mvs", cluster('storage pulsar(3) { variables { defaultRetentionSizeInMB "SIZE" } }')],
+    ["a.mvs", cluster('storage kafka { variables { KAFKA_LOG_RETENTION_BYTES env MOST "SIZE" } }')],
     ["a.mvs", cluster('storage kafka; target helm { set kafka.logRetentionBytes "_SIZE" }')],
     [
       "values.yaml",

@@ -2,6 +2,7 @@
  * How long Kafka and Pulsar keep their messages. Milvus accepts rows while its flush lags, and silently skips what the
  * queue has deleted. So a queue deletes by age alone, and a full disk refuses writes.
  */
+import { literalOf } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { isReleaseAtLeast, releaseOf } from "../images.ts";
 import { plainText } from "../variables.ts";
@@ -67,7 +68,7 @@ export function findBroker({ components }: Deployment): Component | undefined {
 }
 
 export function settingsOfBroker({ variables }: Component): readonly QueueSetting[] {
-  return variables.map(({ name, value }) => ({ name, text: plainText(value) }));
+  return variables.map(({ name, value }) => ({ name, text: literalOf(value) ?? plainText(value) }));
 }
 
 /** Returns the setting that limits the size of a topic. The last one wins, and a negative size is no limit. */
