@@ -46,7 +46,10 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ],
     ["etcd", "No active endpoints in cluster", "milvus-io/bitnami-docker-etcd libetcd.sh"],
   ],
-  "stopped-bookie": [["server", "Not enough non-faulty bookies available", seen]],
+  "stopped-bookie": [
+    ["server", "Not enough non-faulty bookies available", seen],
+    ["server", "Bookie handle is not available", seen],
+  ],
   "lost-bookie": [["server", "There are directories without a cookie", "apache/pulsar#23047"]],
   "damaged-store": [
     ["server", "walpb: crc mismatch", "etcd-io/etcd#11220"],

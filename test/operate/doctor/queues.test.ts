@@ -107,14 +107,16 @@ test("a bookie that stays stopped in a healthy container gets a restart", async 
 });
 
 test.each([
-  [55, 0, true],
-  [55, 10, false],
-  [2, 0, false],
+  ["Not enough non-faulty bookies available", 0, day, true],
+  ["Bookie handle is not available", 0, day, true],
+  ["Bookie handle is not available", 10, day, false],
+  ["Bookie handle is not available", 0, 30, false],
 ])(
-  "%i refusals within three seconds, %i seconds ago, show a stopped bookie: %s",
-  async (count, age, isStopped) => {
-    const { diagnostics } = await diagnose(({ pulsar, refusals, at }) => {
-      pulsar.log = [{ ...refusals[0], count, first: at - age - 3, last: at - age }];
+  "%j, %i seconds ago and after %i seconds up, shows a stopped bookie: %s",
+  async (text, age, uptime, isStopped) => {
+    const { diagnostics } = await diagnose(({ pulsar, at }) => {
+      pulsar.startedAt = at - uptime;
+      pulsar.log = [{ level: "error", text, count: 8, first: at - age - 3, last: at - age }];
     });
     expect(diagnostics.some(({ code }) => code === "stopped-bookie")).toBe(isStopped);
   },

@@ -1,15 +1,17 @@
-import { logged } from "../../evidence/evidence.ts";
-import type { LogEntry } from "../../observations.ts";
+import { logged, type Sighting } from "../../evidence/evidence.ts";
 import { restart } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { holdsMessages } from "../resources/queries.ts";
 
-/**
- * A broker also logs its refusal for a moment while a bookie restarts. Under writes it logs so much that the lines which
- * the doctor reads cover only seconds, so a flood that still goes on counts too.
- */
-function isLasting({ first, last, count }: LogEntry, now: number): boolean {
-  return last - first > 15 || (count >= 10 && now - last < 5);
+function showsStop({ member, entry, signature }: Sighting, now: number): boolean {
+  // A larger Pulsar goes on writing while one of its bookies is away.
+  if (signature.text.startsWith("Bookie handle") && member.component !== "pulsar") return false;
+
+  // A broker also logs this for a moment while a bookie starts.
+  const hasLasted = entry.last - entry.first > 15;
+  // Without a bookie it logs so much that the lines which the doctor reads cover only seconds.
+  const goesOn = now - entry.last < 5 && now - (member.startedAt ?? now) > 60;
+  return hasLasted || goesOn;
 }
 
 export const stoppedBookie = defineSystemRule({
@@ -24,8 +26,8 @@ export const stoppedBookie = defineSystemRule({
   source: "measured by bench/cluster/events.py",
   messages: { stopped: message`Pulsar has no bookie that takes writes` },
   check(system, report) {
-    const sightings = logged(system, "stopped-bookie").filter(({ entry }) =>
-      isLasting(entry, system.at),
+    const sightings = logged(system, "stopped-bookie").filter((sighting) =>
+      showsStop(sighting, system.at),
     );
     if (sightings.length === 0) return;
 
