@@ -1,6 +1,7 @@
 """Scales limits down with an override file, so that a minute shows what takes gigabytes or a week.
 
-A limit that the emitted file turns off stays off. Kafka's delay after its start keeps its length in a long stop.
+A limit that the emitted file turns off stays off. In a long stop, Kafka keeps its delay after its start, and RocksMQ
+its ten minutes between two checks.
 """
 from project import Project, read_compose_file
 
@@ -19,7 +20,6 @@ QUICK_DELETION = {
     },
     "milvus": {
         "ROCKSMQ_ROCKSMQ_PAGE_SIZE": str(4 * 2**20),
-        "ROCKSMQ_TIMTICKER_INTERVAL": "5",
         # RocksMQ looks at sizes too only once in a tenth of this time.
         "ROCKSMQ_RETENTION_TIME_IN_MINUTES": str(AGE_MINUTES),
     },
@@ -45,7 +45,8 @@ def scale_sizes(product: str, variables: Variables) -> Variables:
         return size | {"KAFKA_LOG_INITIAL_TASK_DELAY_MS": "5000"}
     if product == "pulsar":
         return shrink(variables, "PULSAR_PREFIX_defaultRetentionSizeInMB", TOPIC_MEBIBYTES)
-    return SMALL_BUFFERS | shrink(variables, "ROCKSMQ_RETENTION_SIZE_IN_MB", TOPIC_MEBIBYTES, "8192")
+    size = shrink(variables, "ROCKSMQ_RETENTION_SIZE_IN_MB", TOPIC_MEBIBYTES, "8192")
+    return SMALL_BUFFERS | size | {"ROCKSMQ_TIMTICKER_INTERVAL": "5"}
 
 
 def scale_ages(product: str, variables: Variables) -> Variables:
