@@ -28,7 +28,7 @@ def meet(trial: Trial, event: Event) -> tuple[str, bool]:
         event.happen(trial)
         log("the cause is gone")
         trial.recover()
-        lost = trial.writer.find_lost_writes(trial.read_states())
+        lost = trial.writer.find_lost_writes(trial.read_remaining_states())
     except Failure as failure:
         trial.ask_doctor()
         return f"not at all: {failure}", False

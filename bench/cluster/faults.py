@@ -3,14 +3,13 @@ import re
 import shutil
 import time
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Callable
 
 from client import Failure, retry
 from power import Disk
 from rounds import run
 from scaling import AGE_MINUTES
-from trial import Trial, log
+from trial import MANUAL, Trial, log
 
 WRITING_SECONDS = 5
 # Longer than the sessions of Milvus 2.3, which last a minute.
@@ -24,8 +23,6 @@ FULL_SIZE_SECONDS = 20 * 60
 BACKLOG_MEBIBYTES = 300
 OBJECTS_ROOM_MEBIBYTES = 32
 QUEUE_ROOM_MEBIBYTES = 400
-
-MANUAL = Path(__file__).resolve().parents[2] / "docs/operate/disks.md"
 
 
 def take_away(trial: Trial, services: list[str], meanwhile: Callable[[], None]) -> None:
@@ -85,6 +82,11 @@ def fill_queue_disk(trial: Trial) -> None:
     overfill_and_free(trial, trial.find_disks(trial.queue), 2 * OBJECTS_ROOM_MEBIBYTES)
 
 
+def fill_queue_disk_at_once(trial: Trial) -> None:
+    """Another program takes the space, so a bookie has no time to become read-only, and stops."""
+    overfill_and_free(trial, trial.find_disks(trial.brokers), 1)
+
+
 def fill_fixed_queue_disk(trial: Trial) -> None:
     """The disk cannot grow, so the doctor's commands and the manual's recipe must make room on it."""
     disks = trial.find_disks(trial.brokers)
@@ -92,7 +94,8 @@ def fill_fixed_queue_disk(trial: Trial) -> None:
     trial.follow_doctor()
 
     product = trial.brokers[0].split("-")[0]
-    *preparations, deletion = re.findall(rf"```diff\n(\+ storage {product} .*?)```", MANUAL.read_text(), re.DOTALL)
+    page = (MANUAL / "disks.md").read_text()
+    *preparations, deletion = re.findall(rf"```diff\n(\+ storage {product} .*?)```", page, re.DOTALL)
     program = trial.folder / "cluster.mvs"
     original = program.read_text()
 
@@ -175,6 +178,7 @@ EVENTS = {
     "queue-away": Event(take_queue_away),
     "objects-full": Event(fill_objects_disk),
     "queue-full": Event(fill_queue_disk),
+    "queue-full-at-once": Event(fill_queue_disk_at_once, needs_broker=True),
     "queue-cannot-grow": Event(fill_fixed_queue_disk, needs_broker=True),
     "long-stop": Event(stop_for_long, "ages", "expiring-queue"),
     "power-cut": Event(cut_power, finding="unsynced-store"),

@@ -1,17 +1,22 @@
 """One cluster that meets one event: its stores, whether it works, and what the doctor advises."""
 import argparse
 import json
+import re
 import subprocess
 import sys
 import time
+from pathlib import Path
 
 from client import Failure, retry
 from power import Disk, Host
+from rounds import run
 from segments import read_segment_keys
 from writes import COLLECTION, INSERTED, Writer, connect, create_collection, query_states
 
 OBJECT_STORES = ("minio", "silo", "seaweedfs")
 BROKERS = ("kafka", "pulsar")
+
+MANUAL = Path(__file__).resolve().parents[2] / "docs/operate"
 
 
 def log(*words: object) -> None:
@@ -94,6 +99,30 @@ class Trial:
             self.follow_doctor()
         if not self.accepts_rows(self.options.patience):
             raise Failure("Milvus accepts no rows")
+
+    def remove_segment(self, segment: str) -> None:
+        """Runs the manual's steps for a segment that has lost a file."""
+        self.has_followed_doctor = True
+        roles = [name for name in self.services if re.match(r"standalone|proxy|\w+(coord|node)", name)]
+        steps = re.findall(r"segment=\S+\n(.*?)```", (MANUAL / "power-cuts.md").read_text(), re.DOTALL)[0]
+        steps = steps.replace("standalone", " ".join(roles)).replace(" etcd ", f" {self.etcd[0]} ")
+
+        run("bash", "-ec", f"segment={segment}\n{steps}", folder=self.folder)
+        log(f"removed the segment {segment}")
+        self.recover()
+
+    def read_remaining_states(self) -> dict[int, int]:
+        """Gives up a segment that has lost a file, as the doctor advises, and reads the others."""
+        try:
+            return self.read_states()
+        except Failure as failure:
+            # The doctor learns of the file from a load, for which `--from-files` stands in.
+            lost_file = re.search(r"file \S*_log/(\d+/\d+/\d+)", f"{self.ask_doctor()} {failure}")
+            if not lost_file:
+                raise
+
+        self.remove_segment(lost_file[1])
+        return self.read_states()
 
     def read_states(self) -> dict[int, int]:
         self.flush()
