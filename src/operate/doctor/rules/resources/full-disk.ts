@@ -188,13 +188,13 @@ function deleteReserve(system: System, queue: Member): readonly RemedyStep[] {
       ),
     ];
 
-  // The copy has the pod's volumes, but neither its labels nor its probes.
+  // The copy has the pod's volumes, but neither its labels nor its probes. Pod Security may refuse another profile.
   const copy = shellWord(`${queue.name}-reserve`);
   const container = shellWord(queue.pod.container);
   return [
     toolStep(
       system,
-      `debug ${name} --copy-to ${copy} --same-node --profile baseline --container ${container} -- sleep 600`,
+      `debug ${name} --copy-to ${copy} --same-node --profile restricted --container ${container} -- sleep 600`,
     ),
     toolStep(system, `wait pod/${copy} --for condition=Ready --timeout 5m`),
     exec(system, { ...queue, name: `${queue.name}-reserve` }, `rm -f ${file}`),
