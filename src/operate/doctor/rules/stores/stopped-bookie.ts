@@ -5,7 +5,8 @@ import { holdsMessages } from "../resources/queries.ts";
 
 function showsStop({ member, entry, signature }: Sighting, now: number): boolean {
   // A larger Pulsar goes on writing while one of its bookies is away.
-  if (signature.text.startsWith("Bookie handle") && member.component !== "pulsar") return false;
+  if (signature.text.startsWith("Bookie handle") && member.component.startsWith("pulsar-"))
+    return false;
 
   // A broker also logs this for a moment while a bookie starts.
   const hasLasted = entry.last - entry.first > 15;
