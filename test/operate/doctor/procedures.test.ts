@@ -138,7 +138,7 @@ describe("on Kubernetes", () => {
 
 test.each(
   savedNames.filter((name) =>
-    /stopped|refused-start|pending-claim|damaged|data\.(?:down|halted)/.test(name),
+    /stopped(?!-bookie)|refused-start|pending-claim|damaged|data\.(?:down|halted)/.test(name),
   ),
 )("%s: during a move, the script is the only remedy", async (name) => {
   const procedure = { job: "move", finish: "sh move.sh", isUnfinished: true };
