@@ -78,7 +78,7 @@ await withClusters(() => {
       "network backend { members all; mtu 1400 }; expose standalone.metrics 127.0.0.1:22366",
     );
     const output = await apply("one");
-    expect(output).toMatch(/_backend\n +\+ driver_opts.*mtu: 1400/);
+    expect(output).toMatch(/_backend\n +~ internal: true -> false\n +\+ driver_opts.*mtu: 1400/);
     expect(output).not.toMatch(/22365.*(?:unset|removed)|data at risk/);
     expect(await run("one", `docker network inspect ${name}_backend`)).toContain('mtu": "1400"');
     expect(await cluster.containers()).toHaveLength(3);
@@ -123,7 +123,7 @@ await withClusters(() => {
     await write("three");
     expect(await plan("three")).toContain("nothing changes");
     expect(await run("three", "NO_PROXY=corp.example milvusc apply --dry-run")).toContain(
-      "environment.NO_PROXY",
+      "variable NO_PROXY",
     );
     expect(
       await run(

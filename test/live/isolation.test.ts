@@ -67,12 +67,11 @@ const probe =
 const sorted = (all: readonly string[]) => [...new Set(all)].sort();
 const serviceOf = (socket: string) => socket.replace(/:.*/, "");
 
-/** On networks without their peers, only the load balancer answers for the proxies. */
+/** The graph does not list the load balancer. It is beside the proxies, and alone on a network without members. */
 function servicesIn({ members }: Graph["networks"][number], { outside }: Graph): readonly string[] {
   const balanced = outside.filter((one) => one.balanced).map(({ component }) => component);
-  const others = members.filter((name) => !balanced.includes(name));
-  if (others.length === members.length) return members;
-  return others.length === 0 ? ["balancer"] : [...members, "balancer"];
+  const hasBalancer = members.length === 0 || members.some((name) => balanced.includes(name));
+  return hasBalancer ? [...members, "balancer"] : members;
 }
 
 await withClusters(() => {

@@ -11,12 +11,15 @@ await withClusters(() => {
   test.each([...refusedAtUp, ...acceptedAtUp])("%j", { timeout: 300_000 }, async (lines) => {
     const cwd = mkdtempSync(join(tmpdir(), "milvusc-refused-"));
     const compose = (...words) => ["docker", "compose", ...words];
-    writeFileSync(join(cwd, "compose.yaml"), fileWith(lines));
+    // Some cases have an image with an invalid name, which nothing can load.
+    writeFileSync(join(cwd, "compose.yaml"), fileWith(""));
     try {
       await commandOrThrow(
         ["sh", "-c", `${process.env.MILVUSC_LIVE_PREPARE ?? ":"} compose.yaml`],
         { cwd },
       );
+
+      writeFileSync(join(cwd, "compose.yaml"), fileWith(lines));
       await commandOrThrow(compose("config", "--quiet"), { cwd });
       const up = await command(compose("up", "--detach", "etcd", "app"), {
         cwd,
