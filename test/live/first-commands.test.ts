@@ -46,7 +46,7 @@ await withClusters(() => {
       await shell(commands);
       await smoke(place, "--check");
       const report = await shell("milvusc doctor || true");
-      expect(report).toContain("(ops/my milvus/compose.yaml");
+      expect(report).toContain("(ops/my milvus/compose.yaml, …)");
       // A Milvus without its search engine writes no insert_log, which the doctor rightly reports as missing.
       if (canSearch) expect(report).toContain("Milvus is ready. No problems found.");
       expect(await shell("milvusc build --check; find deploy -type f")).toBe("deploy/.gitignore\n");
