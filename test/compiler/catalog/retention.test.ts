@@ -64,6 +64,12 @@ describe("the retention", () => {
     ["helm", "storage kafka", true, true],
     ["compose", "storage pulsar", true, true],
     ["k8s", 'storage pulsar { variables { defaultRetentionTimeInMinutes "-1" } }', false, false],
+    [
+      "compose",
+      'storage pulsar { variables { defaultRetentionTimeInMinutes env AGE "-1" } }',
+      true,
+      true,
+    ],
     ["k8s", 'external kafka "kafka.example.com:9092"', true, false],
   ])(
     "on %s with `%s`: destroy warns %s, the next apply %s",

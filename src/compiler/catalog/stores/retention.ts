@@ -101,7 +101,8 @@ export function findAge(product: string, settings: readonly QueueSetting[]): Age
 
 /** Returns whether Milvus gets the time to read its last rows after a stop of any length. */
 export function outlastsStops(broker: Component, target: string): boolean {
-  const settings = settingsOfBroker(broker);
+  // The default of a variable from `env` proves nothing, because the environment can set another value.
+  const settings = broker.variables.map(({ name, value }) => ({ name, text: plainText(value) }));
   if (findAge(broker.product, settings)?.seconds === Number.POSITIVE_INFINITY) return true;
 
   // The charts run Kafka 3.1. Other makers number their images in other ways.
