@@ -1,7 +1,14 @@
-/** With `data-check-script extends`, Compose computes the hashes of the inline script, and so restarts nothing. */
+/**
+ * With `data-check-script extends`, Compose computes the hashes of the inline script, and so restarts nothing. It also
+ * finds the extended file while a script checks new files in a temporary folder.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { shellWord } from "../../src/base/text/shell.ts";
+import { machine } from "../operate/scripts/docker/machine.ts";
+import { standalone } from "../review/import/files.ts";
+import { program as builtProgram } from "../support/built.ts";
 import { commandOrThrow } from "../support/command.ts";
 import { milvusc } from "../support/command-line.ts";
 import { findCompose, findOldestCompose } from "./compose-tool.ts";
@@ -19,6 +26,27 @@ const clusters = [
 const [newest, oldest] = [await findCompose(), await findOldestCompose()];
 withOracle("compose", () => newest, compareHashes);
 withOracle("compose-oldest", () => oldest, compareHashes);
+withOracle("compose", () => newest, checkSwitch);
+withOracle("compose-oldest", () => oldest, checkSwitch);
+
+function checkSwitch(tool) {
+  test("the script of an import reads the images of the new files", { timeout: 120_000 }, () => {
+    const docker = `#!/bin/sh
+      . "$STAND_INS/markers.sh"
+      [ "$1" = compose ] || exit 0
+      shift; exec ${tool.words.map(shellWord).join(" ")} "$@"`;
+    const host = machine(
+      { old: { "docker-compose.yml": standalone() }, now: {}, scripts: { docker } },
+      `cp "$SCRIPTS/docker" "$BIN"; ln -sf ${shellWord(builtProgram)} "$BIN/milvusc"`,
+    );
+    host.succeed("milvusc import docker-compose.yml --out cluster.mvs --script switch.sh");
+
+    expect(host.succeed("sh switch.sh check")).toContain("The checks have passed");
+    expect(host.run("sh switch.sh check", { MISSING_IMAGE: "*etcd*" }).output).toMatch(
+      /Docker cannot get the image \S*etcd/,
+    );
+  });
+}
 
 function compareHashes(tool) {
   test.each(clusters)("%s", { timeout: 120_000 }, async (cluster, settings) => {

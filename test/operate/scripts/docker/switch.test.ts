@@ -13,7 +13,7 @@ const docker = '#!/bin/sh\n. "$STAND_INS/markers.sh"; [ "$1" != compose ] || ech
 const prepared = () =>
   machine(
     { old: { "switch.sh": files["switch.sh"] }, now: { built: "" }, scripts: { docker } },
-    'chmod +x "$SCRIPTS/docker"; ln -sf "$SCRIPTS/docker" "$BIN"',
+    'chmod +x "$SCRIPTS/docker"; ln -sf "$SCRIPTS/docker" "$BIN"; touch "$BUILT/compose.yaml"',
   );
 
 test.each([
