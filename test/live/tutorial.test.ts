@@ -54,7 +54,7 @@ const asShown = (output, home) =>
   output
     .replace(/^ *(?:Container|Network|Volume) .*\n/gm, "")
     // Only an older Milvus than the tutorial's has such warnings.
-    .replace(/^warning\[known-vulnerability\].*?^\d+ warnings?\n/ms, "")
+    .replace(/^warning\[known-vulnerability\].*\nFor the details, .*\n\n/m, "")
     .replaceAll(home, "/home/you")
     .replaceAll(project, "books")
     .replaceAll(":21800", ":19530")
@@ -62,6 +62,9 @@ const asShown = (output, home) =>
 
 /** Times and line numbers differ between runs. */
 const steady = (output) => output.replace(/\d+ \w+ ago|\d+/g, "N");
+
+/** After a start, Milvus 2.3 reports no checkpoint until it has saved one, and the doctor says so. */
+const awaitCheckpoint = "while milvusc doctor | grep 'have no checkpoint'; do sleep 10; done";
 
 const isOnKubernetes = ({ heading }) => heading === "Start on Kubernetes";
 
@@ -119,6 +122,7 @@ await withClusters(() => {
           await terminal.paste(adapted(script));
           continue;
         }
+        if (script.includes("stop minio")) await terminal.paste(awaitCheckpoint);
         const { isGood, output } = await terminal.paste(adapted(script));
         const mustFail = /project library|stop minio/.test(script);
         expect(isGood, script + output).toBe(!mustFail);
@@ -126,7 +130,7 @@ await withClusters(() => {
         const seen = shortened(asShown(output, terminal.home));
         if (!canSearch && script.includes("search.py")) expect(seen).toBe(withoutSearch(shown));
         else if (process.env.UPDATE === "1") show(index, seen);
-        else expect(steady(seen), script).toBe(steady(shown));
+        else expect.soft(steady(seen), script).toBe(steady(shown));
       }
     },
     30 * 60_000,
