@@ -46,7 +46,8 @@ await withClusters(() => {
       const before = await cluster.containers();
 
       const report = await cluster.shell("milvusc check --fix-yaml --unsafe-fixes 2>&1");
-      expect(report.match(/^ {2}fixed (?!known-vulnerability)/gm)).toHaveLength(8);
+      expect(report.match(/^ {2}fixed (?!known-vulnerability)/gm)).toHaveLength(7);
+      expect(report).toContain("skipped missing-restart-policy");
       expect(report).toMatch(/restarts etcd, minio and milvus, with an outage\n$/);
 
       await cluster.shell(`${prepare} && docker compose up -d --wait`);

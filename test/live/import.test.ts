@@ -66,6 +66,7 @@ const inside = {
   ETCD_ENDPOINTS: undefined,
   MINIO_ADDRESS: undefined,
   ETCD_USE_EMBED: "true",
+  DEPLOY_MODE: "STANDALONE",
   COMMON_STORAGETYPE: "local",
 };
 
