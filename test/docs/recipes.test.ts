@@ -1,6 +1,7 @@
 /** Follows each recipe of the manual on a machine in memory: its edits, its lines for `.env` and its `milvusc` commands. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { builtFolder, compose, k8s, programOf, stores, version } from "./built-folder.ts";
 import { recipe, recipePages, recipesIn, singleRecipes, withVariables } from "./recipes.ts";
 
@@ -134,7 +135,7 @@ const expectations = {
   "Upgrade Milvus": { has: { "compose.yaml": ["milvus:v3.0.6"] } },
   "Upgrade without stopping Milvus": {
     program: programOf("distributed", "milvus 2.6.26", k8s),
-    has: { "deployment-proxy.yaml": ["milvus:v2.6.27"] },
+    has: { "deployment-proxy.yaml": [`milvus:v${stableVersion}`] },
   },
 };
 

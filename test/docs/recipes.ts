@@ -1,6 +1,7 @@
 /** The recipes of the manual: the blocks of code below a heading, and the edits of a program that they show. */
 import { lexer } from "marked";
 import { readPage } from "../../scripts/manual-layout.ts";
+import { stableVersion } from "../../src/compiler/catalog/version.ts";
 
 export const recipePages = [
   "connecting",
@@ -27,11 +28,14 @@ export interface Block {
   readonly text: string;
 }
 
+/** The manual's edits name one patch, while the program of `milvusc init` gets each new one. */
+const withStableVersion = (text) => text.replace(/(?<=^[-+] milvus )2\.6\.27$/gm, stableVersion);
+
 /** The blocks of each section, by its heading. */
 export function recipesIn(page: string): Map<string, Block[]> {
   const recipes = new Map<string, Block[]>();
   let blocks: Block[] = [];
-  for (const token of lexer(readPage(page))) {
+  for (const token of lexer(withStableVersion(readPage(page)))) {
     if (token.type === "code") blocks.push({ lang: token.lang, text: token.text });
     if (token.type !== "heading") continue;
     blocks = [];
