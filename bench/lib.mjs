@@ -21,27 +21,28 @@ export function verdict(figure, limit) {
 }
 
 /** The time of one process from start to end, in milliseconds. */
-export function timed(words, options = {}) {
+export function timed(words, { exitCode = 0, ...options } = {}) {
   const start = process.hrtime.bigint();
   const { status, stderr } = spawnSync(process.execPath, words, {
     stdio: ["ignore", "ignore", "pipe"],
     ...options,
   });
   const milliseconds = Number(process.hrtime.bigint() - start) / 1e6;
-  if (status !== 0) throw new Error(`node ${words.join(" ")} ended with ${status}: ${stderr}`);
+  if (status !== exitCode)
+    throw new Error(`node ${words.join(" ")} ended with ${status}: ${stderr}`);
   return milliseconds;
 }
 
 const preload = fileURLToPath(new URL("cpu.cjs", import.meta.url));
 
 /** The CPU time of one process in milliseconds, which depends less on other processes. */
-export function worked(words) {
+export function worked(words, { exitCode = 0 } = {}) {
   const { stderr, status } = spawnSync(process.execPath, ["-r", preload, ...words], {
     stdio: ["ignore", "ignore", "pipe"],
     encoding: "utf8",
   });
   const found = /^cpu ([\d.]+)$/m.exec(stderr);
-  if (status !== 0 || found === null) throw new Error(`${words.join(" ")}: ${stderr}`);
+  if (status !== exitCode || found === null) throw new Error(`${words.join(" ")}: ${stderr}`);
   return Number(found[1]);
 }
 

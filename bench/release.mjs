@@ -99,15 +99,15 @@ try {
   const ours = used("ours", program, history);
   const theirs = used("other", other, history);
   process.stdout.write(`${describeMachine()}, median of ${runs} rounds\n`);
-  for (const [name, wordsFor] of [
+  for (const [name, wordsFor, options] of [
     ["check a program of one line", () => ["check", small]],
-    ["check it for production", () => ["check", "--as", "production", small]],
+    ["check it for production", () => ["check", "--as", "production", small], { exitCode: 1 }],
     ["check a production program", () => ["check", large]],
     ["check 100 lines of Compose", () => ["check", compose]],
     ["build one line for Compose", building(small, "compose")],
     ["build production for Helm", building(large, "helm")],
   ]) {
-    const once = (copy) => measure([copy, ...wordsFor(copy)]);
+    const once = (copy) => measure([copy, ...wordsFor(copy)], options);
     // The two take turns at going first.
     const round = (_, index) =>
       index % 2 === 0 ? [ours, theirs].map(once) : [theirs, ours].map(once).reverse();
