@@ -1,5 +1,6 @@
 /** A standalone whose Milvus deletes unknown objects within 30 seconds, and what the tests of the data check ask it. */
 import { expect } from "vitest";
+import { isAtLeast } from "../../src/compiler/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke } from "./smoke.ts";
 
@@ -7,12 +8,20 @@ export const slow = { timeout: 1_800_000 };
 export const down = "docker compose down --timeout 3";
 export const up = "docker compose up -d --wait";
 
+/** The data check writes its mark and its record some seconds after the first collection. */
+export const awaitRecord =
+  "docker compose exec -T standalone timeout 60 sh -c 'until grep -qs _ /data-check/held; do sleep 1; done'";
+
 /** etcd is on one disk, and the other stores are on another. */
 export const twoDisks =
   'target compose { data etcd env ETCD_DIR "./ssd/etcd"; data minio "./hdd/minio"; data standalone "./hdd/milvus" }';
 
-export const quickVariables =
-  'variables { DATACOORD_GC_INTERVAL "10"; DATACOORD_GC_MISSINGTOLERANCE "20"; DATA_CHECK_SECONDS "2" }';
+/** Newer releases look for unknown objects at a separate interval, in hours. */
+const quickScan = isAtLeast(milvusVersion, "2.3.15") ? '; DATACOORD_GC_SCANINTERVAL "0.003"' : "";
+
+const quickVariables = `variables {
+  DATACOORD_GC_INTERVAL "10"; DATACOORD_GC_MISSINGTOLERANCE "20"; DATA_CHECK_SECONDS "2"${quickScan}
+}`;
 
 export function standalone(name, port, more = twoDisks, queue = "rocksmq") {
   return `cluster ${name} standalone <

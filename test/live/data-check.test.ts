@@ -1,6 +1,6 @@
 /** The data check with a real Milvus: however it is started, no wrong store gets through, and nothing is deleted. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { Checked, down, seconds, slow, standalone, twoDisks, up } from "./checked.ts";
+import { awaitRecord, Checked, down, seconds, slow, standalone, twoDisks, up } from "./checked.ts";
 import { production, productionValues } from "./cluster.ts";
 import { smoke, withClusters } from "./smoke.ts";
 
@@ -229,6 +229,7 @@ function otherStores(): void {
       "S3_ACCESSKEY=minioadmin",
       "S3_SECRETKEY=minioadmin",
     );
+    await cluster.shell(awaitRecord);
     expect(await cluster.refusalOf(`${down} -v; ${up}`)).toContain("etcd is empty");
   });
 

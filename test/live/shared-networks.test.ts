@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from "vitest";
 import { imageOf } from "../../src/compiler/catalog/images.ts";
 import { lineName } from "../../src/compiler/catalog/version.ts";
+import { awaitRecord } from "./checked.ts";
 import { Cluster } from "./cluster.ts";
 import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 
@@ -179,6 +180,7 @@ await withClusters(() => {
       await shell(up(first));
       await smoke(placeOf(first), "--keep");
       expect(await keysIn(first)).toBe("");
+      await shell(`cd ${first}; ${awaitRecord}`);
 
       // No file shows the application, so the build only warns.
       const built = await folder.tryShell("mv compose.yaml hidden.yaml; milvusc build --force");
