@@ -411,7 +411,9 @@ ${script}
       const report = await examine(cluster);
       expect(report.diagnostics[0]?.commands).toEqual([expect.stringMatching(/^milvusc apply/)]);
       const apply = `${report.diagnostics[0]?.commands[0]} --yes`;
-      const [allow] = /allow data-left-behind .*/.exec((await cluster.tryShell(apply)).errors);
+      const explain = "milvusc explain data-left-behind";
+      expect((await cluster.tryShell(apply)).errors).toContain(explain);
+      const [allow] = /allow data-left-behind "REASON"/.exec(await cluster.shell(explain));
       await cluster.shell(`sed -i '1a ${allow}' cluster.mvs; ${apply}`);
       await until(cluster, "ready");
       await smoke(cluster.place, "--check");
