@@ -106,6 +106,11 @@ test.each([[buildWords], [["diff", ".", "a.mvs"]]])(
   },
 );
 
+test("the summary of a move names the subfolder of a cluster once", async () => {
+  const { errors } = await scripted(after, after + program("expose client 19531", "b"));
+  expect(errors).toContain("  etcd: from ./new to ./a/new\n");
+});
+
 test("diff writes the script of build, and its JSON is the same with and without it", async () => {
   const [files, words] = [await edited(), ["diff", ".", "a.mvs", "--format", "json"]];
   const ran = await milvusc([...words, "--script", "move.sh"], { files, isTerminal: true });

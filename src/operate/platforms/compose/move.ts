@@ -58,14 +58,11 @@ function writeAndRun({ files, options, out }: Rebuild): Commands {
 
 function summaryOf({ before, after }: Comparison, { files, members }: Moves): readonly string[] {
   const names = (all: Members) => all.map(({ workload }) => workload.name).join(", ");
-  const place = ({ folder }: ClusterView, { place: source }: Mounted) =>
-    source.startsWith("./") ? `./${folder}${source.slice(2)}` : source;
   const copies = [
     ...members.map(({ product, from, to }) => `${product}: from ${names(from)} to ${names(to)}`),
-    ...files.flatMap(({ from, to }) => {
-      const [old, now] = [place(before, from), place(after, to)];
-      return old === now ? [] : `${from.workload.name}: from ${old} to ${now}`;
-    }),
+    ...files
+      .filter(({ from, to }) => from.place !== to.place)
+      .map(({ from, to }) => `${from.workload.name}: from ${from.place} to ${to.place}`),
   ];
   return [
     `It stops Milvus, and copies the data${copies.length === 0 ? " to its new places." : ":"}`,
