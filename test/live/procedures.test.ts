@@ -23,11 +23,11 @@ await withClusters(() => {
   const paste = (commands) => cluster.shell(commands.join("\n"));
   const works = async (commands) => (await cluster.tryShell(commands.join("\n"))).isGood;
 
-  async function commandsAfter(find, replacement) {
+  async function commandsAfter(find, replacement, advice = "--move") {
     program = program.replace(find, replacement);
     cluster.write(program);
     const { errors } = await cluster.build();
-    expect(errors).toContain("--move");
+    expect(errors).toContain(advice);
     return [
       "(set -e",
       "milvusc build cluster.mvs --target compose --out . --script move.sh || true",
@@ -214,7 +214,7 @@ await withClusters(() => {
   test(
     "a second cluster, which moves the files away from .env and the data",
     async () => {
-      await paste(await commandsAfter(/$/, production("guard-second", 21611)));
+      await paste(await commandsAfter(/$/, production("guard-second", 21611), "--script move.sh"));
       await hasRows();
       expect(await cluster.build()).toMatchObject({ isGood: true });
     },
