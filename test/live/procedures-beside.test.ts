@@ -6,7 +6,8 @@ import { milvusVersion, smoke, usualQueue, withClusters } from "./smoke.ts";
 
 const patience = 1_800_000;
 const project = "beside-shop";
-const image = `milvusdb/milvus:v${milvusVersion}`;
+/** Under Milvus' own name, the image would count as a second Milvus. */
+const image = "beside-app";
 const next = lines
   .slice(lines.indexOf(lineOf(milvusVersion)))
   .map(({ newest }) => newest)
@@ -21,6 +22,7 @@ const override = `services:
 /** From the override file, from another file of the project, and with the labels that a built image has. */
 const neighbours = ["web-1", "attu-1", "worker-1", "lookalike"].map((name) => `${project}-${name}`);
 const startNeighbours = `set -e
+  docker tag milvusdb/milvus:v${milvusVersion} ${image}
   echo 'services: {worker: {${sleeper}}}' | docker compose -p ${project} -f - up -d
   docker compose up -d web attu
   docker run -d --init --name ${project}-lookalike --network none --entrypoint sleep \\
