@@ -1,4 +1,5 @@
-import { hasFeature, lines } from "../../catalog/version.ts";
+import { findKey } from "../../catalog/configuration.ts";
+import { hasFeature, isAtLeast, lines } from "../../catalog/version.ts";
 import { atKey, onVersion } from "../fixes.ts";
 import { dependencyOf, valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
@@ -7,7 +8,7 @@ export const invalidEtcdLogin = defineRule({
   code: "invalid-etcd-login",
   severity: "error",
   summary: "the credentials for etcd are incomplete, or this Milvus cannot authenticate to etcd",
-  why: "Milvus panics at startup if the user or password for etcd is empty.",
+  why: "Milvus then sends no credentials, so an etcd with authentication rejects it. Milvus 3.0 panics at startup.",
   help: "Add `credentials` to `external etcd`, or remove the key if milvusc deploys etcd.",
   source: "milvus-io/milvus#32365, #27555, #28895; pull requests #30226, #31633",
   messages: {
@@ -20,7 +21,7 @@ export const invalidEtcdLogin = defineRule({
   },
   check({ deployment, written, report }) {
     const { milvusVersion: version } = deployment;
-    const { login } = dependencyOf(deployment, "metadata");
+    const { login, placement } = dependencyOf(deployment, "metadata");
     if (login !== undefined && !hasFeature(version, "etcdLogin")) {
       const able = lines.find(({ features }) => features.etcdLogin !== undefined);
       report("early", {
@@ -36,10 +37,17 @@ export const invalidEtcdLogin = defineRule({
     if (!hasFeature(version, "etcdLogin") || valueOfKey(deployment, "etcd.auth.enabled") !== "true")
       return;
     const missing = ["etcd.auth.userName", "etcd.auth.password"].find(
-      (key) => (valueOfKey(deployment, key) ?? "") === "",
+      (key) => (valueOfKey(deployment, key) ?? findKey(version, key)?.key.default ?? "") === "",
     );
     if (missing === undefined) return;
-    report("empty", { ...atKey("etcd.auth.enabled"), params: { key: missing } });
+
+    // The cluster's own etcd rarely asks for a login. With an embedded one, older releases panic too.
+    const mayStart = placement === "deployed" && !isAtLeast(version, "3.0.0");
+    report("empty", {
+      ...atKey("etcd.auth.enabled"),
+      ...(mayStart && { severity: "warning" }),
+      params: { key: missing },
+    });
   },
   yaml: {
     via: "program",
