@@ -12,11 +12,11 @@ import { command, commandOrThrow } from "../support/command.ts";
 import { seconds, slow } from "./checked.ts";
 import { milvusVersion } from "./smoke.ts";
 
-const cases = Object.values(import.meta.glob("../rules/yaml-*.ts", { eager: true }));
+const cases = Object.values(import.meta.glob("../compiler/rules/yaml-*.ts", { eager: true }));
 
 /** Compose judges what it refuses in test/oracles/check. A failing health check stops no process. */
 const elsewhere =
-  /^(?:unknown-field|invalid-field|undefined-reference|failing-health-check|duplicate-host)/;
+  /^(?:unknown-field|invalid-field|undefined-reference|start-cycle|failing-health-check|duplicate-host)/;
 
 /** Without other images, other hosts, ports of this machine or variables of the shell. */
 const isPlain = (example) =>
