@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { lineOf, lines } from "../../src/compiler/catalog/version.ts";
 import { Checkouts } from "./checkouts.ts";
-import { milvusVersion, python, usualQueue, withClusters } from "./smoke.ts";
+import { canSearch, milvusVersion, python, usualQueue, withClusters } from "./smoke.ts";
 import { nextPatch, withNode } from "./upgraded.ts";
 
 const long = { timeout: 3_600_000 };
@@ -105,7 +105,7 @@ utility.reset_password("root", "Milvus", "test-password-4")'`;
 
     // Milvus 2.3.5 sends the change also to the proxy of its last run, until that session has expired.
     await cluster.shell(`sleep 60; ${setPassword}
-      TOKEN=root:test-password-4 milvusc doctor --token-env TOKEN | grep "1 queried"
+      TOKEN=root:test-password-4 milvusc doctor --token-env TOKEN | grep "${canSearch ? "1 queried" : "1 of 1 collection asked"}"
       sed -i /authorization/d cluster.mvs; ${apply()}`);
     await cluster.expectAfterInsert(milvusVersion, 501);
   });
