@@ -63,8 +63,10 @@ const asShown = (output, home) =>
 /** Times and line numbers differ between runs. */
 const steady = (output) => output.replace(/\d+ \w+ ago|\d+/g, "N");
 
-/** After a start, Milvus 2.3 reports no checkpoint until it has saved one, and the doctor says so. */
-const awaitCheckpoint = "while milvusc doctor | grep 'have no checkpoint'; do sleep 10; done";
+/** After a start, Milvus 2.3 reports no checkpoint until it has flushed, and the doctor says so. */
+const awaitCheckpoint = `${python} -W ignore -c 'from pymilvus import *
+connections.connect(host="127.0.0.1", port=21800); Collection("novels").flush()'
+while milvusc doctor | grep 'have no checkpoint'; do sleep 10; done`;
 
 const isOnKubernetes = ({ heading }) => heading === "Start on Kubernetes";
 
