@@ -186,12 +186,22 @@ test("a resource stays equal", async () => {
   expect(refusals.length, refusals.join()).toBeLessThan(samples.length / 3);
 });
 
-test("a statement that would be an error without its password stays in the own values", async () => {
-  const text = resource({
-    config: { etcd: { auth: { enabled: true, userName: "root", password: "hunter2" } } },
+test("a statement that would be an error stays in the own values", async () => {
+  const text = resource({ config: { dataCoord: { gc: { interval: "1h" } } } });
+  const { program, report } = await adopted({ "m.yaml": text });
+  expect(program, report).toContain(`set "spec.config.dataCoord.gc.interval" "'1h'"`);
+});
+
+test.for([
+  ["the cluster's own etcd", {}, "etcd.auth.enabled true"],
+  ["an external etcd", { etcd: { external: true, endpoints: ["e:2379"] } }, "credentials given"],
+])("a login to %s is imported without its password", async ([, dependencies, statement]) => {
+  const auth = { enabled: true, userName: "root", password: "hunter2" };
+  const result = await adopted({
+    "m.yaml": resource({ config: { etcd: { auth } }, dependencies }),
   });
-  const result = await adopted({ "m.yaml": text });
-  expect(result.program, result.report).toContain('set "spec.config.etcd.auth.enabled" "true"');
+  expect(result.program, result.report).toContain(statement);
+  expect(result.program).toMatch(/passwords \S+ "spec.config.etcd.auth.password"/);
   expect(JSON.stringify(result)).not.toContain("hunter2");
 });
 
