@@ -41,10 +41,10 @@ await withClusters(() => {
     await smoke(cluster.place, "--keep");
   }
 
-  /** Runs the header's line as cron does. */
+  /** Runs the header's line as cron does. A crontab would name the engine too, if it is not the default one. */
   const byCron = (folder: string) => `
     line=$(sed -n "s|^# *0 2 \\* \\* \\* \\(.*\\)FOLDER|\\1$PWD/${folder}|p" ${folder}/compose.yaml)
-    (cd / && env -i HOME="$HOME" PATH=/usr/bin:/bin sh -c "\${line:?}")`;
+    (cd / && env -i HOME="$HOME" PATH=/usr/bin:/bin DOCKER_HOST="$DOCKER_HOST" sh -c "\${line:?}")`;
 
   test.each([
     ["volumes", program(`${withLogin}; target compose { data-check-script file }`), ""],
