@@ -1,5 +1,6 @@
 /** `milvusc doctor` gives no all-clear for a Milvus that does not work, and its remedies keep the rows. */
 import { afterAll, describe, expect, test } from "vitest";
+import { hasFeature } from "../../src/compiler/catalog/version.ts";
 import { Cluster } from "./cluster.ts";
 import {
   examine,
@@ -273,7 +274,11 @@ services:
       try {
         await cluster.shell(`set -a; . ./live.env; ${prepare} compose.yaml`);
         await cluster.shell("docker compose --env-file live.env up -d --wait");
-        expect((await expectFirst(cluster, `${status}.${name}`, status)).diagnostics).toEqual([]);
+        const { diagnostics } = await expectFirst(cluster, `${status}.${name}`, status);
+        const ignoresPassword = name === "login" && !hasFeature(milvusVersion, "rootPassword");
+        expect(diagnostics.map(({ code }) => code)).toEqual(
+          ignoresPassword ? ["public-root-password"] : [],
+        );
       } finally {
         await cluster.remove();
       }

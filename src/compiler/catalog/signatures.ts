@@ -22,6 +22,12 @@ function milvus(...issues: readonly number[]): string {
   return issues.map((issue) => `milvus-io/milvus#${issue}`).join(", ");
 }
 
+/** etcd's last words if a record of its WAL has a wrong checksum, or cannot be decoded. */
+export const damagedWal = {
+  checksum: "walpb: crc mismatch",
+  encoding: 'discovery failed","error":"proto: ',
+} as const;
+
 const rows: Readonly<Record<string, readonly Row[]>> = {
   "etcd-quota-exceeded": [["server", "database space exceeded", seen, "2.3"]],
   "stalled-etcd": [
@@ -52,7 +58,8 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
   ],
   "lost-bookie": [["server", "There are directories without a cookie", "apache/pulsar#23047"]],
   "damaged-store": [
-    ["server", "walpb: crc mismatch", "etcd-io/etcd#11220"],
+    ["server", damagedWal.checksum, "etcd-io/etcd#11220"],
+    ["etcd", damagedWal.encoding, "etcd-io/etcd server/wal/decoder.go"],
     ["server", "failed to recover v3 backend from snapshot", "etcd-io/etcd#14569"],
     ["server", "failed to open database", seen],
     ["milvus", "Corruption: ", milvus(26303), "2.2"],

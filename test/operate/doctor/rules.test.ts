@@ -96,6 +96,20 @@ test.each(inLogs)(
   },
 );
 
+test.each([
+  ["discovery failed", "walpb: crc mismatch", true],
+  ["discovery failed", "proto: illegal wireType 7", true],
+  ["discovery failed", "proto: Record: illegal tag 0 (wire type 3)", true],
+  ["failed to recover v3 backend from snapshot", "snap: snapshot file doesn't exist", false],
+  ["failed to decode a request", "proto: illegal wireType 7", false],
+])("etcd is rebuilt only if its WAL is damaged: %s, %s", async (msg, error, isRebuilt) => {
+  const { diagnostics } = await diagnosis(({ at, etcd }) => {
+    crash(etcd, at);
+    etcd.log = digested(at - 6, JSON.stringify({ level: "fatal", msg, error }));
+  });
+  expect(JSON.stringify(diagnostics).includes("--entrypoint etcdutl")).toBe(isRebuilt);
+});
+
 test("each signature of a server's log has a line", () => {
   const lacking = signatures.filter(
     ({ from, code, text }) =>

@@ -1,4 +1,5 @@
 import { shellWord } from "../../../../base/text/shell.ts";
+import { damagedWal } from "../../../../compiler/catalog/signatures.ts";
 import { loggedByUnready, type Sighting } from "../../evidence/evidence.ts";
 import { chained, onEach, plainStep, type RemedyStep, tool } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message } from "../../rule.ts";
@@ -38,7 +39,9 @@ function repairOf(
         shell(`for dir in ${path} ${path}_meta_kv; do mv -T "$dir" "$dir.damaged"; done`),
       ),
     };
-  if (!signature.text.startsWith("walpb") || member.role !== "metadata") return undefined;
+
+  const isWalDamaged = Object.values<string>(damagedWal).includes(signature.text);
+  if (!isWalDamaged || member.role !== "metadata") return undefined;
   return {
     help: `Restore a backup, or rebuild etcd from its database file. That may lose its last changes. ${neverEmpty}`,
     commands: steps(
