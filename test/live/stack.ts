@@ -139,10 +139,12 @@ export class Stack {
     const ended = await this.#compose(["exec", "-T", asker?.name ?? "", ...curl], 60);
     if (!ended.isGood) throw new Error(lastOf(ended, 5));
     const { kvs = [] } = JSON.parse(ended.output) as { kvs?: { key: string; value: string }[] };
+
+    // The keys `id` and `version` hold no session.
     return kvs
-      .map(({ value }) => JSON.parse(Buffer.from(value, "base64").toString("utf8")) as unknown)
-      .filter((value) => typeof value === "object" && value !== null && "Address" in value)
-      .map((value) => value as { ServerName: string; Address: string })
+      .map(({ value }) => Buffer.from(value, "base64").toString("utf8"))
+      .filter((text) => text.startsWith("{"))
+      .map((text) => JSON.parse(text) as { ServerName: string; Address: string })
       .map(({ ServerName, Address }) => ({ role: ServerName, address: Address }));
   }
 
