@@ -5,7 +5,6 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
 import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import { type Availability, withOracle } from "../oracles/support.ts";
@@ -147,8 +146,6 @@ function runFixture({ name, deployment, project }: Fixture): void {
           await stack.kill(container);
           const seconds = await smoke(place);
           const back = await stack.start(container);
-          // The balancer admits a healthy proxy only after its own lookup and two checks.
-          if (component.role === "proxy") await setTimeout(15_000);
           note(
             `smoke without ${container.name.replace(`milvusc-${name}-`, "")}, and back`,
             seconds,

@@ -20,10 +20,25 @@ import select
 import sys
 import time
 
-from pymilvus import Collection, CollectionSchema, DataType, FieldSchema, connections, utility
+import grpc
+from pymilvus import Collection, CollectionSchema, DataType, FieldSchema, MilvusException, connections, utility
 
 NAME, DIMENSIONS, ROWS = "smoke", 16, 500
 CAN_SEARCH = True
+
+
+def connect(address):
+    """Waits a minute for Milvus. Newer releases of pymilvus give up if a balancer closes their first connection."""
+    deadline = time.monotonic() + 60
+    while True:
+        try:
+            return connections.connect(timeout=60, **address)
+        except MilvusException as error:
+            cause = error.__cause__
+            is_unavailable = isinstance(cause, grpc.RpcError) and cause.code() == grpc.StatusCode.UNAVAILABLE
+            if not is_unavailable or time.monotonic() > deadline:
+                raise
+            time.sleep(1)
 
 
 def fill():
@@ -103,7 +118,7 @@ def main():
     if options.watch:
         watch(address)
         return
-    connections.connect(timeout=60, **address)
+    connect(address)
     if options.check:
         collection = Collection(NAME)
         if not CAN_SEARCH:
