@@ -73,8 +73,9 @@ function testSavedPlan(target) {
       const plan = await cluster.shell(
         `node ${lastRelease} upgrade --to ${nextPatch} --format json`,
       );
-      const [, copy, upgrade, deletion] = JSON.parse(plan).steps;
-      await cluster.shell(`milvusc() { node ${lastRelease} "$@"; }\n${copy.commands.join("\n")}`);
+      const [preparation, copy, upgrade, deletion] = JSON.parse(plan).steps;
+      const begun = [...preparation.commands, ...copy.commands].join("\n");
+      await cluster.shell(`milvusc() { node ${lastRelease} "$@"; }\n${begun}`);
 
       await cluster.setVersion(nextPatch);
       await cluster.shell(upgrade.commands.join("\n"));
