@@ -12,7 +12,21 @@ import { smoke, withClusters } from "./smoke.ts";
 import { withNode } from "./upgraded.ts";
 
 const releases = join(import.meta.dirname, "../../fixtures/releases");
-const place = { host: "127.0.0.1", port: 21402, user: "", password: "" };
+const place = { host: "127.0.0.1", port: 21402, user: "root", password: "test-password-1" };
+
+/** The programs from 0.11 on ask for secrets. The earlier ones accept any login. */
+const variables = `COMPOSE_PROJECT_NAME=compose-release
+MILVUS_ROOT_PASSWORD=${place.password}
+DEV_MINIO_ACCESSKEY=operator
+DEV_MINIO_SECRETKEY=test-password-2`;
+
+/** Returns an override file that publishes the test's port, and keeps a bound volume inside the test's folder. */
+function overridesOf(program, folder) {
+  const service = /service-name standalone (\w+)/.exec(program)?.[1] ?? "standalone";
+  const ports = `services: {${service}: {ports: !override ["${place.host}:${place.port}:19530"]}}`;
+  const volumes = `volumes: {objects: {driver_opts: {device: "${folder}/objects"}}}`;
+  return program.includes('volume-options "objects"') ? `${ports}\n${volumes}` : ports;
+}
 
 await withClusters(() => {
   const cluster = new Cluster("cluster compose-release");
@@ -20,10 +34,11 @@ await withClusters(() => {
 
   async function startWithRows(release) {
     const frozen = shellWord(join(releases, release, "standalone"));
-    await cluster.shell(`cp -r ${frozen}/main.mvs ${frozen}/compose . && ln -s compose/compose.yaml .
-      echo COMPOSE_PROJECT_NAME=compose-release >.env
-      echo 'services: {standalone: {ports: !override ["${place.host}:${place.port}:19530"]}}' \\
-        >compose.override.yaml`);
+    const folder = await cluster.shell(`set -e; cp -r ${frozen}/main.mvs ${frozen}/compose .
+      ln -s compose/* .; echo '${variables}' >.env; mkdir objects; printf %s "$PWD"`);
+
+    const program = await cluster.shell("cat main.mvs");
+    await cluster.shell(`echo '${overridesOf(program, folder)}' >compose.override.yaml`);
     await cluster.start();
     await smoke(place, "--keep");
   }
