@@ -18,6 +18,7 @@ import { canSearch, milvusVersion, smoke, usualQueue, withClusters } from "./smo
 const prepare = process.env.MILVUSC_LIVE_PREPARE ?? ":";
 const timeout = 900_000;
 const image = `milvusdb/milvus:v${milvusVersion}`;
+const readsRootPassword = hasFeature(milvusVersion, "rootPassword");
 const placeAt = (port: number) => ({ host: "127.0.0.1", port, user: "", password: "" });
 const commandsOf = ({ diagnostics }: Report) =>
   diagnostics.flatMap(({ commands }) => commands).join("\n");
@@ -261,7 +262,7 @@ services:
     test.each([
       ["tls", "tls server { certificate secret own }", "ready"],
       ["mutual", "tls mutual { certificate secret own; ca secret own }", "running"],
-      ["login", 'authorization on { root secret "root" }', "running"],
+      ["login", 'authorization on { root secret "root" }', readsRootPassword ? "ready" : "running"],
     ])("no error with %s, and with --env-file", async (name, statement, status) => {
       const cluster = await start(
         `doctor-${name}`,
@@ -275,7 +276,7 @@ services:
         await cluster.shell(`set -a; . ./live.env; ${prepare} compose.yaml`);
         await cluster.shell("docker compose --env-file live.env up -d --wait");
         const { diagnostics } = await expectFirst(cluster, `${status}.${name}`, status);
-        const ignoresPassword = name === "login" && !hasFeature(milvusVersion, "rootPassword");
+        const ignoresPassword = name === "login" && !readsRootPassword;
         expect(diagnostics.map(({ code }) => code)).toEqual(
           ignoresPassword ? ["public-root-password"] : [],
         );
