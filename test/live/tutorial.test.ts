@@ -53,6 +53,8 @@ function adapted(
 const asShown = (output, home) =>
   output
     .replace(/^ *(?:Container|Network|Volume) .*\n/gm, "")
+    // A script repeats its step while that takes long.
+    .replace(/^\[\d+:\d\d\] Step .*\n/gm, "")
     // Only an older Milvus than the tutorial's has such warnings.
     .replace(/^warning\[known-vulnerability\].*\nFor the details, .*\n\n/m, "")
     .replaceAll(home, "/home/you")
