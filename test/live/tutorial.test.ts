@@ -53,8 +53,8 @@ function adapted(
 const asShown = (output, home) =>
   output
     .replace(/^ *(?:Container|Network|Volume) .*\n/gm, "")
-    // A script repeats its step while that takes long.
-    .replace(/^\[\d+:\d\d\] Step .*\n/gm, "")
+    // The backup repeats its last step every 15 seconds, until Milvus has started.
+    .replace(/(?<=^Wrote .*\n)(?:\[\d+:\d\d\] Step 4 of 4: start Milvus\n)+/m, "")
     // Only an older Milvus than the tutorial's has such warnings.
     .replace(/^warning\[known-vulnerability\].*\nFor the details, .*\n\n/m, "")
     .replaceAll(home, "/home/you")
