@@ -54,6 +54,17 @@ const slow = [
   "workflows",
 ].map((name) => `${name}.test.ts`);
 
+/** The slow tests that write goldens with `UPDATE=1`. `npm run goldens` runs them after the quick ones. */
+const slowGoldens = [
+  "compiler/rules/{alone,installers}",
+  "compiler/rules/conditions/*",
+  "operate/apply/destroy",
+  "operate/apply/refusals/refusals",
+  "review/changes/migration",
+  "review/import/{compose,in-place,kubernetes,refusals}",
+  "review/lint/refused",
+].map((name) => `${name}.test.ts`);
+
 const needOtherPrograms = ["oracles/**", "live/**"];
 
 // With UPDATE=1, some tests only write their golden.
@@ -118,6 +129,8 @@ export default ({ mode }) => {
       ]);
     case "slow":
       return offline({ include: slow });
+    case "goldens":
+      return offline({ include: slowGoldens });
     case "oracles":
       return configure({ dir: "test/oracles", reporters: ["default", "./test/oracles/table.ts"] });
     case "live":
