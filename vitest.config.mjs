@@ -1,6 +1,6 @@
 /**
  * A bare `npx vitest` runs all offline tests. `--mode` chooses another set: `quick` and `slow` are its two halves, and
- * `oracles` and `live` need other programs.
+ * `oracles` and `live` need other programs. `goldens` is the part of `slow` that writes goldens.
  */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
