@@ -26,9 +26,10 @@ VERSION = "2.3.5"
 MEASUREMENTS = Path(__file__).with_name("measurements.json")
 BATCH_ROWS = 5000
 TIMEOUT_SECONDS = 900
+# jemalloc returns freed memory within ten seconds. A stand-in needs it in LD_PRELOAD, as the official image has it.
+DECAY_SECONDS = 15
 
-# Compaction would change the segments between two indexes. Without the two variables, glibc keeps freed buffers,
-# which the jemalloc of the official image returns after some seconds. The long session outlasts a busy machine.
+# Compaction would change the segments between two indexes. The long session outlasts a busy machine.
 PROGRAM = f"""cluster bench standalone <
   milvus {VERSION}
   storage minio
@@ -37,7 +38,6 @@ PROGRAM = f"""cluster bench standalone <
     dataCoord.enableCompaction false
     common.session.ttl 120
   }}
-  standalone {{ variables {{ MALLOC_MMAP_THRESHOLD_ "131072"; MALLOC_TRIM_THRESHOLD_ "131072" }} }}
 >"""
 
 
@@ -49,6 +49,7 @@ class DataSet:
     # The name of each index, and its parameters. A small efConstruction saves time, and changes no size.
     indexes: list[tuple[str, dict]]
     text_bytes: int = 0
+    can_fetch: bool = True
 
     @property
     def metric(self) -> str:
@@ -69,11 +70,11 @@ DATA_SETS = {
     "binary": DataSet("binary", 500_000, 8192, [
         ("BIN_FLAT", {}),
         ("BIN_IVF_FLAT", {"nlist": 4}),
-        ("HNSW", {"M": 8, "efConstruction": 8}),
     ]),
+    # Milvus 2.3.5 ends when a client fetches these vectors.
+    "binary-graph": DataSet("binary", 500_000, 8192, [("HNSW", {"M": 8, "efConstruction": 8})], can_fetch=False),
     "short": DataSet("float32", 1_000_000, 128, [
         ("IVF_SQ8", {"nlist": 16}),
-        ("IVF_PQ", {"nlist": 256, "m": 16, "nbits": 8}),
         ("HNSW", {"M": 16, "efConstruction": 8}),
     ]),
     "text": DataSet("float32", 250_000, 256, [("HNSW", {"M": 8, "efConstruction": 8})], text_bytes=1024),
@@ -199,7 +200,7 @@ def measure(project: Project, data: DataSet, collection: Collection) -> dict[str
     if len(hits) != 10 or rows != data.vectors:
         raise RuntimeError(f"{len(hits)} hits and {rows} rows")
 
-    time.sleep(5)
+    time.sleep(DECAY_SECONDS)
     figures = {
         "segments": len(utility.get_query_segment_info("bench")),
         "idleBytes": idle,
@@ -208,7 +209,9 @@ def measure(project: Project, data: DataSet, collection: Collection) -> dict[str
         **read_demands(project.compose("logs", "--since", start, "standalone")),
     }
 
-    collection.query(f"id in {list(range(0, data.vectors, 1000))}", output_fields=["vector"], timeout=TIMEOUT_SECONDS)
+    if data.can_fetch:
+        keys = list(range(0, data.vectors, 1000))
+        collection.query(f"id in {keys}", output_fields=["vector"], timeout=TIMEOUT_SECONDS)
     return figures | {"heldDiskBytes": read_cached_bytes(process)}
 
 

@@ -14,7 +14,7 @@ const formula = buildSync({
   format: "esm",
   write: false,
 }).outputFiles[0].text;
-const { keyValues, loaderLimits, loadOf, memoryFor } = await import(
+const { idleBytes, keyValues, loaderLimits, loadOf, memoryFor } = await import(
   `data:text/javascript,${encodeURIComponent(formula)}`
 );
 
@@ -61,11 +61,11 @@ print([
   "data",
   "index",
   "held",
-  "demanded",
   "ours",
   "ratio",
-  "least limit",
-  "ours",
+  "demanded",
+  "peak",
+  "our limit",
   "ratio",
   "disk",
   "ratio",
@@ -79,15 +79,16 @@ for (const row of Object.values(dataSets).flat()) {
   }
 
   const load = loadOf([workload], milvus, keyValues(milvus, new Map()));
-  const limit = row.idleBytes + row.peakBytes;
-  const leastLimit = Math.max(limit, (row.idleBytes + row.demandedBytes) / loaderLimits.memory);
+  const held = row.idleBytes + row.heldBytes;
+  const peak = row.idleBytes + row.peakBytes;
+  const demanded = (row.idleBytes + row.demandedBytes) / loaderLimits.memory;
   const disk = Math.max(row.heldDiskBytes, row.demandedDiskBytes);
   print([
     ...describe(workload),
-    ...[row.heldBytes, row.demandedBytes, load.heldBytes].map(mebibytes),
-    judge(load.heldBytes, Math.max(row.heldBytes, row.demandedBytes)),
-    ...[leastLimit, memoryFor(load, 1)].map(mebibytes),
-    judge(memoryFor(load, 1), leastLimit, Number.POSITIVE_INFINITY),
+    ...[held, idleBytes + load.heldBytes].map(mebibytes),
+    judge(idleBytes + load.heldBytes, held),
+    ...[demanded, peak, memoryFor(load, 1)].map(mebibytes),
+    judge(memoryFor(load, 1), Math.max(demanded, peak), Number.POSITIVE_INFINITY),
     mebibytes(disk),
     judge(load.diskBytes, disk),
   ]);

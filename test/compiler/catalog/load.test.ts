@@ -1,4 +1,5 @@
 /** What workloads need, and how programs describe them. */
+import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { deploymentLoadOf } from "../../../src/compiler/catalog/sizing/copies.ts";
 import { rowSizeOf } from "../../../src/compiler/catalog/sizing/indexes.ts";
@@ -15,6 +16,12 @@ const deploymentOf = (...words) =>
   compileText(program(...words), { rules: [] }).resolved[0].deployment;
 const sizeOf = (role, ...words) =>
   sizesOf(deploymentOf(...words)).find((size) => size.startsWith(role));
+
+test("the formula is not under any measurement of a real Milvus, and its held memory at most a third over", () => {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ["bench/indexes/ratios.mjs"]);
+  expect(status, `${stdout}${stderr}`).toBe(0);
+  expect(String(stdout).match(/^\| \d+k × /gm)).toHaveLength(14);
+});
 
 /** The sizes of serialized indexes from faiss 1.16.1. Milvus' IVF_RABITQ has 4 bytes more. */
 test.each([

@@ -23,8 +23,11 @@ export interface Load {
 /** The loader refuses a segment above these shares of a node's memory and disk. */
 export const loaderLimits = { memory: 0.9, disk: 0.95 } as const;
 
-/** What a node holds without data. */
-export const idleBytes = 256 * 2 ** 20;
+/** What a node at rest holds beside its data, whatever their amount. */
+export const idleBytes = 128 * 2 ** 20;
+
+/** A node that loads also has a batch of downloads (DEFAULT_FIELD_MAX_MEMORY_LIMIT in core/src/common/Consts.h). */
+export const overheadBytes = idleBytes + 128 * 2 ** 20;
 
 /** The row ID, the timestamp, the primary key and its index. */
 const systemBytes = 40;
@@ -38,12 +41,12 @@ export const cachedShare = 0.25;
 /** Returns the memory limit that `nodes` nodes need in total. Each must have room for a whole segment. */
 export function memoryFor({ heldBytes, segmentBytes }: Load, nodes: number): number {
   const dataBytes = Math.max(heldBytes, nodes * segmentBytes);
-  return (dataBytes + nodes * (idleBytes + segmentBytes)) / loaderLimits.memory;
+  return (dataBytes + nodes * (overheadBytes + segmentBytes)) / loaderLimits.memory;
 }
 
 /** Returns how much data a node with this memory limit can hold. 0 if one segment exceeds it. */
 export function roomOfNode({ segmentBytes }: Load, limitBytes: number): number {
-  const room = limitBytes * loaderLimits.memory - idleBytes - segmentBytes;
+  const room = limitBytes * loaderLimits.memory - overheadBytes - segmentBytes;
   return room < segmentBytes ? 0 : room;
 }
 

@@ -1,9 +1,9 @@
 import { indexBuilder } from "../../catalog/milvus/roles.ts";
 import {
   buildBytesOf,
-  idleBytes,
   loaderLimits,
   maxSegmentBytes,
+  overheadBytes,
   segmentKeys,
 } from "../../catalog/sizing/load.ts";
 import { lineOf } from "../../catalog/version.ts";
@@ -41,7 +41,7 @@ export const oversizedSegment = defineRule({
       workloads.length > 0 ? buildBytesOf(workloads, values) : 2 * maxSegmentBytes(values);
     const builder = indexBuilder(lineOf(deployment.milvusVersion));
     // With a workload, `workload-exceeds-memory` knows what its index needs to load.
-    const toLoad = workloads.length > 0 ? 0 : (twice + idleBytes) / loaderLimits.memory;
+    const toLoad = workloads.length > 0 ? 0 : (twice + overheadBytes) / loaderLimits.memory;
     const needs = { [builder]: twice, querynode: toLoad, standalone: Math.max(twice, toLoad) };
 
     for (const component of milvusComponents(deployment)) {
