@@ -202,7 +202,21 @@ export const newDefaults: readonly NewDefault[] = [
       before.workloads.some(hasGpu) &&
       !component.before.some(hasGpu),
   },
+  {
+    since: "0.17.0",
+    text: "`monitor` gets alerts and panels for memory, restarts and unloaded collections.",
+    labels: ["configuration"],
+    reaches: ({ name }, { before, after }) =>
+      ["prometheus", "grafana"].includes(name) &&
+      hasAlert(before, "MilvusProcessMissing") &&
+      !hasAlert(before, "MilvusProcessRestarting") &&
+      hasAlert(after, "MilvusProcessRestarting"),
+  },
 ];
+
+function hasAlert({ others }: View, alert: string): boolean {
+  return JSON.stringify(others).includes(alert);
+}
 
 function hasGpu({ limits }: Workload): boolean {
   return limits.gpu !== undefined;

@@ -164,3 +164,18 @@ describe.each(targets)("apply on %s", (target) => {
     expect((await world.apply()).said).not.toMatch(/update (?:to|of) milvusc/);
   });
 });
+
+test("the update is the cause of Prometheus' restart only if it brings the new alerts", async () => {
+  const monitored = (memory) => program("compose", `monitor; standalone { memory ${memory} }`);
+  const { files } = await build(monitored("4Gi"));
+  const current = files["deploy/compose.yaml"].replace(/milvusc \d+\.\d+\.\d+/, "milvusc 0.16.0");
+  const compare = async (emitted) => {
+    const edited = { ...files, "cluster.mvs": monitored("8Gi"), "deploy/compose.yaml": emitted };
+    return (await milvusc(["diff", "deploy", "cluster.mvs"], { files: edited })).output;
+  };
+
+  expect(await compare(current.replace("MilvusProcessRestarting", "Other"))).toContain(
+    "the update to milvusc 0.17.0 restarts prometheus",
+  );
+  expect(await compare(current)).not.toContain("the update to milvusc");
+});
