@@ -20,6 +20,8 @@ import { type Session, withSelection } from "./session.ts";
 
 const undoAdvice = "Remove the cause or undo the edit, and run `milvusc apply` again.";
 const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` again.";
+const oldFaultAdvice =
+  "It had this fault before the edit too. Follow the help above, and run `milvusc apply` again.";
 const waitAdvice =
   "Milvus goes on by itself, so keep the edit. To wait longer, run `milvusc apply` again, or raise --timeout.";
 
@@ -94,11 +96,23 @@ function adviseOnDelay({ status }: Diagnosis): readonly string[] {
   return ["If the doctor's error stays, remove its cause. Then run `milvusc apply` again."];
 }
 
-function adviseOnFault({ diagnostics }: Diagnosis, { advice }: Steps): readonly string[] {
-  const lacksNode = diagnostics.some(
-    ({ severity, code }) => severity === "error" && nodeFaults.includes(code),
-  );
-  return advice ?? [lacksNode ? nodeAdvice : undoAdvice];
+function adviseOnFault(
+  diagnosis: Diagnosis,
+  { advice, before, failure }: Steps,
+): readonly string[] {
+  if (advice) return advice;
+
+  const errors = listErrorCodes(diagnosis);
+  if (errors.some((code) => nodeFaults.includes(code))) return [nodeAdvice];
+
+  // The edit may be a cure that does not yet suffice, such as more memory.
+  const earlier = before ? listErrorCodes(before) : [];
+  const isOldFault = errors.length > 0 && errors.every((code) => earlier.includes(code));
+  return [isOldFault && failure === undefined ? oldFaultAdvice : undoAdvice];
+}
+
+function listErrorCodes({ diagnostics }: Diagnosis): readonly string[] {
+  return diagnostics.filter(({ severity }) => severity === "error").map(({ code }) => code);
 }
 
 function describeEarlierLoads(before: Diagnosis | undefined, after: Diagnosis): readonly string[] {

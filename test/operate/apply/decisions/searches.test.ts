@@ -116,6 +116,15 @@ test("a fault during a load gets one minute, and then the edit is suspect", asyn
   expect(result.said).toContain("undo the edit");
 });
 
+test.each([
+  ["out-of-memory", "this fault before the edit too"],
+  ["full-disk", "undo the edit"],
+])("a lack of memory after the error %s leads to: %s", async (earlier, advice) => {
+  const before = withError(ready, earlier);
+  const { outcome, said } = await finish(() => withError(loading, "out-of-memory"), { before });
+  expect([outcome, said]).toEqual(["failed", expect.stringContaining(advice)]);
+});
+
 test("a load that failed before the edit is not blamed on it, and may be cured by it", async () => {
   const result = await finish(() => stuck, { before: stuck });
   expect(result).toMatchObject({ outcome: "failed", time: 60 });
