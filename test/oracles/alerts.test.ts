@@ -44,6 +44,8 @@ function standalone(starts, series = {}, gap = 0.5) {
 const steady = (series) => ({ ...standalone([]), ...series });
 
 const resident = "process_resident_memory_bytes";
+const entities = 'milvus_querynode_entity_size{segment_state="Sealed"}';
+const builds = 'milvus_datacoord_index_task_count{index_task_status="in-progress"}';
 const counted = "milvus_querycoord_collection_num";
 const loads = "milvus_querynode_load_segment_latency_count";
 const tasks = 'milvus_querycoord_task_num{querycoord_task_type="segment_grow"}';
@@ -68,6 +70,20 @@ const cases = [
     name: "a peak every other minute, as with steady inserts",
     series: steady({ [resident]: (minute) => (minute > 5 && minute % 2 >= 1 ? 0.9 : 0.6) * limit }),
     fires: { MilvusMemoryAlmostFull: [8] },
+  },
+  ...[
+    ["its loaded data", { [entities]: constant(0.5 * limit) }, { MilvusMemoryAlmostFull: [1.5] }],
+    ["a long compaction", { [entities]: constant(0.2 * limit) }, {}],
+    ["a long index build", { [entities]: constant(0.5 * limit), [builds]: constant(1) }, {}],
+  ].map(([cause, series, fires]) => ({
+    name: `70% of a standalone of 2.3, by ${cause}`,
+    program: "milvus 2.3.22; standalone { memory 10Gi }",
+    series: steady({ [resident]: constant(0.7 * limit), ...series }),
+    fires,
+  })),
+  {
+    name: "70% of a standalone that has room for an index build",
+    series: steady({ [resident]: constant(0.7 * limit), [entities]: constant(0.6 * limit) }),
   },
   { name: "no limit", program: "milvus 2.6.27", series: steady(full) },
   {
@@ -94,7 +110,7 @@ const cases = [
     program: 'milvus 2.3.22; standalone { memory 10Gi }; config { queryNode.mmapDirPath "/m" }',
     series: steady({
       ...full,
-      'milvus_querynode_entity_size{segment_state="Sealed"}': constant(limit),
+      [entities]: constant(limit),
     }),
   },
   {
@@ -185,7 +201,7 @@ const cases = [
     program: "milvus 2.3.22",
     series: steady({
       [tasks]: constant(14),
-      'milvus_datacoord_index_task_count{index_task_status="in-progress"}': constant(1),
+      [builds]: constant(1),
     }),
   },
   {

@@ -210,6 +210,10 @@ const Container = z.object({
   collectionCount: maybe(number),
   /** Of a coordinator: how many query nodes and streaming nodes it takes for alive. */
   nodeCount: maybe(number),
+  /** Of a standalone: the size of its loaded segments. */
+  loadedBytes: maybe(number),
+  /** Of a standalone. */
+  isBuildingIndex: flag,
   reads: maybe(Reads),
   channels: maybe(Channels),
   /** Of a coordinator: why it denies writes, such as `DiskQuotaExhausted`. */

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { containersOf } from "../../../src/operate/doctor/collect/pods.ts";
 import { findObjection, harmlessForDrain } from "../../../src/operate/doctor/evidence/gate.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
-import { distribute, examine, isHealthy, summary } from "./cluster.ts";
+import { distribute, examine, isHealthy, metrics, summary } from "./cluster.ts";
 import { clock, collection } from "./milvus.ts";
 import { diskSpace, memoryFiles } from "./support.ts";
 
@@ -21,6 +21,23 @@ test.each([
 ])("a standalone with %s", async (_, amounts, expected) => {
   for (const version of [1, 2])
     expect(summary(await withMemory({ ...amounts, version }))).toBe(expected);
+});
+
+test.each([
+  ["its loaded data", 2.8, 2, 0, [], "ready low-room"],
+  ["half its limit", 2.1, 1.9, 0, [], "ready"],
+  ["the peak of a compaction", 2.8, 1, 0, [], "ready"],
+  ["the peak of an index build", 2.8, 2, 1, [], "ready"],
+  ["small segments", 2.8, 2, 0, ["DATACOORD_SEGMENT_MAXSIZE=256"], "ready"],
+])("below 80 %, a standalone of 4Gi with %s", async (_, own, loaded, builds, env, expected) => {
+  const lines = [
+    metrics("ASSIGNED", 0, 1),
+    `milvus_querynode_entity_size{segment_state="Sealed"} ${loaded * gibibyte}`,
+    `milvus_datacoord_index_task_count{index_task_status="in-progress"} ${builds}`,
+    'milvus_datacoord_index_task_count{index_task_status="finished"} 9',
+  ];
+  const answers = { "memory.max": memoryFiles({ own }), "9091/metrics": lines.join("\n") };
+  expect(summary(await examine({ answers, env, standalone: { HostConfig } }))).toBe(expected);
 });
 
 test("the report shows the room, and the warning names the edit", async () => {

@@ -5,6 +5,7 @@ import { isMilvus } from "../../model/queries.ts";
 import type { Component, MetricRule } from "../../model/schema.ts";
 import { isTrue, type KeyValues } from "../keys/values.ts";
 import { hasFeature, lineName } from "../version.ts";
+import { crowdedShareOf, fullShare, peakFactor } from "./headroom.ts";
 
 /** Other roles fill their memory for a while, as with an index build, and then free it. */
 const loadingRoles = ["standalone", "querynode", "streamingnode"];
@@ -44,7 +45,26 @@ export function memoryRecords(
     ...limits,
     { record: "cluster:memory:unmapped", expr: `${ofEachProcess} (${unmapped}) - ${codeBytes}` },
     { record: "cluster:memory:used", expr: `${ofEachProcess} (${larger})` },
+    { record: "cluster:memory:high", expr: highMemory(version, loaders, values) },
   ];
+}
+
+const indexBuilds =
+  'milvus_datacoord_index_task_count{index_task_status=~"unissued|in-progress", $cluster} > 0';
+
+/** Returns the expression for the memory of the processes that have too little left. */
+function highMemory(version: string, loaders: readonly Component[], values: KeyValues): string {
+  const used = "cluster:memory:used{$cluster}";
+  const full = `${used} > on (${componentLabel}) group_left () ${fullShare} * cluster:memory:limit{$cluster}`;
+
+  const limit = loaders.find(({ role }) => role === "standalone")?.requirements.memory?.limit;
+  if (limit === undefined) return full;
+  const share = crowdedShareOf(version, values.get("dataCoord.segment.maxSize"), limit);
+  if (share >= fullShare) return full;
+
+  const loaded = "scalar(sum(milvus_querynode_entity_size{$cluster}))";
+  const crowded = `${used} > ${Math.round(share * limit)} and ${used} < ${peakFactor} * ${loaded}`;
+  return `${full} or (${crowded} unless on () ${indexBuilds})`;
 }
 
 /** About as much of Milvus' own program is resident, and the kernel can read it again. */
@@ -112,11 +132,7 @@ function missingSegments(version: string): string {
   if (!hasFeature(version, "targetCheckpoints")) {
     const loads = 'querycoord_task_type=~"(segment|channel)_grow", $cluster';
     // A first load also has tasks while it waits for an index.
-    const builds = 'index_task_status=~"unissued|in-progress", $cluster';
-    return (
-      `max_over_time(milvus_querycoord_task_num{${loads}}[1m]) > 0 ` +
-      `unless on () milvus_datacoord_index_task_count{${builds}} > 0`
-    );
+    return `max_over_time(milvus_querycoord_task_num{${loads}}[1m]) > 0 unless on () ${indexBuilds}`;
   }
 
   // The coordinator moves on to the newest list of segments only when the query nodes hold all of them.

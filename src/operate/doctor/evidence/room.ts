@@ -1,8 +1,11 @@
 /** Says how full each node is that holds loaded data. */
 
 import { groupBy } from "../../../base/text/lists.ts";
+import { crowdedShareOf, peakFactor } from "../../../compiler/catalog/milvus/headroom.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import { formatAmount } from "../../../compiler/model/quantity.ts";
+import { catalogVersion, versionOf } from "../../../compiler/read/cluster/cluster.ts";
+import { known } from "../../../compiler/read/value.ts";
 import type { Room } from "../diagnosis.ts";
 import type { Container } from "../observations.ts";
 import { settingIn } from "../settings.ts";
@@ -66,15 +69,30 @@ const marginPercent = 10;
 /** Returns the percentage at which Milvus stops loading, and that from which the doctor warns. */
 export function thresholdsOf(
   node: Container,
-  { running, file }: System,
+  system: System,
   resource: keyof typeof thresholds,
 ): { readonly refusal: number; readonly warning: number } {
-  const setting = (key: string): string => settingIn(node, running ?? file, key) ?? "";
   const { key, percent } = thresholds[resource];
-  const refusal = Number(setting(key)) || percent;
-  // Such a node fills up to its watermark by design, and then drops what nobody searches.
-  const evicts = /^(?:t|true|1)$/i.test(setting("queryNode.segcore.tieredStorage.evictionEnabled"));
-  return { refusal, warning: Math.min(refusal, percent) - (evicts ? 0 : marginPercent) };
+  const refusal = Number(settingIn(node, system.running ?? system.file, key)) || percent;
+  const margin = evictsSegments(node, system) ? 0 : marginPercent;
+  return { refusal, warning: Math.min(refusal, percent) - margin };
+}
+
+/** Such a node fills up to its watermark by design, and then drops what nobody searches. */
+function evictsSegments(node: Container, { running, file }: System): boolean {
+  const key = "queryNode.segcore.tieredStorage.evictionEnabled";
+  return /^(?:t|true|1)$/i.test(settingIn(node, running ?? file, key) ?? "");
+}
+
+/** Returns whether a standalone, outside of any peak, has too little memory left for the next one. */
+export function lacksRoomToCompact(node: Container, { used, size }: Fill, system: System): boolean {
+  const { loadedBytes = 0, isBuildingIndex, image } = node;
+  const isInPeak = isBuildingIndex || used >= peakFactor * loadedBytes;
+  if (isInPeak || evictsSegments(node, system)) return false;
+
+  const segmentSize = settingIn(node, system.running ?? system.file, "dataCoord.segment.maxSize");
+  const version = catalogVersion(versionOf(known(image), {}));
+  return used > size * crowdedShareOf(version, segmentSize, size);
 }
 
 /** Returns the nodes whose memory is nearly full, the fullest first. */
@@ -83,8 +101,10 @@ export function findFullNodes(system: System): readonly { node: Member; fill: Fi
     .filter((node) => loadingRoleOf(node) && node.condition === "ready")
     .flatMap((node) => {
       const fill = memoryOf(node);
-      const { warning } = thresholdsOf(node, system, "memory");
-      return fill && 100 * fill.used >= warning * fill.size ? { node, fill } : [];
+      if (fill === undefined) return [];
+
+      const isFull = 100 * fill.used >= thresholdsOf(node, system, "memory").warning * fill.size;
+      return isFull || lacksRoomToCompact(node, fill, system) ? { node, fill } : [];
     })
     .sort((one, other) => other.fill.used / other.fill.size - one.fill.used / one.fill.size);
 }

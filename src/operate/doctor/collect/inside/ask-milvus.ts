@@ -17,7 +17,13 @@ import { readServedCertificate, servesTls } from "./certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { createCaller } from "./grpc.ts";
 import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
-import { channelsOf, collectionCountOf, nodeCountOf, quotaStatesOf } from "./metrics.ts";
+import {
+  channelsOf,
+  collectionCountOf,
+  memoryUsesOf,
+  nodeCountOf,
+  quotaStatesOf,
+} from "./metrics.ts";
 import { type Connection, readCollections } from "./read-collections.ts";
 import { type Result, senderFor } from "./rest.ts";
 import {
@@ -47,6 +53,7 @@ export async function askMetricsPort(inside: Inside, milvus: Container): Promise
     return;
   }
   milvus.nodeCount = nodeCountOf(metrics.body);
+  if (identity.component === "standalone") Object.assign(milvus, memoryUsesOf(metrics.body));
   if (!hasChannels(identity)) return;
   milvus.channels = channelsOf(metrics.body, metrics.date ?? inside.session.machine.now());
   if (!isCoordinator(identity)) return;

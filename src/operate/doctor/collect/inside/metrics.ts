@@ -1,5 +1,5 @@
 /** Reads what `/metrics` of etcd and of Milvus print. */
-import type { Channels, Etcd } from "../../observations.ts";
+import type { Channels, Container, Etcd } from "../../observations.ts";
 
 interface Sample {
   readonly labels: Readonly<Record<string, string>>;
@@ -77,6 +77,19 @@ export function quotaStatesOf(metrics: string): string[] {
 export function collectionCountOf(metrics: string): number | undefined {
   const samples = samplesOf(metrics, "milvus_rootcoord_collection_num");
   return samples.length === 0 ? undefined : samples.reduce((sum, { value }) => sum + value, 0);
+}
+
+/** Returns what a standalone uses its memory for. */
+export function memoryUsesOf(metrics: string): Pick<Container, "loadedBytes" | "isBuildingIndex"> {
+  const segments = samplesOf(metrics, "milvus_querynode_entity_size");
+  const isBuildingIndex = samplesOf(metrics, "milvus_datacoord_index_task_count").some(
+    ({ labels: { index_task_status: status }, value }) =>
+      value > 0 && (status === "unissued" || status === "in-progress"),
+  );
+  return {
+    loadedBytes: segments.reduce((sum, { value }) => sum + value, 0) || undefined,
+    isBuildingIndex: isBuildingIndex || undefined,
+  };
 }
 
 export function nodeCountOf(metrics: string): number | undefined {

@@ -1,7 +1,13 @@
 import { groupBy } from "../../../../base/text/lists.ts";
 import { formatAmount } from "../../../../compiler/model/quantity.ts";
 import { namesOf } from "../../evidence/evidence.ts";
-import { describeFill, type Fill, findFullNodes, thresholdsOf } from "../../evidence/room.ts";
+import {
+  describeFill,
+  type Fill,
+  findFullNodes,
+  lacksRoomToCompact,
+  thresholdsOf,
+} from "../../evidence/room.ts";
 import { edit, writeSetting } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { type Member, milvusOf, nameOf, type System } from "../../system.ts";
@@ -45,6 +51,9 @@ export const lowRoom = defineSystemRule({
           fill.isLimit
             ? `Milvus stops loading at ${refusal} % of that limit`
             : "its host has no more left for it",
+          ...(resource === "memory" && lacksRoomToCompact(node, fill, system)
+            ? ["the next compaction or index build can need more than the rest"]
+            : []),
         ],
         ...(resource === "memory"
           ? adviseOnMemory(system, node)
