@@ -210,9 +210,9 @@ const Container = z.object({
   collectionCount: maybe(number),
   /** Of a coordinator: how many query nodes and streaming nodes it takes for alive. */
   nodeCount: maybe(number),
-  /** Of a standalone: the size of its loaded segments. */
+  /** Of a node that is well over half full: the size of its loaded segments. */
   loadedBytes: maybe(number),
-  /** Of a standalone. */
+  /** Of such a standalone. */
   isBuildingIndex: flag,
   reads: maybe(Reads),
   channels: maybe(Channels),

@@ -178,3 +178,14 @@ test.each([
   expect(`${severity} ${code}`).toBe(expected);
   expect(help).toContain("set it to 8G");
 });
+
+test("a query node below 80 % gets the warning if it could not load a merged segment", async () => {
+  const answers = {
+    [memoryCommand("querynode1")]: memoryFiles({ own: 2 }),
+    [memoryCommand("querynode2")]: memoryFiles({ own: 2.8 }),
+    "9091/metrics": `${metrics("ASSIGNED", 0, 1)}\nmilvus_querynode_entity_size ${1.8 * gibibyte}`,
+  };
+  const { diagnostics } = await withQueryNodes([2, 2.8], { answers });
+  expect(diagnostics.map(({ code }) => code)).toEqual(["low-room"]);
+  expect(JSON.stringify(diagnostics)).toContain("uses 2.8Gi of 4Gi");
+});

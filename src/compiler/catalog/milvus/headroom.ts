@@ -5,15 +5,18 @@ import { isAtLeast } from "../version.ts";
 export const fullShare = 0.8;
 
 /** A node at half its limit gets no warning, however large its segments may become. */
-const leastShare = 0.6;
+export const leastShare = 0.6;
 
 /** A process with more than this many times its loaded data is in a peak, which passes. */
 export const peakFactor = 2;
 
+/** The roles that load merged segments. A streaming node holds only growing ones. */
+export const crowdedRoles: readonly string[] = ["standalone", "querynode"];
+
 /**
- * Returns the share of its limit above which a standalone has no room to compact or index a whole segment. The kernel
- * then kills it below `fullShare`. An index build holds the segment twice. Up to 2.3, a compaction holds each value as
- * an object of Go, and took seven times the segment (bench/cluster/README.md).
+ * Returns the share of its limit above which a node has no room for a compaction. A standalone merges and indexes the
+ * segments, and each node loads the result before it drops the parts. An index build or a load holds a segment twice.
+ * On 2.3, the peaks of both roles were seven times the segment (bench/cluster/README.md).
  */
 export function crowdedShareOf(
   version: string,

@@ -5,7 +5,7 @@ import { isMilvus } from "../../model/queries.ts";
 import type { Component, MetricRule } from "../../model/schema.ts";
 import { isTrue, type KeyValues } from "../keys/values.ts";
 import { hasFeature, lineName } from "../version.ts";
-import { crowdedShareOf, fullShare, peakFactor } from "./headroom.ts";
+import { crowdedRoles, crowdedShareOf, fullShare, peakFactor } from "./headroom.ts";
 
 /** Other roles fill their memory for a while, as with an index build, and then free it. */
 const loadingRoles = ["standalone", "querynode", "streamingnode"];
@@ -57,14 +57,17 @@ function highMemory(version: string, loaders: readonly Component[], values: KeyV
   const used = "cluster:memory:used{$cluster}";
   const full = `${used} > on (${componentLabel}) group_left () ${fullShare} * cluster:memory:limit{$cluster}`;
 
-  const limit = loaders.find(({ role }) => role === "standalone")?.requirements.memory?.limit;
-  if (limit === undefined) return full;
-  const share = crowdedShareOf(version, values.get("dataCoord.segment.maxSize"), limit);
-  if (share >= fullShare) return full;
+  const crowded = loaders.flatMap(({ name, role, requirements: { memory } }) => {
+    if (memory?.limit === undefined || !crowdedRoles.includes(role)) return [];
+    const share = crowdedShareOf(version, values.get("dataCoord.segment.maxSize"), memory.limit);
+    const own = `cluster:memory:used{${componentLabel}="${name}", $cluster}`;
+    return share < fullShare ? `${own} > ${Math.round(share * memory.limit)}` : [];
+  });
+  if (crowded.length === 0) return full;
 
-  const loaded = "scalar(sum(milvus_querynode_entity_size{$cluster}))";
-  const crowded = `${used} > ${Math.round(share * limit)} and ${used} < ${peakFactor} * ${loaded}`;
-  return `${full} or (${crowded} unless on () ${indexBuilds})`;
+  const loaded = "sum by (instance) (milvus_querynode_entity_size{$cluster})";
+  const atRest = `${used} < on (instance) group_left () ${peakFactor} * ${loaded} unless on (instance) ${indexBuilds}`;
+  return `${full} or (${crowded.join(" or ")}) and (${atRest})`;
 }
 
 /** About as much of Milvus' own program is resident, and the kernel can read it again. */

@@ -10,6 +10,7 @@ import type { Room } from "../diagnosis.ts";
 import type { Container } from "../observations.ts";
 import { settingIn } from "../settings.ts";
 import { identityOf, type Member, milvusOf, type System } from "../system.ts";
+import { readsOf } from "./requests.ts";
 
 const loadingRoles = ["querynode", "streamingnode", "standalone"] as const;
 
@@ -84,10 +85,11 @@ function evictsSegments(node: Container, { running, file }: System): boolean {
   return /^(?:t|true|1)$/i.test(settingIn(node, running ?? file, key) ?? "");
 }
 
-/** Returns whether a standalone, outside of any peak, has too little memory left for the next one. */
+/** Returns whether a node, outside of any peak, has too little memory left for the next one. */
 export function lacksRoomToCompact(node: Container, { used, size }: Fill, system: System): boolean {
   const { loadedBytes = 0, isBuildingIndex, image } = node;
-  const isInPeak = isBuildingIndex || used >= peakFactor * loadedBytes;
+  const isLoading = Boolean(readsOf(system)?.loading.length);
+  const isInPeak = isLoading || isBuildingIndex || used >= peakFactor * loadedBytes;
   if (isInPeak || evictsSegments(node, system)) return false;
 
   const segmentSize = settingIn(node, system.running ?? system.file, "dataCoord.segment.maxSize");

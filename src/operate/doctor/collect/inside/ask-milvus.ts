@@ -17,13 +17,7 @@ import { readServedCertificate, servesTls } from "./certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { createCaller } from "./grpc.ts";
 import { chooseLogin, describeRefusal, takesDefaultLogin } from "./login.ts";
-import {
-  channelsOf,
-  collectionCountOf,
-  memoryUsesOf,
-  nodeCountOf,
-  quotaStatesOf,
-} from "./metrics.ts";
+import { channelsOf, collectionCountOf, nodeCountOf, quotaStatesOf } from "./metrics.ts";
 import { type Connection, readCollections } from "./read-collections.ts";
 import { type Result, senderFor } from "./rest.ts";
 import {
@@ -35,10 +29,14 @@ import {
   secondApi,
 } from "./rest-api.ts";
 
+export function metricsOriginOf({ variables }: Container): string {
+  return `http://localhost:${Number(variables.METRICS_PORT) || metricsPort}`;
+}
+
 /** Fills in `answer` from `/healthz`, and `channels`, `quotaStates` and the counts from `/metrics`. */
 export async function askMetricsPort(inside: Inside, milvus: Container): Promise<void> {
   const identity = identityOf(milvus);
-  const origin = `http://localhost:${Number(milvus.variables.METRICS_PORT) || metricsPort}`;
+  const origin = metricsOriginOf(milvus);
   const hasMetrics = hasChannels(identity) || identity.component === "querycoord";
   const [health, metrics] = await Promise.all([
     fetchFrom(inside, milvus, `${origin}/healthz`),
@@ -53,7 +51,6 @@ export async function askMetricsPort(inside: Inside, milvus: Container): Promise
     return;
   }
   milvus.nodeCount = nodeCountOf(metrics.body);
-  if (identity.component === "standalone") Object.assign(milvus, memoryUsesOf(metrics.body));
   if (!hasChannels(identity)) return;
   milvus.channels = channelsOf(metrics.body, metrics.date ?? inside.session.machine.now());
   if (!isCoordinator(identity)) return;

@@ -79,7 +79,7 @@ export function collectionCountOf(metrics: string): number | undefined {
   return samples.length === 0 ? undefined : samples.reduce((sum, { value }) => sum + value, 0);
 }
 
-/** Returns what a standalone uses its memory for. */
+/** Returns what a node uses its memory for. */
 export function memoryUsesOf(metrics: string): Pick<Container, "loadedBytes" | "isBuildingIndex"> {
   const segments = samplesOf(metrics, "milvus_querynode_entity_size");
   const isBuildingIndex = samplesOf(metrics, "milvus_datacoord_index_task_count").some(

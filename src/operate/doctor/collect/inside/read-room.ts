@@ -1,11 +1,15 @@
 /** Reads how full a node is, from its kernel. That needs no metrics server, and no engine's own idea of memory. */
 
+import { crowdedRoles, leastShare } from "../../../../compiler/catalog/milvus/headroom.ts";
 import type { View } from "../../../../compiler/read/view.ts";
+import { memoryOf } from "../../evidence/room.ts";
 import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
-import { nameOf } from "../../system.ts";
+import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
-import type { Inside } from "./fetch.ts";
+import { metricsOriginOf } from "./ask-milvus.ts";
+import { fetchFrom, type Inside } from "./fetch.ts";
+import { memoryUsesOf } from "./metrics.ts";
 
 const memoryFiles = {
   host: "/proc/meminfo",
@@ -15,8 +19,19 @@ const memoryFiles = {
   ownCgroup: "/sys/fs/cgroup/memory.max",
 } as const;
 
-/** Fills in `memory`. */
-export async function readMemory({ exec, session }: Inside, node: Container): Promise<void> {
+/** Fills in `memory`, and what it is used for. The metrics are large, so only a node that may lack room is asked. */
+export async function readMemory(inside: Inside, node: Container): Promise<void> {
+  await readCgroup(inside, node);
+
+  const fill = memoryOf(node);
+  const mayBeCrowded = fill !== undefined && fill.used > leastShare * fill.size;
+  if (!mayBeCrowded || !crowdedRoles.includes(identityOf(node).component)) return;
+
+  const { body } = await fetchFrom(inside, node, `${metricsOriginOf(node)}/metrics`);
+  Object.assign(node, memoryUsesOf(body));
+}
+
+async function readCgroup({ exec, session }: Inside, node: Container): Promise<void> {
   const { output } = await exec(
     node,
     filled(insideCommands.configuration, [Object.values(memoryFiles)]),

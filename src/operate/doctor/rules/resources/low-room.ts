@@ -52,7 +52,7 @@ export const lowRoom = defineSystemRule({
             ? `Milvus stops loading at ${refusal} % of that limit`
             : "its host has no more left for it",
           ...(resource === "memory" && lacksRoomToCompact(node, fill, system)
-            ? ["the next compaction or index build can need more than the rest"]
+            ? ["the next compaction can need more than the rest"]
             : []),
         ],
         ...(resource === "memory"
