@@ -10,6 +10,7 @@ from power import Disk
 from rounds import run
 from scaling import AGE_MINUTES
 from trial import MANUAL, Trial, log
+from writes import COLLECTION, connect
 
 WRITING_SECONDS = 5
 # Longer than the sessions of Milvus 2.3, which last a minute.
@@ -23,6 +24,7 @@ FULL_SIZE_SECONDS = 20 * 60
 BACKLOG_MEBIBYTES = 300
 OBJECTS_ROOM_MEBIBYTES = 32
 QUEUE_ROOM_MEBIBYTES = 400
+STOPS = 20
 
 
 def take_away(trial: Trial, services: list[str], meanwhile: Callable[[], None]) -> None:
@@ -138,6 +140,25 @@ def stop_for_long(trial: Trial) -> None:
     trial.project.compose("up", "--detach")
 
 
+def stop_repeatedly(trial: Trial) -> None:
+    """A loaded standalone exits before its stop is complete. Every other stop takes the stores along."""
+    with connect() as client:
+        retry(lambda: client.load(COLLECTION), pause=1)
+
+    with trial.writer.writing():
+        for number in range(STOPS):
+            wait_for_loaded_rows()
+            time.sleep(2)
+            trial.project.compose("stop", *trial.find_services("standalone") if number % 2 else [])
+            trial.project.compose("up", "--detach")
+            log(f"stop {number + 1}, after {len(trial.writer.acknowledged)} keys")
+
+
+def wait_for_loaded_rows() -> None:
+    with connect() as client:
+        retry(lambda: client.count_loaded(COLLECTION), pause=1)
+
+
 def boot(trial: Trial) -> None:
     trial.host.boot()
     if trial.host.was_synced():
@@ -181,6 +202,7 @@ EVENTS = {
     "queue-full-at-once": Event(fill_queue_disk_at_once, needs_broker=True),
     "queue-cannot-grow": Event(fill_fixed_queue_disk, needs_broker=True),
     "long-stop": Event(stop_for_long, "ages", "expiring-queue"),
+    "stops": Event(stop_repeatedly),
     "power-cut": Event(cut_power, finding="unsynced-store"),
     "cut-after-flush": Event(cut_power_after_flush, finding="unsynced-store"),
 }
