@@ -10,7 +10,7 @@ import re
 import signal
 import threading
 import time
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -104,6 +104,11 @@ def insert(client: Client, collection: str = COLLECTION) -> None:
         client.call("Insert", collection_name=collection, fields_data=BATCH, num_rows=8000)
 
 
+def growing(watch: Watch, client: Client) -> AbstractContextManager:
+    """Adds vectors of 4% of the limit a minute, throughout a `with` block."""
+    return repeating(lambda: insert(client), 60 / watch.cluster.batches_for(0.04))
+
+
 def create_and_load(client: Client, collection: str, batches: int, index: str) -> None:
     retry(lambda: client.create(collection, shards=2), pause=1)
     for _ in range(batches):
@@ -118,36 +123,33 @@ def create_and_load(client: Client, collection: str, batches: int, index: str) -
 
 def use_half(watch: Watch, client: Client) -> None:
     """No alarm is right in any of these phases."""
-    with repeating(watch.ask_doctor, 30):
+    with repeating(watch.ask_doctor, 8):
         watch.begin("index build and load")
         create_and_load(client, COLLECTION, 2, "FLAT")
         create_and_load(client, INDEXED, watch.cluster.batches_for(0.15), "IVF_FLAT")
-
-        watch.begin("half the limit")
-        while watch.cluster.fullest() < 0.5:
-            insert(client)
-        time.sleep(60)
+        time.sleep(30)
 
         watch.begin("rolling update")
         watch.cluster.edit({'UPDATE "1"': 'UPDATE "2"'})
         watch.wait_until(lambda: watch.can_search, 300)
 
+        watch.begin("half the limit")
+        with growing(watch, client):
+            watch.wait_until(lambda: watch.cluster.measure_rest() >= 0.5, 1200)
+        time.sleep(45)
+
 
 def fill_slowly(watch: Watch, client: Client) -> None:
-    """Raises the memory by 8% of the limit a minute, as a fill of an empty node in a little more than ten minutes."""
+    """Ends when the doctor and an alert have warned, or with the first kill."""
     watch.begin("slow fill")
-    start, first = watch.now(), watch.cluster.fullest()
+    restarts = watch.cluster.count_restarts()
 
     def is_over() -> bool:
-        is_reported = {"low-room", "MilvusMemoryAlmostFull"} <= watch.seen.keys()
-        return is_reported or "out-of-memory" in watch.seen or watch.now() > start + 900
+        return {"low-room", "MilvusMemoryAlmostFull"} <= watch.seen.keys() or watch.cluster.count_restarts() > restarts
 
-    with repeating(lambda: watch.cluster.fullest() > 0.7 and watch.ask_doctor(), 10):
-        while not is_over():
-            if watch.cluster.fullest() < first + 0.08 * (watch.now() - start) / 60:
-                insert(client)
-            else:
-                time.sleep(1)
+    with repeating(watch.ask_doctor, 15), growing(watch, client):
+        watch.wait_until(is_over, 1200)
+    watch.say(f"{watch.cluster.count_restarts() - restarts} kills")
 
 
 def fill_at_once(watch: Watch, client: Client) -> None:
@@ -169,35 +171,36 @@ def fill_at_once(watch: Watch, client: Client) -> None:
 
 
 def follow_advice(watch: Watch, client: Client) -> None:
-    advice = re.search(MEMORY_SETTING, json.dumps(watch.ask_doctor()))
-    if advice is None:
-        raise SystemExit("The doctor names no limit.")
+    for _ in range(3):
+        advice = re.search(MEMORY_SETTING, json.dumps(watch.ask_doctor()))
+        if advice is None:
+            return
 
-    watch.begin(f"the advice `{advice[0]}`")
-    watch.cluster.edit({MEMORY_SETTING: advice[0]})
-    watch.wait_until(lambda: watch.can_search, 180)
-    watch.ask_doctor()
+        watch.begin(f"the advice `{advice[0]}`")
+        watch.cluster.edit({MEMORY_SETTING: advice[0]})
+        watch.search()
 
 
 def map_files(watch: Watch, client: Client) -> None:
-    """No alarm is right here either, but for those that have not yet ended after the kills."""
-    rows = sum(retry(lambda: client.count(name), pause=5) for name in (COLLECTION, INDEXED))
-    node_mib = rows * 4 * DIMENSIONS // 2**20 // watch.cluster.nodes
-    limit_mib = node_mib * 9 // 10
-
-    watch.begin(f"{node_mib} MiB mapped in {limit_mib} MiB")
-    mmap = 'config { queryNode.mmapDirPath "/var/lib/milvus/data/mmap";'
-    watch.cluster.edit({MEMORY_SETTING: f"memory {limit_mib}Mi", "config {": mmap})
+    """No alarm is right here. The searches read all vectors, so the mapped files fill the page cache."""
+    mmap = 'queryNode.mmapDirPath "/var/lib/milvus/data/mmap"; dataCoord.enableCompaction false'
+    watch.cluster.edit({"config {": f"config {{ {mmap};"})
+    create_and_load(client, COLLECTION, 2, "FLAT")
 
     watch.begin("mmap beyond the limit")
-    with repeating(watch.ask_doctor, 30):
-        time.sleep(300)
+    with repeating(watch.ask_doctor, 15):
+        for _ in range(watch.cluster.batches_for(1.15)):
+            insert(client)
+            time.sleep(0.2)
+        time.sleep(90)
+    watch.say(f"{client.count_loaded(COLLECTION) * 4 * DIMENSIONS // 2**20} MiB of vectors are loaded")
 
 
 CLUSTERS = {"compose": ComposeCluster, "k8s": KubernetesCluster}
 
 parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
 parser.add_argument("target", choices=CLUSTERS)
+parser.add_argument("--mmap", action="store_true", help="map more than the limit, in place of the other phases")
 options = parser.parse_args()
 # So that `timeout` also removes the cluster.
 signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -205,6 +208,6 @@ signal.signal(signal.SIGTERM, signal.default_int_handler)
 with TemporaryDirectory(prefix="milvusc-bench-") as folder, CLUSTERS[options.target](Path(folder)).running() as cluster:
     watch = Watch(cluster)
     with repeating(watch.search, 10), repeating(watch.read_alerts, 3), Client(cluster.address, timeout=60) as client:
-        for phases in (use_half, fill_slowly, fill_at_once, follow_advice, map_files):
+        for phases in [map_files] if options.mmap else [use_half, fill_slowly, fill_at_once, follow_advice]:
             phases(watch, client)
         watch.begin("end")

@@ -2,6 +2,8 @@
 import json
 import re
 import subprocess
+import sys
+import time
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Iterator
@@ -26,9 +28,8 @@ class Cluster:
         self.folder = folder
         self.processes: list[str] = []
         self.program = folder / "cluster.mvs"
-        # The peak of one index build or compaction must be small beside the limit, or the fill is not slow.
-        segments = "dataCoord.segment.maxSize 64; dataCoord.enableCompaction false"
-        config = f"config {{ {segments}; rootCoord.dmlChannelNum 2 }}"
+        # A segment has the share of the limit that Milvus' default has of 8Gi, the least that `workload` derives.
+        config = f"config {{ dataCoord.segment.maxSize {self.limit_mib // 16}; rootCoord.dmlChannelNum 2 }}"
         self.program.write_text(f"cluster bench {self.statements}\n  milvus 2.3.5\n  monitor\n  {config}\n>\n")
         run("node", MILVUSC, "build", folder=folder)
 
@@ -37,8 +38,7 @@ class Cluster:
 
     def apply(self) -> None:
         result = self.milvusc("apply", "--yes", "--timeout", "6m")
-        if result.returncode != 0:
-            print(result.stdout, result.stderr, flush=True)
+        print(result.stdout, result.stderr, f"apply exited with {result.returncode}", file=sys.stderr, flush=True)
 
     def edit(self, replacements: dict[str, str]) -> None:
         for pattern, replacement in replacements.items():
@@ -68,6 +68,14 @@ class Cluster:
             with suppress(OSError):
                 sizes.append(read_memory_bytes(process))
         return max(sizes) / 2**20 / self.limit_mib
+
+    def measure_rest(self) -> float:
+        """Returns the lowest share in 15 seconds, which leaves out the buffers of inserts and index builds."""
+        shares = []
+        for _ in range(15):
+            time.sleep(1)
+            shares.append(self.fullest())
+        return min(shares)
 
 
 class ComposeCluster(Cluster):
@@ -126,10 +134,7 @@ class KubernetesCluster(Cluster):
             self.prometheus = self.publish("pod/prometheus", 9090)
             yield self
         finally:
-            # Without its stores, Milvus would take its whole grace period to stop.
-            self.namespace.kubectl("delete", "deployments,statefulsets", "--all")
-            self.namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--ignore-not-found")
-            self.namespace.kubectl("delete", "namespace", PROJECT_NAME)
+            self.namespace.remove()
 
     def read_objects(self, kind: str) -> list[dict]:
         return json.loads(self.namespace.kubectl("get", kind, "--output=json"))["items"]

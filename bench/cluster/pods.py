@@ -81,6 +81,13 @@ class Namespace:
         is_complete = all(item["status"].get("readyReplicas", 0) == item["spec"]["replicas"] for item in workloads)
         return is_complete and all(pod.is_ready for pod in self.pods())
 
+    def remove(self) -> None:
+        """Gives the pods no time, because query nodes would wait their whole stop timeout for a successor."""
+        for owners in ("deployments,statefulsets", "replicasets"):
+            self.kubectl("delete", owners, "--all", "--cascade=orphan")
+        self.kubectl("delete", "pods,services", "--all", "--grace-period=1", "--wait=false")
+        self.kubectl("delete", "namespace", self.name, "--ignore-not-found", "--wait=false")
+
     def evict(self, pod: Pod) -> None:
         eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod.name}}
         path = f"/api/v1/namespaces/{self.name}/pods/{pod.name}/eviction"
