@@ -4,7 +4,6 @@ A cell has the rank of the plan, the failed and the incomplete searches, the lon
 exit code is 1 if a search fails that the plan did not announce, if `apply` fails, or if it succeeds inside a gap.
 """
 import argparse
-import json
 import os
 import re
 import signal
@@ -18,12 +17,13 @@ from typing import Callable
 from client import Client, Failure, retry
 from installation import SUBJECTS, Installation, Subject
 from rounds import MILVUSC
-from searcher import TIMEOUT_SECONDS, Searcher, Tally, fill
+from searcher import COLLECTION, TIMEOUT_SECONDS, Searcher, Tally, fill
 
 # How long a cluster gets to load, or to come to rest after a change.
 PATIENCE_SECONDS = 1200
-# The codes of the changes and warnings by which a plan below the rank `outage` says that searches can fail.
-ANNOUNCING_CODES = ["short-handover"]
+# The nodes get this time to let go of a dropped collection.
+RELEASE_SECONDS = 10
+UNFLUSHED_ROWS = 50
 
 
 @dataclass(frozen=True)
@@ -72,10 +72,11 @@ def run_milvusc(installation: Installation, *words: str) -> tuple[int, str]:
 
 def read_promise(installation: Installation) -> tuple[str, bool]:
     """Returns the rank of the plan, and whether the plan says that searches can fail."""
-    plan = installation.milvusc("apply", "--dry-run", "--format", "json").stdout
-    rank = json.loads(plan)["differences"][0]["rank"]
-    codes = [code for code in ANNOUNCING_CODES if code in plan]
-    return ", ".join([rank, *codes]), rank == "outage" or bool(codes)
+    plan = installation.milvusc("apply", "--dry-run").stdout
+    rank = re.search(r"^bench, \w+: (.*)", plan, re.MULTILINE)
+    if rank is None:
+        raise Failure(f"the plan has no rank: {plan}")
+    return rank[1], "outage" in rank[1]
 
 
 def wait_for_rest(installation: Installation, searcher: Searcher) -> None:
@@ -92,7 +93,8 @@ def describe_searches(tally: Tally) -> str:
     if not tally.faults:
         return f"0 of {len(tally.answers)}"
 
-    log("the commonest fault:", tally.commonest_fault())
+    first, last = (time.monotonic() - tally.faults[end].asked_at for end in (0, -1))
+    log(f"faults from {first:.0f} to {last:.0f} s ago, mostly:", tally.commonest_fault())
     failed = len(tally.faults) - tally.incomplete
     return f"{failed} failed and {tally.incomplete} incomplete of {len(tally.answers)}, gap {tally.longest_gap:.0f} s"
 
@@ -134,6 +136,22 @@ def time_command(installation: Installation, command: str) -> float:
     return time.monotonic() - began_at
 
 
+def measure_destruction(installation: Installation, client: Client, rows: int) -> str:
+    """Times `destroy` with the loaded collection and without. It cuts the stop short, so the rows are counted too."""
+    client.insert(COLLECTION, range(rows, rows + UNFLUSHED_ROWS))
+    loaded_seconds = time_command(installation, "destroy")
+
+    time_command(installation, "apply")
+    lost_rows = rows + UNFLUSHED_ROWS - retry(lambda: client.count_loaded(COLLECTION), seconds=30)
+    client.call("DropCollection", collection_name=COLLECTION)
+    time.sleep(RELEASE_SECONDS)
+    empty_seconds = time_command(installation, "destroy")
+
+    verdicts = {"FAILED: over 30 s more": loaded_seconds > empty_seconds + 30, "FAILED: other rows": lost_rows != 0}
+    faults = [verdict for verdict, holds in verdicts.items() if holds]
+    return "; ".join([f"{loaded_seconds:.0f} s, and {empty_seconds:.0f} s when empty", f"{lost_rows} rows lost", *faults])
+
+
 def patch_before(version: str) -> str:
     return re.sub(r"\d+$", lambda patch: str(int(patch[0]) - 1), version)
 
@@ -141,18 +159,11 @@ def patch_before(version: str) -> str:
 def measure_changes(installation: Installation, options: argparse.Namespace, cells: dict[str, str]) -> None:
     """Fills `cells` as far as it gets."""
     subject = installation.subject
-    additions = {f"addition{index}": statement for index, statement in enumerate(options.add)}
-    installation.edit(version=f"milvus {patch_before(options.milvus)}", **additions)
+    installation.edit(version=f"milvus {patch_before(options.milvus)}", additions="\n".join(options.add))
     installation.prepare_images()
     time_command(installation, "apply")
 
-    if "destroy" in options.changes:
-        empty_seconds = time_command(installation, "destroy")
-        time_command(installation, "apply")
-
-    installation.publish_proxies()
-    reconnecting = {"grpc.max_reconnect_backoff_ms": 1000}
-    with Client(installation.address, installation.read_password(), options=reconnecting) as client:
+    with installation.connect() as client:
         fill(client, options.segments, options.rows, PATIENCE_SECONDS)
         client.timeout = TIMEOUT_SECONDS
 
@@ -168,10 +179,8 @@ def measure_changes(installation: Installation, options: argparse.Namespace, cel
                     cells[name] = measure_edit(installation, searcher)
                 log(f"{name}: {cells[name]}")
 
-    if "destroy" in options.changes:
-        seconds = time_command(installation, "destroy")
-        verdict = "; FAILED: over 30 s more" if seconds > empty_seconds + 30 else ""
-        cells["destroy"] = f"{seconds:.0f} s, and {empty_seconds:.0f} s when empty{verdict}"
+        if "destroy" in options.changes:
+            cells["destroy"] = measure_destruction(installation, client, options.segments * options.rows)
 
 
 def measure_program(name: str, options: argparse.Namespace) -> dict[str, str]:

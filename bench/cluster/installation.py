@@ -7,6 +7,7 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
+from client import Client
 from pods import Namespace
 from project import ADDRESS, PROJECT_NAME
 from rounds import prepare_images, run
@@ -95,6 +96,10 @@ class Installation:
             run(*self.command("build"), folder=self.folder)
             prepare_images("MILVUSC_LIVE_PREPARE", self.folder / "deploy/compose.yaml")
 
+    def connect(self) -> Client:
+        self.publish_proxies()
+        return Client(self.address, self.read_password(), options={"grpc.max_reconnect_backoff_ms": 1000})
+
     def read_password(self) -> str:
         if not self.namespace:
             return ""
@@ -120,12 +125,7 @@ class Installation:
         return not self.namespace or self.namespace.is_ready()
 
     def remove(self) -> None:
-        if not self.namespace:
+        if self.namespace:
+            self.namespace.remove()
+        else:
             run("docker", "compose", "--project-name", PROJECT_NAME, "down", "--volumes", "--timeout", "0")
-            return
-
-        # Query nodes would wait their whole stop timeout for a successor.
-        self.namespace.kubectl("delete", "deployments,statefulsets", "--all", "--cascade=orphan")
-        self.namespace.kubectl("delete", "replicasets", "--all", "--cascade=orphan")
-        self.namespace.kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false")
-        self.namespace.kubectl("delete", "namespace", PROJECT_NAME, "--ignore-not-found", "--wait=false")
