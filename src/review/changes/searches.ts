@@ -155,7 +155,7 @@ function withHandover(change: Change, handovers: readonly Handover[], sides: Sid
 }
 
 const oldMilvusCaveat =
-  "on Milvus 2.3, searches can return wrong results while query nodes are replaced";
+  "on Milvus 2.3, searches can fail or return wrong results while query nodes are replaced";
 
 function mayNotSuffice(handover: Handover): boolean {
   return handover.seconds < wholeHandoverSeconds && !isFarTooShort(handover);

@@ -50,6 +50,12 @@ test("Compose names the wait of nodes with a long stop timeout", async () => {
   expect(output).toContain("first wait up to 30m");
 });
 
+test("on Milvus 2.3, even a whole handover can fail a search", async () => {
+  const nodes = "querynode x2 { stop-timeout 30m; «memory 8Gi» }";
+  const text = `cluster a distributed < milvus 2.3.22; ${nodes} >`;
+  expect((await diff(text, "--target", "k8s")).output).toContain("2.3, searches can fail");
+});
+
 const whole = /with 30m for each node to hand over/;
 const handovers = [
   ["stop-timeout 30m", 0, whole],
