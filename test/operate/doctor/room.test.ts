@@ -28,6 +28,8 @@ test.each([
   ["half its limit", 2.1, 1.9, 0, [], "ready"],
   ["the peak of a compaction", 2.8, 1, 0, [], "ready"],
   ["the peak of an index build", 2.8, 2, 1, [], "ready"],
+  ["segments that it maps", 2.8, 2, 0, ["QUERYNODE_MMAP_VECTORINDEX=true"], "ready"],
+  ["segments that a client maps", 2.8, 5, 0, [], "ready"],
   ["small segments", 2.8, 2, 0, ["DATACOORD_SEGMENT_MAXSIZE=256"], "ready"],
 ])("below 80 %, a standalone of 4Gi with %s", async (_, own, loaded, builds, env, expected) => {
   const lines = [

@@ -1,4 +1,5 @@
 /** When the memory of a node is nearly full. The doctor and the alerts of `monitor` share these figures. */
+import { isTrue } from "../keys/values.ts";
 import { isAtLeast } from "../version.ts";
 
 /** Ten points below the share at which Milvus stops loading. */
@@ -26,4 +27,14 @@ export function crowdedShareOf(
   const [factor, defaultMebibytes] = isAtLeast(version, "2.4.0") ? [2, 1024] : [7, 512];
   const workBytes = factor * (Number(segmentMebibytes) || defaultMebibytes) * 2 ** 20;
   return Math.max(leastShare, 1 - workBytes / limitBytes);
+}
+
+/** Returns whether the settings map the sealed segments. Their size then does not tell a peak from a full node. */
+export function mapsSegments(
+  version: string,
+  setting: (key: string) => string | undefined,
+): boolean {
+  if (!isAtLeast(version, "2.4.0")) return Boolean(setting("queryNode.mmapDirPath"));
+  const switches = ["mmapEnabled", "vectorIndex", "scalarField"];
+  return switches.some((name) => isTrue(setting(`queryNode.mmap.${name}`)));
 }

@@ -5,7 +5,7 @@ import { isMilvus } from "../../model/queries.ts";
 import type { Component, MetricRule } from "../../model/schema.ts";
 import { isTrue, type KeyValues } from "../keys/values.ts";
 import { hasFeature, lineName } from "../version.ts";
-import { crowdedRoles, crowdedShareOf, fullShare, peakFactor } from "./headroom.ts";
+import { crowdedRoles, crowdedShareOf, fullShare, mapsSegments, peakFactor } from "./headroom.ts";
 
 /** Other roles fill their memory for a while, as with an index build, and then free it. */
 const loadingRoles = ["standalone", "querynode", "streamingnode"];
@@ -63,7 +63,7 @@ function highMemory(version: string, loaders: readonly Component[], values: KeyV
     const own = `cluster:memory:used{${componentLabel}="${name}", $cluster}`;
     return share < fullShare ? `${own} > ${Math.round(share * memory.limit)}` : [];
   });
-  if (crowded.length === 0) return full;
+  if (crowded.length === 0 || mapsSegments(version, (key) => values.get(key))) return full;
 
   const loaded = "sum by (instance) (milvus_querynode_entity_size{$cluster})";
   const atRest = `${used} < on (instance) group_left () ${peakFactor} * ${loaded} unless on (instance) ${indexBuilds}`;

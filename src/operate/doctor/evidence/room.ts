@@ -1,7 +1,11 @@
 /** Says how full each node is that holds loaded data. */
 
 import { groupBy } from "../../../base/text/lists.ts";
-import { crowdedShareOf, peakFactor } from "../../../compiler/catalog/milvus/headroom.ts";
+import {
+  crowdedShareOf,
+  mapsSegments,
+  peakFactor,
+} from "../../../compiler/catalog/milvus/headroom.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import { formatAmount } from "../../../compiler/model/quantity.ts";
 import { catalogVersion, versionOf } from "../../../compiler/read/cluster/cluster.ts";
@@ -92,9 +96,13 @@ export function lacksRoomToCompact(node: Container, { used, size }: Fill, system
   const isInPeak = isLoading || isBuildingIndex || used >= peakFactor * loadedBytes;
   if (isInPeak || evictsSegments(node, system)) return false;
 
-  const segmentSize = settingIn(node, system.running ?? system.file, "dataCoord.segment.maxSize");
+  const setting = (key: string): string | undefined =>
+    settingIn(node, system.running ?? system.file, key);
   const version = catalogVersion(versionOf(known(image), {}));
-  return used > size * crowdedShareOf(version, segmentSize, size);
+  // A client can also map the files of one collection.
+  if (loadedBytes > used || mapsSegments(version, setting)) return false;
+
+  return used > size * crowdedShareOf(version, setting("dataCoord.segment.maxSize"), size);
 }
 
 /** Returns the nodes whose memory is nearly full, the fullest first. */
