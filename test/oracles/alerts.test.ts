@@ -85,6 +85,11 @@ const cases = [
     name: "70% of a standalone that has room for an index build",
     series: steady({ [resident]: constant(0.7 * limit), [entities]: constant(0.6 * limit) }),
   },
+  ...["mmap.vectorIndex", "segcore.tieredStorage.evictionEnabled"].map((key) => ({
+    name: `70% of a small standalone with ${key}`,
+    program: `milvus 2.6.27; standalone { memory 5Gi }; config { queryNode.${key} true }`,
+    series: steady({ [resident]: constant(0.36 * limit), [entities]: constant(0.3 * limit) }),
+  })),
   { name: "no limit", program: "milvus 2.6.27", series: steady(full) },
   {
     name: "mapped files beyond the limit",

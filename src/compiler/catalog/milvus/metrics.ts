@@ -4,6 +4,7 @@ import { componentLabel } from "../../model/monitoring.ts";
 import { isMilvus } from "../../model/queries.ts";
 import type { Component, MetricRule } from "../../model/schema.ts";
 import { isTrue, type KeyValues } from "../keys/values.ts";
+import { isTiered } from "../sizing/load.ts";
 import { hasFeature, lineName } from "../version.ts";
 import { crowdedRoles, crowdedShareOf, fullShare, mapsSegments, peakFactor } from "./headroom.ts";
 
@@ -63,7 +64,8 @@ function highMemory(version: string, loaders: readonly Component[], values: KeyV
     const own = `cluster:memory:used{${componentLabel}="${name}", $cluster}`;
     return share < fullShare ? `${own} > ${Math.round(share * memory.limit)}` : [];
   });
-  if (crowded.length === 0 || mapsSegments(version, (key) => values.get(key))) return full;
+  const canMakeRoom = isTiered(values) || mapsSegments(version, (key) => values.get(key));
+  if (crowded.length === 0 || canMakeRoom) return full;
 
   const loaded = "sum by (instance) (milvus_querynode_entity_size{$cluster})";
   const atRest = `${used} < on (instance) group_left () ${peakFactor} * ${loaded} unless on (instance) ${indexBuilds}`;
