@@ -33,6 +33,10 @@ export const ports = {
 /** In place of an address that exists only while a journey runs. */
 const anyHost = "172.30.0.1";
 
+/** After a kill, Milvus starts only when its old sessions have expired. This is the default of 2.6.0. */
+const shortSessions = "config { common.session.ttl 10 }";
+const quickStart = `config { rootCoord.dmlChannelNum 2 }; ${shortSessions}`;
+
 export const chartVersion = "5.0.19";
 export const minioImage = (version) => imageOf("minio", lineName(version));
 
@@ -113,7 +117,7 @@ export function lifePrograms(version, target, folder = "/tmp/etcd") {
   const program = (release, more = "") => `cluster shop standalone <
   milvus ${release}
   storage ${usualQueue(version)}, etcd, minio
-  config { rootCoord.dmlChannelNum 2 }
+  ${quickStart}
   ${target === "compose" ? `expose client 127.0.0.1:${ports.compose}` : ""}
   target ${target} { out "deploy"; ${place}${more} }
 >
@@ -135,7 +139,7 @@ function production(journey, version, more) {
   environment production
   storage rocksmq, etcd, minio { credentials secret "keys" }
   authorization on { root secret "root" }
-  config { rootCoord.dmlChannelNum 2 }
+  ${quickStart}
   expose client 127.0.0.1:${ports[journey]}
   ${more}
 >
@@ -170,7 +174,7 @@ export function scriptPrograms(version) {
 export function backupPrograms(version) {
   const first = withLine(
     starterOf("backups", version),
-    'backup "0 2 * * *" { to "./backups"; keep 2 }',
+    `backup "0 2 * * *" { to "./backups"; keep 2 }; ${shortSessions}`,
   );
   return { first, inFolders: replaced(first, ['out "."', 'out "."; data all "./volumes"']) };
 }
@@ -191,7 +195,7 @@ export function checkedPrograms(version) {
   standalone {
     variables { DATACOORD_GC_INTERVAL "10"; DATACOORD_GC_MISSINGTOLERANCE "20"; DATA_CHECK_SECONDS "2"${scan} }
   }
-  config { rootCoord.dmlChannelNum 2 }
+  ${quickStart}
   expose client 127.0.0.1:${ports["data-check"]}
   backup { to "./backups"; keep 1 }
   target compose { out "."; data all "./volumes" }
@@ -205,7 +209,7 @@ export function sharedNetworkPrograms(version) {
   const first = `cluster live-shared-network standalone <
   milvus ${version}
   storage ${usualQueue(version)}, etcd, minio
-  config { rootCoord.dmlChannelNum 2 }
+  ${quickStart}
   expose client 127.0.0.1:${ports["shared-network"]}
   target compose { out "milvus"; join "live-shared-network-app_default" { members standalone } }
 >
@@ -226,7 +230,7 @@ const queueWords = (program) => ["storage woodpecker", /storage \w+(?=,)/.exec(p
 
 export function recipePrograms(version, bucket = `${anyHost}:9000`) {
   // A distributed cluster cannot use RocksMQ.
-  const first = starterOf("recipes", version, "development", "kafka");
+  const first = withLine(starterOf("recipes", version, "development", "kafka"), shortSessions);
   const onS3 = afterRecipe(first, "Move from MinIO to S3", queueWords(first), withBucket(bucket), [
     "my-bucket",
     "vectors",
@@ -237,7 +241,7 @@ export function recipePrograms(version, bucket = `${anyHost}:9000`) {
 }
 
 export function seaweedPrograms(version) {
-  const first = starterOf("seaweedfs", version);
+  const first = withLine(starterOf("seaweedfs", version), shortSessions);
   return { first, moved: afterRecipe(first, "Move from MinIO to SeaweedFS", queueWords(first)) };
 }
 
@@ -248,7 +252,7 @@ export function kubernetesMovePrograms(version) {
   const onCompose = `cluster dev standalone <
   milvus ${version}
   storage rocksmq, etcd, minio
-  config { rootCoord.dmlChannelNum 2 }
+  ${quickStart}
   expose client ${expose}
   target compose { out "."; project ${name} }
 >
@@ -325,7 +329,7 @@ services:
       MINIO_SECRET_ACCESS_KEY: ${storePassword}
       MQ_TYPE: rocksmq
       ROOTCOORD_DMLCHANNELNUM: "2"
-      COMMON_SESSION_TTL: "30"
+      COMMON_SESSION_TTL: "10"
       LOG_ASYNCWRITE_ENABLE: "false"
     volumes:
       - ./volumes/milvus:/var/lib/milvus
