@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { skipWithoutChart } from "./oracles/charts/render.ts";
 import { commandOrThrow } from "./support/command.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -138,6 +139,17 @@ test("a skipped file or oracle fails it, unless it is excused by name", async ()
     /passed in part .* not here \|\n.* excused .* no image \|\n\n.* has passed/,
   );
   expect(excused.exit).toBe(0);
+});
+
+test("a test that lacks its chart has an excuse of its own", async () => {
+  const folder = await repositoryWith({
+    charts: `test("a", () => {}); test("b", ${skipWithoutChart})`,
+  });
+  expect(await start(folder, ["live/charts"])).toEqual({
+    exit: 1,
+    text: expect.stringMatching(/NOT RUN \| 1 .* `other-charts`/),
+  });
+  expect((await start(folder, ["live/charts", "--excuse=other-charts=too new"])).exit).toBe(0);
 });
 
 test("a file that does not load fails it", async () => {

@@ -6,7 +6,7 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { imageJob, listJobs } from "./jobs.mjs";
-import { findMissing, needs } from "./needs.mjs";
+import { findMissing, needs, withDocker } from "./needs.mjs";
 import { notRun, pathOf, readResult, runJob } from "./run.mjs";
 import { isAccepted, renderTable, verdictOf } from "./table.mjs";
 
@@ -90,7 +90,9 @@ function checkNeeds(jobs, excuses) {
     );
 
   const causeOf = (job) =>
-    excuses.has(job.name) ? job : missing.find((need) => need.jobs.test(job.name));
+    excuses.has(job.name)
+      ? job
+      : missing.find((need) => !need.isForSomeTests && need.jobs.test(job.name));
   return new Map(jobs.filter(causeOf).map((job) => [job.name, notRun(causeOf(job).name, "")]));
 }
 
@@ -128,7 +130,10 @@ function stopSignal() {
   return controller.signal;
 }
 
-/** Gets the images, and runs the README alone. Then one lane takes the journeys, and the other begins with the oracles. */
+/**
+ * Gets the images, and runs the README alone. Then two lanes take the jobs that start containers, which mostly wait, and
+ * a third takes the others.
+ */
 async function runAll(jobs, results, setting, excuses) {
   async function run(job) {
     const result = await runJob(job, setting);
@@ -145,10 +150,13 @@ async function runAll(jobs, results, setting, excuses) {
   }
 
   if (queue[0]?.name === "live/readme") await run(queue.shift());
-  const lane = async (take) => {
-    while (queue.length > 0) await run(take());
+
+  const withContainers = queue.filter(({ name }) => withDocker.test(name));
+  const others = queue.filter((job) => !withContainers.includes(job));
+  const lane = async (...queues) => {
+    for (const waiting of queues) while (waiting.length > 0) await run(waiting.shift());
   };
-  await Promise.all([lane(() => queue.shift()), lane(() => queue.pop())]);
+  await Promise.all([lane(withContainers, others), lane(withContainers), lane(others)]);
 }
 
 const { values: options, positionals: names } = readOptions();

@@ -1,7 +1,10 @@
-/** The tools and rights that the gate cannot install. `check` is a shell command, and `jobs` selects by name. */
+/**
+ * The tools and rights that the gate cannot install. `check` is a shell command, and `jobs` selects by name. With
+ * `isForSomeTests`, those jobs run their other tests if it is excused.
+ */
 import { spawnSync } from "node:child_process";
 
-const withDocker = /^live\/|lifetime|apply\/docker/;
+export const withDocker = /^live\/|lifetime|apply\/docker/;
 const onNode = /^live\/(?:k8s|helm|prod|kubernetes-moves)$|lifetime\/(?:k8s|helm)/;
 const withChart =
   /helm$|charts\/(?!controller)|apply\/kubernetes|first-steps|import\/|passes|scheduler/;
@@ -75,6 +78,13 @@ export const needs = [
     jobs: withChart,
     check: `grep -q '^version: "*5.0.19' "$MILVUSC_HELM_CHART/Chart.yaml"`,
     remedy: `${fetched} MILVUSC_HELM_CHART to the folder of the Milvus chart 5.0.19.`,
+  },
+  {
+    name: "other-charts",
+    jobs: /^oracles\/(?:helm|charts\/(?:deployed|ranks))$/,
+    isForSomeTests: true,
+    check: '[ -d "$MILVUSC_OTHER_CHARTS/5.0.33" ]',
+    remedy: `${fetched} MILVUSC_OTHER_CHARTS to a folder with the versions of the chart that it lists.`,
   },
   {
     name: "operator",

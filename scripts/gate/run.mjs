@@ -26,8 +26,10 @@ export function readResult(job, { folder, fingerprint }) {
   return result?.fingerprint === fingerprint ? result : undefined;
 }
 
-/** A missing oracle has its own name. Any other skipped test has that of its job. */
-function omissionOf(job, { title, ancestorTitles }) {
+/** A missing oracle or chart has its own name. Any other skipped test has that of its job. */
+function omissionOf(job, { title, ancestorTitles, meta }) {
+  if (meta.omission) return meta.omission;
+
   const [, reason] = /^runs \(skipped: (.*)\)$/s.exec(title) ?? [];
   return reason === undefined
     ? { name: job.name, reason: `"${title}" was skipped` }

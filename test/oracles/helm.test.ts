@@ -22,7 +22,14 @@ import { readKubernetes, type Tree } from "../targets/equivalence/from-kubernete
 import { differences, shown } from "../targets/equivalence/graph.ts";
 import { programs } from "../targets/helm/programs.ts";
 import { hasRegistry } from "./charts/properties.ts";
-import { findHelms, type Helm, objectsIn, placeOf, template } from "./charts/render.ts";
+import {
+  findHelms,
+  type Helm,
+  objectsIn,
+  placeOf,
+  skipWithoutChart,
+  template,
+} from "./charts/render.ts";
 import { oracleFolder, run, withOracle } from "./support.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures/valid");
@@ -183,7 +190,6 @@ const breaks: Readonly<Record<string, Change>> = {
 };
 
 /** Why a test is skipped. It must not pass, because nothing was checked. */
-const noChart = "the folder has no chart of this version";
 
 type Count = { readonly meta: { cases?: number } };
 
@@ -208,14 +214,14 @@ withOracle("helm", findHelms, (helms) => {
     const all = [...fromFixtures, ...fromPrograms].filter(
       ([, one]) => isSupported(helm, one) && !hasChartDefaults(one.deployment, helm.name),
     );
-    test.for(all)("%s", ([, one], { skip }) => {
-      expect(compared(one, oracle) ?? skip(noChart)).toEqual(right);
+    test.for(all)("%s", ([, one], context) => {
+      expect(compared(one, oracle) ?? skipWithoutChart(context)).toEqual(right);
     });
 
-    test.for(Object.entries(breaks))("the comparison fails when %s", ([, change], { skip }) => {
+    test.for(Object.entries(breaks))("the comparison fails when %s", ([, change], context) => {
       const [, one] = all.find(([name]) => name.startsWith("distributed-one-line/")) ?? [];
       invariant(one !== undefined, "the fixture has a cluster");
-      expect(compared(one, oracle, change) ?? skip(noChart)).not.toEqual(right);
+      expect(compared(one, oracle, change) ?? skipWithoutChart(context)).not.toEqual(right);
     });
 
     test("of random programs", { timeout: 600_000 }, ({ task }: { task: Count }) => {

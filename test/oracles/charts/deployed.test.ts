@@ -20,7 +20,14 @@ import { examplesFor } from "../examples.ts";
 import { type Availability, withOracle } from "../support.ts";
 import { gpuPool, platforms, withLogFiles } from "./programs.ts";
 import { violations } from "./properties.ts";
-import { findHelms, type Helm, renderDependencies, renderRelease, template } from "./render.ts";
+import {
+  findHelms,
+  type Helm,
+  renderDependencies,
+  renderRelease,
+  skipWithoutChart,
+  template,
+} from "./render.ts";
 
 function findAll(): Availability<{ helms: readonly Helm[]; server: ApiServer }> {
   const helms = findHelms();
@@ -52,7 +59,6 @@ function fixedParts(objects: readonly Tree[]) {
   );
 }
 
-const noChart = "the folder has no chart of this version";
 const namespace = "charts-oracle";
 
 withOracle("helm", findAll, ({ helms, server }) => {
@@ -91,8 +97,8 @@ withOracle("helm", findAll, ({ helms, server }) => {
         const all = [...written, ...examplesFor(target.name)].filter(([, one]) =>
           isSupported(target, one),
         );
-        test.for(all)("%s", ([, one], { skip }) => {
-          const objects = render(one, target, tool) ?? skip(noChart);
+        test.for(all)("%s", ([, one], context) => {
+          const objects = render(one, target, tool) ?? skipWithoutChart(context);
           expect(judged(one, target, objects)).toEqual([]);
           expect(refusals(objects)).toBe("");
         });
@@ -106,8 +112,8 @@ withOracle("helm", findAll, ({ helms, server }) => {
     [operator, "etcd kafka minio zookeeper", "etcd"],
   ] as const)(
     "a GPU pool: classes and labels reach the pods %#",
-    ([target, ...classes], { skip }) => {
-      const objects = render(resolveText(gpuPool), target, tool) ?? skip(noChart);
+    ([target, ...classes], context) => {
+      const objects = render(resolveText(gpuPool), target, tool) ?? skipWithoutChart(context);
       const workloads = objects.filter(({ kind }) => /StatefulSet|Deployment/.test(kind));
       const having = (field: string) =>
         workloads
@@ -127,11 +133,11 @@ withOracle("helm", findAll, ({ helms, server }) => {
         ).toBe(0);
     },
   );
-  test.for([helm, operator])("stop-timeout reaches the stores: $name", (target, { skip }) => {
+  test.for([helm, operator])("stop-timeout reaches the stores: $name", (target, context) => {
     const seconds = (queue: string) => {
       const one = resolveText(`cluster p distributed < milvus 2.6.27
         storage etcd { stop-timeout 2m }, ${queue}(3) { stop-timeout 3m } >`);
-      const objects = render(one, target, tool) ?? skip(noChart);
+      const objects = render(one, target, tool) ?? skipWithoutChart(context);
       expect(refusals(objects)).toBe("");
       const sets = objects.filter(({ kind }) => kind === "StatefulSet");
       return Object.fromEntries(
@@ -150,9 +156,10 @@ withOracle("helm", findAll, ({ helms, server }) => {
     });
   });
 
-  test("log files: each pod of the chart has its own folder in the claim", ({ skip }) => {
+  test("log files: each pod of the chart has its own folder in the claim", (context) => {
     const objects =
-      render(resolveText(withLogFiles["log files of Milvus 3.0"]), helm, tool) ?? skip(noChart);
+      render(resolveText(withLogFiles["log files of Milvus 3.0"]), helm, tool) ??
+      skipWithoutChart(context);
     expect(find(objects, "PersistentVolumeClaim", "p-milvus-logs").spec).toMatchObject({
       accessModes: ["ReadWriteMany"],
       storageClassName: "nfs",
@@ -171,9 +178,9 @@ withOracle("helm", findAll, ({ helms, server }) => {
     }
   });
 
-  test("each property notices its fault", ({ skip }) => {
+  test("each property notices its fault", (context) => {
     const one = resolveText(platforms["every setting with Pulsar"] ?? "");
-    const objects = render(one, helm, tool) ?? skip(noChart);
+    const objects = render(one, helm, tool) ?? skipWithoutChart(context);
     const { spec, metadata } = find(objects, "StatefulSet", "p-etcd").spec.template;
     Object.assign(spec, {
       nodeSelector: {},
@@ -205,11 +212,13 @@ withOracle("helm", findAll, ({ helms, server }) => {
     expect(refusals(objects)).toContain("less than or equal to cpu limit");
   });
 
-  test("Woodpecker with a Secret is refused as the warning says", ({ skip }) => {
+  test("Woodpecker with a Secret is refused as the warning says", (context) => {
     const one = resolveText(
       "cluster p distributed < milvus 3.0.6; storage woodpecker(3), minio { credentials secret o } >",
     );
-    expect(refusals(render(one, helm, tool) ?? skip(noChart))).toContain("duplicate entries");
+    expect(refusals(render(one, helm, tool) ?? skipWithoutChart(context))).toContain(
+      "duplicate entries",
+    );
     expect(
       helm
         .supports(one)
@@ -218,11 +227,11 @@ withOracle("helm", findAll, ({ helms, server }) => {
     ).toContain("--server-side=false");
   });
 
-  test("a program can keep the names, selectors and claims of the chart's defaults", ({ skip }) => {
+  test("a program can keep the names, selectors and claims of the chart's defaults", (context) => {
     const one = resolveText(`cluster from-helm distributed < milvus 2.5.27
       storage pulsar(3), minio(4) { disk 500Gi }, etcd(3) { disk 10Gi }
       target helm { release my-release; namespace default; claims { journal 100Gi; ledgers 200Gi; zookeeper 20Gi } } >`);
-    const chart = tool.charts.get("4.2.58") ?? skip(noChart);
+    const chart = tool.charts.get("4.2.58") ?? skipWithoutChart(context);
     const { objects } = template(
       tool,
       "my-release",

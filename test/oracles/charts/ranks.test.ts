@@ -9,7 +9,7 @@ import { compileProgram, emitted } from "../../generator/compiled.ts";
 import { rankedEdits, rankOn } from "../../review/changes/ranked-edits.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { withOracle } from "../support.ts";
-import { findHelms, merged, renderRelease } from "./render.ts";
+import { findHelms, merged, renderRelease, skipWithoutChart } from "./render.ts";
 
 const helm = targets.find(({ name }) => name === "helm");
 
@@ -98,9 +98,9 @@ withOracle("helm", findHelms, ([tool]) => {
     return rendered.get(texts.join());
   };
 
-  test.for(edits)("$title", { timeout: 120_000 }, async ({ sides }, { skip }) => {
+  test.for(edits)("$title", { timeout: 120_000 }, async ({ sides }, context) => {
     const [old, now] = sides().map(render);
-    if (!old || !now) return skip("the folder has no chart of this version");
+    if (!old || !now) return skipWithoutChart(context);
     const pairs = now.flatMap((object) => {
       const earlier = old.find(
         (one) => one.kind === object.kind && one.metadata.name === object.metadata.name,

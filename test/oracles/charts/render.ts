@@ -32,6 +32,13 @@ export function findHelms(): Availability<readonly Helm[]> {
     : { oracle: programs.map((program) => ({ program, charts })) };
 }
 
+/** The gate can excuse these tests by their own name, and still run the others of their file. */
+export function skipWithoutChart({ task, skip }) {
+  const reason = "MILVUSC_OTHER_CHARTS has no chart of this version";
+  task.meta.omission = { name: "other-charts", reason };
+  return skip(reason);
+}
+
 /** Pulsar's chart writes the `nodeSelector` of one Job twice. Helm takes the last. */
 export function objectsIn(text: string): Tree[] {
   return parseAllDocuments(text, { version: "1.1", uniqueKeys: false })
