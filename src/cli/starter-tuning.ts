@@ -9,6 +9,11 @@ export const fewChannels = `\
   // You can add channels later, but not remove them.
   config { rootCoord.dmlChannelNum 2 }`;
 
+/** Not for production, which has many collections: at this interval, the coordinator asks for the segments of each. */
+export const quickSearches = `\
+  // Searches return 8 seconds sooner after a restart, but each loaded collection costs a little more CPU.
+  config { queryCoord.UpdateNextTargetInterval 2 }`;
+
 /** For `target compose`. Not for production, where etcd should wait as long as it can for a stalled disk. */
 export const quickStart = `\
     // Starts sooner and needs less CPU, but Docker sees a failure later. Remove it for Podman or a Docker before 25.

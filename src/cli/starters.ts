@@ -4,7 +4,13 @@
  */
 import { stableVersion } from "../compiler/catalog/version.ts";
 import { productionStarter, siloBlock } from "./production-starter.ts";
-import { fewChannels, quickHealthCheck, quickProbes, quickStart } from "./starter-tuning.ts";
+import {
+  fewChannels,
+  quickHealthCheck,
+  quickProbes,
+  quickSearches,
+  quickStart,
+} from "./starter-tuning.ts";
 
 export const starterModes = ["standalone", "distributed"] as const;
 
@@ -68,6 +74,10 @@ export function starter(
   if (environment === "production") return productionStarter(mode, target, lines.target);
 
   const healthCheck = target === "compose" ? quickHealthCheck : quickProbes;
+  const tuning = [
+    ...(environment === "test" ? [] : [fewChannels, quickSearches]),
+    ...(isQuick ? [] : [healthCheck]),
+  ];
   const production =
     mode === "distributed" ? "\n// milvusc check --as production   checks it for production" : "";
   return `${title}
@@ -85,7 +95,7 @@ ${roles}${lines.storage}
 ${lines.expose}
   expose client 127.0.0.1:19530
 
-${lines.target}${environment === "test" ? "" : `\n\n${fewChannels}`}${isQuick ? "" : `\n\n${healthCheck}`}
+${[lines.target, ...tuning].join("\n\n")}
 
   // Remove the \`//\` before a statement to use it.
 ${target === "operator" ? "" : webUi}${lines.authentication}

@@ -23,6 +23,7 @@ describe.each(starters)("$mode for $target", ({ mode, target }) => {
     const output = Object.values(built.files).join("");
     expect(output).toMatch(/maxInterval\W+(?:value\W+)?30ms/i);
     expect(output).toContain("dmlChannelNum: 2\n");
+    expect(output).toContain("UpdateNextTargetInterval: 2\n");
     expect(output).toContain(
       target === "compose" ? 'start_interval: "250ms"\n' : "periodSeconds: 2\n",
     );
@@ -62,6 +63,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text).not.toContain("allow");
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
+    expect(text).not.toContain("UpdateNextTargetInterval");
     expect(text.includes("version 3.5.35")).toBe(
       target === "k8s" || (target === "compose" && mode === "distributed"),
     );

@@ -7,9 +7,9 @@ import { milvusc } from "../support/command-line.ts";
 const rawSetting =
   /(?<=^|[{;] | {2})(?:[a-z]\w*(?:\.\w+)+|[A-Z][A-Z_]+|sync|heal|copies|management|stop-timeout) [^;}\n]+;?/gm;
 
-/** Keys that are a size or a number of replicas. Only `survive` says how many loaded copies are needed. */
+/** Keys that are a size or a price in CPU. Only `survive` says how many loaded copies are needed. */
 const isChoice = (setting, text) =>
-  setting.startsWith("rootCoord.dmlChannelNum") ||
+  /^(?:rootCoord.dmlChannelNum|queryCoord.UpdateNextTargetInterval) /.test(setting) ||
   (setting.startsWith("copies") && !text.includes("survive"));
 
 async function judge(text) {
