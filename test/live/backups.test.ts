@@ -6,7 +6,7 @@ import { backupPrograms } from "./programs.ts";
 const cluster = openJourney("backups");
 const programs = backupPrograms(cluster.version);
 const list = async () => (await cluster.shell("sh backup.sh list")).trim().split("\n");
-let good = "";
+let withRows = [];
 let savedRows = 0;
 
 test("the header's line for cron makes a backup", async () => {
@@ -31,17 +31,17 @@ test("a killed backup leaves the earlier one whole, and the next one starts Milv
 
   const output = await cluster.shell("sh backup.sh 2>&1");
   expect(output).toMatch(/was killed.*Wrote.*Milvus is running/s);
-  [good, savedRows] = [(await list()).at(-1), cluster.rows];
+  [withRows, savedRows] = [await list(), cluster.rows];
   await cluster.expectRows();
 });
 
-test("the last backup with rows outlasts an emptied cluster, and a killed restore", async () => {
+test("the backups with rows outlast an emptied cluster, and a killed restore", async () => {
   await cluster.shell("docker compose down -v --timeout 5; docker compose up -d --wait");
   await cluster.client("wait");
   await cluster.shell("sh backup.sh");
   const advice = await cluster.shell("sh backup.sh 2>&1");
   expect(advice).toContain("The cluster has no collections.");
-  expect(await list()).toEqual([good, expect.any(String), expect.any(String)]);
+  expect(await list()).toEqual([...withRows, expect.any(String), expect.any(String)]);
 
   await cluster.interrupt(/sh backup.sh restore .*/.exec(advice)[0], "Step 3 of 4");
   const { output } = await cluster.attempt("milvusc doctor");
