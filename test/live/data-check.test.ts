@@ -100,7 +100,9 @@ test("beside the older etcd, the backup has the rows of its time", async () => {
   expect(refusal).toContain("etcd is a copy from");
 
   const backup = (await cluster.shell("sh backup.sh list")).trim();
-  await cluster.shell(linesBelow(refusal, "To restore a backup").replace("BACKUP", backup));
+  // A terminal goes on after the first command, which copies the refused stores and then cannot start Milvus.
+  const commands = linesBelow(refusal, "To restore a backup").replace("BACKUP", backup);
+  await cluster.shell(`set +e\n${commands}`);
   await cluster.expectRows(firstRows);
   expect(await cluster.shell("ls backups")).toBe(`${backup}\n${cluster.name}_refused\n`);
 });
