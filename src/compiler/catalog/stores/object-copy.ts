@@ -11,6 +11,12 @@ tries=0
 until reach old "$OLD_URL" "$OLD_USER" "$OLD_PASSWORD" && reach new "$NEW_URL" "$NEW_USER" "$NEW_PASSWORD"; do
   tries=$((tries + 1)); [ $tries -lt 60 ]; sleep 2
 done
+# MinIO answers before all of its members have joined, and would then keep the first objects on too few of them.
+lacks_member() {
+  case $(mc admin info "$1" 2>&1) in *", 0 drives offline"*) false ;; *" offline"*) true ;; *) false ;; esac
+}
+tries=0
+while [ $tries -lt 60 ] && { lacks_member old || lacks_member new; }; do tries=$((tries + 1)); sleep 2; done
 # A store that has just started may answer before it takes writes.
 mc mirror --overwrite old new || { sleep 20; mc mirror --overwrite old new; }
 # Read each object back from both stores, 200 at a time.
