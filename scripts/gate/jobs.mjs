@@ -20,6 +20,7 @@ const toolsOfOracles = {
   "editors/vscode": ["editors"],
   faiss: ["faiss"],
   monitoring: ["prometheus"],
+  "tree-sitter": ["tree-sitter"],
 };
 
 /** As in `.ci/run`. */

@@ -50,10 +50,10 @@ export const needs = [
     remedy: "Install Go.",
   },
   {
-    name: "cargo",
+    name: "cc",
     jobs: /tree-sitter/,
-    check: "cargo --version && cc --version",
-    remedy: "Install Cargo and a C compiler.",
+    check: "cc --version",
+    remedy: "Install a C compiler.",
   },
   {
     name: "last-release",
