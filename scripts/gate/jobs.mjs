@@ -16,6 +16,7 @@ const partsOutsideCi = {
 
 /** The groups of `.ci/install-tools` that an oracle needs, besides those of CI. */
 const toolsOfOracles = {
+  alerts: ["prometheus"],
   "editors/neovim": ["editors"],
   "editors/vscode": ["editors"],
   faiss: ["faiss"],

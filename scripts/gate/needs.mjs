@@ -45,7 +45,7 @@ export const needs = [
   },
   {
     name: "go",
-    jobs: /kube-score|milvus-config|monitoring/,
+    jobs: /alerts|kube-score|milvus-config|monitoring/,
     check: "go version",
     remedy: "Install Go.",
   },
