@@ -13,7 +13,7 @@ withNode(() => {
   test("it starts with its bucket, and admits only its generated password", async () => {
     await cluster.shell(`kubectl create namespace $name
       k create secret generic s3 --from-literal=accesskey=minioadmin --from-literal=secretkey=minioadmin
-      k run objects --image=${minioImage(cluster.version)} --port=9000 --expose --command -- minio server /data
+      k run objects --image=${minioImage(milvusVersion)} --port=9000 --expose --command -- minio server /data
       k wait pod/objects --for=condition=Ready --timeout=5m
       for _ in $(seq 30); do k exec objects -- ${makeBucket} && break; sleep 2; done`);
     cluster.write("cluster.mvs", older);
