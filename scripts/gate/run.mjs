@@ -5,7 +5,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { constants, setPriority } from "node:os";
 import { join, resolve } from "node:path";
+import { withDocker } from "./needs.mjs";
 
 const vitest = join(import.meta.dirname, "../../node_modules/vitest/vitest.mjs");
 
@@ -77,6 +79,9 @@ export async function runJob(job, { folder, fingerprint, variables, signal }) {
     stdio: ["ignore", log, log],
     detached: true,
   });
+  // The jobs with containers decide how long the gate takes. The others get the processor while those wait.
+  if (!withDocker.test(job.name)) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+
   const stop = () => process.kill(-child.pid, "SIGKILL");
   signal.addEventListener("abort", stop);
   const [status] = await once(child, "exit");
