@@ -5,11 +5,14 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { constants, setPriority } from "node:os";
+import { setPriority } from "node:os";
 import { join, resolve } from "node:path";
-import { withDocker } from "./needs.mjs";
 
 const vitest = join(import.meta.dirname, "../../node_modules/vitest/vitest.mjs");
+
+/** The journeys decide how long the gate takes. Oracles get the processor while those wait, so they get more time. */
+const nicenessOfOracles = 5;
+const patienceOfOracles = ["--testTimeout=600000", "--hookTimeout=600000"];
 
 export const pathOf = (folder, job, ending) =>
   resolve(folder, `${job.name.replaceAll("/", "-")}.${ending}`);
@@ -70,6 +73,7 @@ export async function runJob(job, { folder, fingerprint, variables, signal }) {
     "--reporter=json",
   ];
   words.push(`--outputFile.json=${reportPath}`, ...(job.only ? ["-t", job.only] : []));
+  if (job.mode === "oracles") words.push(...patienceOfOracles);
 
   const started = performance.now();
   const log = openSync(pathOf(folder, job, "log"), "w");
@@ -79,8 +83,7 @@ export async function runJob(job, { folder, fingerprint, variables, signal }) {
     stdio: ["ignore", log, log],
     detached: true,
   });
-  // The jobs with containers decide how long the gate takes. The others get the processor while those wait.
-  if (!withDocker.test(job.name)) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  if (job.mode === "oracles") setPriority(child.pid, nicenessOfOracles);
 
   const stop = () => process.kill(-child.pid, "SIGKILL");
   signal.addEventListener("abort", stop);
