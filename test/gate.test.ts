@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
   cpSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -167,12 +168,19 @@ test("after an interruption it goes on, and after an edit it begins anew", async
     readme: 'test("a", () => {})',
     slow: `${waiting} test("a", () => {})`,
   });
-  const starts = () => readFileSync(join(folder, "starts"), "utf8").replaceAll("images ", "");
+  // The two run side by side.
+  const starts = () =>
+    readFileSync(join(folder, "starts"), "utf8")
+      .match(/readme|slow/g)
+      .sort()
+      .join(" ");
+  const isReadmeDone = () => existsSync(join(folder, "gate-results/live-readme.result.json"));
   const jobs = ["live/readme", "live/slow"];
 
   const first = start(folder, jobs);
   onTestFinished(() => void first.child.kill());
   await expect.poll(starts, { timeout: 200_000 }).toContain("slow");
+  await expect.poll(isReadmeDone, { timeout: 200_000 }).toBe(true);
   first.child.kill("SIGINT");
   expect(await first).toEqual({
     exit: 1,
@@ -180,11 +188,8 @@ test("after an interruption it goes on, and after an edit it begins anew", async
   });
 
   write(join(folder, "gate-results/go"), "");
-  expect([(await start(folder, jobs)).exit, starts()]).toEqual([0, "readme slow slow "]);
+  expect([(await start(folder, jobs)).exit, starts()]).toEqual([0, "readme slow slow"]);
 
   write(join(folder, "README.md"), "edited");
-  expect([(await start(folder, jobs)).exit, starts()]).toEqual([
-    0,
-    "readme slow slow readme slow ",
-  ]);
+  expect([(await start(folder, jobs)).exit, starts()]).toEqual([0, "readme readme slow slow slow"]);
 });

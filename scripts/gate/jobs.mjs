@@ -1,8 +1,20 @@
 /** The jobs of the gate: each live test, and each oracle or part of one that `.ci/run` leaves out. */
 import { readdirSync, readFileSync } from "node:fs";
 
-/** The two lanes take jobs from both ends of the list, so the longest stand at its ends. */
-const longestJourneys = ["readme", "helm", "k8s", "kubernetes-moves", "compose", "prod"];
+/** The README, and then the longest journeys, so that no lane is left alone with one of them at the end. */
+const firstJourneys = [
+  "readme",
+  "helm",
+  "k8s",
+  "scripts",
+  "data-check",
+  "kubernetes-moves",
+  "backups",
+  "compose",
+  "prod",
+  "secure",
+  "tutorial",
+];
 
 /** `.ci/run` starts these files, but lacks the chart or the operator's definition for the tests with such names. */
 const partsOutsideCi = {
@@ -43,9 +55,9 @@ function liveJobs(series, defaultSeries) {
   const clientOf = (name) => `pymilvus-${name.replace("3.0", "2.6")}`;
   const { MILVUSC_LAST_RELEASE = `${process.env.MILVUSC_TOOLS}/last-release/dist/milvusc.js` } =
     process.env;
-  const others = filesIn("live").filter((file) => !["images", ...longestJourneys].includes(file));
+  const others = filesIn("live").filter((file) => !["images", ...firstJourneys].includes(file));
 
-  return [...longestJourneys, ...others].map((file) => {
+  return [...firstJourneys, ...others].map((file) => {
     const tools = [clientOf(series)];
     if (file !== "readme") tools.push(clientOf(defaultSeries));
     if (file === "helm") tools.push("ci");

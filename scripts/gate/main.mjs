@@ -130,10 +130,7 @@ function stopSignal() {
   return controller.signal;
 }
 
-/**
- * Gets the images, and runs the README alone. Then two lanes take the jobs that start containers, which mostly wait, and
- * a third takes the others.
- */
+/** Gets the images. Then two lanes take the jobs that start containers, which mostly wait, and a third the others. */
 async function runAll(jobs, results, setting, excuses) {
   async function run(job) {
     const result = await runJob(job, setting);
@@ -143,16 +140,13 @@ async function runAll(jobs, results, setting, excuses) {
     return result;
   }
 
-  const queue = [...jobs];
-  if (queue.some(({ mode }) => mode === "live") && (await run(imageJob(queue))).failed > 0) {
-    for (const { name } of queue) results.set(name, notRun(undefined, "an image is missing"));
+  if (jobs.some(({ mode }) => mode === "live") && (await run(imageJob(jobs))).failed > 0) {
+    for (const { name } of jobs) results.set(name, notRun(undefined, "an image is missing"));
     return;
   }
 
-  if (queue[0]?.name === "live/readme") await run(queue.shift());
-
-  const withContainers = queue.filter(({ name }) => withDocker.test(name));
-  const others = queue.filter((job) => !withContainers.includes(job));
+  const withContainers = jobs.filter(({ name }) => withDocker.test(name));
+  const others = jobs.filter((job) => !withContainers.includes(job));
   const lane = async (...queues) => {
     for (const waiting of queues) while (waiting.length > 0) await run(waiting.shift());
   };
