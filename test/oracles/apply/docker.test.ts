@@ -20,8 +20,8 @@ withOracle("apply-docker", findEngine, (plugins) => {
 
   testPairs({
     target: "compose",
-    // An idle container has no GPU, and cannot finish the job that sets Pulsar up.
-    excluded: /gpu 1|storage pulsar/,
+    // An idle container has no GPU, and cannot finish the job that sets Pulsar up. No server of NFS runs here.
+    excluded: /gpu 1|storage pulsar|"nfs"/,
     defaults: { "expose client": "127.0.0.1:29697", healthcheck: "{ interval 3s }" },
     open(name, number) {
       const turn = (number + (number >> 2)) % plugins.length;
