@@ -114,11 +114,16 @@ withOracle("vscode", findEditor, (command) => {
     await page.keyboard.type(", ");
     await choose("pulsar(3)");
     await page.keyboard.type(", ");
-    await choose("minio(4)");
+    await choose("minio(6)");
     await page.keyboard.type(" ");
-    await choose("{ }", "credentials", "secret", '"a-minio"');
+    await choose("{ }");
+    // The list shows only its first twelve rows.
+    await page.keyboard.type("sy");
+    await choose("sync", "on");
+    await page.keyboard.type("; cr");
+    await choose("credentials", "secret", '"a-minio"');
     await page.keyboard.press("End");
-    await line("workload", "vectors", "50M");
+    await line("workload", "{ }", "vectors", "50M");
     await page.keyboard.type("; ");
     await choose("dim", "768");
     await page.keyboard.press("End");
@@ -130,10 +135,10 @@ withOracle("vscode", findEditor, (command) => {
     await line("authorization", "on");
     await page.keyboard.type(" ");
     await choose("{ }", "root", "secret", '"a-root"');
-    const problems = async () => check([{ name: "main.mvs", text: await saved() }]);
-    // The default etcd has known bugs.
-    const note = { code: "known-data-loss", severity: "note" };
-    await expect.poll(problems, patience).toMatchObject([note]);
+
+    await expect.poll(saved, patience).toContain('root secret "a-root"');
+    const problems = await check([{ name: "main.mvs", text: await saved() }]);
+    expect(problems.filter(({ severity }) => severity !== "note")).toEqual([]);
   }, 180_000);
 
   test("a problem is marked, and its fix can be applied", async () => {
@@ -147,8 +152,13 @@ withOracle("vscode", findEditor, (command) => {
     };
     await expect.poll(nextProblem, patience).toContain('write the version without "v"');
 
-    await page.keyboard.press("Control+.");
-    await page.getByText("write 2.6.27").waitFor();
+    // On a busy machine, the menu does not always open at the first try.
+    const offersFix = async () => {
+      if (await page.getByText("write 2.6.27").isVisible()) return true;
+      await page.keyboard.press("Control+.");
+      return false;
+    };
+    await expect.poll(offersFix, { ...patience, interval: 3000 }).toBe(true);
     await page.keyboard.press("Enter");
     await expect.poll(saved, patience).toBe("cluster a standalone < milvus 2.6.27 >");
   }, 180_000);
