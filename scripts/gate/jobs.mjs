@@ -36,8 +36,8 @@ const toolsOfOracles = {
   "tree-sitter": ["tree-sitter"],
 };
 
-/** As in `.ci/run`. */
-const sample = { SAMPLE: "1", MILVUSC_COUNT: "20", MILVUSC_PAIRS: "1" };
+/** As in `.ci/run`. A random sequence gets four commands, each of which takes a minute or more on a node. */
+const sample = { SAMPLE: "1", MILVUSC_COUNT: "20", MILVUSC_PAIRS: "1", LENGTHS: "4" };
 
 function filesIn(mode) {
   return readdirSync(`test/${mode}`, { recursive: true })
