@@ -30,7 +30,7 @@ const worthSaving = 50_000;
  * Most checks of a program need less cached code than this many bytes. One that builds for Helm, or reads a folder of
  * YAML, needs up to twice as much, and would slow all others down. So such a command line moves to a second cache.
  */
-const leanCacheSize = 3_500_000;
+const leanCacheSize = 3_600_000;
 const mostLargeChecks = 200;
 
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
