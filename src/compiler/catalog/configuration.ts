@@ -94,6 +94,14 @@ function keyNamed(line: string, normalized: string): ConfigurationKey | undefine
   return rows?.flatMap(rowReaderOf(line))[0];
 }
 
+/** The names of the rows that quote this text, in any line. It reads none of the rows, and so is quick. */
+export const namesOfRowsWith = oncePerText((text): readonly string[] =>
+  configurationTable
+    .split(`"${text}"`)
+    .slice(0, -1)
+    .map((before) => before.slice(before.lastIndexOf("\n") + 1).split("\t")[0] as string),
+);
+
 const keysByLine = new Map<string, ReadonlyMap<string, ConfigurationKey>>();
 
 /** The configuration keys of a line such as `2.6`, keyed by `normalizeKey(name)`. Undefined for an unknown line. */

@@ -2,7 +2,7 @@
  * Which value Milvus uses for a key that has an old and a new name (milvus-io/milvus
  * pkg/util/paramtable/param_item.go, getWithRaw).
  */
-import { findKey, isReadBy } from "../configuration.ts";
+import { findKey, isReadBy, namesOfRowsWith, normalizeKey } from "../configuration.ts";
 import { hasFeature, isAtLeast, lines, managementSwitchOf } from "../version.ts";
 
 /** The new name of a key, if this release reads it. */
@@ -10,6 +10,13 @@ export function newNameOf(version: string, key: string): string | undefined {
   const name = findKey(version, key)?.key.replacedBy;
   const known = name === undefined ? undefined : findKey(version, name)?.key;
   return known !== undefined && isReadBy(version, known) ? known.name : undefined;
+}
+
+/** The old names of a key that this release reads, as `normalizeKey` writes them. */
+export function oldNamesOf(version: string, key: string): readonly string[] {
+  return namesOfRowsWith(key)
+    .filter((name) => newNameOf(version, name) === key)
+    .map(normalizeKey);
 }
 
 /** The keys that protect port 9091. Each release series ignores those of the others. */

@@ -4,7 +4,7 @@
  */
 import type { Template } from "../../model/schema.ts";
 import { findKey, isReadBy, normalizeKey } from "../configuration.ts";
-import { newNameOf, yieldsToOldName } from "./renamed.ts";
+import { oldNamesOf, yieldsToOldName } from "./renamed.ts";
 
 export interface KeyValues {
   /** Whether the cluster sets the key under this name. Does not load the table of keys. */
@@ -15,13 +15,9 @@ export interface KeyValues {
 
 /** `setValues` has what the cluster sets, keyed by `normalizeKey(name)`. */
 export function keyValues(version: string, setValues: ReadonlyMap<string, Template>): KeyValues {
-  let byCurrentName: ReadonlyMap<string | undefined, Template> | undefined;
-
   function valueUnderOldName(currentName: string): Template | undefined {
-    byCurrentName ??= new Map(
-      [...setValues].map(([name, value]) => [newNameOf(version, name), value]),
-    );
-    return byCurrentName.get(currentName);
+    const oldNames = oldNamesOf(version, currentName);
+    return [...setValues].findLast(([name]) => oldNames.includes(name))?.[1];
   }
 
   function effectiveValue(key: string): string | undefined {
