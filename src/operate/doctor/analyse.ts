@@ -5,7 +5,7 @@ import { counted, uniqueBy } from "../../base/text/lists.ts";
 import { listApplications } from "./applications/judge.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { describeAccess } from "./evidence/access.ts";
-import { addressOf } from "./evidence/address.ts";
+import { addressOf, hasTls } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
 import { flushGaps } from "./evidence/flush.ts";
 import { listGaps } from "./evidence/gaps.ts";
@@ -95,6 +95,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     checks,
     ...(applications.length > 0 && { applications }),
     address: checks.some(({ name }) => name === "health") ? addressOf(system) : undefined,
+    ...(hasTls(system) && { hasTls: true }),
     ...(access.length > 0 && { access }),
     diagnostics,
     ...(files?.environment && { environment: files.environment }),

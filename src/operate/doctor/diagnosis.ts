@@ -88,6 +88,8 @@ export interface Diagnosis {
   readonly applications?: readonly (Outcome & { readonly name: string })[];
   /** Where clients reach Milvus, as `host:port`. */
   readonly address?: string | undefined;
+  /** Milvus accepts only TLS at `address`. */
+  readonly hasTls?: true;
   /** Sentences on who can connect, where the engine admits more than the address says. */
   readonly access?: readonly string[];
   /** Causes first. Each has `seen` and `commands`. */

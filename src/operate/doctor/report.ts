@@ -89,9 +89,15 @@ function describeGaps(why: string, subjects: readonly string[]): string {
 /** Whoever has changed a Secret expects a new password, and must learn at once how to set it. */
 const passwordCodes = ["unusable-root-password", "public-root-password"];
 
+/** Returns the address as clients write it. Without `https://`, they connect unencrypted, and Milvus hangs up. */
+function clientAddress({ address, hasTls }: Diagnosis): string | undefined {
+  return address && hasTls ? `https://${address}` : address;
+}
+
 /** Returns the verdict on a cluster without errors, with a line for each finding and one for what is unknown. */
 export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string {
-  const { diagnostics, checks, address, notLookedAt } = diagnosis;
+  const { diagnostics, checks, notLookedAt } = diagnosis;
+  const address = clientAddress(diagnosis);
   const plain = (text: string): string => printable(text, style.ascii);
   const unknown = checks.find(({ outcome }) => outcome === "unknown");
   const unseenLoads = notLookedAt.filter(({ what }) => what === loadsQuestion);
@@ -117,12 +123,14 @@ const marks: Readonly<Record<Check["outcome"], readonly [text: string, tone: Ton
   unknown: ["unknown", "note"],
 };
 
-function checksText({ checks, address, access = [] }: Diagnosis, style: PrettyStyle): string {
+function checksText(diagnosis: Diagnosis, style: PrettyStyle): string {
+  const { checks, access = [] } = diagnosis;
   if (checks.length === 0) return "";
   const rows = checks.map(({ outcome, text }) => {
     const [mark, tone] = marks[outcome];
     return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
   });
+  const address = clientAddress(diagnosis);
   const isReached = !checks.some(({ name, outcome }) => name === "address" && outcome === "failed");
   const where =
     address && isReached ? `  Clients connect to ${printable(address, style.ascii)}.\n` : "";

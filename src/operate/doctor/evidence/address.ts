@@ -4,6 +4,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import type { Objects, Route } from "../observations.ts";
+import { settingIn } from "../settings.ts";
 import { isBalancer, type Member, nameOf, type System, servesClients } from "../system.ts";
 
 export interface Way extends Outcome {
@@ -125,4 +126,11 @@ export function addressOf(system: System): string | undefined {
   const front = fronts.find(isBalancer) ?? fronts[0];
   const network = front?.networks.findLast(({ name }) => !name.endsWith("_backend"))?.name;
   return front && `${network === "host" ? "localhost" : front.service}:${portOf(front)}`;
+}
+
+export function hasTls({ members, running, file }: System): boolean {
+  const key = "common.security.tlsMode";
+  return members
+    .filter(servesClients)
+    .some((member) => Number(settingIn(member, running, key) ?? settingIn(member, file, key)) > 0);
 }
