@@ -42,8 +42,9 @@ export const alias = entry("additional host name of the component", "NAME:alias"
 });
 export const variables = entry("environment variables, except those for Milvus configuration", "", {
   child: "merges",
+  example: 'standalone { variables { TZ "Europe/Berlin"; HTTP_USER secret web "user" } }',
   open: entry(
-    "value of an environment variable",
+    "sets the container's variable `NAME` to a value, to one key of a secret, or on Compose to `VARIABLE` of `.env`",
     `secret SECRET:object-name KEY:secret-key | ${orOptionalEnv("VALUE:config-value")}`,
     { keyword: "variable" },
   ),

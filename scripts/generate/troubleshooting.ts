@@ -14,8 +14,8 @@ and prints the remedy with the names of your containers.
 To look a fault up yourself, search this page for the exit code or the symptom, or run \`milvusc explain 'LOG LINE'\`.
 \`docker compose ps --all\` shows exit codes, and \`docker compose logs SERVICE\` shows a log.
 
-A message marked **seen** appeared when the tests caused that fault in a real cluster.
-Every other message comes only from the public thread or the source file beside it, and has not been reproduced.
+The parentheses after a log message say how we know it. "Reproduced in our tests" means that it appeared when the tests
+caused that fault in a real cluster. Any other message comes only from the public thread or the source file named there.
 \`milvusc explain CODE\` names the sources of a cause and its remedy.`;
 
 const printers: Readonly<Record<Signature["from"], string>> = {
@@ -81,6 +81,6 @@ function messageList(messages: readonly Signature[]): string {
 }
 
 function evidenceOf({ lines, source, wasSeen }: Signature): string {
-  const origin = wasSeen ? "**seen**" : escaped(source);
+  const origin = wasSeen ? "reproduced in our tests" : escaped(source);
   return lines ? `${origin}, with Milvus ${lines}` : origin;
 }
