@@ -39,8 +39,8 @@ test("the examples have no finding, also beside each other", async () => {
 
 /** These are true, and ask for a step before a drain or a long stop. No program can change what the charts' stores do. */
 const notesOnCharts = [
-  "note: the chart cannot hold a drain until minio has healed, and the goal assumes that you wait",
-  "note: the chart only prefers to spread minio, and the goal assumes that the scheduler does",
+  'note: the chart cannot delay a drain until minio has healed, and "survive" assumes that you wait',
+  'note: the chart only prefers to spread minio, and "survive" assumes that the scheduler does',
   "note: pulsar deletes messages by age, so a long stop can lose the last rows",
 ];
 

@@ -226,7 +226,12 @@ function checkClientNetworks({ deployment }: Layout, limits: ComposeLimits): voi
 
     const network = deployment.networks.find(({ name }) => name === key)?.name;
     if (network !== undefined)
-      limits.unsupported("ownNetwork", path, { network }, "Share a network with another key.");
+      limits.unsupported(
+        "ownNetwork",
+        path,
+        { network },
+        "Give the shared network a key that no `network` of the cluster has.",
+      );
     else if (!members.includes(role))
       limits.dropped("noClientPort", path, { role }, `Add ${role} to \`members\`.`);
   }

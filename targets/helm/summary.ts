@@ -32,7 +32,7 @@ const codes = defineCodes({
       unread: message`milvusc does not know chart ${"chart"} yet, and writes values for ${"known"}`,
       console: message`the chart supports only Attu 2, not ${"image"}`,
       groups: message`the chart cannot deploy ${"component"} beside ${"first"}`,
-      log: message`the chart gives the whole log to "${"group"}", and restarts all pods for a new group`,
+      log: message`the chart sends all writes through group "${"group"}", and restarts all pods for a new group`,
       gitOps: message`${"tool"} cannot install the folder of a program with ${"setting"}`,
       repository: message`"${"url"}" is not the URL of a chart repository`,
       mirror: message`the images come from your registry, but ${"tool"} takes the chart from the internet`,

@@ -31,7 +31,7 @@ test.each(['out "compose.yaml"', 'out "~/deploy"', 'out "d" }; target k8s { out 
     };
     expect((await milvusc(["build"], { files })).exit).toBe(1);
     expect((await milvusc(["check"], { files })).errors).toMatch(
-      /^warning.*the build refuses this folder/,
+      /^warning.*the output cannot go into this folder/,
     );
   },
 );

@@ -49,7 +49,10 @@ describe("the pair", () => {
   test.each([
     [west(), 'this file has no cluster "east" «east»'],
     [east("standby-of east"), "a cluster cannot be its own standby «east»"],
-    [`cluster east < >\n${west()}`, '"east" is a template, so it cannot be part of a pair «east»'],
+    [
+      `cluster east < >\n${west()}`,
+      '"east" is neither standalone nor distributed, so it cannot be a primary or a standby «east»',
+    ],
     [east("standby-of west") + west(), '"east" is already part of a pair «standby-of east»'],
     [east() + west("", '{ address est "http://e:1" }'), '"est" is not part of this pair «est»'],
   ])("%s", (text, problem) => {

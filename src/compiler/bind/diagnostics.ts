@@ -77,7 +77,7 @@ export const bindCodes = defineCodes({
       bytes: message`"${"found"}" means bytes, use "${"meant"}" for gibibytes`,
       inside: message`write only the host port, without the container port in "${"found"}"`,
       range: message`the request in "${"found"}" is larger than the limit`,
-      out: message`the build refuses this folder: ${"problem"}`,
+      out: message`the output cannot go into this folder: ${"problem"}`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; standalone { memory 4096m } >",
@@ -199,7 +199,7 @@ export const bindCodes = defineCodes({
     background: "The statement would have no effect, for example a port would not be published.",
     messages: {
       unknown: message`this cluster has no component "${"name"}"`,
-      assumption: message`a goal has no assumption "${"name"}"`,
+      assumption: message`"survive" has no assumption "${"name"}"`,
       endpoint: message`"${"component"}" has no endpoint "${"name"}", only ${"known"}`,
       none: message`"${"component"}" has no endpoint to expose`,
       rest: message`"${"component"}" has no separate port for REST`,
@@ -216,7 +216,7 @@ export const bindCodes = defineCodes({
     messages: {
       unknown: message`this file has no cluster "${"name"}"`,
       itself: message`a cluster cannot be its own standby`,
-      template: message`"${"name"}" is a template, so it cannot be part of a pair`,
+      template: message`"${"name"}" is neither standalone nor distributed, so it cannot be a primary or a standby`,
       taken: message`"${"name"}" is already part of a pair`,
       address: message`"${"name"}" is not part of this pair`,
     },
@@ -264,8 +264,10 @@ export const bindCodes = defineCodes({
   "invalid-own-values": {
     severity: "error",
     summary: "the file of `values` or the text of `set` cannot be read",
-    background: "Own values are merged into the output, so they must be one plain YAML document.",
-    messages: { unreadable: message`cannot read the own values: ${"problem"}` },
+    background: "Overrides are merged into the output, so they must be one plain YAML document.",
+    messages: {
+      unreadable: message`cannot read the Helm values of "values" or "set": ${"problem"}`,
+    },
     examples: {
       wrong: 'cluster a standalone < milvus 2.6.27; target helm { set labels "{team: search" } >',
       right: 'cluster a standalone < milvus 2.6.27; target helm { set labels "{team: search}" } >',
@@ -283,7 +285,7 @@ export const bindCodes = defineCodes({
       stop: message`"stop-timeout" is shorter than ${"key"}, so ${"time"} is used`,
       login: message`"${"name"}" has no effect: user and password come from the Secret "${"secret"}"`,
       claim: message`"${"name"}" has no effect: the PVC "${"claim"}" exists already`,
-      rootPath: message`"root-path" has no effect: no \`external\` store takes it`,
+      rootPath: message`"root-path" has no effect: it applies only to \`external\` stores, and none uses it`,
       removal: message`"${"name"}" removes nothing: no parent has that ${"keyword"}`,
       keys: message`"keys" has no effect: "credentials" names no Secret`,
       reference: message`the variable in "${"name"}" has no effect: text in quotes is used as it is`,

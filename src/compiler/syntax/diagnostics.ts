@@ -163,7 +163,7 @@ export const syntaxCodes = defineCodes({
     summary: "a statement goes on with a word in the next line",
     background:
       "A line break usually ends a statement, so the word looks like the name of the next one.",
-    messages: { word: message`"${"found"}" continues the statement above` },
+    messages: { word: message`"${"found"}" is read as part of the statement on the line above` },
     examples: {
       wrong: "cluster a standalone <\n  milvus\n    2.6.27\n>",
       right: "cluster a standalone <\n  milvus 2.6.27\n>",

@@ -81,7 +81,7 @@ function certificate(context: Context): readonly Need[] {
 
   return [
     {
-      what: "the TLS of Milvus that the own values turn on",
+      what: "the TLS of Milvus that your overrides turn on",
       at: setting.at,
       why: "It connects without TLS, so each run would fail.",
       help: 'Write `tls server { certificate secret "NAME" }` in place of these values.',

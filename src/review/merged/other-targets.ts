@@ -52,7 +52,7 @@ export function checkOtherTarget(
       owner: owner.name,
       names: listed([...names.slice(0, mostNames), ...more]),
     },
-    why: "This Milvus is configured otherwise than the one that the own values are for.",
+    why: "The overrides apply to one target only, so the two targets run Milvus with different settings.",
     help: "Write what both need in `config` or `variables`. If they differ on purpose, `allow` this warning.",
   });
   return log.diagnostics;

@@ -54,7 +54,7 @@ function helpFor({ adaptation }: Difference, cause: "omit" | "own" | undefined):
   const adapt = adaptation ? `write \`${adaptation}\`` : "let the program say what is deployed";
   if (cause === "omit")
     return `Remove this \`omit\`. To keep a running cluster as it is, ${adapt}.`;
-  const value = cause ? "this value" : "the own value that causes this";
+  const value = cause ? "this value" : "the override that causes this";
   return `To keep a running cluster as it is, ${adapt}. To change it, remove ${value}.`;
 }
 

@@ -75,7 +75,7 @@ describe("another target", () => {
   test("names the settings of Milvus that it lacks", async () => {
     expect(await findings("value-left-behind", { own, statements })).toBe(
       "warning[value-left-behind] target compose does not get proxy.maxFieldNum and log.format " +
-        "from the own values of helm «target compose»",
+        "from your overrides for helm «target compose»",
     );
   });
 

@@ -45,10 +45,11 @@ const etcd: Durability = {
 /** Its image has no `chattr`, and on XFS no attribute syncs a renaming. */
 const minio: Durability = {
   onDisk: "up to 30 seconds later: it syncs the file, but not its name",
-  loss: "the last object, and block its collection",
+  loss: "the last object, and leave its collection unusable",
   switches: [{ names: ["MINIO_FS_OSYNC"], value: "on", harmless: /^on$/, neededBy: "all" }],
   sync: "off",
-  caveat: "Each upload then syncs all disks of the host, which is slow beside a busy neighbour.",
+  caveat:
+    "Each upload then syncs all disks of the host, which is slow if other programs write much there.",
   mountOption: "dirsync",
   source: "minio/minio cmd/xl-storage.go, RenameData @RELEASE.2024-12-18",
 };

@@ -205,7 +205,8 @@ function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): 
     if (hasKey && component?.count === 1 && component.volumes.some(({ persistent }) => persistent))
       continue;
     const help =
-      "Only a standalone, one MinIO and one Kafka can, if they have a disk. Others find their PVCs by name.";
+      "Only a standalone, one MinIO and one Kafka can, if they have a disk. " +
+      "Other stores find their PVCs by the names that the chart gives them.";
     const at = ["targets", target, "claims", `existing:${name}`] as const;
     unsupported("claim", at, { component: component?.group ?? name, claim }, help);
   }

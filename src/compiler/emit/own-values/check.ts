@@ -106,8 +106,8 @@ function checkOmission({ path, key, value }: Omission, context: Context): void {
       see: [...statementAt(leaf.from, context), ...see],
       params: { key, value: quoted(textOfLeaf(leaf)), omitted: quoted(value) },
       help:
-        `To apply the new value, remove this \`omit\`${isOwn ? " and the own value" : ""}. ` +
-        "To hold it back too, write it here.",
+        `To apply the new value, remove this \`omit\`${isOwn ? " and your override" : ""}. ` +
+        "To leave it out too, write it here.",
       fixes: isOwn ? [writeFix(at, `omit ${quoted(key)} ${quoted(textOfLeaf(leaf))}`, false)] : [],
     });
 }
@@ -140,7 +140,7 @@ function checkLeaf(leaf: Leaf, context: Context): void {
   if (taken && !isRepeated) {
     const value = namesSecret(ours) ? undefined : quoted(textOfLeaf(leaf));
     const keep = value
-      ? ` To use the own value instead, write \`omit ${quoted(ours)} ${value}\`.`
+      ? ` To use this value instead, write \`omit ${quoted(ours)} ${value}\`.`
       : "";
     report("own-value-conflict", "both", {
       at: placeOf(taken),

@@ -14,12 +14,12 @@ const level = "set log.level warn";
 export const ownValueCodes = defineCodes({
   "own-value-conflict": {
     severity: "error",
-    summary: "the program and its own values both set a key",
+    summary: "the program and its overrides both set a key",
     why: "One of the two would hide the other, so an edit of it would have no effect.",
     messages: {
       both: message`${"key"} is set here, but the program sets ${"ours"} to ${"value"}`,
       given: message`${"key"} is set here, but the file of \`passwords\` replaces it`,
-      reserved: message`${"key"} cannot be an own value, because milvusc must know the names of the objects`,
+      reserved: message`${"key"} cannot be overridden, because milvusc must know the names of the objects`,
       overridden: message`${"key"} is set here, but the program replaces it`,
       replaced: message`${"key"} does not apply to ${"component"}, which has its own in the program`,
     },
@@ -30,7 +30,7 @@ export const ownValueCodes = defineCodes({
   },
   "shadowed-statement": {
     severity: "error",
-    summary: "an own value or an `omit` makes a statement untrue",
+    summary: "an override or an `omit` makes a statement untrue",
     background:
       "It is an error for authentication, TLS, exposure, the version and the place of the data. " +
       "Other differences between the program and its merged output are warnings.",
@@ -48,7 +48,7 @@ export const ownValueCodes = defineCodes({
     severity: "note",
     summary: "only the file of `passwords` can tell whether a statement is true",
     background: "That file replaces a whole text or list, which can hold any setting of Milvus.",
-    help: "Put the password into a Secret, and move the other settings into the own values.",
+    help: "Put the password into a Secret, and move the other settings into the file of `values`.",
     messages: {
       given: message`not checked: ${"subjects"}, because ${"file"} replaces ${"keys"}`,
     },
@@ -59,12 +59,12 @@ export const ownValueCodes = defineCodes({
   },
   "value-left-behind": {
     severity: "warning",
-    summary: "a backup or another target does not get an own value that concerns it",
+    summary: "a backup or another target does not get an override that concerns it",
     background:
-      "Own values go into the output of their target. All else is planned from the statements.",
+      "Overrides go into the output of their target. All else is planned from the statements.",
     messages: {
       backup: message`the backup does not get ${"what"}`,
-      target: message`target ${"target"} does not get ${"names"} from the own values of ${"owner"}`,
+      target: message`target ${"target"} does not get ${"names"} from your overrides for ${"owner"}`,
     },
     examples: {
       wrong: example("target k8s { }", level),
@@ -74,9 +74,9 @@ export const ownValueCodes = defineCodes({
   "missing-passwords": {
     severity: "warning",
     summary: "nothing gives the login that `credentials given` announces",
-    why: "The installer uses an empty or a well-known password, and reports no error.",
+    why: "The chart or the operator uses an empty or a well-known password, and reports no error.",
     help: 'Name the file and its keys: `passwords "passwords.yaml" KEY…`.',
-    messages: { missing: message`neither \`passwords\` nor the own values give the ${"purpose"}` },
+    messages: { missing: message`neither \`passwords\` nor your overrides give the ${"purpose"}` },
     examples: {
       wrong: example("storage pulsar, minio(4) { credentials given }", "defaults chart"),
       right: example(
@@ -88,7 +88,7 @@ export const ownValueCodes = defineCodes({
   "stale-omit": {
     severity: "error",
     summary: "an `omit` names a value that the program does not give",
-    why: "`omit` holds back one known value. It must not swallow a later edit of the program.",
+    why: "`omit` leaves one exact value out of the output, so that it cannot hide a later edit of the program.",
     messages: {
       other: message`the program now sets ${"key"} to ${"value"}, not to ${"omitted"}`,
       none: message`the program does not set ${"key"}`,

@@ -104,7 +104,7 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
         ports: portsText(rows[0] as Reach),
         names: listed(rows.map(({ to }) => endText(to))),
       },
-      help: "To let only one namespace in, write `monitor { from NAMESPACE }`. That brings monitors of its own.",
+      help: "To let only one namespace in, write `monitor { from NAMESPACE }`. That also emits PodMonitors.",
     });
 }
 

@@ -6,7 +6,7 @@ export const reachCodes = defineCodes({
     severity: "warning",
     summary: "the configuration needs a connection that the output does not allow",
     background:
-      "Outbound traffic is closed, except to the addresses that the program and its own values name. " +
+      "Outbound traffic is closed, except to the addresses that the program and its overrides name. " +
       "A blocked request fails, or hangs until its timeout.",
     messages: {
       outbound: message`${"filter"} may keep Milvus from connecting to ${"service"}`,

@@ -12,7 +12,7 @@ export const advertisedLoopback = defineFileRule({
   severity: "warning",
   summary: "etcd tells its clients an address that they cannot reach",
   why: "From 2.5 on, Milvus checks the health of etcd at the advertised address.",
-  help: "Advertise the name that Milvus connects to.",
+  help: "Set the advertised address to the host name that Milvus connects to.",
   source: "milvus-io/milvus#39538, #40804",
   messages: { loopback: message`${"name"} advertises ${"host"} to its clients` },
   examples: {

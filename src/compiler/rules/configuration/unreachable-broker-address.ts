@@ -47,7 +47,7 @@ export const unreachableBrokerAddress = defineRule({
   yaml: {
     via: "view",
     harm: "start",
-    help: "Advertise the name that Milvus connects to.",
+    help: "Set the advertised address to the host name that Milvus connects to.",
     examples: {
       wrong: {
         kafka: [...kafkaWithDisk, "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092"],

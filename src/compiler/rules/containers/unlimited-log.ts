@@ -10,7 +10,9 @@ export const unlimitedLog = defineFileRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "in production the log of a container has no size limit",
   why: "Docker keeps the whole log by default, and Milvus writes enough to fill the disk.",
-  help: 'Add `logging: { options: { max-size: 50m, max-file: "3" } }`. If the daemon has a limit, write `allow`.',
+  help:
+    'Add `logging: { options: { max-size: 50m, max-file: "3" } }`. ' +
+    'If the Docker daemon sets a limit, add `# milvusc: allow unlimited-log "REASON"`.',
   source: "milvus-io/milvus#24889",
   messages: {
     unlimited: message`${"subject"} no limit for the log`,

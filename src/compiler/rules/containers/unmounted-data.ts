@@ -23,7 +23,7 @@ const contents = { metadata: "the metadata", objects: "the objects", queue: "the
 
 const messages = {
   lost: message`${"name"} keeps ${"what"}, without a persistent volume`,
-  likely: message`${"name"} keeps ${"what"} unless an unread file moves them, and has no persistent volume`,
+  likely: message`${"name"} keeps ${"what"} without a persistent volume, unless an unread file says otherwise`,
   temporary: message`${"name"} keeps its data in ${"folder"}, a temporary folder of the host`,
 };
 

@@ -60,7 +60,7 @@ export const inSubcharts: readonly Trap[] = [
     in: ["etcd"],
     at: /^auth\.rbac\.rootPassword$/,
     when: ({ text, above }) => text !== "" && !above.take("create") && !above.take("enabled"),
-    says: "the installer turns etcd's authentication off",
+    says: "etcd is installed with its authentication off",
     help: "Remove it, or turn on `auth.rbac` and give Milvus the credentials.",
   },
 ];

@@ -346,7 +346,7 @@ export const malformedValue = defineFileRule({
   isLocal: true,
   summary:
     "a Helm value or a field of the operator's resource has a form that its reader does not take",
-  why: "The installer checks no values, so the mistake shows only when the pods fail.",
+  why: "The chart or the operator checks no values, so the mistake shows only when the pods fail.",
   help: "Correct the value.",
   source:
     "zilliztech/milvus-helm charts/milvus/templates, #95; zilliztech/milvus-operator pkg/controllers",

@@ -20,7 +20,7 @@ export const ignoredSection = defineFileRule({
   severity: "warning",
   summary:
     "a part of Helm values or of the operator's resource has no effect with the other settings",
-  why: "The installer ignores it without a warning, and deploys something else than the file suggests.",
+  why: "The chart or the operator ignores it without a warning, so the cluster differs from what the file suggests.",
   help: "Set the switch, or remove the section.",
   source: "zilliztech/milvus-helm charts/milvus/templates; milvus-io/milvus#44457",
   messages,

@@ -16,7 +16,7 @@ export const duplicatePublicHost = defineWorkspaceRule({
   summary: "two clusters have the same public host name",
   why: "Depending on the controller, one route is refused, or clients of one cluster reach the other.",
   help:
-    "Give each its own host name, or write `ingress off` or `gateway off` in a child. If they run on " +
+    "Give each its own host name, or write `ingress off` or `gateway off` where it is inherited. If they run on " +
     'different Kubernetes clusters, name these with `context` or `host "…"`.',
   source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both have the public host name "${"host"}"` },

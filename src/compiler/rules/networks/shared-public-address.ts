@@ -18,8 +18,10 @@ const child = (settings: string) =>
 export const sharedPublicAddress = defineWorkspaceRule({
   code: "shared-public-address",
   severity: "warning",
-  summary: "two clusters have one node port, or through own values one host name or IP address",
-  why: "A child inherits these. One of the two is refused, or clients of one cluster reach the other.",
+  summary: "two clusters have one node port, or through overrides one host name or IP address",
+  why:
+    "A cluster inherits these through `extends`. " +
+    "One of the two is refused, or clients of one cluster reach the other.",
   help: "Give the second cluster another value.",
   source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both have the ${"what"} ${"value"}` },

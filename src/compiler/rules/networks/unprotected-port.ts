@@ -43,7 +43,7 @@ export const unprotectedPort = defineRule({
     "kubernetes.io/docs/concepts/services-networking/network-policies",
   messages: {
     open: message`${"who"} can reach ${"ports"} without a login`,
-    known: message`${"who"} can reach ${"ports"} without a secret password`,
+    known: message`${"who"} can reach ${"ports"} with a well-known password, or none`,
     chart: message`the chart's own network policy opens ${"ports"} to ${"who"}`,
   },
   examples: {
@@ -181,7 +181,9 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
   const edits = (words: Span) =>
     ports ? replaced(ports, "ports client") : addToBlock(words, "ports client");
   return {
-    help: "Add `ports client` to its block. A balancer then answers there, and forwards only the client port.",
+    help:
+      "Add `ports client` to its block. " +
+      "A load balancer then joins that network in place of Milvus, and forwards only the client port.",
     fixes: [edit("write `ports client`", edits)],
   };
 }

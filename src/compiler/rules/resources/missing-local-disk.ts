@@ -23,7 +23,7 @@ export const missingLocalDisk = defineRule({
   help: "Set `disk` for the query nodes, or add a `workload` so that milvusc derives it.",
   source: "milvus-io/milvus pkg/util/paramtable/component_param.go (LOCAL_STORAGE_SIZE) @2.6.11",
   messages: {
-    capped: message`without \`disk\`, the manifests limit the mapped files of ${"components"} to ${"size"}`,
+    capped: message`without \`disk\`, the manifests limit the memory-mapped files of ${"components"} to ${"size"}`,
   },
   examples: {
     wrong: `distributed < querynode { memory 128Gi }; ${mapping} >`,

@@ -33,7 +33,7 @@ import { diskFixes } from "./shared-size.ts";
 const messages = {
   memory: message`${"role"} has ${"total"} of memory ${"scope"}, but ${"because"}`,
   disk: message`${"role"} has ${"total"} of disk ${"scope"}, but the index needs ${"needed"}`,
-  mapped: message`${"role"} has ${"total"} of disk ${"scope"}, but mapped data needs ${"needed"}`,
+  mapped: message`${"role"} has ${"total"} of disk ${"scope"}, but memory-mapped data needs ${"needed"}`,
 };
 
 export const workloadExceedsMemory = defineRule({

@@ -31,9 +31,11 @@ const published = "clients of the published port";
 
 const sideEffects: Readonly<Record<ManagementSwitch["effect"], string>> = {
   closes:
-    "That turns off the web UI, profiling, the queue switch and the pause of garbage collection during backups.",
+    "That turns off the web UI, profiling, the API that switches the message queue, " +
+    "and the pause of garbage collection during backups.",
   authenticates:
-    "The web UI, profiling and the queue switch then need root's password. Backups cannot pause garbage collection.",
+    "The web UI, profiling and the API that switches the message queue then need root's password. " +
+    "Backups cannot pause garbage collection.",
 };
 
 // `known-vulnerability` reports the releases that have no switch.

@@ -30,7 +30,9 @@ export const costlyUploads = defineRule({
   why: "A busy channel uploads one object in each interval, and most clouds bill each upload.",
   help: "Remove the key, which gives 200ms. For quicker writes, send more rows in each insert.",
   source: "milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go @2.6.11",
-  messages: { short: message`the log is uploaded to ${"host"} every ${"interval"}` },
+  messages: {
+    short: message`the write-ahead log is uploaded to ${"host"} every ${"interval"}`,
+  },
   examples: { wrong: `${onAmazon}; config { ${syncIntervalKey} 30ms }`, right: onAmazon },
   check({ deployment, report }) {
     const queue = dependencyOf(deployment, "queue");

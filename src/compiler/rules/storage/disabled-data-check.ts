@@ -9,7 +9,7 @@ export const disabledDataCheck = defineRule({
   why: "If etcd is empty or an old copy, as after a reboot without its disk, Milvus starts and deletes its segments.",
   help: "Remove `data-check off`.",
   source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
-  messages: { off: message`Milvus would start with stores that do not belong together` },
+  messages: { off: message`with "data-check off", Milvus starts even on an empty or wrong etcd` },
   examples: {
     wrong: `${standalone}; standalone { cpu 2; memory 8Gi }; data-check off >`,
     right: "data-check off",

@@ -8,7 +8,7 @@ export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
   severity: "error",
   summary: "two clusters use the same root path in one etcd",
-  why: "Each cluster overwrites and deletes the other's metadata.",
+  why: "Each cluster overwrites and deletes the other's metadata. Milvus' default root path is `by-dev`.",
   help: 'Set a different `root-path "…"` for each cluster before they store data.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#6363, #7905; configs/milvus.yaml (etcd.rootPath)",

@@ -8,7 +8,7 @@ import { type DeploymentContext, defineRule, message, type RulePlace } from "../
 import { serversOf } from "../view-queries.ts";
 
 const messages = {
-  unsynced: message`${"product"} answers before it syncs, so a power cut can lose ${"loss"}`,
+  unsynced: message`${"product"} confirms writes before they are on disk, so a power cut can lose ${"loss"}`,
 };
 
 type Context = DeploymentContext<typeof messages>;

@@ -20,18 +20,18 @@ import { canForceCopies, isTied, type Problem, withoutForcing } from "./remedies
 import { judgedTargets } from "./wording.ts";
 
 const messages = {
-  external: message`the goal is not judged for external ${"names"}`,
-  spread: message`the chart only prefers to spread ${"names"}, and the goal assumes that the scheduler does`,
-  healing: message`the chart cannot hold a drain until ${"names"} has healed, and the goal assumes that you wait`,
-  place: message`the goal assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
+  external: message`"survive" is not checked for external ${"names"}`,
+  spread: message`the chart only prefers to spread ${"names"}, and "survive" assumes that the scheduler does`,
+  healing: message`the chart cannot delay a drain until ${"names"} has healed, and "survive" assumes that you wait`,
+  place: message`"survive" assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
   taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
-  zones: message`the goal assumes hosts in ${"zones"} zones, as only "spread zone" separates the pods of ${"names"}`,
-  copies: message`the goal assumes that no client asks for one loaded copy, which Milvus ${"names"} would obey`,
-  groups: message`the goal is not judged for the size of the collections in ${"names"}`,
-  range: message`without a "workload", the goal is judged only for the smallest number of ${"names"}`,
-  variables: message`the goal assumes the usual redundancy, which ${"names"} may lower`,
+  zones: message`"survive" assumes hosts in ${"zones"} zones, as only "spread zone" separates the pods of ${"names"}`,
+  copies: message`"survive" assumes that no client loads a collection only once, as Milvus ${"names"} allows`,
+  groups: message`"survive" is not checked for the size of the collections in ${"names"}`,
+  range: message`without a "workload", "survive" is checked only for the smallest number of ${"names"}`,
+  variables: message`"survive" assumes the usual redundancy, which ${"names"} may lower`,
   keepalive: message`Milvus ${"names"} can stop for minutes if a member of etcd is lost silently`,
-  overrides: message`the goal is not judged for the overrides of target ${"names"}`,
+  overrides: message`"survive" is not checked for the overrides of target ${"names"}`,
 };
 
 /** The first release with a keepalive for etcd (milvus-io/milvus pkg/util/etcd/etcd_util.go). */
@@ -73,7 +73,7 @@ export const assumedSurvival = defineRule({
   code: "assumed-survival",
   severity: "note",
   summary: "`survive` is met only if something holds that the program does not show",
-  why: "milvusc judges only what the statements deploy.",
+  why: "milvusc can check only what the program's statements deploy.",
   help: "Check it yourself, and then `allow` that one assumption. Without `for`, an `allow` accepts all.",
   source: "zilliztech/milvus-helm charts/milvus 5.0.19, the StatefulSets of its subcharts",
   messages,

@@ -21,7 +21,7 @@ export const ineffectiveRedundancy = defineRule({
   summary:
     "in production, `spread zone` or several query nodes do not give the availability that they suggest",
   why: "Clients wait until the lost processes run again.",
-  help: "State a goal with `survive`, and follow its helps.",
+  help: "Write which loss the cluster must outlast, such as `survive host`, and follow the helps.",
   source:
     "milvus-io/milvus internal/querycoordv2/meta/replica_manager_helper.go; minio/minio cmd/erasure.go",
   messages: { part: message`${"effect"} if ${"loss"} is lost: ${"cause"}` },

@@ -27,7 +27,7 @@ export const manualHealing = defineRule({
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
     production: message`a member of ${"store"} that was away does not catch up until you heal it by hand`,
-    goal: message`the goal holds only if you heal ${"store"} by hand whenever a node was away`,
+    goal: message`"survive" holds only if you heal ${"store"} by hand whenever a node was away`,
   },
   examples: { wrong: example(""), right: example("; heal on") },
   check({ deployment, targets, environment, written, report }) {

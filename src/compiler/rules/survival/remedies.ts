@@ -142,7 +142,7 @@ function withCount(problem: Problem, part: Part, count: number): Problem {
 }
 
 export const dataSize =
-  "the size of your data, as in `workload { vectors 1M; dim 768 }`, which also sets the unwritten sizes.";
+  "the size of your data, as in `workload { vectors 1M; dim 768 }`, which also derives the sizes that you omit.";
 
 /** Without a known size of the data, more nodes prove nothing: only a copy that keeps its nodes does. */
 function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {

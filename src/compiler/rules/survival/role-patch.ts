@@ -84,7 +84,9 @@ export function describePrice(before: Problem, after: Problem): string {
     const change = share === earlierShare ? "as before" : `not ${earlierShare} as before`;
     return `With ${copies} loaded copies, the data must fit ${counted(share, "query node")}, ${change}.`;
   });
-  return [`The patch for ${before.deployment.name} adds ${pods}${size}.`, ...capacities].join(" ");
+  return [`In cluster ${before.deployment.name}, this adds ${pods}${size}.`, ...capacities].join(
+    " ",
+  );
 }
 
 /** Returns the edit of the cluster's own body, so that the other children of its parent stay as they are. */

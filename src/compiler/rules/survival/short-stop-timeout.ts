@@ -21,9 +21,11 @@ export const shortStopTimeout = defineRule({
   why:
     "In an update or a drain, searches then fail until another node has loaded that data. " +
     "A second copy does not prevent it in an update.",
-  help: `Write \`${setting}\` in the block of each. A node still stops as soon as it has handed over.`,
+  help: `Write \`${setting}\` in the block of each. A node still stops as soon as others have its data.`,
   source: "milvus-io/milvus internal/querynodev2/server.go; measured: milvusc explain verification",
-  messages: { unset: message`${"components"} may be killed before the end of a handover` },
+  messages: {
+    unset: message`${"components"} may be killed before other nodes have taken over the loaded data`,
+  },
   examples: { wrong: example(""), right: example(` { ${setting} }`) },
   check({ deployment, targets, written, report }) {
     const allTargets = [...targets, ...Object.keys(deployment.targets)];

@@ -55,7 +55,7 @@ export function adviseStorage(
       ? " Woodpecker would lose rows on an object store with several members."
       : "";
   return {
-    help: `Before the first start, write ${statement}${replaces}.${reason} An \`external\` store needs no members.`,
+    help: `Before the first start, write ${statement}${replaces}.${reason} Or use \`external\` stores.`,
     dataWarning: dataWarnings.otherMembers,
   };
 }

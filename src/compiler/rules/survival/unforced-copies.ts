@@ -29,7 +29,7 @@ export const unforcedCopies = defineRule({
   help: "Force the number of copies.",
   source: "milvus-io/milvus internal/querycoordv2/job/load_config.go, load_config_watcher.go",
   messages: {
-    unforced: message`the goal needs several loaded copies, but a client can ask for one`,
+    unforced: message`"survive" needs each collection loaded more than once, but a client can load it only once`,
     configured: message`each collection should have ${"copies"} loaded copies, but a client can ask for one`,
   },
   examples: {

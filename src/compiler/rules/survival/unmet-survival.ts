@@ -204,7 +204,7 @@ function adviseRoles(
   const addsCopies = after.topology.pools !== before.topology.pools && !deployment.workload;
   const help =
     writing(statements).help +
-    (addsCopies ? ` To need no further copy, first state ${dataSize}` : "");
+    (addsCopies ? ` Fewer copies may be enough if you first state ${dataSize}` : "");
   const forces = statements
     .flat()
     .some(([key]) => key === "copies" || key === groupKeys.override || key === groupKeys.load);
@@ -250,5 +250,5 @@ function reportFailures(
 function placeInCluster({ place }: Context, words: Span | undefined): RulePlace {
   const [name, goal] = [place([]), place(["survival"])];
   const at = [words, goal].find((span) => span && isWithin(span, name)) ?? name;
-  return at === goal ? { at } : { at, see: [{ at: goal, message: "the goal" }] };
+  return at === goal ? { at } : { at, see: [{ at: goal, message: "asked for here" }] };
 }

@@ -22,8 +22,9 @@ export const unsafeWoodpeckerStore = defineRule({
   severity: "warning",
   summary: "Woodpecker keeps its log on an object store with several members",
   why:
-    "While a member is away, the store can deny objects that it has. Woodpecker takes that for the end of its log, " +
-    "and drops acknowledged rows without an error. A routine node upgrade is enough.",
+    "While a member is down, the store can report an existing object as missing. Woodpecker, the message queue, " +
+    "takes that for the end of its log, and drops acknowledged rows without an error. " +
+    "A routine node upgrade is enough.",
   help: `${maintenance} To end the risk, replace Woodpecker with Kafka or Pulsar, or use a cloud's object store.`,
   dataWarning: dataWarnings.otherStore,
   source:

@@ -19,7 +19,8 @@ export const unsupportedHealing = defineRule({
   severity: "error",
   summary: "`heal on` cannot work in this object store",
   why:
-    "Its script uses the tools and the entry point of the official image, " +
+    "`heal on` adds a script that repairs a returning member. " +
+    "It uses the tools and the entry point of the official image, " +
     "and expects a part of every object on every disk.",
   help: byHand,
   source: "minio/minio Dockerfile.release and cmd/endpoint-ellipses.go",

@@ -45,7 +45,7 @@ export function causeText({ cause, part, lost }: PartFailure, { pools }: Topolog
     case "leaders":
       return `${kept} nodes, and each loaded copy needs its own`;
     case "no-fit":
-      return `${forCopies}, and a copy needs ${nodesForData}`;
+      return `${forCopies}, and one copy of the data needs ${nodesForData}`;
     case "unknown-fit":
       return `${forCopies}, and the data may not fit`;
     default:

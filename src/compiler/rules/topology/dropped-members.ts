@@ -13,11 +13,15 @@ export const droppedMembers = defineRule({
   code: "dropped-members",
   severity: "warning",
   summary: "a child names a store without its parent's number of replicas, and so gets only one",
-  why: "A store without a number has one replica, also in a child. If that replica fails, no other takes over.",
-  help: "Write the number in the child too.",
+  why:
+    "A store without a number has one replica: `extends` does not pass the number on. " +
+    "If that replica fails, no other takes over.",
+  help: "Write the number in this cluster too.",
   dataWarning: dataWarnings.otherMembers,
   source: "`milvusc explain environments`",
-  messages: { dropped: message`${"product"} has 1 replica here, but ${"count"} in the parent` },
+  messages: {
+    dropped: message`${"product"} has 1 replica here, but ${"count"} in the cluster that this one extends`,
+  },
   examples: { wrong: example("etcd"), right: example("etcd(3)") },
   check({ deployment, origins, report }) {
     for (const dependency of deployment.dependencies) {

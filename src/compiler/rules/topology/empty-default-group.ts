@@ -16,7 +16,7 @@ export const emptyDefaultGroup = defineRule({
   source:
     "milvus-io/milvus internal/querycoordv2, getDefaultResourceGroupsAndReplicaNumber, load_config_watcher.go",
   messages: {
-    empty: message`a client that names ${"names"} cannot load`,
+    empty: message`a client cannot load a collection if it names ${"names"}`,
   },
   examples: {
     wrong: "distributed < group hot { querynode x2 } >",
@@ -31,7 +31,9 @@ export const emptyDefaultGroup = defineRule({
     const hasDefaults = keyValuesOf(deployment).get(groupKeys.load) !== "";
     report("empty", {
       at: ["components", first.name, "resourceGroup"],
-      params: { names: hasDefaults ? "a number of replicas, but no group," : "no group" },
+      params: {
+        names: hasDefaults ? "a number of replicas, but no resource group" : "no resource group",
+      },
       ...(!hasDefaults && {
         why: `The empty ${groupKeys.load} leaves such a load in ${milvusDefaultGroup}.`,
       }),

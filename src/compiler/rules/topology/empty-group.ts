@@ -18,7 +18,7 @@ export const emptyGroup = defineRule({
     "milvus-io/milvus internal/querycoordv2/utils/meta.go, meta/replica_manager.go; milvus-io/milvus#49552",
   messages: {
     named: message`${"key"} names the group "${"group"}", which has no ${"role"}`,
-    isolated: message`groups are isolated, but the group "${"group"}" has no streamingnode`,
+    isolated: message`resource groups share no streaming nodes, but the group "${"group"}" has no streamingnode`,
   },
   examples: {
     wrong: `distributed < ${groups}; config { ${groupKeys.load} warm } >`,

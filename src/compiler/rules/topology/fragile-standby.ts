@@ -94,7 +94,7 @@ function checkWay(
   if (!isPublished && !isRouted)
     report("closed", {
       ...place,
-      why: `${params.other} can only copy to it through a proxy or tunnel of your own.`,
+      why: `${params.other} can replicate data to it only through a proxy or tunnel of your own.`,
       help: "Write `expose client PORT`, with an address that the other site reaches, or without one.",
     });
   else if (/\.svc\b/.test(host))
@@ -112,7 +112,7 @@ function checkWay(
     report("service", {
       ...place,
       params: { name: site.name, host },
-      why: `Its Service is of the type ClusterIP, so ${params.other} can only copy to it through a route of your own.`,
+      why: `Its Service is a ClusterIP, so ${params.other} can replicate data to it only through a route of your own.`,
       help: "Write `target k8s { service load-balancer }`, or add an `ingress` or a `gateway`.",
     });
   if (has("clients"))

@@ -17,7 +17,9 @@ export const implicitDefaultGroup = defineRule({
     overriddenProperties,
   help: "Write `default` in the group that they belong in.",
   source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
-  messages: { largest: message`clients that name no group load into "${"group"}"` },
+  messages: {
+    largest: message`collections whose client names no resource group are loaded into "${"group"}"`,
+  },
   examples: { wrong: program(""), right: program("default; ") },
   check(context) {
     const { deployment, written, report } = context;

@@ -23,7 +23,7 @@ export const invalidStandby = defineWorkspaceRule({
   code: "invalid-standby",
   severity: "error",
   summary: "a cluster and its standby do not fit together, or cannot reach each other",
-  why: "Milvus refuses to pair them, or accepts the pairing and copies nothing.",
+  why: "Milvus refuses to set up the standby, or accepts it and replicates no data.",
   help: "See `milvusc explain standby` for what both clusters need.",
   source:
     "milvus-io/milvus pkg/util/replicateutil/config_validator.go, internal/cdc/cluster/milvus_client.go @3.0.0",

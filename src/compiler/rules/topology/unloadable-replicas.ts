@@ -17,7 +17,7 @@ export const unloadableReplicas = defineRule({
   help: "Remove the key, or make the cluster `distributed`.",
   source: "milvus-io/milvus internal/querycoordv2/utils/meta.go; milvus-io/milvus#46925",
   messages: {
-    few: message`collections are loaded ${"copies"} times, but the cluster has ${"nodes"}`,
+    few: message`each collection is to be loaded as ${"copies"} replicas, but the cluster has only ${"nodes"}`,
   },
   examples: {
     wrong: "distributed < querynode x4 { copies 2 }; streamingnode x1 >",

@@ -14,7 +14,7 @@ export const unsupportedCdc = defineRule({
   code: "unsupported-cdc",
   severity: "error",
   summary: "the role `cdc`, which copies data to a standby, cannot work in this cluster",
-  why: "Milvus accepts the pairing, but nothing is copied.",
+  why: "Milvus accepts a standby, but replicates no data to it.",
   help: "Use Milvus 2.6.17 or later, one `cdc`, and no store that is a folder of the standalone.",
   source:
     "milvus-io/milvus internal/util/streamingutil/util/wal_selector.go, pkg/util/paramtable/service_param.go " +

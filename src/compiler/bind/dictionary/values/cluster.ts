@@ -1,7 +1,8 @@
 /** The values for goals, sizes, placement and targets. */
 import type { ValueRow } from "./row.ts";
 
-const oneLoss = "A goal is the loss of one of three. For another total, add it, as in `of 5`.";
+const oneLoss =
+  "`survive` means the loss of one of three. For another total, add it, as in `of 5`.";
 
 const oneClusterEach =
   "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put what they " +

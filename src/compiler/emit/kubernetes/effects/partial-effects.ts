@@ -89,7 +89,7 @@ function checkTolerations({ options }: Layout, { dropped, isWritten }: PartialEf
       const [, rest, effect] =
         /^(?:(.*):)?((?:Prefer)?NoSchedule|NoExecute|Exists)$/.exec(value) ?? [];
       if (effect === undefined) continue;
-      const help = `Write \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which tolerates each effect.`;
+      const help = `Write \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which tolerates the taint with any effect.`;
       const place = at.map((path): IrPath => [...path, `tolerate:${key}`]).find(isWritten);
       dropped("effect", place ?? ["targets"], { value }, help);
     }
