@@ -61,9 +61,9 @@ describe("own names", () => {
   });
 
   test.each([
-    ["service-name etcd meta", "etcd is not one service"],
-    ["service-name all x1", "all is not one service"],
-    ["container-name proxy p1", "proxy is not one container"],
+    ["service-name etcd meta", "etcd does not run as a single service"],
+    ["service-name all x1", "all does not run as a single service"],
+    ["container-name proxy p1", "proxy does not run as a single container"],
     ["service-name minio etcd-0", "several services: minio, etcd"],
     ["service-name minio a_b; service-name proxy a-b", "several services"],
     ["service-name minio db; container-name mixcoord DB", "several services"],
