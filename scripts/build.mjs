@@ -17,6 +17,9 @@ const program = {
   target: "node20.19",
 };
 
+/** The commands of hooks and CI. Each function of a bundle costs time at the start, so these have a smaller one. */
+const leanCommands = ["check", "build", "fmt", "diff"];
+
 const protocol = "vscode-languageserver/node";
 
 /**
@@ -37,25 +40,41 @@ const filesBeside = {
   },
 };
 
+/** Leaves the other commands out of the bundle. start.ts gives it none of them to run. */
+const onlyLeanCommands = {
+  name: "only-lean-commands",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/\w+\.ts$/ }, ({ path, importer, kind }) => {
+      const isCommand = kind === "dynamic-import" && /commands[\\/]index\.ts$/.test(importer);
+      const isLean = leanCommands.some((name) => path === `./${name}.ts`);
+      return isCommand && !isLean ? { path, external: true } : undefined;
+    });
+  },
+};
+
+/** start.ts runs the bundle as a script. A script has no `import()`. */
+const bundle = (name, plugins) =>
+  build({
+    ...program,
+    entryPoints: { [name]: "src/cli/main.ts" },
+    supported: { "dynamic-import": false },
+    // In a script, names at the top level would be globals, which are slow.
+    banner: { js: "(() => {" },
+    footer: { js: "})();" },
+    // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
+    // The wheel has no map, so it keeps them.
+    minify: !process.argv.includes("--keep-names"),
+    minifySyntax: true,
+    minifyWhitespace: true,
+    lineLimit: 200,
+    sourcemap: "external",
+    sourcesContent: false,
+    plugins: [...plugins, filesBeside, compiledTemplates, onlyVersion],
+  });
+
 rmSync(folder, { recursive: true, force: true });
-// start.ts runs the bundle as a script. A script has no `import()`.
-const { metafile } = await build({
-  ...program,
-  entryPoints: { program: "src/cli/main.ts" },
-  supported: { "dynamic-import": false },
-  // In a script, names at the top level would be globals, which are slow.
-  banner: { js: "(() => {" },
-  footer: { js: "})();" },
-  // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
-  // The wheel has no map, so it keeps them.
-  minify: !process.argv.includes("--keep-names"),
-  minifySyntax: true,
-  minifyWhitespace: true,
-  lineLimit: 200,
-  sourcemap: "external",
-  sourcesContent: false,
-  plugins: [filesBeside, compiledTemplates, onlyVersion],
-});
+const { metafile } = await bundle("program", []);
+await bundle("lean-program", [onlyLeanCommands]);
 const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
@@ -64,7 +83,10 @@ const text = readFileSync(`${folder}/program.js`);
 await build({
   ...program,
   entryPoints: { milvusc: "src/cli/start.ts" },
-  define: { programHash: `"${createHash("sha256").update(text).digest("hex")}"` },
+  define: {
+    programHash: `"${createHash("sha256").update(text).digest("hex")}"`,
+    leanCommands: JSON.stringify(leanCommands),
+  },
 });
 chmodSync(`${folder}/milvusc.js`, 0o755);
 writeFileSync(`${folder}/package.json`, '{ "type": "commonjs" }\n');

@@ -36,7 +36,11 @@ const mostLargeChecks = 200;
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
 
-const filename = join(__dirname, "program.js");
+/** The commands of lean-program.js, from scripts/build.mjs. It has a part of the same source. */
+declare const leanCommands: readonly string[];
+
+const isLean = leanCommands.includes(process.argv[2] ?? "");
+const filename = join(__dirname, isLean ? "lean-program.js" : "program.js");
 // The time covers a bundle that somebody patched after the build.
 const program = `${programHash}-${statSync(filename).mtimeMs}`;
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
@@ -46,7 +50,8 @@ const commandLine = hashCommandLine();
 const name = cacheName();
 const file = folder && cachePath(name);
 // Given an encoding, Node 20 reads in small pieces, which takes twice as long.
-const text = readFileSync(filename).toString();
+// The bundle is ASCII. As Latin-1, it stays outside of the heap.
+const text = readFileSync(filename).toString("latin1");
 const cache = file === undefined ? undefined : read(file);
 
 const script = new Script(text, { filename, ...(cache && { cachedData: cache.code }) });
@@ -62,13 +67,13 @@ script.runInThisContext();
 
 /**
  * Loading a cache takes time for all code in it. So the commands that run in Git hooks and CI each have their own,
- * and a second one for YAML files. The name only affects speed: every cache works for every command.
+ * and a second one for YAML files. The name only affects speed, as long as two bundles never share one.
  */
 function cacheName(): string {
   const [command = "", ...words] = process.argv.slice(2);
-  if (!["check", "build", "fmt", "diff"].includes(command)) return "program";
+  if (!isLean) return "program";
   // A SARIF report describes all rules, so it loads most of the program.
-  if (words.some((word) => word.endsWith("sarif"))) return "program";
+  if (words.some((word) => word.endsWith("sarif"))) return "sarif";
   if (words.some((word) => /\.ya?ml$/i.test(word))) return `${command}-yaml`;
   if (command !== "check") return command;
 

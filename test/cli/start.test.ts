@@ -87,7 +87,7 @@ describe("the stack of a crash", () => {
   });
 
   test("has those of the bundle if the map is missing", () => {
-    rmSync(join(dist, "program.js.map"));
+    rmSync(join(dist, "lean-program.js.map"));
     expect(crash(inCompiler)).toMatch(/TypeError.*\n +at .*program\.js:\d+/);
   });
 
@@ -100,6 +100,12 @@ describe("the stack of a crash", () => {
 // esbuild escapes strings, but not regular expressions. One other character doubles the time to read the bundle.
 test("the bundle is ASCII", () => {
   expect(readFileSync(join(dist, "program.js"), "utf8").match(/.{0,30}[^\p{ASCII}]/gu)).toBeNull();
+});
+
+test("the bundle for hooks has no code of the doctor or of `apply`", () => {
+  const { sources } = JSON.parse(readFileSync(join(dist, "lean-program.js.map"), "utf8"));
+  expect(sources).toContain("../src/cli/commands/diff.ts");
+  expect(sources.join()).not.toMatch(/commands\/(?:apply|doctor)\.ts|doctor\/rules/);
 });
 
 describe("the cache of compiled code", () => {
@@ -180,7 +186,7 @@ describe("the cache of compiled code", () => {
 
   // V8 itself only compares the length of the program.
   test("is replaced if another program of the same length wrote it", () => {
-    const bundle = join(dist, "program.js");
+    const bundle = join(dist, "lean-program.js");
     const original = readFileSync(bundle, "utf8");
     writeFileSync(bundle, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
     expect(check()).toContain("UNKNOWN STATEMENT");
