@@ -35,7 +35,7 @@ const slow = [
   "operate/doctor/{collect,remedies}",
   "operate/scripts/**/*",
   "package",
-  "properties/{advice-laws,changes,fixes,names-and-order,own-values,sizes,templates,upgrades,verdicts}",
+  "properties/{advice-laws,changes,fixes,growth,names-and-order,own-values,sizes,templates,upgrades,verdicts}",
   "review/changes/{agreement,alarms,canonical,edits,files,hand-written,manual-steps,migration,one-way-in,ranks,searches,sharing}",
   "review/fix/{command,kubernetes,programs}",
   "review/guard/{application,lost-output,merge-conflict,merged-project,plain-diff}",

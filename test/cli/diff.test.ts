@@ -57,7 +57,7 @@ describe("diff", () => {
     const words = ["diff", "b.mvs", "--against", "main"];
     const { exit, output } = await milvusc(words, { files, commits });
     expect(exit).toBe(0);
-    expect(output).toContain("outage\n  minio: memory changed  (base.mvs:1:");
+    expect(output).toMatch(/outage\n {2}minio: memory \w+ -> \w+ {2}\(base\.mvs:1:/);
     const unknown = await milvusc(["diff", "b.mvs", "--against", "mian"], { files, commits });
     expect(unknown.exit).toBe(1);
     expect(unknown.errors).toContain('Git has no commit, branch or tag "mian" here');
@@ -222,8 +222,11 @@ describe("build --out", () => {
     expect(errors).toContain(
       "warning[interrupted-service]: applying this change interrupts Milvus (minio",
     );
+    expect(errors).toMatch(
+      /changes that do not interrupt Milvus: attu: new\nsize before: .*\nsize after: /,
+    );
     expect(errors).toContain(
-      "changes that do not interrupt Milvus: attu: new\ncompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
+      "\ncompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
     );
   });
 });

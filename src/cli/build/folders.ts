@@ -167,7 +167,8 @@ function check({ host, operands, values }: Call, { folders, removed }: BuildPlan
   const outdated = folders.filter(({ folder, states }) =>
     showDifferences(host, folder, states, command),
   );
-  printLines(host, removed.flatMap(removalLines));
+  const shown = isInHook(host) ? removed.map((cluster) => ({ ...cluster, steps: [] })) : removed;
+  printLines(host, shown.flatMap(removalLines));
   return outdated.length + removed.length > 0 ? exitCodes.errors : exitCodes.success;
 }
 

@@ -9,7 +9,7 @@ import type { RemovedCluster } from "../../review/guard/out/removal.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import type { FolderVerdict } from "../../review/guard/verdict.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
-import { type Call, exitCodes } from "../command.ts";
+import { type Call, exitCodes, isInHook } from "../command.ts";
 import { report } from "../compiler.ts";
 import { reportRefused } from "./files.ts";
 
@@ -71,18 +71,22 @@ async function changeLines(
   { differences, moves, isUnsafe }: FolderVerdict,
   hasOtherFolders: boolean,
 ): Promise<readonly string[]> {
-  const { summarize } = await import("../../review/changes/kind.ts");
+  const { summarize } = await import("../../review/changes/summary.ts");
   const { gapsOf } = await import("../../review/changes/verdict.ts");
+  const { describeKeptNodes } = await import("../../review/changes/kept-nodes.ts");
+  const { describeTotals } = await import("../../review/changes/totals.ts");
   const { withShownMove } = await import("../script.ts");
   return differences.flatMap((difference) => {
     const { cluster, target, changes, warnings, consents = [] } = difference;
-    const lines = warnings.map((text) => `warning: ${text}`);
+    const lines: string[] = [];
     for (const { object, message, allowed } of changes)
       if (allowed !== undefined)
         lines.push(`accepted data at risk: ${object}: ${message} (allowed: ${allowed})`);
     const { procedure } = withShownMove(call, difference);
-    if (procedure && moves.includes(difference))
+    // A hook prints no script. The same build by hand does.
+    if (procedure && moves.includes(difference) && !isInHook(call.host))
       lines.push(procedure.title, "", ...procedure.commands, "");
+    lines.push(...warnings.map((text) => `warning: ${text}`));
     if (!isUnsafe) {
       const restarts = changes.filter(
         ({ rank, needsManualStep, caveats }) => rank === "restart" && !needsManualStep && !caveats,
@@ -91,6 +95,7 @@ async function changeLines(
       if (restarts.length > 0 && changes.every(({ code }) => code !== "too-little-room"))
         lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);
       lines.push(...gapsOf(changes).map((gap) => `not checked: ${gap}`));
+      lines.push(...describeKeptNodes(difference.keptNodes), ...describeTotals(difference.size));
       for (const { title, commands } of consents) lines.push(title, "", ...commands, "");
     }
     const needsHeading = lines.length > 0 && (differences.length > 1 || hasOtherFolders);

@@ -3,7 +3,7 @@
 import { isMerging, isUnborn } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
-import type { Rank } from "../../review/changes/kind.ts";
+import { type Rank, ranks } from "../../review/changes/kind.ts";
 import {
   acceptanceLine,
   noteOf,
@@ -37,6 +37,7 @@ import { failOnOption } from "../diff/fail-on.ts";
 import { givenOptions } from "../given.ts";
 import { briefReport, explainEmptyRun, findUndoneByMerge } from "../hooks/diff.ts";
 import { reportOnce } from "../hooks/errors.ts";
+import { renderRefusal } from "../hooks/refusal.ts";
 import { withShownMove, writeMoves } from "../script.ts";
 
 export const diff: Command = {
@@ -117,14 +118,20 @@ async function diffTracked(call: Call): Promise<number> {
   return isHook ? await diffInHook(tracked) : await diffFiles(tracked);
 }
 
-/** pre-commit shows all that this prints, so only what blocks the commit is printed in full. */
+/** pre-commit shows all that this prints, so it names only the worst, and the command for the rest. */
 async function diffInHook(call: Call): Promise<number> {
   const outcome = await outcomeOf(call);
   if (outcome.broken) return await finish(call, outcome);
 
   await reportOnce(call.host, outcome.errors);
   const shown = judge(call, outcome).isBlocked ? outcome : await findUndoneByMerge(call);
-  if (shown && judge(call, shown).isBlocked) return await finish(call, { ...shown, errors: [] });
+  if (shown && judge(call, shown).isBlocked) {
+    if (call.has("script")) return await finish(call, { ...shown, errors: [] });
+
+    const base = shown === outcome ? undefined : "MERGE_HEAD";
+    call.host.writeOutput(renderRefusal(call, shown, base));
+    return exitCodes.errors;
+  }
 
   call.host.writeOutput(briefReport(call, outcome));
   return judge(call, outcome).hasFailed ? exitCodes.errors : exitCodes.success;
@@ -174,7 +181,9 @@ function print(call: Call, outcome: Outcome): void {
     ...(lastLine === undefined ? [] : [lastLine]),
   ];
   const advice = call.has("fail-on") ? acceptanceLine(all) : [];
-  const short = titled.map((difference) => withShownMove(call, difference));
+  const short = titled
+    .toSorted((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank))
+    .map((difference) => withShownMove(call, difference));
   const write = (...parts: string[]) => host.writeOutput(parts.filter(Boolean).join("\n"));
   if (format === "json") write(renderJson(all, files));
   else if (format === "markdown")

@@ -4,7 +4,7 @@ import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
-import { type Change, isAtLeastRank } from "../../review/changes/kind.ts";
+import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
 import { notFollowedClause, perhapsInputsLine, titles } from "../../review/changes/render.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
@@ -29,18 +29,15 @@ export function briefReport(
   call: Call,
   { differences, files = [], omitted = [] }: Outcome,
 ): string {
-  const notable = differences.filter(({ rank }) => isAtLeastRank(rank, "outage"));
+  const notable = differences
+    .filter(({ rank }) => isAtLeastRank(rank, "outage"))
+    .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
   const lines = [...groupBy(notable, describeWorst)].map(([worst, group]) => {
     const names = new Set(group.map(({ cluster }) => cluster));
     return `${[...names].join(", ")}: ${worst}`;
   });
 
-  if (lines.length > 0) {
-    // After the commit, HEAD has the edit.
-    const ref = call.value("against") ?? "HEAD";
-    const base = ref === "HEAD" ? shortNameOf(call.host, ref) : shellWord(ref);
-    lines.push(`See \`milvusc diff ${call.operands.map(pathWord).join(" ")} --against ${base}\``);
-  }
+  if (lines.length > 0) lines.push(`See \`${fullCommand(call)}\``);
 
   const gaps = [
     ...omitted.map((path) => `not compared: ${path}`),
@@ -48,6 +45,12 @@ export function briefReport(
     ...perhapsInputsLine(files),
   ];
   return [...lines, ...gaps].map((line) => `${line}\n`).join("");
+}
+
+/** Returns the command that prints the whole report. It names a commit, because HEAD has the edit after the commit. */
+export function fullCommand(call: Call, ref = call.value("against") ?? "HEAD"): string {
+  const base = ref === "HEAD" ? shortNameOf(call.host, ref) : shellWord(ref);
+  return `milvusc diff ${call.operands.map(pathWord).join(" ")} --against ${base}`;
 }
 
 function describeWorst({ rank, changes }: Difference): string {

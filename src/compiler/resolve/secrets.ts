@@ -24,12 +24,15 @@ type Keys = Secret["keys"];
 
 /** Registers a Secret. If several statements name the same Secret, their keys are merged. */
 export function addSecret(
-  { secrets }: DeployContext,
+  { secrets, record }: DeployContext,
   name: string,
   purpose: string,
   keys: Keys,
+  setting?: Bound,
 ): void {
   const earlier = secrets.get(name);
+  if (earlier === undefined) record.written(["secrets", name], setting?.words);
+
   const all = new Map(earlier?.keys.map((entry) => [entry.key, entry]));
   for (const entry of keys) all.set(entry.key, { ...all.get(entry.key), ...entry });
 
@@ -90,15 +93,26 @@ export function credentialsIn(
     external === undefined ? `, at least ${least} characters` : "";
   const { userLength, passwordLength } = shortestCredentials;
   const hints = loginHints(product.name);
-  addSecret(context, name, `user and password of ${product.name}`, [
-    { key: user, file: false, hint: hints.user + ofLength(userLength), ...markGenerated(setting) },
-    {
-      key: password,
-      file: false,
-      hint: hints.password + ofLength(passwordLength),
-      ...markGenerated(setting),
-    },
-  ]);
+  addSecret(
+    context,
+    name,
+    `user and password of ${product.name}`,
+    [
+      {
+        key: user,
+        file: false,
+        hint: hints.user + ofLength(userLength),
+        ...markGenerated(setting),
+      },
+      {
+        key: password,
+        file: false,
+        hint: hints.password + ofLength(passwordLength),
+        ...markGenerated(setting),
+      },
+    ],
+    setting,
+  );
   if (isGiven) context.secrets.set(name, { ...(context.secrets.get(name) as Secret), isGiven });
   return { user: secretKey(name, user), password: secretKey(name, password) };
 }
@@ -181,9 +195,13 @@ export function rootPassword(context: DeployContext): Template | undefined {
   const name = textArgument(root, "secret") ?? "";
   const hint = "the password of the Milvus user root, at most 72 characters";
   const key = textArgument(root, "key") ?? "password";
-  addSecret(context, name, "password of the Milvus user root", [
-    { key, file: false, hint, ...markGenerated(root) },
-  ]);
+  addSecret(
+    context,
+    name,
+    "password of the Milvus user root",
+    [{ key, file: false, hint, ...markGenerated(root) }],
+    root,
+  );
   return secretKey(name, key);
 }
 
@@ -192,7 +210,7 @@ export function settingValue(context: DeployContext, setting: string, bound: Bou
   if (!hasWord(bound, "secret")) return valueText(bound);
   const [secret, key] = [textArgument(bound, "secret") ?? "", textArgument(bound, "key") ?? ""];
   const purpose = `value of ${setting}`;
-  addSecret(context, secret, purpose, [{ key, file: false, hint: purpose }]);
+  addSecret(context, secret, purpose, [{ key, file: false, hint: purpose }], bound);
   return secretKey(secret, key);
 }
 
@@ -204,7 +222,7 @@ export function settingFile(
 ): Component["secretFiles"][number] {
   const [secret, key] = [textArgument(bound, "secret") ?? "", textArgument(bound, "entry") ?? ""];
   const purpose = `file for the configuration key ${setting}`;
-  addSecret(context, secret, purpose, [{ key, file: true, hint: purpose }]);
+  addSecret(context, secret, purpose, [{ key, file: true, hint: purpose }], bound);
   return { secret, key, path: `/milvus/secrets/${secret}/${key}` };
 }
 
@@ -236,7 +254,13 @@ export function authorityOf(
   const secret = textArgument(tls.settings.get("ca"), "secret");
   const purpose = `CA that signed the certificate of ${service}`;
   if (secret !== undefined)
-    addSecret(context, secret, purpose, [{ key: "ca.crt", file: true, hint: purpose }]);
+    addSecret(
+      context,
+      secret,
+      purpose,
+      [{ key: "ca.crt", file: true, hint: purpose }],
+      tls.settings.get("ca"),
+    );
   return secret;
 }
 
@@ -271,6 +295,7 @@ export function certificateOf(
       to,
       purpose,
       keys.map((key) => ({ key, file: true, hint: purpose })),
+      tls.settings.get(to === secret ? "certificate" : "ca"),
     );
   add(secret, shownTo === "clients" ? own + requiredName(context) : own, "tls.crt", "tls.key");
   if (hasWord(tls, "mutual")) requireSetting(context, tls, "ca");

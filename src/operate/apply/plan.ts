@@ -6,12 +6,14 @@ import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
 import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
+import { findKeptNodes } from "../../review/changes/kept-nodes.ts";
 import { type Change, isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
-import type { ClusterView } from "../../review/changes/pair.ts";
+import type { ClusterView, Comparison } from "../../review/changes/pair.ts";
 import type { Platform } from "../../review/changes/platform.ts";
 import { noteOf, titles } from "../../review/changes/render.ts";
 import { withSearchEffects } from "../../review/changes/searches.ts";
 import { patchedGraceIn } from "../../review/changes/stop-times.ts";
+import { compareTotals } from "../../review/changes/totals.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
 import { type ExplainedChanges, explainNewDefaults } from "../../review/changes/update-restarts.ts";
 import { loadPlatform } from "../platforms/index.ts";
@@ -111,6 +113,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     changes,
     warnings: [...((hasWorkloads && compared?.warnings) || []), ...caveats],
     diagnostics: [],
+    ...(compared && presence === "whole" && compareSizes(compared.comparison, snapshot)),
   };
 
   const forget = platform.forget?.(built.view);
@@ -141,6 +144,16 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     unchecked,
     refusals,
     steps,
+  };
+}
+
+function compareSizes(
+  { before, after, components }: Comparison,
+  { resolved }: Snapshot,
+): Pick<Difference, "size" | "keptNodes"> {
+  return {
+    size: compareTotals(before, after),
+    keptNodes: findKeptNodes(components, resolved, undefined),
   };
 }
 
@@ -290,7 +303,7 @@ async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
-): Promise<ExplainedChanges & { installedView: ClusterView }> {
+): Promise<ExplainedChanges & { installedView: ClusterView; comparison: Comparison }> {
   const counterpart = after.filter((file) => "documents" in file);
   const views = [
     await readSide({ ...snapshot, files: before, counterpart }),
@@ -307,7 +320,7 @@ async function compareSides(
   const explained = changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
-  return { changes: explained, warnings, installedView: views[0] };
+  return { changes: explained, warnings, installedView: views[0], comparison: compared.comparison };
 }
 
 async function readSide(snapshot: Snapshot): Promise<ClusterView> {

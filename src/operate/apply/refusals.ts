@@ -8,13 +8,14 @@ import { groupBy, listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { usedUpHelp } from "../../review/changes/allow.ts";
 import { copyableCodes, type Difference } from "../../review/changes/difference.ts";
-import { type Change, isUnaccepted, summarize } from "../../review/changes/kind.ts";
+import { type Change, isUnaccepted } from "../../review/changes/kind.ts";
 import {
   confirmableCodes,
   downgradeCodes,
   needsStep,
   seriesCodes,
 } from "../../review/changes/refusal.ts";
+import { summarize } from "../../review/changes/summary.ts";
 import { refusalCodeOf } from "./codes/index.ts";
 import type { Refusal } from "./installer.ts";
 

@@ -4,6 +4,7 @@
  */
 
 import type { View } from "../../compiler/read/view.ts";
+import type { ValueReader } from "./components.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
 import { accessChanges } from "./kinds/access.ts";
 import { grownClaim, refusedClaim } from "./kinds/claims.ts";
@@ -69,9 +70,10 @@ export function compareViews(
   after: View | ClusterView,
   platform: Platform,
   harmlessUnread: readonly string[] = [],
+  readValues?: ValueReader,
 ): ComparedViews {
   const side = (view: View): ClusterView => ({ cluster: "", folder: "", ...view });
-  const comparison = comparisonOf(side(before), side(after), harmlessUnread);
+  const comparison = comparisonOf(side(before), side(after), harmlessUnread, readValues);
   const changes = changeKinds.flatMap((kind) =>
     kind.find(comparison, platform).map((found) => changeOf(kind, found)),
   );

@@ -6,8 +6,10 @@
  * Milvus operator, which creates containers from the settings in the files.
  */
 import { podSettings } from "../../../grammar/pod-fields.ts";
+import type { Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
+import type { IrPath } from "../../compiler/model/origins.ts";
 import { changedPaths, compareValues, fieldsOf, isSame } from "../../compiler/read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
@@ -24,7 +26,26 @@ export interface ComponentChange {
   readonly what: readonly string[];
   /** Whether clients can do without the component: a console, cdc, or a task that runs once. */
   readonly isOptional: boolean;
+  /** Only set if both sides are files. What is installed has its secrets filled in. */
+  readonly values?: readonly ChangedValue[];
 }
+
+export interface ChangedValue {
+  /** Such as `memory 8Gi -> 16Gi`. */
+  readonly text: string;
+  /** The text has only the name, because the values cannot be printed. */
+  readonly isOnlyNamed?: boolean;
+  /** The labels of `ComponentChange.what` for which it stands. */
+  readonly labels: readonly string[];
+  /** The new value, in hand-written files. */
+  readonly at?: Span | undefined;
+  readonly causes?: readonly IrPath[];
+}
+
+export type ValueReader = (
+  change: ComponentChange,
+  views: readonly [before: View, after: View],
+) => readonly ChangedValue[];
 
 export function compareComponents(before: View, after: View): readonly ComponentChange[] {
   const now = withGroupsAsComponents(after);
@@ -202,10 +223,11 @@ const mountKeys = ["volumes", "devices", "configs", "secrets"];
 const environmentKeys = ["environment", "env", "extraEnv", "extraEnvVars"];
 
 /** These keys say nothing without the one above them: `hpa.enabled`, `persistence.name`. */
-const vagueKey = /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
+export const vagueKey =
+  /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
 
 /** Returns a short label for a changed path, such as `LOG_LEVEL`, `memory` or `image`. */
-function labelOfPath(path: readonly string[]): string {
+export function labelOfPath(path: readonly string[]): string {
   const [field, label = ""] = path;
   if (field === "labels" && !Object.hasOwn(labelsByKey, label)) return `label ${label}`.trim();
   if (field && mountKeys.includes(field)) return field;

@@ -33,11 +33,23 @@ export function findCorrectedSizes(
   // Earlier releases had no words for other data.
   if (!workloadsOf(deployment).every(isKnownToTool)) return [];
 
-  return changes.flatMap((change) => {
+  const corrections = changes.flatMap((change) => {
     const component = deployment.components.find(({ name }) => name === change.name);
     const text = component && describeCorrection(change, component, program);
     return text === undefined ? [] : { since: "0.17.0", text, labels, components: [change] };
   });
+
+  // The nodes for less data can be the very ones that the sizing tool gives to more data.
+  const isWorkloadEdited = changes
+    .filter((change) => corrections.every(({ components }) => !components.includes(change)))
+    .some((change) => followsWorkload(change, program));
+  return isWorkloadEdited ? [] : corrections;
+}
+
+function followsWorkload({ name, before, after }: ComponentChange, { origins }: Resolved): boolean {
+  const [old, now] = [sizeOf(before).memory, sizeOf(after).memory];
+  const origin = origins.get(["components", name, "requirements", "memory"]);
+  return origin?.kind === "derived" && old > 0 && old !== now;
 }
 
 /** Returns undefined unless the old files have a size that was raised. Otherwise an edit is the cause. */

@@ -7,9 +7,9 @@
  */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import type { Span } from "../../base/text/source.ts";
-import type { Resolved } from "../../compiler/model/origins.ts";
 import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
+import { findCause } from "./cause.ts";
+import { listChangedValues } from "./changed-values.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
 import { effectOnApplication } from "./files/application.ts";
 import {
@@ -26,6 +26,7 @@ import {
   withoutFiles,
 } from "./files/snapshot.ts";
 import { canApply } from "./installers.ts";
+import { findKeptNodes } from "./kept-nodes.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
 import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
@@ -40,13 +41,14 @@ import { pvcProcedure } from "./procedures/pvcs.ts";
 import { reclaimStep } from "./procedures/reclaim.ts";
 import { stepsOfApply } from "./refusal.ts";
 import { judgeRelease } from "./releases/judge.ts";
-import type { ReportedRemoval } from "./reported.ts";
+import type { KeptNodes, ReportedRemoval, ReportedSize } from "./reported.ts";
 import { withRoomEffects } from "./room-effects.ts";
 import { withSearchEffects } from "./searches.ts";
 import type { Rebuild } from "./shell.ts";
 import { findHarmlessScripts } from "./start-scripts.ts";
 import type { Step } from "./step.ts";
 import { patchedGraceIn } from "./stop-times.ts";
+import { compareTotals, findStatedSize } from "./totals.ts";
 import {
   chartWarnings,
   isUntouched,
@@ -87,6 +89,8 @@ export interface Difference {
    */
   readonly consents?: readonly Step[];
   readonly removal?: ReportedRemoval | undefined;
+  readonly size?: ReportedSize | undefined;
+  readonly keptNodes?: KeptNodes | undefined;
   /** What limits the comparison. */
   readonly warnings: readonly string[];
   /** The subset of `warnings` about parts that could not be read, but are the same on both sides. */
@@ -193,10 +197,13 @@ async function compareCluster(
       : harmlessUnread(withFileReader(before, old.value), withFileReader(after, now.value));
   const harmlessReasons = [...new Set(reasons.map(({ why }) => why))];
   const platform = await loadPlatform(after.entry);
-  const { comparison, changes: viewChanges } = compareViews(old.value, now.value, platform, [
-    ...harmlessReasons,
-    ...findHarmlessScripts(old.value, now.value),
-  ]);
+  const { comparison, changes: viewChanges } = compareViews(
+    old.value,
+    now.value,
+    platform,
+    [...harmlessReasons, ...findHarmlessScripts(old.value, now.value)],
+    listChangedValues,
+  );
   // Two programs are compiled with the same defaults, and hand-written files have none of ours.
   const oldRelease = before.resolved ? undefined : before.stamp?.toolVersion;
   const update = explainNewDefaults(
@@ -231,6 +238,7 @@ async function compareCluster(
     ...harmlessReasons,
     ...(worstRank(changes) === "data" ? [] : unreadValuesOf(after)),
   ].map((why) => `the same before and after, but not read: ${why}`);
+  const stated = await Promise.all((changes.length > 0 ? [before, after] : []).map(findStatedSize));
   const difference = {
     ...plain,
     rank: worstRank(changes),
@@ -247,6 +255,8 @@ async function compareCluster(
       ...unread,
     ],
     unread,
+    size: changes.length > 0 ? compareTotals(old.value, now.value, stated) : undefined,
+    keptNodes: findKeptNodes(comparison.components, after.resolved, before.resolved),
   };
   const has = (codes: readonly string[]) => changes.some(({ code }) => codes.includes(code));
   const hasDataCheck = !comparison.isOtherInstallation && checksData(now.value);
@@ -269,7 +279,7 @@ async function compareCluster(
   // The help of each change points to the procedure, so that the user is not told two ways to move the data.
   const withProcedureHelp = changes.map((one) => {
     const recipe = one.code === "moved-volume" ? " See `milvusc explain disks`." : "";
-    const help = `Undo the change, or follow the steps below.${recipe}`;
+    const help = `Undo the change, or ${followSteps}.${recipe}`;
     return copyableCodes.includes(one.code) ||
       (procedure.script !== undefined && one.code === "renamed-cluster")
       ? { ...one, help }
@@ -302,6 +312,8 @@ function withHintAtApply(change: Change): Change {
   if (!stepsOfApply.includes(code) || helpForProgram === undefined) return change;
   return { ...change, helpForProgram: `${helpForProgram} ${hintAtApply}` };
 }
+
+export const followSteps = "follow the steps below";
 
 export const copyableCodes: readonly string[] = ["moved-metadata", "moved-objects", "moved-volume"];
 const otherStoreCodes = [...copyableCodes, "moved-queue"];
@@ -341,24 +353,11 @@ export function withCauseAndAcceptance(
   const ownValueSpans = resolved?.ownPlaces?.get(after.target);
   const ownValueSpan =
     ownValueSpans && views && spanOfCausingOwnValue(change, ownValueSpans, views);
+  const cause = resolved && findCause(change.causes, resolved.origins, before?.resolved?.origins);
   return {
     ...change,
-    at: resolved === undefined ? change.at : (ownValueSpan ?? causeOf(change, resolved)),
+    at: resolved === undefined ? change.at : (ownValueSpan ?? cause),
     ...(help !== undefined && { help: acceptance?.isUsedUp ? `${help} ${usedUpHelp}` : help }),
     allowed: acceptance?.isUsedUp ? undefined : acceptance?.reason,
   };
-}
-
-/** The source span that caused a change, if known. */
-function causeOf({ causes }: Change, { origins }: Resolved): Span | undefined {
-  for (const cause of causes) {
-    const path = cause.join("/");
-    const isPrefix = /[/:.]$/.test(path);
-    for (const [one, origin] of origins.entries()) {
-      // The setting `out` only names the output folder, so it cannot have caused a change in the files.
-      if (origin.kind !== "written" || /^targets\/\w+\/out$/.test(one)) continue;
-      if (isPrefix ? one.startsWith(path) : one === path) return origin.span;
-    }
-  }
-  return undefined;
 }

@@ -4,7 +4,6 @@
  * is, from `nothing` to `data` (data is at risk).
  */
 
-import { groupBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import type { Comparison } from "./pair.ts";
@@ -45,6 +44,8 @@ export interface FoundChange {
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;
+  /** Values such as `memory 8Gi -> 4Gi`. If the line of the restart shows them, this change needs no line. */
+  readonly restates?: readonly string[];
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
@@ -95,25 +96,4 @@ export function isAtLeastRank(rank: Rank, least: Rank): boolean {
 /** Whether data is at risk and no `allow` accepts that. */
 export function isUnaccepted({ rank, allowed }: Change): boolean {
   return rank === "data" && allowed === undefined;
-}
-
-/** Summarizes changes on one line: `etcd, minio: image changed; standalone: memory changed`. */
-export function summarize(changes: readonly Change[]): string {
-  const partsOf = (some: readonly Change[]): string[] =>
-    [...groupBy(some, ({ message }) => message)].map(([message, group]) => {
-      const objects = group.map(({ object }) => object);
-      return `${joinFirstFew(objects, ", ")}: ${message}`;
-    });
-
-  // A smaller amount must not vanish in "and 9 more".
-  const isReduction = ({ code }: Change): boolean => code === "reduced-resources";
-  const others = partsOf(changes.filter((change) => !isReduction(change)));
-  const reductions = partsOf(changes.filter(isReduction));
-  return [...reductions, joinFirstFew(others, "; ")].filter(Boolean).join("; ");
-}
-
-function joinFirstFew(all: readonly string[], separator: string): string {
-  return (all.length > 5 ? [...all.slice(0, 4), `and ${all.length - 4} more`] : all).join(
-    separator,
-  );
 }

@@ -5,7 +5,7 @@
 import { textAt } from "../../compiler/read/node.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
-import { type ComponentChange, compareComponents } from "./components.ts";
+import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
 import { isGrown, isSameResolved, isSameStore } from "./stores.ts";
 
 export interface ClusterView extends View {
@@ -61,6 +61,7 @@ export function comparisonOf(
   before: ClusterView,
   after: ClusterView,
   harmlessUnread: readonly string[] = [],
+  readValues: ValueReader = () => [],
 ): Comparison {
   const isOtherInstallation =
     before.target !== after.target ||
@@ -78,11 +79,12 @@ export function comparisonOf(
       isSameStore(one.before, one.after, before, after) ||
       isGrown(one.before, one.after, before, after),
   );
+  const components = isOtherInstallation ? [] : compareComponents(before, after);
   return {
     before,
     after,
     isOtherInstallation,
-    components: isOtherInstallation ? [] : compareComponents(before, after),
+    components: components.map((one) => ({ ...one, values: readValues(one, [before, after]) })),
     changedStores: read.filter((one) => !kept.includes(one)),
     kept,
     unknown,

@@ -9,10 +9,13 @@ import { counted, groupBy, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
 import { unexplainedCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
+import { describeKeptNodes } from "./kept-nodes.ts";
 import { type Change, isAtLeastRank, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
 import type { Step } from "./step.ts";
+import { withoutRepeats } from "./summary.ts";
+import { describeTotals } from "./totals.ts";
 
 export const titles: Readonly<Record<Rank, string>> = {
   nothing: "nothing changes",
@@ -73,12 +76,15 @@ export function noteOf({ rank, changes }: Difference, unchanged: string): string
 }
 
 /**
- * The lines that say how to accept a risk to data. They are omitted for shared data, which no copy makes safe, or for
- * an edit with an unknown effect, which needs another `allow`.
+ * The lines that say how to accept a risk to data. They are omitted for shared data, which no copy makes safe, for
+ * an edit with an unknown effect, which needs another `allow`, and if the change's help says it.
  */
 export function acceptanceLine(all: readonly Difference[]): readonly string[] {
-  const needsAcceptance = ({ rank, allowed, code }: Change) =>
-    rank === "data" && allowed === undefined && ![unexplainedCode, "shared-data"].includes(code);
+  const needsAcceptance = ({ rank, allowed, code, help = "" }: Change) =>
+    rank === "data" &&
+    allowed === undefined &&
+    ![unexplainedCode, "shared-data"].includes(code) &&
+    !/allow `?data-left-behind/.test(help);
   return all.some(({ changes }) => changes.some(needsAcceptance))
     ? [
         "If you have copied the data or do not need it, accept the change: " +
@@ -130,7 +136,7 @@ export function renderPretty(all: readonly Difference[], style: PrettyStyle): st
   return all.map((one) => prettyDifference(one, style)).join("\n");
 }
 
-/** Returns one cluster as text. `details` stand between its heading and its ranked changes. */
+/** Returns one cluster as text, the worst first. `details` stand between its heading and its ranked changes. */
 export function prettyDifference(
   one: Difference,
   style: PrettyStyle,
@@ -151,10 +157,31 @@ export function prettyDifference(
     ]),
   ]);
   const steps = stepsOf(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
-  const warnings = one.warnings.map((text) => `${paint(style, "warning", "warning")}: ${text}`);
+  const [urgent, warnings] = splitWarnings(one, `${paint(style, "warning", "warning")}:`);
   const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
-  const list = details.length === 0 ? [] : ["", ...details.map((line) => `  ${line}`)];
-  return `${[heading, ...warnings, ...list, ...sections, ...steps].map(oneLine).join("\n")}\n`;
+  const list = paragraph(details.map((line) => `  ${line}`));
+
+  const body = [...list, ...sections, ...steps];
+  const lines = [
+    heading,
+    ...urgent,
+    ...body,
+    ...(body.length > 0 ? paragraph(warnings) : warnings),
+    ...paragraph(describeKeptNodes(one.keptNodes)),
+    ...paragraph(describeTotals(one.size)),
+  ];
+  return `${lines.map(oneLine).join("\n")}\n`;
+}
+
+/** A risk to data that has no change of its own, as with another target, is worse than any milder change. */
+function splitWarnings({ warnings, rank }: Difference, label: string): [string[], string[]] {
+  const isUrgent = (text: string): boolean => rank !== "data" && text.includes(" at risk");
+  const lines = warnings.map((text) => `${label} ${text}`);
+  return [lines.filter(isUrgent), lines.filter((line) => !isUrgent(line))];
+}
+
+function paragraph(lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ["", ...lines];
 }
 
 /** Prints the changes as Markdown, for a comment in a pull request. */
@@ -175,9 +202,13 @@ export function renderMarkdown(all: readonly Difference[]): string {
         `\n${withCode(title)}\n`,
         ...fenced("sh", commands),
       ]);
-      const warnings = one.warnings.map((text) => `\n**warning:** ${withCode(text)}`);
+      const inMarkdown = { ...one, warnings: one.warnings.map(withCode) };
+      const [urgent, warnings] = splitWarnings(inMarkdown, "\n**warning:**");
       const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? nameRank(rank, one.changes))}`;
-      return `${[heading, ...warnings, ...sections, ...steps].join("\n")}\n`;
+      const sizes = [describeKeptNodes(one.keptNodes), describeTotals(one.size)]
+        .filter((lines) => lines.length > 0)
+        .flatMap((lines) => ["", ...fenced("text", lines)]);
+      return `${[heading, ...urgent, ...sections, ...steps, ...warnings, ...sizes].join("\n")}\n`;
     })
     .join("\n");
 }
@@ -188,7 +219,7 @@ export function renderJson(all: readonly Difference[], files?: readonly Reported
 }
 
 export function reportOf(difference: Difference): ReportedDifference {
-  const { cluster, target, rank, note, removal, warnings } = difference;
+  const { cluster, target, rank, note, removal, warnings, size, keptNodes } = difference;
   const procedure = difference.procedure && reportedProcedure(difference.procedure);
   const changes = difference.changes.map(
     ({ code, rank, object, message, why, help, allowed, gaps, at }) => ({
@@ -203,7 +234,7 @@ export function reportOf(difference: Difference): ReportedDifference {
       ...(at === undefined ? {} : { file: at.source.name, range: rangeOf(at) }),
     }),
   );
-  return { cluster, target, rank, note, changes, procedure, removal, warnings };
+  return { cluster, target, rank, note, changes, procedure, removal, warnings, size, keptNodes };
 }
 
 function reportedProcedure({ title, commands, accept }: Step): ReportedDifference["procedure"] {
@@ -217,9 +248,9 @@ interface ChangeLine {
 }
 
 /** Groups the output lines by rank, worst first. Objects with the same message share a line. */
-function byRank(one: Difference): readonly (readonly [Rank, readonly ChangeLine[]])[] {
+export function byRank(one: Difference): readonly (readonly [Rank, readonly ChangeLine[]])[] {
   return ranks.toReversed().flatMap((rank) => {
-    const own = one.changes.filter((change) => change.rank === rank);
+    const own = withoutRepeats(one.changes).filter((change) => change.rank === rank);
     const groups = groupBy(
       own,
       ({ code, message, help, allowed }) => `${code} ${message} ${help} ${allowed}`,

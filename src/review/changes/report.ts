@@ -18,7 +18,8 @@ import { acceptanceOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
-import { type Change, hintAtApply, isUnaccepted, type Rank, summarize } from "./kind.ts";
+import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
+import { summarize } from "./summary.ts";
 
 /**
  * Returns one error per store whose data would be left behind. If there are none, returns for each cluster and target

@@ -62,6 +62,23 @@ export interface ReportedDifference {
   /** How to remove a cluster that the new files no longer have. */
   readonly removal?: ReportedRemoval | undefined;
   readonly warnings: readonly string[];
+  /** Set if the cores, the memory, the disks or the GPUs of the whole cluster change. */
+  readonly size?: ReportedSize | undefined;
+  /** Set if another `workload` changes the number or the size of nodes. */
+  readonly keptNodes?: KeptNodes | undefined;
+}
+
+/** Two lines such as `17 containers, 53 cores, 212Gi of memory, 30Gi of disk`. */
+export interface ReportedSize {
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface KeptNodes {
+  /** The statements that keep the nodes, such as `querynode x7 { cpu 4; memory 16Gi }`. */
+  readonly statements: readonly string[];
+  /** The roles whose nodes cannot hold the data. Their statement adds nodes of the same size. */
+  readonly outgrown: readonly string[];
 }
 
 /**

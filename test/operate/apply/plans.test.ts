@@ -44,6 +44,16 @@ test.each(targets)("the plans for %s", async (target) => {
   expect(text).not.toMatch(/unset|DATA_CHECK|USER_YAML|NO_PROXY|checksum/);
 });
 
+test.each(targets)("more data gives both totals on %s", async (target) => {
+  const sized = (vectors) =>
+    program(target, `workload { vectors ${vectors}; dim 768 }`, { version });
+  const { world } = await install(sized("1M"));
+  world.edit(sized("3M"));
+
+  const { said } = await world.apply(["--dry-run"]);
+  expect(said).toMatch(/\nsize before: \d.* of memory.*\nsize after: {2}\d.* of memory/);
+});
+
 test("a warning takes one line, unless the edit caused it or it concerns data", async () => {
   const old = "storage etcd { disk off }\n";
   const { world } = await install(program("compose", old, { version: "2.6.11" }));

@@ -121,7 +121,7 @@ test("a file that CI lacks matters only if the cluster changes", async () => {
   rmSync(join(cwd, "shop/local.env"));
   const text = `${handWritten}    env_file: local.env\n  web: { image: nginx }\n`;
   write("shop/docker-compose.yml", text);
-  expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nwarning: .*local.env/);
+  expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nwarning: [^\n]*local.env/s);
   write("shop/docker-compose.yml", text.replace("{ ETCD", "{ MINIO_BUCKET_NAME: a-bucket, ETCD"));
   expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*the location is unknown/s);
 });
@@ -150,7 +150,7 @@ test.each([
   rmSync(join(cwd, "shop/local.env"));
   write("shop/docker-compose.yml", edit(withEnvFile));
   const result = await diff("shop/docker-compose.yml");
-  expect(result).toMatch(exit === 0 ? /^0 .*\nwarning: .*local.env/ : /^1 .*data at risk/);
+  expect(result).toMatch(exit === 0 ? /^0 .*\nwarning: [^\n]*local.env/s : /^1 .*data at risk/);
 });
 
 test("a branch is compared from where the checkout left it", async () => {
@@ -166,7 +166,7 @@ test("a branch is compared from where the checkout left it", async () => {
   );
   // A tag or a commit names what is deployed.
   const deployed = String(git("rev-parse", "main")).trim();
-  expect(await diff("c.mvs", deployed)).toMatch(/^1 .*appear as undone.*2.6.27 becomes 2.5.27/s);
+  expect(await diff("c.mvs", deployed)).toMatch(/^1 .*2.6.27 becomes 2.5.27.*appear as undone/s);
 });
 
 test.each([

@@ -187,6 +187,45 @@ test("the hook diff stops a renamed data folder", async () => {
   expect(await runHook("diff")).toMatch(/^1 .*volumes\/etcd is no longer used/s);
 });
 
+describe("a commit that the hook diff stops", () => {
+  const cluster = (name: string, bucket = name) =>
+    `cluster ${name} distributed < milvus 2.6.27; target k8s { namespace ${name} }\n` +
+    `external s3 "s3.example.com:443" { bucket ${bucket}; credentials secret s3 } >\n`;
+  const names = ["one", "two", "three", "four", "five"];
+
+  test.each([
+    ["another bucket", cluster("shop"), cluster("shop", "other")],
+    ["another name", "cluster shop standalone < >", "cluster store standalone < >"],
+    [
+      "other stores",
+      "cluster a distributed < >",
+      "cluster a distributed < storage etcd(3), minio(4), kafka >",
+    ],
+    ["a deleted program", cluster("shop"), undefined],
+    [
+      "many clusters",
+      names.map((name) => cluster(name)).join(""),
+      names.map((name) => cluster(name, `${name}2`)).join(""),
+    ],
+  ])("gets a short refusal for %s, whose command prints the rest", async (_, old, now) => {
+    commit({ "cluster.mvs": old, "notes.md": "notes\n" });
+    if (now === undefined) repository.git("rm", "--quiet", "cluster.mvs");
+    else stage({ "cluster.mvs": now });
+
+    const refusal = await runHook("diff");
+    expect(refusal).toMatch(/^1 \w+, \w+: data at risk\n {2}\S.*\n {4}\S/);
+    expect(refusal).toContain("data-left-behind");
+    expect(refusal).not.toMatch(/kubectl|docker |steps below|stop-timeout/);
+    expect(refusal.trimEnd().split("\n").length, refusal).toBeLessThanOrEqual(11);
+
+    vi.unstubAllEnvs();
+    const command = /run `milvusc (.*)`\.$/m.exec(refusal)?.[1] ?? "";
+    const whole = await repository.milvusc(...command.split(" "));
+    expect(whole).toContain(refusal.split("\n")[1]);
+    expect(whole.length).toBeGreaterThan(refusal.length);
+  });
+});
+
 /** Removes one finding for each of `others`. */
 function without(findings: string[], others: string[]): string[] {
   return others.reduce(

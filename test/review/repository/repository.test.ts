@@ -140,7 +140,7 @@ describe("a release of Flux or Argo CD", () => {
     edit(flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:");
     commit();
     edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
-    expect(await diff()).toMatch(/^0 .*outage\nwarning: .*not read: valuesFrom/);
+    expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*not read: valuesFrom/s);
     edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
     expect(await diff()).toMatch(/^1 .*externalS3.bucketName changed/s);
   });
@@ -162,7 +162,7 @@ describe("a release of Flux or Argo CD", () => {
   test("says that it does not compare the templates of another chart", async () => {
     edit(flux, "5.0.19", "5.0.25");
     expect(await diff()).toMatch(
-      /^0 .*\nwarning: chart 5.0.19 becomes 5.0.25: its templates are not compared/,
+      /^0 .*\nwarning: chart 5.0.19 becomes 5.0.25: its templates are not compared/s,
     );
     edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
     commit();
@@ -233,7 +233,7 @@ test("a program with errors passes only while it is unchanged, and can be repair
   commit();
   expect(await diff()).toBe(`0 4 deployments: nothing changes; not fully read: ${program}\n`);
   write(program, good.replace("-vectors", "-other"));
-  expect(await diff()).toMatch(/^1 .*compared with commit.*search-vectors/s);
+  expect(await diff()).toMatch(/^1 .*search-vectors.*compared with commit/s);
 });
 
 test("a tracked file counts in a folder that Git ignores, and an untracked one does not", async () => {
@@ -260,7 +260,7 @@ describe("the project file", () => {
       /^0 4 deployments: nothing changes\nwarning: .* now excludes flux\//,
     );
     edit(flux, "-vectors", "-other");
-    expect(await diff()).toMatch(/^1 .*now excludes flux\/.*flux-vectors/s);
+    expect(await diff()).toMatch(/^1 .*flux-vectors.*now excludes flux\//s);
   });
 
   test.each([flux, program])("accepts the deletion of %s, as the help says", async (file) => {

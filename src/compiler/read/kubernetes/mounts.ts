@@ -61,8 +61,11 @@ function sourceOf(volume: YamlNode | undefined, mount: YamlNode, manifests: Mani
   const named = (key: string) => knownAt(node, key) ?? known("");
   switch (type) {
     case "emptyDir":
-    case "ephemeral":
       return temporary;
+    case "ephemeral": {
+      const { size } = claimOf(temporary.source, get(node, "volumeClaimTemplate", "spec"));
+      return { ...temporary, size };
+    }
     case "configMap":
       return { kind: "file", source: joined(["ConfigMap ", named("name")]) };
     case "secret":

@@ -17,11 +17,12 @@ import {
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { comparePair, type Difference } from "../difference.ts";
-import { isUnaccepted, summarize } from "../kind.ts";
+import { isUnaccepted } from "../kind.ts";
 import type { LoadPlatform, TargetEntry } from "../platform.ts";
 import { removalFor } from "../procedures/removal.ts";
 import { differenceWithoutSecrets } from "../secrets.ts";
 import type { Rebuild } from "../shell.ts";
+import { summarize } from "../summary.ts";
 import { counterpartOf, predecessors, snapshotsIn } from "./folder.ts";
 import { sharedDisks } from "./neighbours.ts";
 import { pairUp } from "./pairing.ts";

@@ -26,29 +26,24 @@ const pathsByLabel: readonly (readonly [
   [/^logging$|^max-/, (name) => [["components", name, "logging"]]],
   [/^POD_NAME$|^LOG_FILE_|^log-files$/, () => [["logFiles"]]],
   [/^HEAL_/, (name) => [["components", name, "heals"]]],
+  [/^stop timeout$/, (name) => [["components", name, "stopSeconds"]]],
+  [/^health check$/, (name) => [["components", name, "health"]]],
+  [/^(?:mounts|volumes)$/, (name) => [["components", name, "mounts", ""]]],
+  [/gpu|^devices$/, (name) => [["components", name, "requirements", "gpu"]]],
+  [/^LOCAL_STORAGE_SIZE$/, (name) => [["components", name, "volumes"]]],
+  [/^COMMON_SECURITY_TLSMODE$|^TLS_/, () => [["tls"]]],
+  [/DEFAULTROOTPASSWORD/, () => [["authorization", "root"]]],
   [/AUTHORIZATION/, () => [["authorization"]]],
   [/ETCD/, () => [["dependencies", "metadata"]]],
-  [
-    /MINIO|STORAGE|ACCESS_KEY|SECRET/,
-    () => [
-      ["dependencies", "objects", "credentials"],
-      ["dependencies", "objects"],
-    ],
-  ],
+  [/^MINIO_\w*(?:KEY|USER|PASSWORD)/, () => [["dependencies", "objects", "credentials"]]],
+  [/^MINIO_|STORAGETYPE/, () => [["dependencies", "objects"]]],
   [/^MQ_|KAFKA|PULSAR|WOODPECKER/, () => [["dependencies", "queue"]]],
-  [
-    /^[A-Z][A-Z0-9_]+$|configuration/,
-    (name) => [
-      ["components", name, "variables", ""],
-      ["configuration", ""],
-    ],
-  ],
 ];
 
 /** The possible causes, most likely first. `changedLabels` says what differs, such as `["memory", "LOG_LEVEL"]`. */
 export function causesOf(component: string, changedLabels: readonly string[]): readonly IrPath[] {
-  const found = changedLabels.flatMap((word) =>
-    pathsByLabel.flatMap(([pattern, paths]) => (pattern.test(word) ? paths(component) : [])),
-  );
-  return [...found, ["components", component]];
+  return changedLabels.flatMap((label): readonly IrPath[] => [
+    ["components", component, "variables", label],
+    ...pathsByLabel.flatMap(([pattern, paths]) => (pattern.test(label) ? paths(component) : [])),
+  ]);
 }

@@ -124,7 +124,14 @@ const reducedResources = defineChange({
           const rank = isInterrupted(change, comparison) ? "outage" : "restart";
           const causes = causesOf(change.name, [resource]);
           const consequence = "fewer resources than before";
-          return [{ object, message: clauses.join(", "), consequence, rank, causes, at: now.at }];
+          const isOfContainer = object === now.name && !clauses.join().includes("heap");
+          const restates = (change.values ?? [])
+            .filter(
+              ({ labels: [label] }) => isOfContainer && ["cpu", "memory"].includes(label ?? ""),
+            )
+            .map(({ text }) => text);
+          const at = now.limits[resource]?.at ?? now.at;
+          return [{ object, message: clauses.join(", "), consequence, rank, causes, restates, at }];
         });
       }),
     ),

@@ -59,17 +59,31 @@ function canOverlap(old: Workload, now: Workload, view: View): boolean {
   );
 }
 
-export function describeReplacement({ name, replaced, what, after }: ComponentChange): FoundChange {
-  const more = what.length > 4 ? ` and ${what.length - 3} more` : "";
-  const shown = more === "" ? what : what.slice(0, 3);
+export function describeReplacement(change: ComponentChange): FoundChange {
+  const { name, replaced, what, after, values = [] } = change;
+  const labels = [...new Set([...values.flatMap((value) => value.labels), ...what])];
   return {
     object: namesOf(replaced),
     objects: replaced.map(({ name }) => name),
-    message: what.length === 0 ? "replaced" : `${shown.join(", ")}${more} changed`,
+    message: describeValues(change),
     consequence: "restarted",
-    causes: causesOf(name, what),
-    at: after[0]?.at,
+    causes: [...values.flatMap(({ causes = [] }) => causes), ...causesOf(name, labels)],
+    at: values.find(({ at }) => at !== undefined)?.at ?? after[0]?.at,
   };
+}
+
+/** Returns a clause such as `memory 8Gi -> 16Gi, mounts changed`. */
+function describeValues({ what, values = [] }: ComponentChange): string {
+  const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
+  const named = [
+    ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
+    ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
+  ];
+
+  const all = [...shown, ...named];
+  if (all.length === 0) return "replaced";
+  if (all.length > 4) return `${all.slice(0, 3).join(", ")} and ${all.length - 3} more changed`;
+  return all.join(", ") + (named.length > 0 ? " changed" : "");
 }
 
 const replacedTogether = defineChange({
@@ -328,6 +342,7 @@ export function findScaledRoles(
         object,
         message: `from ${from} to ${to} replicas`,
         causes: [["components", change.name, "count"]] as const,
+        at: change.after.find(({ name }) => name === object)?.countAt,
       }));
   });
 }

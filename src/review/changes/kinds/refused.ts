@@ -186,11 +186,7 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
     .map((name) => ({
       object: name,
       message: after.place.namespace === undefined ? "must be set" : "must exist",
-      causes: [
-        ["secrets", name.replace(/^Secret /, "")],
-        ["dependencies", "objects", "credentials"],
-        ["authorization"],
-      ],
+      causes: secretsBehind(name).map((secret) => ["secrets", secret] as const),
       ...(isOptionalSecret(name, after) && {
         rank: "restart",
         why: "The containers start without it, but an Ingress has no certificate until then.",
@@ -200,6 +196,14 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
 }
 
 /** Such files are kept out of Git, so the comparison cannot tell whether they exist. */
+/** Returns the names that the Secret may have. On Compose, `S3_KEYS_ACCESSKEY` is a key of `s3-keys` or of `s3`. */
+function secretsBehind(required: string): readonly string[] {
+  if (required.startsWith("Secret ")) return [required.slice("Secret ".length)];
+
+  const words = required.toLowerCase().split("_");
+  return words.map((_, index) => words.slice(0, words.length - index).join("-"));
+}
+
 function findNewSecretFiles({ before, after }: Comparison): readonly FoundChange[] {
   const known = secretFilesOf(before);
   return secretFilesOf(after)

@@ -3,7 +3,8 @@
 import type { Paths } from "../../../base/host/host.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
-import { type Change, summarize } from "../../changes/kind.ts";
+import type { Change } from "../../changes/kind.ts";
+import { summarize } from "../../changes/summary.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
 import { type Compared, compare } from "./compare.ts";

@@ -1,0 +1,80 @@
+/** The report of the hook `milvusc-diff` for a commit that it stops: what blocks it, and the way on. */
+
+import { paint } from "../../base/diagnostics/render/style.ts";
+import { oneLine } from "../../base/text/lines.ts";
+import { counted } from "../../base/text/lists.ts";
+import { worstRank } from "../../review/changes/compare.ts";
+import { type Difference, followSteps } from "../../review/changes/difference.ts";
+import { isAtLeastRank, type Rank, ranks } from "../../review/changes/kind.ts";
+import { acceptanceLine, byRank, nameRank } from "../../review/changes/render.ts";
+import { verdictOf } from "../../review/changes/verdict.ts";
+import type { Outcome } from "../../review/repository/pipeline.ts";
+import type { Call } from "../command.ts";
+import { styleOf } from "../compiler.ts";
+import { fullCommand } from "./diff.ts";
+
+/** With these, the report has at most 11 lines, and pre-commit adds 4. */
+const mostChanges = 3;
+const mostClusters = 3;
+
+/** Returns the worst cluster with its blocking changes, and the others by name. `base` replaces that of `--against`. */
+export function renderRefusal(call: Call, outcome: Outcome, base: string | undefined): string {
+  const limit = call.value("fail-on") as Rank;
+  const [worst, ...others] = outcome.differences
+    .map((difference) => withBlockingChanges(difference, limit))
+    .filter(({ changes }) => changes.length > 0)
+    .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
+  if (worst === undefined) return "";
+
+  const style = styleOf(call.host, call.host.output);
+  const heading =
+    paint(style, "strong", `${worst.cluster}, ${worst.target}: `) +
+    paint(style, "error", nameRank(worst.rank, worst.changes));
+  const warnings = outcome.warnings.map((warning) => `warning: ${warning}`);
+  const remedy = worst.procedure || worst.removal ? "the steps" : "the whole report";
+
+  const lines = [
+    heading,
+    ...describeChanges(worst),
+    ...nameOthers(others),
+    ...warnings,
+    ...acceptanceLine([worst]),
+    `For ${remedy}, run \`${fullCommand(call, base)}\`.`,
+    verdictOf(outcome, limit).lastLine ?? "",
+  ];
+  return lines.map((line) => `${oneLine(line)}\n`).join("");
+}
+
+/** Milder changes often only follow from the worst, and go away with it. */
+function withBlockingChanges(difference: Difference, limit: Rank): Difference {
+  const blocking = difference.changes.filter(
+    ({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit),
+  );
+  const rank = worstRank(blocking);
+  return { ...difference, rank, changes: blocking.filter((change) => change.rank === rank) };
+}
+
+/** Only the first change has its reason and its help. */
+function describeChanges(difference: Difference): readonly string[] {
+  const all = byRank(difference).flatMap(([, lines]) => lines);
+  const shown = all.length > mostChanges ? all.slice(0, mostChanges - 1) : all;
+
+  const lines = shown.flatMap(({ text, place, remarks }, index) => [
+    `  ${text}${place === undefined ? "" : `  (${place})`}`,
+    ...(index === 0 ? remarks : []).map(
+      (remark) => `    ${remark.replace(followSteps, "move the data first")}`,
+    ),
+  ]);
+  const hidden = all.length - shown.length;
+  return hidden > 0 ? [...lines, `  and ${counted(hidden, "more change")}`] : lines;
+}
+
+function nameOthers(others: readonly Difference[]): readonly string[] {
+  const names = others
+    .slice(0, mostClusters)
+    .map(
+      ({ cluster, target, rank, changes }) => `${cluster}, ${target}: ${nameRank(rank, changes)}`,
+    );
+  const more = others.length > mostClusters ? [`and ${others.length - mostClusters} more`] : [];
+  return names.length === 0 ? [] : [`also ${[...names, ...more].join("; ")}`];
+}

@@ -1,0 +1,169 @@
+/** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
+
+import { hideValue } from "../../base/diagnostics/secrets/hide.ts";
+import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
+import type { Span } from "../../base/text/source.ts";
+import type { IrPath } from "../../compiler/model/origins.ts";
+import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
+import { compareValues } from "../../compiler/read/fields.ts";
+import { get } from "../../compiler/read/node.ts";
+import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.ts";
+import type { Setting, View, Workload } from "../../compiler/read/view.ts";
+import { type ChangedValue, type ComponentChange, labelOfPath, vagueKey } from "./components.ts";
+
+type Pair<T> = readonly [old: T, now: T];
+
+const longestValue = 60;
+
+/** Returns the values that may be printed, and that change alike in each replaced workload. Sizes come first. */
+export function listChangedValues(
+  { replaced, after, what }: ComponentChange,
+  views: Pair<View>,
+): readonly ChangedValue[] {
+  const [first = [], ...others] = replaced.flatMap((old) => {
+    const now = after.find(({ name }) => name === old.name);
+    return now === undefined ? [] : [valuesOfPair([old, now], views)];
+  });
+
+  return first
+    .filter(({ labels }) => labels.some((label) => what.includes(label)))
+    .filter(({ text }) => others.every((values) => values.some((value) => value.text === text)));
+}
+
+function valuesOfPair(pair: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
+  const known = [
+    ...compareAmounts(pair, "cpu"),
+    ...compareAmounts(pair, "memory"),
+    ...compareImages(pair),
+    ...compareSettings(pair, views),
+    ...compareStopTimes(pair),
+    ...compareVariables(pair),
+  ];
+  const labels = known.flatMap((value) => value.labels);
+  const fields = compareFields(pair, views[1]);
+  return [...known, ...fields.filter((field) => !labels.includes(field.labels[0] ?? ""))];
+}
+
+function describe(
+  name: string,
+  [old, now]: Pair<string>,
+  labels: readonly string[],
+  at?: Span,
+): readonly ChangedValue[] {
+  return old === now ? [] : [{ text: `${name} ${old} -> ${now}`, labels, at }];
+}
+
+function mapPair<From, To>([old, now]: Pair<From>, convert: (side: From) => To): Pair<To> {
+  return [convert(old), convert(now)];
+}
+
+function compareAmounts(pair: Pair<Workload>, resource: "cpu" | "memory"): readonly ChangedValue[] {
+  const format = (value: Value | undefined): string => {
+    if (value === undefined) return "none";
+    const amount = Number(resolvedOf(value));
+    if (Number.isNaN(amount)) return "unknown";
+    return resource === "cpu"
+      ? formatCpu(Math.round(amount * 1000))
+      : formatBytes(Math.ceil(amount));
+  };
+  const limits = mapPair(pair, ({ limits }) => format(limits[resource]));
+  // Kubernetes takes the limit for a missing request.
+  const requests = mapPair(pair, ({ limits, requests }) =>
+    format(requests[resource] ?? limits[resource]),
+  );
+
+  const [, now] = pair;
+  const labels = [resource, `${resource}s`];
+  const followsLimit = requests.join() === limits.join();
+  return [
+    ...describe(resource, limits, labels, now.limits[resource]?.at),
+    ...(followsLimit
+      ? []
+      : describe(`${resource} request`, requests, labels, now.requests[resource]?.at)),
+  ];
+}
+
+function compareImages([{ image: old }, { image: now }]: Pair<Workload>): readonly ChangedValue[] {
+  if (old?.kind !== "known" || now?.kind !== "known") return [];
+
+  const names = mapPair([old, now], ({ text }) => text.replace(/(@sha256:\w{12})\w+/, "$1"));
+  const repositories = mapPair(names, (name) => name.replace(/:[^/]*$/, ""));
+  const tags = mapPair(names, (name) => /:([^/]*)$/.exec(name)?.[1] ?? "latest");
+  const shown = repositories[0] === repositories[1] ? tags : names;
+  return describe("image", shown, ["image", "images", "repository", "tag"], now.at);
+}
+
+function compareStopTimes(pair: Pair<Workload>): readonly ChangedValue[] {
+  const times = mapPair(pair, ({ stopSeconds }) =>
+    stopSeconds === undefined ? "unset" : formatDuration(stopSeconds),
+  );
+  return describe("stop timeout", times, ["stop timeout"]);
+}
+
+/** The keys of Milvus' configuration file. One that cannot be printed is only named. */
+function compareSettings(pair: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
+  const settingsOf = (side: 0 | 1): ReadonlyMap<string, Setting> =>
+    views[side].roleSettings?.get(pair[side].name) ?? new Map();
+  const [old, now] = [settingsOf(0), settingsOf(1)];
+
+  return [...new Set([...old.keys(), ...now.keys()])].flatMap((id) => {
+    const settings = [old.get(id), now.get(id)] as const;
+    const key = settings.find((setting) => setting?.from === "file")?.key;
+    const values = mapPair(settings, (setting) => setting?.value);
+    if (key === undefined || isSameValue(...values)) return [];
+
+    const texts = printable(key, values);
+    const causes: readonly IrPath[] = [["configuration", key]];
+    const text = texts ? `${key} ${texts.join(" -> ")}` : key;
+    const labels = ["configuration", "USER_YAML"];
+    return [{ text, labels, causes, at: values[1]?.at, isOnlyNamed: texts === undefined }];
+  });
+}
+
+/** A variable from a file is left out, because that file may be outside of Git. */
+function compareVariables([old, now]: Pair<Workload>): readonly ChangedValue[] {
+  return [...new Set([...old.variables.keys(), ...now.variables.keys()])].flatMap((name) => {
+    const variables = [old.variables.get(name), now.variables.get(name)] as const;
+    const values = mapPair(variables, (variable) => variable?.value);
+    const isFromFile = variables.some((variable) => variable?.isShared);
+    const texts = isFromFile ? undefined : printable(name, values);
+    return texts ? describe(name, texts, [name], values[1]?.at) : [];
+  });
+}
+
+/** Returns undefined for a secret, for a long text, and for a value that comes from outside of the files. */
+function printable(name: string, values: Pair<Value | undefined>): Pair<string> | undefined {
+  const isPrintable = (value: Value | undefined): boolean =>
+    value === undefined || (value.kind === "known" && isPlain(name, value.text));
+  if (!values.every(isPrintable)) return undefined;
+
+  return mapPair(values, (value) => (value === undefined ? "unset" : value.text || '""'));
+}
+
+function isPlain(name: string, text: string): boolean {
+  const isShort = text.length <= longestValue && !text.includes("\n");
+  return isShort && !namesSecret(name) && hideValue(name, text) === text;
+}
+
+/** Any other field with a single value. A text of Compose is left out, because `.env` may have filled it in. */
+function compareFields([old, now]: Pair<Workload>, { place }: View): readonly ChangedValue[] {
+  const changes = compareValues(old.definition, now.definition);
+  const labels = changes.map(({ path }) => labelOfPath(path));
+  const isCompose = place.project !== undefined;
+  const types = isCompose ? ["number", "boolean"] : ["number", "boolean", "string"];
+
+  return changes.flatMap(({ path, before, after }, index) => {
+    const label = labels[index] ?? "";
+    const isOnlyField = labels.indexOf(label) === labels.lastIndexOf(label);
+    const isPrintable = (value: unknown): boolean =>
+      value === undefined ||
+      (types.includes(typeof value) && path.every((key) => isPlain(key, String(value))));
+    // A label such as `health check` does not say which of its numbers changes.
+    const name = path.join(".").endsWith(label) ? label : (path.at(-1) ?? "");
+    const isTelling = name === label || (/^[A-Za-z_]+$/.test(name) && !vagueKey.test(name));
+    if (!isOnlyField || !isTelling || !isPrintable(before) || !isPrintable(after)) return [];
+
+    const texts = mapPair([before, after], (value) => String(value ?? "unset") || '""');
+    return describe(name, texts, [label], get(now.node, ...path)?.at);
+  });
+}

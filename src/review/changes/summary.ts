@@ -1,0 +1,47 @@
+/** Shortens a list of changes for people. JSON has each change all the same. */
+
+import { groupBy } from "../../base/text/lists.ts";
+import type { Change } from "./kind.ts";
+
+/** Returns the changes without a smaller amount that the line of the restart shows. That line gets its reason. */
+export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
+  const isShownBy = ({ restates = [], object, rank }: Change, other: Change): boolean =>
+    restates.length > 0 &&
+    other.rank === rank &&
+    other.objects?.includes(object) === true &&
+    restates.every((text) => other.message.includes(text));
+
+  return changes
+    .filter((change) => !changes.some((other) => isShownBy(change, other)))
+    .map((change) => {
+      const repeat = changes.find((other) => isShownBy(other, change));
+      return repeat ? { ...change, why: `${change.why} ${repeat.why}` } : change;
+    });
+}
+
+/** Summarizes changes on one line: `etcd, minio: ports changed; standalone: memory 4Gi -> 8Gi`. */
+export function summarize(changes: readonly Change[]): string {
+  const partsOf = (some: readonly Change[]): string[] =>
+    [...groupBy(some, ({ message }) => message)].map(([message, group]) => {
+      const objects = group.map(({ object }) => object);
+      return `${joinFirstFew(objects, ", ")}: ${message}`;
+    });
+
+  // A smaller amount must not vanish in "and 9 more".
+  const reduced = changes.flatMap(({ code, object }) =>
+    code === "reduced-resources" ? object : [],
+  );
+  const lines = withoutRepeats(changes);
+  const isReduction = ({ code, objects = [], message }: Change): boolean =>
+    code === "reduced-resources" ||
+    (message.includes(" -> ") && objects.some((object) => reduced.includes(object)));
+  const others = partsOf(lines.filter((change) => !isReduction(change)));
+  const reductions = partsOf(lines.filter(isReduction));
+  return [...reductions, joinFirstFew(others, "; ")].filter(Boolean).join("; ");
+}
+
+function joinFirstFew(all: readonly string[], separator: string): string {
+  return (all.length > 5 ? [...all.slice(0, 4), `and ${all.length - 4} more`] : all).join(
+    separator,
+  );
+}
