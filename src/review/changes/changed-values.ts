@@ -9,7 +9,7 @@ import { compareValues } from "../../compiler/read/fields.ts";
 import { get } from "../../compiler/read/node.ts";
 import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import type { Setting, View, Workload } from "../../compiler/read/view.ts";
-import { type ChangedValue, type ComponentChange, labelOfPath, vagueKey } from "./components.ts";
+import { type ChangedValue, type ComponentChange, labelOfPath } from "./components.ts";
 
 type Pair<T> = readonly [old: T, now: T];
 
@@ -142,7 +142,8 @@ function printable(name: string, values: Pair<Value | undefined>): Pair<string> 
 
 function isPlain(name: string, text: string): boolean {
   const isShort = text.length <= longestValue && !text.includes("\n");
-  return isShort && !namesSecret(name) && hideValue(name, text) === text;
+  const isChecksum = /^[\da-f]{16,}$/.test(text);
+  return isShort && !isChecksum && !namesSecret(name) && hideValue(name, text) === text;
 }
 
 /** Any other field with a single value. A text of Compose is left out, because `.env` may have filled it in. */
@@ -158,12 +159,16 @@ function compareFields([old, now]: Pair<Workload>, { place }: View): readonly Ch
     const isPrintable = (value: unknown): boolean =>
       value === undefined ||
       (types.includes(typeof value) && path.every((key) => isPlain(key, String(value))));
-    // A label such as `health check` does not say which of its numbers changes.
-    const name = path.join(".").endsWith(label) ? label : (path.at(-1) ?? "");
-    const isTelling = name === label || (/^[A-Za-z_]+$/.test(name) && !vagueKey.test(name));
-    if (!isOnlyField || !isTelling || !isPrintable(before) || !isPrintable(after)) return [];
+    if (!isOnlyField || !isPrintable(before) || !isPrintable(after)) return [];
 
     const texts = mapPair([before, after], (value) => String(value ?? "unset") || '""');
-    return describe(name, texts, [label], get(now.node, ...path)?.at);
+    return describe(nameField(label, path), texts, [label], get(now.node, ...path)?.at);
   });
+}
+
+/** A label such as `health check` does not say which of its fields changes. */
+function nameField(label: string, path: readonly string[]): string {
+  const key = path.at(-1) ?? "";
+  const isSameName = key.toLowerCase().startsWith(label.replaceAll(" ", "").toLowerCase());
+  return isSameName || path.join(".").endsWith(label) ? label : `${label} ${key}`;
 }

@@ -223,8 +223,7 @@ const mountKeys = ["volumes", "devices", "configs", "secrets"];
 const environmentKeys = ["environment", "env", "extraEnv", "extraEnvVars"];
 
 /** These keys say nothing without the one above them: `hpa.enabled`, `persistence.name`. */
-export const vagueKey =
-  /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
+const vagueKey = /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
 
 /** Returns a short label for a changed path, such as `LOG_LEVEL`, `memory` or `image`. */
 export function labelOfPath(path: readonly string[]): string {

@@ -45,14 +45,18 @@ export async function findStatedSize(snapshot: Snapshot): Promise<string | undef
   return line !== undefined && /^\d/.test(line) ? line : undefined;
 }
 
-function sumUp({ workloads }: View): string {
+function sumUp({ workloads, place }: View): string {
   const running = workloads.filter(({ isTask, count }) => !isTask && count > 0);
   // One section of Pulsar's or Kafka's chart stands for several kinds of pods.
   const queue = running.find(
     ({ product = "", values }) => values !== undefined && ["pulsar", "kafka"].includes(product),
   );
 
-  const components = running.filter((workload) => workload !== queue).map(sizeOfWorkload);
+  // Docker sets nothing aside for a reservation.
+  const isCompose = place.project !== undefined;
+  const components = running
+    .filter((workload) => workload !== queue)
+    .map((workload) => sizeOfWorkload(isCompose ? { ...workload, requests: {} } : workload));
   return sizeLine(sizeOf({ components })) + (queue ? `, without ${queue.product}` : "");
 }
 

@@ -12,14 +12,15 @@ const sized = (settings) => `standalone < milvus 2.6.27; standalone { ${settings
 test.each(["compose", "k8s", "helm", "operator"])("%s names smaller amounts", async (target) => {
   const [large, small] = [sized("memory 16Gi; cpu 4"), sized("memory 8Gi; cpu 1500m")];
   expect((await diff(large, small, target)).output).toContain(
-    "standalone: memory limit from 16Gi to 8Gi, CPU limit from 4 to 1500m  (new.mvs:1:",
+    "standalone: cpu 4 -> 1500m, memory 16Gi -> 8Gi  (new.mvs:1:",
   );
-  expect((await diff(small, large, target)).output).not.toContain(" from ");
+  expect((await diff(large, small, target)).output).toContain("is killed or slowed down");
+  expect((await diff(small, large, target)).output).not.toContain("is killed or slowed down");
 });
 
 test("a smaller request is named beside an unchanged limit", async () => {
   const { output } = await diff(sized("memory 8Gi..16Gi"), sized("memory 4Gi..16Gi"), "k8s");
-  expect(output).toContain("standalone: memory request from 8Gi to 4Gi  (");
+  expect(output).toContain("standalone: memory request 8Gi -> 4Gi  (");
 });
 
 test.each([
@@ -49,5 +50,5 @@ test("a message names a field as a program or its section does", async () => {
     program("{ stop-timeout 90s }; expose attu 3000"),
     "k8s",
   );
-  expect(output).toMatch(/Deployment attu: stop timeout, delay before the stop changed/);
+  expect(output).toMatch(/Deployment attu: stop timeout 20s -> 1m40s, delay before the stop /);
 });

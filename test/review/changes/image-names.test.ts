@@ -19,7 +19,7 @@ test.each(["v2.6.27", "latest"])("docker.io/ in front of the tag %s", async (tag
 test.each(["docker.io/milvusdb/milvus:v2.6.27", "m.example.com/milvusdb/milvus:v2.6.26"])(
   "%s is another image",
   async (image) => {
-    expect(await compared("milvusdb/milvus:v2.6.26", image)).toContain("milvus: image changed");
+    expect(await compared("milvusdb/milvus:v2.6.26", image)).toMatch(/milvus: image \S+ -> /);
   },
 );
 

@@ -109,7 +109,7 @@ describe("in hand-written files", () => {
     const values = (tag) => `image: { all: { tag: v2.6.27 } }\nproxy:\n  replicas: 2\n  ${tag}\n`;
     const [old, now] = ["low", "high"].map((name) => values(`runtimeClassName: ${name}`));
     expect(await diff(old, now, [], "yaml")).toMatch(
-      /proxy: runtimeClassName low -> high {2}\(new\.yaml:4:/,
+      /proxy: runtime class low -> high {2}\(new\.yaml:4:/,
     );
   });
 

@@ -39,7 +39,7 @@ test("a service without replicas does not keep its role running", async () => {
   const of = (more) =>
     compose({ a: role("querynode").replace("{", `{ ${more}`), b: role("querynode", 0) });
   expect(await changes(of(""), of("cpus: 2,"))).toEqual([
-    "replaced-together a: cpus changed",
+    "replaced-together a: cpu none -> 2",
     "reduced-resources a: CPU limit from none to 2",
   ]);
 });
