@@ -86,7 +86,7 @@ whether it applies to YAML files. On the site, each code links to a page with th
 |---|---|---|
 | error | the cluster cannot start or work, loses data, or exposes something that must stay closed | 1 |
 | warning | it works, but this is bad practice, or a setting has no effect | 0, or 1 with \`--strict\` |
-| note | nothing is wrong | 0 |
+| note | nothing is wrong. If it asks for nothing, only \`check --verbose\` prints it | 0 |
 
 A severity can depend on the cluster's \`environment\`: \`development\`, \`test\` or \`production\`. For example, "warning; error in
 production" below means an error with \`environment production\`, and a warning otherwise. A rule may report a harmless case

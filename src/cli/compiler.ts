@@ -1,6 +1,6 @@
 /** Glue between the commands and the public API: converts options and prints diagnostics. */
 
-import { type Diagnostic, hasErrors } from "../base/diagnostics/diagnostic.ts";
+import { asksSomething, type Diagnostic, hasErrors } from "../base/diagnostics/diagnostic.ts";
 import type { PrettyStyle } from "../base/diagnostics/render/style.ts";
 import type { Host, Terminal } from "../base/host/host.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
@@ -76,7 +76,7 @@ export function selectClusters(
 export const formats = ["pretty", "json", "sarif", "github"] as const;
 export type Format = (typeof formats)[number];
 
-/** Prints diagnostics: `pretty` to standard error, machine-readable formats to standard output. */
+/** Prints `pretty` to standard error, without the notes that ask for nothing, and the rest to standard output. */
 export async function report(
   host: Host,
   diagnostics: readonly Diagnostic[],
@@ -87,8 +87,10 @@ export async function report(
       await render(diagnostics, format),
       format === "github" ? "annotations" : "text",
     );
-  else if (diagnostics.length > 0)
-    host.writeError(await render(diagnostics, format, styleOf(host, host.errors)));
+  else if (diagnostics.some(asksSomething))
+    host.writeError(
+      await render(diagnostics.filter(asksSomething), format, styleOf(host, host.errors)),
+    );
 }
 
 export function styleOf(host: Host, { isTerminal, columns }: Terminal): PrettyStyle {

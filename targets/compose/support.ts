@@ -106,7 +106,7 @@ const losses: readonly Loss[] = [
 /** Reports settings that Compose ignores, but only if the user wrote them. */
 function checkLosses(
   { deployment, attachments }: Layout,
-  { dropped, ignored, isWritten }: ComposeLimits,
+  { dropped, ignored, mentioned, isWritten }: ComposeLimits,
 ): void {
   // In a program that is also for Kubernetes, these settings have a purpose.
   const isShared = Object.keys(deployment.targets).some(isKubernetes);
@@ -121,15 +121,16 @@ function checkLosses(
 
     const components = found.map(({ name }) => name).join(", ");
     const places = found.map(({ at }) => at);
-    const report = isShared || isMinor ? ignored : dropped;
+    // An unreserved core harms nobody, but a volume without a limit can fill the disk.
+    const report = isShared || variant === "cpu" ? mentioned : isMinor ? ignored : dropped;
     const advice = typeof help === "string" ? help : help(found[0].component);
     report(variant, places, { components }, isShared ? undefined : advice);
   }
   const balancer = ["targets", "compose", "balancer"] as const;
   // A standalone may inherit the setting from a parent that it shares with a distributed cluster.
-  if (isWritten(balancer) && attachments.served.length === 0) ignored("noBalancer", balancer, {});
+  if (isWritten(balancer) && attachments.served.length === 0) mentioned("noBalancer", balancer, {});
   if (deployment.dataCheck === "off" && checkScriptFormOf(deployment) !== "inline")
-    ignored("noCheck", ["targets", "compose", "data-check-script"], {});
+    mentioned("noCheck", ["targets", "compose", "data-check-script"], {});
   if (isShared) return;
   for (const setting of ["disk", "storage-class", "claim"])
     if (isWritten(["logFiles", setting]))
@@ -149,7 +150,7 @@ function checkLosses(
 /** A written `internal` yields too: closing the network would cut a running cluster off from its store. */
 function checkOpenedNetworks(
   { attachments, deployment, componentByName }: Layout,
-  { dropped, ignored, isWritten }: ComposeLimits,
+  { dropped, mentioned, isWritten }: ComposeLimits,
 ): void {
   for (const [network, { component, external }] of attachments.opened) {
     const at = ["networks", network] as const;
@@ -157,7 +158,7 @@ function checkOpenedNetworks(
     if (!isWritten(at)) {
       const help =
         "Nothing needs to change. The network lets connections out, and still lets none in.";
-      if (!isAsked) ignored("opened", at, { network, component, external }, help);
+      if (!isAsked) mentioned("opened", at, { network, component, external }, help);
       continue;
     }
 

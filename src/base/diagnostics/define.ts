@@ -66,8 +66,8 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
   return table;
 }
 
-/** Where a diagnostic is reported, with labels, fixes and overrides. */
-export interface Place extends Pick<Diagnostic, "seen" | "commands"> {
+/** Where a diagnostic is reported, with labels, fixes and overrides. `asksNothing` counts only for a note. */
+export interface Place extends Pick<Diagnostic, "seen" | "commands" | "asksNothing"> {
   readonly at: Span;
   readonly params?: Values;
   readonly label?: string;
@@ -105,9 +105,10 @@ export function diagnosticOf(
   place: Place,
 ): Diagnostic {
   const dataWarning = place.dataWarning ?? definition.dataWarning;
+  const severity = place.severity ?? definition.severity;
   return {
     code,
-    severity: place.severity ?? definition.severity,
+    severity,
     message: fillMessage(definition.messages[variant] as Message, place.params),
     primary: place.at,
     primaryLabel: place.label,
@@ -115,6 +116,7 @@ export function diagnosticOf(
     why: place.why ?? definition.why,
     help: withDataWarning(place.help ?? definition.help, dataWarning),
     ...(dataWarning && { dataWarning }),
+    ...(place.asksNothing && severity === "note" && { asksNothing: true }),
     ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),
     fixes: (place.fixes ?? []).map(withDistinctEdits).map(unsafeIfCommentLost),
   };

@@ -55,6 +55,10 @@ export interface Diagnostic {
   readonly help?: string | undefined;
   /** The end of `help`, if to follow it can put the data of a running cluster at risk. */
   readonly dataWarning?: string | undefined;
+  /** Only while reporting: what the fixer knows against the edit that `help` advises. See cautions.ts. */
+  readonly caution?: string | undefined;
+  /** Of a note that only informs. People see it only with `check --verbose`. */
+  readonly asksNothing?: boolean | undefined;
   /** Of `doctor`: the evidence line by line, and the commands that `help` refers to. */
   readonly seen?: readonly string[] | undefined;
   readonly commands?: readonly string[] | undefined;
@@ -112,6 +116,10 @@ export function isError({ severity }: Diagnostic): boolean {
   return severity === "error";
 }
 
+export function asksSomething({ asksNothing }: Diagnostic): boolean {
+  return !asksNothing;
+}
+
 export const severityRank: Record<Severity, number> = { error: 0, warning: 1, note: 2 };
 
 /** Converts spans to offsets in the whole file. Needed because editors compile a file in separate parts. */
@@ -129,7 +137,7 @@ export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic
   }));
 }
 
-const harmRank = ({ harm }: Diagnostic): number => (harm === "data" ? 0 : harm ? 1 : 2);
+export const harmRank = ({ harm }: Diagnostic): number => (harm === "data" ? 0 : harm ? 1 : 2);
 
 /** Sorts by harm, file, position, severity and code, so that the output does not depend on the order of the rules. */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {

@@ -1,12 +1,25 @@
 /** Tells for each fix whether `check --fix` applies it. Safe fixes are tried in memory, so that the answer is true. */
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
-import { type FixStatus, optionsFor } from "../../base/diagnostics/render/fixes.ts";
+import { type FixStatus, optionsFor, skippedStatus } from "../../base/diagnostics/render/fixes.ts";
 import type { SourceFile } from "../../base/text/source.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
 import { type CheckOptions, fix as fixSources } from "../../index.ts";
 import type { Call } from "../command.ts";
 
 /** A trial compiles the files several times. With more characters than this, `check` promises nothing. */
 const trialLimit = 100_000;
+
+/** Tells without `--fix` too that a client uses a port which a fix would close. That reads other files. */
+export async function withObstacles(
+  call: Call,
+  diagnostics: readonly Diagnostic[],
+  resolved: readonly Resolved[],
+): Promise<readonly Diagnostic[]> {
+  if (!diagnostics.some(({ code }) => code.startsWith("exposed-"))) return diagnostics;
+
+  const { createProgramGuard } = await import("../../review/fix/program-guards.ts");
+  return await createProgramGuard(call.host, call.value("root"))({ diagnostics, resolved });
+}
 
 /** `writable` are the files that `--fix` may change: neither imported files nor standard input. */
 export async function fixStatusOf(
@@ -20,24 +33,19 @@ export async function fixStatusOf(
   const hasFixed = call.has("fix");
 
   return (fix, diagnostic) => {
+    if (fix.obstacle) return skippedStatus(fix.obstacle);
     const flags = optionsFor(fix);
     if (flags === undefined)
-      return hasFixed
-        ? skipped(fix.obstacle ?? "it may not be what you mean or what runs")
-        : undefined;
+      return hasFixed ? skippedStatus("it may not be what you mean or what runs") : undefined;
     if (!fix.edits.every(({ span }) => files.has(span.source)))
       return "--fix changes only the files that you name";
 
     const hasFailed = fix.safe
       ? remaining?.has(keyOf(diagnostic))
       : hasFixed && call.has("unsafe-fixes");
-    if (hasFailed) return skipped("it runs into another error");
+    if (hasFailed) return skippedStatus("it runs into another error");
     return fix.safe && remaining ? `applied by ${flags}` : `try ${flags}`;
   };
-}
-
-function skipped(reason: string): string {
-  return `--fix skips this, because ${reason}`;
 }
 
 /**

@@ -1,8 +1,9 @@
 /** The last line of `check`: what was checked, what was found, and what could not be checked. */
-import type { Diagnostic, Fix } from "../../base/diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import type { Tally } from "../../review/check/run.ts";
+import type { FixOffer } from "../../review/fix/preview.ts";
 
 /** The notes about something that a program does not show, each with the question that stays open. */
 const openQuestions: Readonly<Record<string, string>> = {
@@ -15,7 +16,7 @@ const openQuestions: Readonly<Record<string, string>> = {
 export function summaryOf(
   tally: Tally,
   diagnostics: readonly Diagnostic[],
-  yamlFixes: readonly Fix[],
+  offer: FixOffer,
   failsForGap = false,
 ): string {
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
@@ -42,7 +43,7 @@ export function summaryOf(
     foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
     excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
-    describeFixes(yamlFixes),
+    diagnostics.length > 0 && describeFixes(offer),
     failsForGap && describeStrictFailure(tally),
   ]
     .filter(Boolean)
@@ -57,10 +58,12 @@ function describeStrictFailure({ missed = [] }: Tally): string {
     : "--strict fails without that, unless .milvusc.yaml has `all: false`";
 }
 
-/** Says "up to", because only `--fix-yaml` pays for the trial that may drop a fix. */
-function describeFixes(fixes: readonly Fix[]): string | undefined {
+/** Says "up to", because a file that was not checked may use a checked one, and stand against a fix. */
+function describeFixes({ fixes, isCertain }: FixOffer): string | undefined {
   const safeCount = fixes.filter(({ safe }) => safe).length;
   if (fixes.length === 0) return undefined;
+  if (!isCertain)
+    return `--fix-yaml ${safeCount === 0 ? "--unsafe-fixes " : ""}--diff shows what can be fixed`;
   if (safeCount === 0) return `--fix-yaml --unsafe-fixes can fix up to ${fixes.length}`;
 
   const withUnsafe = safeCount < fixes.length ? `, or ${fixes.length} with --unsafe-fixes` : "";

@@ -1,6 +1,11 @@
 /** `milvusc check`: reports problems and fixes them with `--fix` and `--fix-yaml`. */
 
-import type { Diagnostic, Fix, Harm } from "../../base/diagnostics/diagnostic.ts";
+import {
+  asksSomething,
+  type Diagnostic,
+  type Fix,
+  type Harm,
+} from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
@@ -11,6 +16,7 @@ import { type Compile, type CompiledPrograms, checkPaths } from "../../review/ch
 import type { CheckRequest } from "../../review/check/run.ts";
 import { verdictOf } from "../../review/check/verdict.ts";
 import type { FixedYaml } from "../../review/fix/fix.ts";
+import type { FixPreview } from "../../review/fix/preview.ts";
 import type { Sources } from "../../review/repository/files/sources.ts";
 import { fixProgramFiles, type Write, writeFixed } from "../check/fix-programs.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
@@ -97,7 +103,7 @@ export const check: Command = {
     { name: "all", summary: "in a folder with .mvs files, check the YAML deployments too" },
     {
       name: "verbose",
-      summary: "in a folder, show the minor findings of YAML files in full too",
+      summary: "show all findings in full, and also the notes that ask for nothing",
     },
     { name: "no-render", summary: "never start kustomize or helm to check an overlay or a chart" },
     {
@@ -159,7 +165,7 @@ async function checkFiles(typed: Call): Promise<number> {
     // The programs were checked with their fixes, so these findings are what the patch leaves to the user.
     const isForProduction = fixed === undefined && call.value("as") === "production";
     const left = outcome.diagnostics.filter(
-      ({ severity }) => severity === "error" || isForProduction,
+      (finding) => finding.severity === "error" || (isForProduction && asksSomething(finding)),
     );
     if (fixed === undefined) {
       const { renderPretty } = await import("../../base/diagnostics/render/pretty.ts");
@@ -221,9 +227,10 @@ async function fixYamlFiles(call: Call, { checked = [] }: ComparedOutcome): Prom
   return await fixYaml(checked, loadPlatform, call.has("unsafe-fixes"));
 }
 
-async function listYamlFixes({ checked = [] }: ComparedOutcome): Promise<readonly Fix[]> {
-  if (checked.every(({ findings }) => findings.length === 0)) return [];
-  return (await import("../../review/fix/propose.ts")).listUntriedFixes(checked);
+async function previewYamlFixes({ checked = [] }: ComparedOutcome): Promise<FixPreview> {
+  if (checked.every(({ findings }) => findings.length === 0))
+    return { fixes: [], isCertain: true, withCaution: (finding) => finding };
+  return (await import("../../review/fix/preview.ts")).previewFixes(checked);
 }
 
 async function addYamlFixes(
@@ -297,15 +304,16 @@ async function compileAndFix(
   };
   const options = { ...optionsOf(call, sources), onProgress: progress.step, onResolved };
   const fixed = call.has("fix") ? await fixProgramFiles(call, files, options) : undefined;
-  const diagnostics = fixed
+  const found = fixed
     ? writeFixed(call, sources, files, fixed, write)
     : await checkSources(files, options);
   progress.end();
 
   const isPretty = (call.value("format") ?? "pretty") === "pretty";
-  if (!isPretty || diagnostics.every(({ fixes }) => fixes.length === 0))
-    return { diagnostics, clusters };
-  const { fixStatusOf } = await import("../check/fix-status.ts");
+  if (!isPretty || found.every(({ fixes }) => fixes.length === 0))
+    return { diagnostics: found, clusters };
+  const { fixStatusOf, withObstacles } = await import("../check/fix-status.ts");
+  const diagnostics = fixed ? found : await withObstacles(call, found, clusters);
   const writable = (fixed?.sources ?? files).filter((source) => sources.pathOf(source));
   return {
     diagnostics,
@@ -324,18 +332,24 @@ async function finish(
   triedFixes?: readonly Fix[],
 ): Promise<number> {
   const { host } = call;
-  const { diagnostics, tally, fixStatus } = outcome;
+  const { tally, fixStatus } = outcome;
   const format = (call.value("format") ?? "pretty") as Format;
   const isPretty = format === "pretty";
-  const { hasFailed, failsForGap, inFull, folded, old } = verdictOf(outcome, {
+  const showsAll = !isPretty || call.has("verbose");
+  const { hasFailed, failsForGap, old, ...verdict } = verdictOf(outcome, {
     isStrict: call.has("strict"),
     failOn: call.value("fail-on") as Harm | undefined,
-    foldsMinor: isPretty && !call.has("verbose") && !call.has("against"),
+    shortens: !showsAll && !call.has("against"),
+    showsAll,
   });
 
-  const yamlFixes = triedFixes ?? (await listYamlFixes(outcome));
+  const { withCaution, ...untried } = await previewYamlFixes(outcome);
+  const offer = triedFixes ? { fixes: triedFixes, isCertain: true } : untried;
+  const inFull = verdict.inFull.map(withCaution);
+  const short = { brief: verdict.brief.map(withCaution), folded: verdict.folded };
+  const diagnostics = [...inFull, ...short.brief, ...short.folded, ...old];
   const carriesFixes =
-    (format === "json" || format === "sarif") && yamlFixes.length > 0 && inFull.length > 0;
+    (format === "json" || format === "sarif") && offer.fixes.length > 0 && inFull.length > 0;
   if (!isPretty)
     await report(host, carriesFixes ? await addYamlFixes(inFull, outcome) : inFull, format);
 
@@ -345,10 +359,10 @@ async function finish(
   if (hasNews || failsForGap || host.errors.isTerminal) {
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const style = styleOf(host, host.errors);
-    const summary = summaryOf(tally, diagnostics, yamlFixes, failsForGap);
+    const summary = summaryOf(tally, diagnostics, offer, failsForGap);
     const shown = isPretty ? inFull : [];
     const advice = shown.length > 0 ? adviseProduction(call, outcome) : "";
-    host.writeError(renderReport(shown, style, summary, fixStatus, folded, advice));
+    host.writeError(renderReport(shown, style, summary, fixStatus, short, advice));
   }
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return hasFailed ? exitCodes.errors : exitCodes.success;

@@ -32,6 +32,8 @@ export interface Limits<T extends CodeTable> {
   readonly dropped: ReportLimit<T[keyof T]["messages"]>;
   /** Reports a note: the cluster works without the setting. */
   readonly ignored: ReportLimit<T[keyof T]["messages"]>;
+  /** Like `ignored`, for a note that asks for nothing. */
+  readonly mentioned: ReportLimit<T[keyof T]["messages"]>;
   /** Whether the value is written in the program, not a default. */
   readonly isWritten: (path: IrPath) => boolean;
   readonly diagnostics: readonly Diagnostic[];
@@ -43,7 +45,7 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
   const [code = ""] = Object.keys(codes);
   const reported = new Set<string>();
   const withSeverity =
-    (severity: Severity): ReportLimit<CodeTable[string]["messages"]> =>
+    (severity: Severity, asksNothing = false): ReportLimit<CodeTable[string]["messages"]> =>
     (variant, paths, params = {}, help = undefined, fixes = []) => {
       const all = (typeof paths[0] === "object" ? paths : [paths]) as readonly IrPath[];
       const spans = all.map((path) => origins.placeOf(path));
@@ -53,12 +55,13 @@ export function createLimits<T extends CodeTable>(codes: T, { origins }: Resolve
       if (at === undefined || reported.has(key)) return;
       reported.add(key);
       const see = others.map((span) => ({ span, message: "and here" }));
-      report(code, variant, { at, see, severity, params, help, fixes });
+      report(code, variant, { at, see, severity, params, help, fixes, asksNothing });
     };
   return {
     unsupported: withSeverity("error"),
     dropped: withSeverity("warning"),
     ignored: withSeverity("note"),
+    mentioned: withSeverity("note", true),
     isWritten: (path) => origins.get(path)?.kind === "written",
     diagnostics: collector.diagnostics,
   };

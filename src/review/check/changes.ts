@@ -53,7 +53,7 @@ export async function checkChanges(
 
   const isForCommit = against === "HEAD" && isTracked;
   if (isForCommit && isRelated && isUnrelatedCommit(named.host, paths))
-    return { diagnostics: [], minor: [], units: [], tally: emptyTally() };
+    return { diagnostics: [], short: [], units: [], tally: emptyTally() };
 
   const host = isTracked ? withTrackedFiles(named.host, named.paths) : named.host;
   const base = against === undefined ? undefined : baseCommitOf(host, against);

@@ -33,8 +33,8 @@ export type Compile = (files: readonly SourceFile[], sources: Sources) => Promis
 
 export interface CheckOutcome {
   readonly diagnostics: readonly Diagnostic[];
-  /** Those of the diagnostics that need only a line for each code. */
-  readonly minor: readonly Diagnostic[];
+  /** Those of the diagnostics that need no excerpt. */
+  readonly short: readonly Diagnostic[];
   /** The files of each YAML deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
   readonly checked?: readonly CheckedDeployment[];
@@ -52,7 +52,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
 
   const { names, folders, projectFolders, excluded } = await select(run);
   if (projects.diagnostics.length > 0)
-    return { diagnostics: projects.diagnostics, minor: [], units: [], tally };
+    return { diagnostics: projects.diagnostics, short: [], units: [], tally };
 
   const files = sources.open(names);
   refuseEmptyPipes(host, files);
@@ -133,7 +133,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
     !isReportedByProgram(finding, compiled.clusters, ofPrograms);
   return {
     diagnostics: [...ofPrograms, ...ofYaml.filter(isNews), ...ofProjects],
-    minor: outcomes.flatMap(({ minor }) => minor).filter(isNews),
+    short: outcomes.flatMap(({ short }) => short).filter(isNews),
     units: outcomes.flatMap(({ units }) => units),
     checked: outcomes.flatMap(({ checked }) => checked),
     tally: { ...tally, programs: programs.length, excluded, leftOut: compiled.leftOut },

@@ -1,12 +1,39 @@
-/** Keeps the report of YAML files short: which findings get one line in a folder, and which share one block. */
+/** Keeps the report of YAML files short: what a finding keeps in a folder, and which findings share one block. */
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
 import { exposedMetrics, exposedStore } from "../../compiler/rules/ports/index.ts";
 import * as security from "../../compiler/rules/security/index.ts";
 
-/**
- * The rules about security whose findings open nothing. Any other of them counts as opening the cluster. A
- * vulnerability needs an open port, which has its own finding, and its one line names the release that fixes it.
- */
+/** What can wait: it costs no data, opens nothing, and hides no setting that the user believes to be in effect. */
+export const harmlessCodes: readonly string[] = [
+  "missing-health-check",
+  "missing-restart-policy",
+  "unordered-start",
+  "short-start-period",
+  "early-client",
+  "advertised-loopback",
+  "old-dependency",
+  "deprecated-config-key",
+  "config-in-variable",
+  "separate-coordinators",
+  "idle-role",
+  "extra-standby",
+  "unused-store",
+  "unused-network",
+  "unused-registry",
+  "unused-secret",
+  "unknown-image",
+  "former-code",
+  "no-milvus",
+  // The last line names this gap.
+  "partly-checked",
+];
+
+/** Whether a finding without an excerpt also does without its consequence and its help. */
+export function isMinor({ code }: Diagnostic): boolean {
+  return harmlessCodes.includes(code);
+}
+
+/** The rules about security that open no port themselves. Any other of them counts as opening the cluster. */
 const closed = [
   "known-vulnerability",
   "unpinned-image",
@@ -28,10 +55,10 @@ function isIgnoredProtection({ code, message }: Diagnostic): boolean {
   );
 }
 
-/** False for what loses data, stops the start or opens the cluster. */
-export function isMinor(finding: Diagnostic): boolean {
+/** True for what loses data, stops the start or opens the cluster. */
+export function needsExcerpt(finding: Diagnostic): boolean {
   const opens = opening.has(finding.code) || isIgnoredProtection(finding);
-  return !isError(finding) && finding.harm === undefined && !opens;
+  return isError(finding) || finding.harm !== undefined || opens;
 }
 
 const portRules = [

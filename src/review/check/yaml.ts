@@ -20,7 +20,7 @@ import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
 import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
-import { isMinor, withPortsTogether } from "./minor.ts";
+import { needsExcerpt, withPortsTogether } from "./minor.ts";
 import { findMissed } from "./missed.ts";
 import { withOtherApplications } from "./other-applications.ts";
 import type { Tally, YamlRun } from "./run.ts";
@@ -42,8 +42,8 @@ export interface YamlInput {
 export interface YamlOutcome
   extends Pick<Tally, "deployments" | "files" | "unchecked" | "foreign"> {
   readonly diagnostics: readonly Diagnostic[];
-  /** Those of the diagnostics that get only a line for each code. */
-  readonly minor: readonly Diagnostic[];
+  /** Those of the diagnostics that need no excerpt. */
+  readonly short: readonly Diagnostic[];
   /** The files of each deployment, with the main one first. */
   readonly units: readonly (readonly string[])[];
   readonly checked: readonly CheckedDeployment[];
@@ -130,10 +130,10 @@ export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOut
   const distinct = withoutRepeats(sortDiagnostics(diagnostics));
   return {
     diagnostics: distinct,
-    minor: isNamed
+    short: isNamed
       ? []
       : distinct.filter(
-          (finding) => isMinor(finding) && !oversized.includes(finding.primary.source.name),
+          (finding) => !needsExcerpt(finding) && !oversized.includes(finding.primary.source.name),
         ),
     deployments: deployed.reduce((sum, { view }) => sum + (view?.clusters ?? 1), 0),
     mainFiles: deployed.map(({ sources }) => sources[0].name),

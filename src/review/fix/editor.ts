@@ -5,7 +5,18 @@ import { entriesAt, itemsAt, leavesOf, type YamlNode } from "../../compiler/read
 import { commentsIn } from "../../compiler/read/yaml.ts";
 
 /** A finding gets no fix here. The message is the reason, as a clause. */
-export class Unfixable extends Error {}
+export class Unfixable extends Error {
+  /** What the user must know before making the edit by hand, as a clause. */
+  readonly caution: string | undefined;
+
+  constructor(reason: string, { caution }: { caution: string | undefined } = { caution: reason }) {
+    super(reason);
+    this.caution = caution;
+  }
+}
+
+/** For a reason that binds only the fixer, or that the finding has already. */
+export const noCaution = { caution: undefined } as const;
 
 export type NewValue = string | number | boolean | readonly string[] | NewEntries;
 
@@ -21,7 +32,7 @@ export function replaceWithin(scalar: Span, pattern: string | RegExp, text: stri
     typeof pattern === "string"
       ? [written.lastIndexOf(pattern), pattern]
       : [match?.index ?? -1, match?.[0] ?? ""];
-  if (index === -1) throw new Unfixable("the value is not written out at this place");
+  if (index === -1) throw new Unfixable("the value is not written out at this place", noCaution);
 
   return edit(scalar.source, scalar.start + index, scalar.start + index + old.length, text);
 }
@@ -32,9 +43,9 @@ export function replaceValue(node: YamlNode, value: NewValue): Edit {
   const end = start + textOfSpan(node.at).trimEnd().length;
   const key = node.keyAt;
   const isPlain = key && /^\s*:\s*$/.test(source.text.slice(key.end, start));
-  if (!isPlain) throw new Unfixable("the value has an anchor, a tag or a comment");
+  if (!isPlain) throw new Unfixable("the value has an anchor, a tag or a comment", noCaution);
   if (commentsIn(source).some((comment) => start <= comment.start && comment.start < end))
-    throw new Unfixable("the value has a comment, which would be lost");
+    throw new Unfixable("the value has a comment, which would be lost", noCaution);
 
   const text = flowText(value, source);
   const isOnKeysLine = lineStart(source, start) <= key.start;
@@ -92,7 +103,7 @@ export function listToMap(list: YamlNode, values: Readonly<Record<string, NewEnt
   const items = itemsAt(list);
   const isWrittenOut = items.every((item) => item.at.start > start && isOnOneLine(item));
   if (!isWrittenOut || list.keyAt === undefined || list.keyAt.start > start)
-    throw new Unfixable("the list comes from an anchor");
+    throw new Unfixable("the list comes from an anchor", noCaution);
 
   const further = Object.fromEntries(
     Object.entries(values).filter(([name]) => !items.some(({ value }) => String(value) === name)),

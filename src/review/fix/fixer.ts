@@ -5,7 +5,14 @@ import { get, leavesOf, type YamlNode } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import type { LintContext } from "../../compiler/rules/yaml.ts";
-import { addEntries, isEntries, type NewEntries, replaceValue, Unfixable } from "./editor.ts";
+import {
+  addEntries,
+  isEntries,
+  type NewEntries,
+  noCaution,
+  replaceValue,
+  Unfixable,
+} from "./editor.ts";
 
 export interface FixContext extends LintContext {
   readonly finding: Diagnostic;
@@ -49,7 +56,8 @@ export function isSameSpan(span: Span, other: Span | undefined): boolean {
 }
 
 export function refuseVariable(scalar: Span): void {
-  if (/\$|\{\{/.test(textOfSpan(scalar))) throw new Unfixable("the value comes from a variable");
+  if (/\$|\{\{/.test(textOfSpan(scalar)))
+    throw new Unfixable("the value comes from a variable", noCaution);
 }
 
 /** `docker stack deploy` accepts no conditions in `depends_on`, and ignores the address of a port. */
@@ -82,7 +90,8 @@ export function findLayer(
 ): YamlNode {
   const layers = layersOf(view, service);
   const layer = layers.findLast(decides) ?? layers[0];
-  if (layer === undefined) throw new Unfixable(`${service.name} is defined in another file`);
+  if (layer === undefined)
+    throw new Unfixable(`${service.name} is defined in another file`, noCaution);
   return layer;
 }
 
@@ -115,7 +124,8 @@ export function setEntries(map: YamlNode, entries: NewEntries): readonly Edit[] 
 /** Returns the path of a scalar in Helm values or in the operator's resource. */
 export function pathOfScalar({ root }: View, scalar: Span): readonly string[] {
   const [first, second] = leavesOf(root).filter(([, node]) => isSameSpan(scalar, node.at));
-  if (first === undefined) throw new Unfixable("the value is not written out at this place");
+  if (first === undefined)
+    throw new Unfixable("the value is not written out at this place", noCaution);
   if (second) throw new Unfixable(`${second[0].join(".")} shares the value through an anchor`);
   return first[0];
 }

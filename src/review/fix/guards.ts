@@ -3,6 +3,7 @@ import { listed } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { isClientImage } from "../../compiler/catalog/stores/withdrawn-images.ts";
+import { findUnsafeLogStore } from "../../compiler/catalog/stores/woodpecker-log.ts";
 import { disposalCode, findDisposal } from "../../compiler/read/allow.ts";
 import { identify } from "../../compiler/read/cluster/commands.ts";
 import { dataFolders, disksAt, isLasting } from "../../compiler/read/cluster/disks.ts";
@@ -12,7 +13,7 @@ import { currentText, type Value } from "../../compiler/read/value.ts";
 import type { Disk, View, Workload } from "../../compiler/read/view.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
 import type { CheckedDeployment } from "../check/checked.ts";
-import { Unfixable } from "./editor.ts";
+import { noCaution, Unfixable } from "./editor.ts";
 import { type FieldEdit, type IsDisposable, isSameSpan } from "./fixer.ts";
 
 const header = /^\ufeff?(?:(?:#.*|---| *)\r?\n)*/;
@@ -49,7 +50,7 @@ export function refuseForeignFile(deployment: CheckedDeployment, { name }: Sourc
   const obstacles = obstaclesOf(deployment);
   // Such as a file that `extends` or `env_file` names.
   const obstacle = obstacles.has(name) ? obstacles.get(name) : "may serve other projects too";
-  if (obstacle) throw new Unfixable(`${name} ${obstacle}`);
+  if (obstacle) throw new Unfixable(`${name} ${obstacle}`, noCaution);
 }
 
 /** Throws if an alias repeats an edited node where the fix is not meant to act. */
@@ -142,7 +143,18 @@ export function refuseLostContainer(
   refuseLostDisks(holders.filter(({ disks }) => disks.length > 0));
 }
 
-/** The same for a service that holds none of Milvus' data, so that the view lacks its disks. */
+/** Kubernetes replaces the members one by one. `diff` calls that `unsafe-store-restart`. */
+export function refuseRestartUnderLog({ target, stores }: View, replaced: readonly string[]): void {
+  const store = target === "compose" ? undefined : findUnsafeLogStore(stores);
+  const member = replaced.find((name) => store?.workloads.includes(name));
+  if (member)
+    throw new Unfixable(
+      `Woodpecker can drop rows while the members of ${member} restart in turn (unsafe-store-restart): ` +
+        "make the edit yourself, and stop Milvus before you deploy it",
+    );
+}
+
+/** Like `refuseLostContainer`, for a service that holds none of Milvus' data, so that the view lacks its disks. */
 export function refuseLostNeighbour(
   view: View,
   service: Workload,
@@ -177,6 +189,7 @@ function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly
   );
   throw new Unfixable(
     `${losses[0].reason}; for disposable data outside production, add ${listed(comments)}`,
+    { caution: losses[0].reason },
   );
 }
 

@@ -74,10 +74,6 @@ function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
   const risk = changes
     .filter(({ code }) => code !== recreatedStore.code && code !== "left-in-place")
     .find(({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep);
-  if (risk?.code === "unsafe-store-restart")
-    throw new Unfixable(
-      `\`diff\` would report ${risk.code}: make the edit yourself, and stop Milvus before you deploy it`,
-    );
   if (risk) throw new Unfixable(`\`diff\` would report ${risk.code}: ${risk.message}`);
   if (seriesUpgrade(comparison)) throw new Unfixable("Milvus would change its release series");
 }

@@ -10,13 +10,14 @@ import { applyAllows } from "../lint/allow.ts";
 import { mostClusters } from "../lint/clusters.ts";
 import { contextOf } from "../lint/context.ts";
 import { isInside, topOf } from "../repository/files/sources.ts";
-import { Unfixable } from "./editor.ts";
+import { noCaution, Unfixable } from "./editor.ts";
 import { type FieldEdit, isSameSpan } from "./fixer.ts";
 import { fixersByTarget } from "./fixers/index.ts";
 import {
   disposalTestOf,
   refuseForeignFile,
   refuseLostContainer,
+  refuseRestartUnderLog,
   refuseSharedAnchor,
 } from "./guards.ts";
 
@@ -29,6 +30,8 @@ export interface Candidate {
 export interface Skipped {
   readonly finding: Diagnostic;
   readonly reason: string;
+  /** See `Unfixable`. */
+  readonly caution?: string | undefined;
 }
 
 export interface Proposals {
@@ -68,7 +71,7 @@ export function proposeFixes(
       if (candidate) candidates.push(candidate);
     } catch (error) {
       if (!(error instanceof Unfixable)) throw error;
-      skipped.push({ finding, reason: error.message });
+      skipped.push({ finding, reason: error.message, caution: error.caution });
     }
   }
   return { candidates, skipped };
@@ -82,7 +85,7 @@ function proposeFix(
   const fixer = fixersByTarget[view.target]?.[finding.code];
   if (fixer === undefined) return undefined;
   if ((view.clusters ?? 1) > mostClusters)
-    throw new Unfixable(`the files have more than ${mostClusters} clusters`);
+    throw new Unfixable(`the files have more than ${mostClusters} clusters`, noCaution);
 
   const marked = [finding.primary, ...finding.labels.map(({ span }) => span)];
   const marks = (span: Span | undefined): boolean => marked.some((mark) => isSameSpan(mark, span));
@@ -111,11 +114,9 @@ function proposeFix(
   const { title, warning, fields } = proposal;
   for (const { span } of edits) refuseForeignFile(deployment, span.source);
   refuseSharedAnchor(view, fields);
-  refuseLostContainer(
-    view,
-    fields.flatMap(({ replaces }) => replaces.map(({ name }) => name)),
-    isDisposable,
-  );
+  const replaced = fields.flatMap(({ replaces }) => replaces.map(({ name }) => name));
+  refuseLostContainer(view, replaced, isDisposable);
+  refuseRestartUnderLog(view, replaced);
 
   const fix = { title, safe: warning === undefined, edits, ...(warning && { warning }) };
   return { finding, fix, fields };
@@ -134,13 +135,4 @@ export function distinctEdits(
 /** Returns what is equal for the same finding in two deployments that share a file. */
 export function keyOfFinding({ code, message, primary }: Diagnostic): string {
   return [primary.source.name, primary.start, code, message].join("\n");
-}
-
-/** Returns the fixes that `--fix-yaml` would try. The trial may still drop some. */
-export function listUntriedFixes(deployments: readonly CheckedDeployment[]): readonly Fix[] {
-  const candidates = deployments.flatMap((deployment) => {
-    const { view, reading, findings } = deployment;
-    return proposeFixes(deployment, viewsOf(view, reading), findings).candidates;
-  });
-  return uniqueBy(candidates, ({ finding }) => keyOfFinding(finding)).map(({ fix }) => fix);
 }

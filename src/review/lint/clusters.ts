@@ -9,6 +9,7 @@ import { deploysMilvus, isForOperator } from "../../compiler/read/find/signs.ts"
 import type { YamlFile, YamlNode } from "../../compiler/read/node.ts";
 import { readFiles } from "../../compiler/read/read.ts";
 import type { Given, Reader, View } from "../../compiler/read/view.ts";
+import { withoutDeadOpenings } from "../../compiler/rules/addresses/wrong-port.ts";
 import { fileRules } from "../../compiler/rules/file-rules.ts";
 import { rules } from "../../compiler/rules/index.ts";
 import { invalidField, unknownField } from "../../compiler/rules/keys/index.ts";
@@ -111,7 +112,7 @@ export function checkClusters(
   );
   return applyAllows(
     [
-      ...log.diagnostics.map(withOddSpaceNamed),
+      ...withoutDeadOpenings(log.diagnostics).map(withOddSpaceNamed),
       ...noteOf(unread.filter(({ at }) => !reported.has(at))),
     ],
     first,

@@ -12,8 +12,13 @@ export function optionsFor({ safe, warning }: Fix): string | undefined {
 
 /** Makes no promise, because `check --fix` skips a fix that leads to another error. */
 export function untriedStatus(fix: Fix): string | undefined {
+  if (fix.obstacle) return skippedStatus(fix.obstacle);
   const options = optionsFor(fix);
   return options && `try \`milvusc check ${options}\``;
+}
+
+export function skippedStatus(reason: string): string {
+  return `--fix skips this, because ${reason}`;
 }
 
 export interface ShownFix {

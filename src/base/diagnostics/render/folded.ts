@@ -1,48 +1,100 @@
-/** Renders findings in short: one line for each message, with a count, the files, and its other keys. */
+/** Renders findings without excerpts: one line for each message, with its places and its other keys. */
 import { positionAt } from "../../text/lines.ts";
 import { groupBy, listed } from "../../text/lists.ts";
+import { joinCautions, withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
 import { printable } from "./cells.ts";
+import { compareConsequences } from "./order.ts";
+import { remark } from "./remark.ts";
 import { type PrettyStyle, paint } from "./style.ts";
 
 const mostFiles = 3;
 const mostKeys = 12;
 const quotedKey = /"[^"]+"/;
 
-/** Warnings come before notes. Empty if there are no findings. */
-export function renderFolded(findings: readonly Diagnostic[], style: PrettyStyle): string {
-  const sorted = sortDiagnostics(findings).toSorted(
-    (one, other) => Number(one.severity === "note") - Number(other.severity === "note"),
-  );
+export interface Shortened {
+  /** The user must act on these, so they keep their consequence and their help. */
+  readonly brief: readonly Diagnostic[];
+  /** These are harmless, and get only their messages. */
+  readonly folded: readonly Diagnostic[];
+}
 
+export function renderShortened({ brief, folded }: Shortened, style: PrettyStyle): string {
+  const worstFirst = (findings: readonly Diagnostic[]) =>
+    sortDiagnostics(findings).sort(compareConsequences);
+
+  const lines = [
+    ...[...groupBy(worstFirst(brief), ({ code }) => code).values()].flatMap((findings) => [
+      ...headingsOf(findings, linesOf, style),
+      ...remark("help", adviceOf(findings), style, 1),
+    ]),
+    ...headingsOf(worstFirst(folded), placesOf, style),
+  ];
+  const hint = paint(style, "quiet", "`milvusc check --verbose` shows these in full.");
+  return `${lines.join("\n")}${folded.length > 0 ? `. ${hint}` : ""}\n`;
+}
+
+function headingsOf(
+  findings: readonly Diagnostic[],
+  locate: (group: readonly Diagnostic[]) => string,
+  style: PrettyStyle,
+): readonly string[] {
   const subjectOf = (finding: Diagnostic): string =>
     `${finding.code} ${withoutSecrets(finding).message.replace(quotedKey, "")}`;
-  const lines = [...groupBy(sorted, subjectOf).values()].map((group) => {
+
+  return [...groupBy(findings, subjectOf).values()].map((group) => {
     const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
-    const places = paint(
-      style,
-      "quiet",
-      printable(`(${placesOf(group)}${otherKeysOf(group)})`, style.ascii),
-    );
-    return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)} ${places}\n`;
+    const places = printable(`(${locate(group)}${otherKeysOf(group)})`, style.ascii);
+    return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)} ${paint(style, "quiet", places)}`;
   });
-  return lines.join("");
+}
+
+/** Returns the consequences and the helps of one code, each once. A help that only some share begins with their keys. */
+function adviceOf(findings: readonly Diagnostic[]): string | undefined {
+  const shown = findings.map(withoutSecrets);
+  const whys = new Set(shown.flatMap(({ why }) => why?.split("\n") ?? []));
+  const byHelp = groupBy(shown, ({ help }) => help);
+  const helps = [...byHelp]
+    .slice(0, mostKeys)
+    .flatMap(([help, sharing]) =>
+      help && byHelp.size > 1
+        ? `For ${keysOf(sharing) || linesOf(sharing)}: ${help}`
+        : (help ?? []),
+    );
+
+  const help = [...whys, ...helps].join(" ") || undefined;
+  const joined = { ...(findings[0] as Diagnostic), help, caution: joinCautions(findings) };
+  return withoutSecrets(withCautionInHelp(joined)).help?.replaceAll("\n", " ");
+}
+
+function keysOf(group: readonly Diagnostic[]): string {
+  const keys = group.flatMap(({ message }) => quotedKey.exec(message)?.[0] ?? []);
+  return listedUpTo([...new Set(keys)], mostFiles);
+}
+
+function linesOf(group: readonly Diagnostic[]): string {
+  const places = group.map(
+    ({ primary: { source, start } }) => `${source.name}:${positionAt(source, start).line}`,
+  );
+  return listedUpTo([...new Set(places)], mostFiles);
+}
+
+function listedUpTo(words: readonly string[], most: number): string {
+  const rest = words.length > most ? [`${words.length - most} more`] : [];
+  return listed([...words.slice(0, most), ...rest]);
 }
 
 /** The first message names one key. Another may matter more. */
 function otherKeysOf(group: readonly Diagnostic[]): string {
   const quoted = group.map((finding) => quotedKey.exec(withoutSecrets(finding).message)?.[0]);
   const keys = [...new Set(quoted)].slice(1).filter((key) => key !== undefined);
-  const rest = keys.length > mostKeys ? [`${keys.length - mostKeys} more`] : [];
-  return keys.length === 0 ? "" : `; also ${listed([...keys.slice(0, mostKeys), ...rest])}`;
+  return keys.length === 0 ? "" : `; also ${listedUpTo(keys, mostKeys)}`;
 }
 
 function placesOf(group: readonly Diagnostic[]): string {
-  const { source, start } = (group[0] as Diagnostic).primary;
-  if (group.length === 1) return `1 finding, at ${source.name}:${positionAt(source, start).line}`;
+  if (group.length === 1) return `1 finding, at ${linesOf(group)}`;
 
   const names = [...new Set(group.map(({ primary }) => primary.source.name))];
-  const rest = names.length > mostFiles ? [`${names.length - mostFiles} more`] : [];
-  return `${group.length} findings, in ${listed([...names.slice(0, mostFiles), ...rest])}`;
+  return `${group.length} findings, in ${listedUpTo(names, mostFiles)}`;
 }

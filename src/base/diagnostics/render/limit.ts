@@ -1,6 +1,7 @@
 /** Limits the number of diagnostics, and counts them. */
 
 import { counted, groupBy } from "../../text/lists.ts";
+import { withCautionInHelp } from "../cautions.ts";
 import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { addMisspeltSecrets, withoutSecrets } from "../secrets/diagnostic.ts";
 
@@ -34,6 +35,7 @@ export function limited(diagnostics: readonly Diagnostic[], limit: number): Limi
 export function forPrograms(diagnostics: readonly Diagnostic[]): Limited {
   const { shown, omittedCount } = limited(diagnostics, limits.programs);
   const safe = shown
+    .map(withCautionInHelp)
     .map(withoutSecrets)
     .map((one) => ({ ...one, fixes: one.fixes.filter(({ edits }) => edits.length > 0) }));
   return { shown: safe, omittedCount };

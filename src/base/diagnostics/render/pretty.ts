@@ -1,16 +1,19 @@
 /** Renders diagnostics for the terminal: the message, the underlined source lines and the help. */
 
-import { oneLine, positionAt } from "../../text/lines.ts";
+import { positionAt } from "../../text/lines.ts";
 import { groupBy } from "../../text/lists.ts";
-import { type Diagnostic, severityRank, sortDiagnostics } from "../diagnostic.ts";
+import { joinCautions, withCautionInHelp } from "../cautions.ts";
+import { type Diagnostic, sortDiagnostics } from "../diagnostic.ts";
 import { withoutSecrets } from "../secrets/diagnostic.ts";
 import { printable } from "./cells.ts";
 import { excerpt, gutterOf, type Mark } from "./excerpt.ts";
 import { type FixStatus, shownFix, untriedStatus } from "./fixes.ts";
-import { renderFolded } from "./folded.ts";
+import { renderShortened, type Shortened } from "./folded.ts";
 import { limited, limits, omittedText, summaryText } from "./limit.ts";
+import { compareConsequences, withoutRepeatedText } from "./order.ts";
+import { remark } from "./remark.ts";
 import { repeatsByFirst } from "./repeats.ts";
-import { type PrettyStyle, paint, wrap } from "./style.ts";
+import { type PrettyStyle, paint } from "./style.ts";
 import { breaksIn, suggestion } from "./suggestion.ts";
 import { type Block, blocksOf } from "./together.ts";
 
@@ -21,57 +24,62 @@ const shownEdits = 30;
 
 const harms = { data: "can lose data", start: "can stop the start or a connection" };
 
-/** Renders all diagnostics, sorted, with a summary at the end. Empty if there are none. */
+/** Renders all diagnostics, the worst first, with a summary at the end. Empty if there are none. */
 export function renderPretty(
   diagnostics: readonly Diagnostic[],
   style: PrettyStyle,
   statusOf?: FixStatus,
 ): string {
   if (diagnostics.length === 0) return "";
-  const { parts, worst } = partsOf(diagnostics, style, statusOf);
-  return [...parts, `${paint(style, "strong", summaryText(diagnostics))}\n${worst}`].join("\n");
+  const texts = partsOf(diagnostics, style, statusOf).map(({ text }) => text);
+  return [...texts, `${paint(style, "strong", summaryText(diagnostics))}\n`].join("\n");
 }
 
-/** Like `renderPretty`, but `summary` is always the last line. `folded` get one line for each code. */
+/** Like `renderPretty`, but `summary` is always the last line, and the `shortened` findings have no excerpt. */
 export function renderReport(
   diagnostics: readonly Diagnostic[],
   style: PrettyStyle,
   summary: string,
   statusOf?: FixStatus,
-  folded: readonly Diagnostic[] = [],
+  shortened: Shortened = { brief: [], folded: [] },
   advice = "",
 ): string {
-  const { parts, worst } = partsOf(diagnostics, style, statusOf);
-  const hint = paint(style, "quiet", "`milvusc check --verbose` shows these in full.");
-  const short = folded.length > 0 ? [`${renderFolded(folded, style)}${hint}\n`] : [];
-  return [...parts, ...short, `${worst}${advice}${paint(style, "strong", summary)}\n`].join("\n");
+  const parts = partsOf(diagnostics, style, statusOf);
+  const texts = parts.map(({ text }) => text);
+  const end = `${advice}${paint(style, "strong", summary)}\n`;
+  const [worstShort] = [...shortened.brief, ...shortened.folded].sort(compareConsequences);
+  if (worstShort === undefined) return [...texts, end].join("\n");
+
+  const short = renderShortened(shortened, style);
+  const milder = parts.findIndex(({ of }) => of && compareConsequences(of, worstShort) > 0);
+  const all = milder === -1 ? [...texts, short + end] : [...texts.toSpliced(milder, 0, short), end];
+  return all.join("\n");
 }
 
-function partsOf(diagnostics: readonly Diagnostic[], style: PrettyStyle, statusOf?: FixStatus) {
+interface Part {
+  readonly of?: Diagnostic | undefined;
+  readonly text: string;
+}
+
+function partsOf(
+  diagnostics: readonly Diagnostic[],
+  style: PrettyStyle,
+  statusOf?: FixStatus,
+): readonly Part[] {
   const repeats = repeatsByFirst(blocksOf(sortDiagnostics(diagnostics)));
   const { shown, omittedCount } = limited([...repeats.keys()], limits.people);
-  const parts = shown.map((first) => renderDiagnostic(first, style, repeats.get(first), statusOf));
-  if (omittedCount > 0) parts.push(`${omittedText(omittedCount)}\n`);
-  return { parts, worst: worstOf(shown, style) };
-}
+  const sorted = shown.toSorted(compareConsequences);
+  const others = sorted.map((first) => repeats.get(first) ?? []);
+  const cautioned = sorted.map((first, index) => ({
+    ...first,
+    caution: joinCautions([first, ...(others[index] ?? [])]),
+  }));
 
-/** Repeats the worst finding of each risk, and names the other codes: a terminal shows only the end of a report. */
-function worstOf(diagnostics: readonly Diagnostic[], style: PrettyStyle): string {
-  const lines = (["data", "start"] as const).flatMap((harm) => {
-    const findings = diagnostics.filter((finding) => finding.harm === harm);
-    const [worst] = findings.toSorted(
-      (a, b) => severityRank[a.severity] - severityRank[b.severity],
-    );
-    if (worst === undefined) return [];
-
-    const codes = new Set([worst, ...findings].map(({ code }) => code));
-    const place = worst.primary.source.text === "" ? "" : `${placeText(worst)}: `;
-    return [
-      `${paint(style, "error", `${harms[harm]}:`)} ${[...codes].join(", ")}\n`,
-      `  ${printable(place + withoutSecrets(worst).message, style.ascii)}\n`,
-    ];
-  });
-  return diagnostics.length > 1 ? lines.join("") : "";
+  const parts = withoutRepeatedText(cautioned).map((block, index) => ({
+    of: sorted[index],
+    text: renderDiagnostic(block, style, others[index], statusOf),
+  }));
+  return omittedCount > 0 ? [...parts, { text: `${omittedText(omittedCount)}\n` }] : parts;
 }
 
 export function renderDiagnostic(
@@ -80,7 +88,7 @@ export function renderDiagnostic(
   repeats: readonly Diagnostic[] = [],
   statusOf: FixStatus = untriedStatus,
 ): string {
-  const diagnostic = withoutSecrets(original);
+  const diagnostic = withoutSecrets(withCautionInHelp(original));
   const { severity, seen, commands = [] } = diagnostic;
   // What `doctor` finds in a container may have no line in any file.
   const blocks = seen && diagnostic.primary.source.text === "" ? [] : marksBySource(diagnostic);
@@ -137,26 +145,4 @@ function marksBySource({ primary, primaryLabel, labels }: Diagnostic): Mark[][] 
     ...labels.map((label) => ({ ...label, primary: false })),
   ];
   return [...groupBy(marks, ({ span }) => span.source).values()];
-}
-
-/** A line such as `= why: …`, wrapped with a hanging indent. */
-function remark(
-  name: string,
-  text: string | undefined,
-  style: PrettyStyle,
-  gutter: number,
-): string[] {
-  if (text === undefined) return [];
-  const title = `${paint(style, "quiet", "=")} ${paint(style, "strong", `${name}:`)} `;
-  const head = `${" ".repeat(gutter)} ${title}`;
-  const indent = gutter + name.length + 5;
-  // A line break in a code span comes from a value.
-  const lines = text.replace(/`[^`]*`/g, oneLine).split("\n");
-  const words = lines.flatMap((line) => {
-    const plain = printable(line, style.ascii);
-    return style.columns === undefined
-      ? [plain]
-      : wrap(plain, Math.max(30, style.columns - indent));
-  });
-  return words.map((line, index) => (index === 0 ? head : " ".repeat(indent)) + line);
 }

@@ -1,5 +1,6 @@
 /** Joins the findings of one `group` into one block for people. JSON and SARIF keep them apart. */
 import { groupBy } from "../../text/lists.ts";
+import { joinCautions } from "../cautions.ts";
 import { type Diagnostic, isError } from "../diagnostic.ts";
 
 export interface Block extends Diagnostic {
@@ -25,7 +26,8 @@ function joined(findings: readonly Diagnostic[]): readonly Block[] {
     ...all.flatMap((finding) => finding.labels),
   ];
   const [why, help] = [linesOf(all, "why"), linesOf(all, "help")];
-  return [{ ...first, further, primaryLabel: labelOf(first), labels, why, help }];
+  const caution = joinCautions(all);
+  return [{ ...first, further, primaryLabel: labelOf(first), labels, why, help, caution }];
 }
 
 /** Returns each text once. If they differ, each begins with the codes that it is about. */

@@ -64,12 +64,12 @@ function checkDisk(
   }
 }
 
-function checkDeadline(layout: Installation, { ignored, isWritten }: PartialEffects): void {
+function checkDeadline(layout: Installation, { mentioned, isWritten }: PartialEffects): void {
   const help =
     "The pods still get the whole time, and `apply` waits for them. `kubectl rollout status` and Argo CD do not.";
   for (const { component } of slotsOf(layout, "role")) {
     const at: IrPath = ["components", component.name, "health"];
     if (isWritten(at) && progressDeadline(component.health) !== undefined)
-      ignored("deadline", at, {}, help);
+      mentioned("deadline", at, {}, help);
   }
 }

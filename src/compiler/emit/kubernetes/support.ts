@@ -35,9 +35,14 @@ export function checkShared(
   const { target, deployment } = layout;
   const limits = createLimits(sharedCodes, input);
   // In a program that is also built for Compose, these settings are no mistake.
-  const forCompose =
-    "compose" in deployment.targets ? { ...limits, dropped: limits.ignored } : limits;
-  checkMonitors(input.deployment, deployment, forCompose);
+  const isShared = "compose" in deployment.targets;
+  const forCompose = isShared ? { ...limits, dropped: limits.mentioned } : limits;
+  // Lost alerts still need a remedy.
+  checkMonitors(
+    input.deployment,
+    deployment,
+    isShared ? { ...limits, dropped: limits.ignored } : limits,
+  );
   checkComponents(deployment, forCompose);
   checkNetworks(deployment, forCompose);
   checkHostPorts(input.deployment, deployment, forCompose);
@@ -55,7 +60,7 @@ export function checkShared(
   checkLogFiles(layout, limits, forCompose);
   // Only a note: a child without GPUs cannot remove what it inherits.
   if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
-    limits.ignored("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");
+    limits.mentioned("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");
   if (emitted !== undefined) checkMetadata(layout, emitted, limits);
   return [
     ...limits.diagnostics,

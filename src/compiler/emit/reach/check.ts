@@ -127,6 +127,7 @@ function checkWebUi(input: Resolved, table: ReachTable, report: ReachReport): vo
     at: placeOfRow(input, table, webUi.row),
     params: { queue },
     severity: "note",
+    asksNothing: true,
     help: "Milvus itself works without that connection. For the state of the queue, run `milvusc doctor`.",
   });
 }

@@ -39,6 +39,7 @@ export const advertisedLoopback = defineFileRule({
         component: server.component,
         params: { name: server.name, host: hosts[0] ?? "" },
         severity: version !== undefined && isAtLeast(version, "2.5.0") ? "warning" : "note",
+        asksNothing: true,
         help: `Advertise http://${server.hosts[0]}:2379.`,
       });
     }

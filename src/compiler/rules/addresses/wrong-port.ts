@@ -1,3 +1,4 @@
+import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { originOf } from "../../catalog/image-traits.ts";
 import { roles } from "../../catalog/milvus/roles.ts";
@@ -15,6 +16,8 @@ import { podOf, servicesOf } from "../pods.ts";
 import { defineFileRule, message } from "../rule.ts";
 import { isSettled, serversOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
+
+const whyDead = "Connections to it are refused.";
 
 export const wrongPort = defineFileRule({
   code: "wrong-port",
@@ -120,7 +123,7 @@ export const wrongPort = defineFileRule({
             component,
             params: { port, name },
             harm: "none",
-            why: "Connections to it are refused.",
+            why: whyDead,
             help: helpForDead(server, port),
           });
         continue;
@@ -150,6 +153,14 @@ export const wrongPort = defineFileRule({
     }
   },
 });
+
+/** Leaves out the findings that call a port open, although nothing listens on it. */
+export function withoutDeadOpenings(findings: readonly Diagnostic[]): readonly Diagnostic[] {
+  const dead = findings.filter(({ code, why }) => code === wrongPort.code && why === whyDead);
+  const isAtDeadPort = ({ primary: { source, start, end } }: Diagnostic): boolean =>
+    dead.some(({ primary: at }) => at.source === source && at.start < end && start < at.end);
+  return findings.filter((one) => !(one.code.startsWith("exposed-") && isAtDeadPort(one)));
+}
 
 function isShared({ workloads, neighbours }: View, server: Workload): boolean {
   return (
@@ -194,7 +205,7 @@ function helpForEntry({ ports }: Workload, target: number, right: number): strin
 
 function helpForDead({ product }: Workload, port: number): string {
   if (isLikeMinio(product))
-    return `For the web UI, start MinIO with \`--console-address :${port}\`.`;
+    return `Remove it. For the web UI, start MinIO with \`--console-address :${port}\`, and publish the port only on 127.0.0.1.`;
   return port === 19121
     ? "Remove it: that was a port of Milvus 1."
     : "Remove it, or correct the port.";

@@ -1,5 +1,7 @@
 import { isTrue } from "../../catalog/keys/values.ts";
+import type { AdvisoryId } from "../../catalog/lines.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
+import { vulnerabilitiesOf } from "../../catalog/version.ts";
 import { isKubernetes } from "../../model/queries.ts";
 import { waysInOf } from "../../model/target-settings.ts";
 import { resolvedOf } from "../../read/value.ts";
@@ -12,13 +14,26 @@ import { doorsIn, findOpenClientPort, openClientPorts } from "./open-client-port
 
 const switchKey = "common.security.authorizationEnabled";
 
+const bypass: AdvisoryId = "CVE-2025-64513";
+
+/** Returns the end of a help that advises a login, if this release lets anyone past it. */
+function bypassAdvice(version: string | undefined): string {
+  const isOpen = version && vulnerabilitiesOf(version).some(({ id }) => id === bypass);
+  return isOpen
+    ? ` A login protects only after an upgrade: in ${version}, anyone can bypass it (${bypass}).`
+    : "";
+}
+
+const programHelp =
+  'Write `authorization on { root secret "NAME" }`. If the cluster runs, see `milvusc explain passwords`.';
+
 export const missingAuthorization = defineRule({
   code: "missing-authorization",
   severity: { development: "off", test: "off", production: "warning" },
   hasOwnSeverities: true,
   summary: "authorization is off in production, or anywhere with a way in from outside",
   why: "Anyone who reaches the port can read, change and drop every collection.",
-  help: 'Write `authorization on { root secret "NAME" }`. If the cluster runs, see `milvusc explain passwords`.',
+  help: programHelp,
   source: "milvus-io/milvus configs/milvus.yaml, common.security.authorizationEnabled",
   messages: {
     open: message`authorization is off, and other hosts can reach the client port`,
@@ -33,6 +48,7 @@ export const missingAuthorization = defineRule({
     if (deployment.authorization) return;
 
     const { name } = deployment;
+    const help = programHelp + bypassAdvice(deployment.milvusVersion);
     const at = written(["authorization"]);
     const statement = `authorization on { root secret "${name}-root" }`;
     const fixes =
@@ -41,17 +57,24 @@ export const missingAuthorization = defineRule({
     // The check of YAML below finds the ways in that own values open.
     const [wayIn] = targets.filter(isKubernetes).flatMap((target) => waysInOf(deployment, target));
     if (wayIn !== undefined && deployment.tls !== "mutual") {
-      report("outside", { at: wayIn.at, params: { door: wayIn.name }, severity: "warning", fixes });
+      report("outside", {
+        at: wayIn.at,
+        params: { door: wayIn.name },
+        severity: "warning",
+        help,
+        fixes,
+      });
       return;
     }
 
     const isReached = findOpenClientPort({ deployment, tables }) !== undefined;
-    report(isReached ? "open" : "inside", { at: at ?? place([]), fixes });
+    report(isReached ? "open" : "inside", { at: at ?? place([]), help, fixes });
   },
   yaml: {
     via: "program",
     needs: ["settings"],
-    help: ({ key }) => `Set ${key(switchKey)} to true, and change the password of root.`,
+    help: ({ key, version }) =>
+      `Set ${key(switchKey)} to true, and change the password of root.${bypassAdvice(version)}`,
     examples: {
       wrong: {},
       right: {
@@ -62,7 +85,7 @@ export const missingAuthorization = defineRule({
       },
     },
     check(context) {
-      const { view, roles, environment, report } = context;
+      const { view, roles, environment, version, report } = context;
       // In production, the check of the program has reported it.
       if (environment === "production" || !isSettled(context, switchKey)) return;
 
@@ -85,7 +108,7 @@ export const missingAuthorization = defineRule({
         if (port === undefined) continue;
         const help =
           `Put \`127.0.0.1:\` before the host port, or set \`${switchKey}\` to true for ${role.name}. ` +
-          "See `milvusc explain passwords`.";
+          `See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
         const see = others.map(({ at }) => ({ span: at, message: "also published here" }));
         report("open", { at: port.at, see, component: role.component, severity: "warning", help });
       }
@@ -93,7 +116,7 @@ export const missingAuthorization = defineRule({
       const [wayIn, ...furtherWays] = unguarded.length > 0 ? doorsIn(context) : [];
       if (wayIn === undefined) return;
 
-      const help = `Set \`${switchKey}\` to true, and change the password of root. See \`milvusc explain passwords\`.`;
+      const help = `Set \`${switchKey}\` to true, and change the password of root. See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
       const see = furtherWays.map(({ at }) => ({ span: at, message: "and here" }));
       report("outside", {
         at: wayIn.at,

@@ -31,6 +31,7 @@ export const separateCoordinators = defineRule({
     const named = found.find(({ name }) => written(["components", name]) !== undefined) ?? first;
     report("separate", {
       at: ["components", named.name],
+      asksNothing: true,
       params: { next: next.name, roles: listed(found.map(({ role }) => role)) },
     });
   },

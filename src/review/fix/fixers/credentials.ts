@@ -5,7 +5,7 @@ import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { type Store, storeOf, type Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
-import { Unfixable } from "../editor.ts";
+import { noCaution, Unfixable } from "../editor.ts";
 import { type Fixer, layersOf } from "../fixer.ts";
 import { addVariables } from "./settings.ts";
 
@@ -35,7 +35,7 @@ export const fixCredentialMismatch: Fixer = ({ view, roles, servers, finding }) 
   const fields = roles.map((role) => {
     const own = Object.keys(variables).find((name) => get(role.node, "environment", name));
     const hasList = layersOf(view, role).some((layer) => get(layer, "environment")?.items);
-    if (own && hasList) throw new Unfixable(`${role.name} has another ${own} in a list`);
+    if (own && hasList) throw new Unfixable(`${role.name} has another ${own} in a list`, noCaution);
     return addVariables(view, role, variables);
   });
   return {
@@ -59,7 +59,7 @@ function writtenLogin(server: Workload, side: (typeof sides)[number]): string {
   const name = names.find((candidate) => server.variables.get(candidate)?.value.text);
   if (name === undefined) return defaultLogin;
   if (server.variables.get(name)?.isShared)
-    throw new Unfixable(`${server.name} takes its login from an env_file`);
+    throw new Unfixable(`${server.name} takes its login from an env_file`, noCaution);
 
   // If the variable is not set, MinIO uses its default, but Milvus would log in with an empty text.
   const written = textAt(server.node, "environment", name) ?? `$${name}`;

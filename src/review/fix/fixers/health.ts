@@ -23,7 +23,7 @@ import { probesOf } from "../../../compiler/rules/containers/probes.ts";
 import { listeningOf } from "../../../compiler/rules/listening.ts";
 import { namesOf, serversOf } from "../../../compiler/rules/view-queries.ts";
 import type { LintContext } from "../../../compiler/rules/yaml.ts";
-import { addEntries, listToMap, Unfixable } from "../editor.ts";
+import { addEntries, listToMap, noCaution, Unfixable } from "../editor.ts";
 import {
   documentsOf,
   type FieldEdit,
@@ -80,7 +80,7 @@ function workingHealthOf(context: LintContext, server: Workload): Health {
     );
   }
 
-  throw new Unfixable(`milvusc knows no health check that the image of ${name} can run`);
+  throw new Unfixable(`milvusc knows no health check that the image of ${name} can run`, noCaution);
 }
 
 export function workingTestOf(context: LintContext, server: Workload): readonly string[] {
@@ -120,7 +120,8 @@ function setInHealthCheck(
 ): FieldEdit {
   const checks = layersOf(view, server).flatMap((layer) => get(layer, "healthcheck") ?? []);
   const check = checks.findLast((written) => get(written, key)) ?? checks.at(-1);
-  if (check === undefined) throw new Unfixable(`${server.name} inherits its health check`);
+  if (check === undefined)
+    throw new Unfixable(`${server.name} inherits its health check`, noCaution);
 
   const { at } = get(check, key) ?? check;
   return serviceEdit(server, "healthcheck", at, ...setEntries(check, { [key]: value }));
@@ -265,7 +266,7 @@ function findMixedLists(
   const layers = layersOf(view, role);
   const awaited = (role.waitsFor ?? []).map(({ workload }) => workload);
   if (isMixed(awaited) && layers.some((layer) => get(layer, "extends")))
-    throw new Unfixable(`${role.name} may inherit a part of \`depends_on\``);
+    throw new Unfixable(`${role.name} may inherit a part of \`depends_on\``, noCaution);
 
   return layers.filter((layer) => isMixed(itemsAt(layer, "depends_on").map(({ value }) => value)));
 }

@@ -5,7 +5,7 @@ import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/v
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
-import { type NewEntries, replaceWithin, Unfixable } from "../editor.ts";
+import { type NewEntries, noCaution, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
   type Fixer,
@@ -22,6 +22,7 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
   if (vulnerabilitiesOf(version).every(({ fixedIn }) => fixedIn === undefined))
     throw new Unfixable(
       `no release of Milvus ${series} has the fix: see \`milvusc explain upgrades\``,
+      noCaution,
     );
   if (view.values?.take("components", "version"))
     throw new Unfixable("`components.version` names the version too");
@@ -30,7 +31,10 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
   const fields = roles.map((role) => {
     const image = currentText(role.image);
     if (!isPlainRelease(image, version))
-      throw new Unfixable(`the image of ${role.name} is not the plain release ${version}`);
+      throw new Unfixable(
+        `the image of ${role.name} is not the plain release ${version}`,
+        noCaution,
+      );
     return changeImage(view, role, withRelease(image, releaseOf(image).replace(version, newest)));
   });
 

@@ -8,7 +8,7 @@ import { entriesAt, get, itemsAt, type YamlNode } from "../../../compiler/read/n
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Port, Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
-import { replaceValue, replaceWithin, Unfixable } from "../editor.ts";
+import { noCaution, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
   type FixContext,
@@ -49,7 +49,7 @@ function bindToLoopback(context: FixContext, server: Workload, port: Port): read
     ({ at }) =>
       at.source.name === port.at.source.name && at.start <= port.at.start && port.at.start < at.end,
   );
-  if (marked === undefined) throw new Unfixable(`${server.name} inherits this port`);
+  if (marked === undefined) throw new Unfixable(`${server.name} inherits this port`, noCaution);
 
   refuseVariable(marked.at);
   if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);

@@ -8,7 +8,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
 import { listeningOf } from "../../../compiler/rules/listening.ts";
 import { namesOf } from "../../../compiler/rules/view-queries.ts";
-import { addItems, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
+import { addItems, noCaution, replaceValue, replaceWithin, Unfixable } from "../editor.ts";
 import {
   type FieldEdit,
   type FixContext,
@@ -36,7 +36,10 @@ function refuseShortLived(
 
   const services = [...view.workloads, ...view.neighbours];
   if (services.every(({ restart }) => currentText(restart) === "no"))
-    throw new Unfixable("no service has a restart policy, so only `--as production` adds one");
+    throw new Unfixable(
+      "no service has a restart policy, so only `--as production` adds one",
+      noCaution,
+    );
 }
 
 export const fixMissingRestartPolicy: Fixer = (context) => {
@@ -113,10 +116,13 @@ export const fixAdvertisedLoopback: Fixer = (context) => {
   if (server === undefined || another) return undefined;
 
   const urls = etcdOption(server, "advertise-client-urls");
-  if (urls?.kind !== "known") throw new Unfixable("the value comes from a variable");
+  if (urls?.kind !== "known") throw new Unfixable("the value comes from a variable", noCaution);
   const port = Number(/^http:\/\/[\w.-]+:(\d+)$/.exec(urls.text)?.[1]);
   if (!listeningOf(context, server)?.client.includes(port))
-    throw new Unfixable(`${server.name} advertises several addresses, TLS or another port`);
+    throw new Unfixable(
+      `${server.name} advertises several addresses, TLS or another port`,
+      noCaution,
+    );
 
   const at = context.finding.primary;
   const holdsAddress = (key: string): boolean =>

@@ -15,7 +15,7 @@ import { isLasting } from "../../../compiler/read/cluster/disks.ts";
 import { findSuccessor, type WithdrawnImage } from "../../../compiler/read/images.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { membersOf } from "../../../compiler/rules/view-queries.ts";
-import { Unfixable } from "../editor.ts";
+import { noCaution, Unfixable } from "../editor.ts";
 
 const nameTheChart = "name it with --chart VERSION, which `helm list` shows";
 
@@ -36,6 +36,7 @@ export function chooseSuccessor(
   if (successor === undefined)
     throw new Unfixable(
       `no public image is known to read the data of ${image}: copy the objects into a new store`,
+      noCaution,
     );
   if (!keepsNothing && hasOldFormat(releaseOf(image)))
     throw new Unfixable(`${image} is too old for an upgrade without a test`);
