@@ -216,7 +216,7 @@ test("colours are only used if requested", () => {
 });
 
 describe("all diagnostics together", () => {
-  test("are sorted, with totals at the end", () => {
+  test("are sorted, the worst first, with totals at the end", () => {
     const { source, spans } = marked("«a» «b» «c»", "demo.mvs");
     const list = spans.map((primary, index) => ({
       ...diagnostic("«x»"),
@@ -225,7 +225,7 @@ describe("all diagnostics together", () => {
       severity: (["error", "warning", "error"] as const)[index] as "error",
     }));
     const text = renderPretty([...list].reverse(), plain);
-    expect([...text.matchAll(/number (\d)/g)].map(([, digit]) => digit)).toEqual(["0", "1", "2"]);
+    expect([...text.matchAll(/number (\d)/g)].map(([, digit]) => digit)).toEqual(["0", "2", "1"]);
     expect(text.endsWith("\n\n2 errors, 1 warning\n")).toBe(true);
     expect(renderPretty([], plain)).toBe("");
     expect(source.text).toBe("a b c");

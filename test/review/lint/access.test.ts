@@ -96,8 +96,8 @@ test.each([
     );
 });
 
-test("folding names each unread key, and shows one about logins in full", async () => {
+test("a folder names each unread key, and shows one about logins in full", async () => {
   const text = await report({ "db.yaml": values("mode: a", "shards: 2", "authorization: true") });
-  expect(text).toContain('"mode" (2 findings, in db.yaml; also "shards")');
+  expect(text).toMatch(/"mode" \(db.yaml:\d+ and db.yaml:\d+; also "shards"\)/);
   expect(text).toContain("│ authorization: true");
 });
