@@ -84,11 +84,11 @@ test.each([
 
 test.each([
   'external s3 "s3.example.com:443" { bucket vectors; credentials secret s3 }',
-  "standalone { cpu 2..4 }",
-  "standalone { disk 200Gi }; target compose { }; target k8s { }",
+  "proxy { cpu 2..4 }",
+  "proxy x2 { spread zone }; target compose { }; target k8s { }",
 ])("the note about `%s` is only in --verbose and JSON", async (body) => {
-  const files = program(body);
-  const built = await milvusc(["build", "a.mvs", "--target", "compose"], { files });
+  const files = { "a.mvs": `cluster a distributed < milvus 2.6.27; ${body} >` };
+  const built = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "o"], { files });
   const json = await milvusc(["check", "--format", "json"], { files });
 
   expect([await check(files), codesIn(built.errors)]).toEqual(["", []]);
