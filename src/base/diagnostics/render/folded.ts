@@ -46,11 +46,12 @@ function headingsOf(
   return [...groupBy(findings, subjectOf).values()].map((group) => {
     const { severity, code, message } = withoutSecrets(group[0] as Diagnostic);
     const places = printable(`(${locate(group)}${otherKeysOf(group)})`, style.ascii);
-    return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)} ${paint(style, "quiet", places)}`;
+    const title = paint(style, severity, `${severity}[${code}]`);
+    return `${title}: ${printable(message, style.ascii)} ${paint(style, "quiet", places)}`;
   });
 }
 
-/** Returns the consequences and the helps of one code, each once. A help that only some share begins with their keys. */
+/** Returns the consequences and helps of one code, each once. A help that only some share begins with their keys. */
 function adviceOf(findings: readonly Diagnostic[]): string | undefined {
   const shown = findings.map(withoutSecrets);
   const whys = new Set(shown.flatMap(({ why }) => why?.split("\n") ?? []));

@@ -5,6 +5,7 @@ import type { Block } from "./together.ts";
 /** The findings of programs have no `harm`, so their codes tell what is at stake. */
 export const codesByStake = {
   data: [
+    "data-left-behind",
     "ephemeral-data",
     "partly-ephemeral-data",
     "misplaced-data",
@@ -17,6 +18,7 @@ export const codesByStake = {
     "unrestorable-backup",
     "backup-beside-data",
   ],
+  service: ["interrupted-service"],
   access: [
     "missing-authorization",
     "exposed-store",
@@ -36,7 +38,7 @@ function stakeRank({ code }: Diagnostic): number {
   return index === -1 ? stakes.length : index;
 }
 
-/** For a stable sort: lost data, a failed start, then by severity, and within that data and access first. */
+/** For a stable sort: lost data, a failed start, then by severity, and within that by what is at stake. */
 export function compareConsequences(one: Diagnostic, other: Diagnostic): number {
   return (
     harmRank(one) - harmRank(other) ||

@@ -205,7 +205,10 @@ function helpForEntry({ ports }: Workload, target: number, right: number): strin
 
 function helpForDead({ product }: Workload, port: number): string {
   if (isLikeMinio(product))
-    return `Remove it. For the web UI, start MinIO with \`--console-address :${port}\`, and publish the port only on 127.0.0.1.`;
+    return (
+      `Remove it. For the web UI, start MinIO with \`--console-address :${port}\`, ` +
+      "and publish the port only on 127.0.0.1."
+    );
   return port === 19121
     ? "Remove it: that was a port of Milvus 1."
     : "Remove it, or correct the port.";

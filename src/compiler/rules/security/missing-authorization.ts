@@ -116,7 +116,9 @@ export const missingAuthorization = defineRule({
       const [wayIn, ...furtherWays] = unguarded.length > 0 ? doorsIn(context) : [];
       if (wayIn === undefined) return;
 
-      const help = `Set \`${switchKey}\` to true, and change the password of root. See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
+      const help =
+        `Set \`${switchKey}\` to true, and change the password of root. ` +
+        `See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
       const see = furtherWays.map(({ at }) => ({ span: at, message: "and here" }));
       report("outside", {
         at: wayIn.at,
