@@ -39,12 +39,17 @@ withOracle("helm", findHelms, ([tool]) => {
     const known = [...ofProgram, ...allowances].map(({ code }) => code);
     // Older charts have no value for what the liveness probe asks.
     if (!isAtLeast(/ chart=(\S+)/.exec(files[0].text)[1], "4.2.38")) known.push("strict-liveness");
+    // The program has this finding under another code.
+    const isAnnounced = (finding) =>
+      /^unreachable-milvus: Deployment \S+-attu connects to Milvus without TLS/.test(finding) &&
+      ofProgram.some(({ message }) => message.includes("cannot give TLS settings to attu"));
     const rendered = objects.map((object) => stringify(object, { version: "1.1" })).join("---\n");
     const findings = await check([{ name: "rendered.yaml", text: rendered }], { environment });
     return findings
       .filter(({ code, severity }) => severity !== "note" && !known.includes(code))
       .map(({ code, message }) => `${code}: ${message}`)
-      .filter((finding) => !accepted.some((pattern) => pattern.test(finding)));
+      .filter((finding) => !accepted.some((pattern) => pattern.test(finding)))
+      .filter((finding) => !isAnnounced(finding));
   }
 
   test.each([
