@@ -9,16 +9,16 @@ export const dataWarnings = {
     "a release may not read the data of a pre-release. Copy the rows into a new cluster.",
   ),
   otherMembers: atRisk(
-    "another number of replicas does not take it over. See `milvusc explain moving-data`.",
+    "with another number of replicas, the store starts without the old data. See `milvusc explain moving-data`.",
   ),
   otherStore: atRisk("the new store starts empty. See `milvusc explain moving-data`."),
-  otherName: atRisk("Milvus does not find it under another name."),
+  otherName: atRisk("Milvus does not find its data under another name."),
   otherDisk: atRisk("the new location is empty until you copy the data there."),
   otherAddress: atRisk("make sure that the new address leads to the same store."),
-  otherImage: atRisk("another image may not find or read it."),
+  otherImage: atRisk("another image may not find or read the data."),
   /** For a setting that was ignored until now. */
   takesEffect: atRisk(
-    "Milvus may then look for it in another location. Compare the old and the new file with `milvusc diff`.",
+    "Milvus may then look for its data in another location. Compare the old and the new file with `milvusc diff`.",
   ),
 } as const;
 
