@@ -28,11 +28,13 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   });
 
   test("a long start moves the deadline of the rollout, or is noted", async () => {
-    const { output, errors } = await build(
+    const { output, files } = await build(
       target,
       "healthcheck { start 15m; interval 10s; retries 3 }",
     );
     if (target === "k8s") expect(output).toContain("progressDeadlineSeconds: 1530");
+
+    const { errors } = await milvusc(["check", "a.mvs", "--verbose"], { files });
     expect(errors.includes("rollouts count as failed")).toBe(target === "helm");
   });
 

@@ -95,7 +95,7 @@ describe("host ports", () => {
     expect((await servicesOf("", body)).standalone.ports).toEqual(ports);
     expect((await servicesOf("", body, "distributed")).balancer.ports).toEqual(ports);
 
-    const manifests = await run("build --target k8s", program("", body));
+    const manifests = await run("check --target k8s --verbose", program("", body));
     expect(said(manifests)).toContain("standalone.client gets 19530");
   });
 

@@ -41,8 +41,8 @@ test("output that was never applied refuses nothing", async () => {
 test("where nothing is installed, earlier output warns and protects the volumes", async () => {
   const world = new World(edited());
   await milvuscOn(world.host, ["build"]);
-  expect((await world.apply(["--dry-run"])).output).toContain(
-    "k8s: new\nwarning: earlier output exists, but nothing is installed",
+  expect((await world.apply(["--dry-run"])).output).toMatch(
+    /k8s: new\n.*\nwarning: earlier output exists, but nothing is installed/s,
   );
 
   world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-minio-0" } });
