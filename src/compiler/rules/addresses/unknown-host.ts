@@ -179,7 +179,7 @@ function checkMembers(
       report("stopped", {
         ...place,
         params: { name: first.name },
-        help: "Give it a replica, and the profiles of Milvus.",
+        help: "Give it at least one replica. With Compose, it also needs the same profiles as Milvus.",
       });
   }
   if (!role || !hasOnlyServices(role) || unread.length > 0) return;

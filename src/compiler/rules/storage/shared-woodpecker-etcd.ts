@@ -30,8 +30,8 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   severity: "error",
   summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in one etcd",
   why:
-    "Before Milvus 3.0, Woodpecker names its keys in etcd after the channels, and ignores `root-path` and " +
-    "`woodpecker.meta.prefix`. Two clusters with the same channel prefix take over each other's log, and writes hang.",
+    "Both clusters use the same keys in etcd for Woodpecker, Milvus' write-ahead log. They take over each other's " +
+    "log, and writes hang. Before Milvus 3.0, `root-path` and `woodpecker.meta.prefix` do not change those keys.",
   help:
     'Before the newer cluster stores data, write `config { msgChannel.chanNamePrefix.cluster "NAME" }` into it, ' +
     "with a name that no other cluster has. Or give it an etcd of its own.",

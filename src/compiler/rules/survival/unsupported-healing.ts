@@ -26,7 +26,7 @@ export const unsupportedHealing = defineRule({
   source: "minio/minio Dockerfile.release and cmd/endpoint-ellipses.go",
   messages: {
     sets: message`"heal on" needs all members of ${"store"} in one erasure set, which has at most 16`,
-    drives: message`"heal on" needs one disk for each member of ${"store"}`,
+    drives: message`"heal on" needs exactly one disk for each member of ${"store"}`,
     tls: message`"heal on" cannot connect to ${"store"} with TLS`,
     shell: message`"heal on" needs bash, which the image of ${"store"} lacks`,
     old: message`"heal on" needs mc, which the image of ${"store"} lacks`,
