@@ -17,7 +17,9 @@ import { compile, loadTargets } from "../programs.ts";
 import { targetEntries } from "../targets.ts";
 
 /** Returns the diagnostics, without the fixes that files around the programs speak against. */
-export type FixGuard = (checked: Checked) => Promise<readonly Diagnostic[]>;
+export type FixGuard = (
+  checked: Pick<Checked, "diagnostics" | "resolved">,
+) => Promise<readonly Diagnostic[]>;
 
 type Plan = Parameters<typeof compile>[1] &
   Omit<FixPlan, "check"> & { readonly guard?: FixGuard | undefined };
