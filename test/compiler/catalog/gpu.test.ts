@@ -100,7 +100,7 @@ describe.each(["compose", "k8s", "helm", "operator"])("on %s", (target) => {
     expect(output + errors).toMatch(
       /0\.17\.0 restarts (?:proxy and mixcoord|mixcoord and proxy) once/,
     );
-    expect(output).toMatch(/: image .* with the update of milvusc/);
+    expect(output).toMatch(/NVIDIA_VISIBLE_DEVICES unset -> void with the update of milvusc/);
     expect(output).not.toMatch(/querynode|indexnode/i);
   });
 

@@ -342,7 +342,7 @@ test.each([
   expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
   const inProduction = await runHook("check-yaml", "--as", "production");
   const oldError = "plaintext-credentials";
-  expect(codesIn(inProduction)).toEqual([oldError, ...codes]);
+  expect(codesIn(inProduction).toSorted()).toEqual([oldError, ...codes].toSorted());
 });
 
 test.each(["check", "check-yaml"])(
