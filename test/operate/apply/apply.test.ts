@@ -75,7 +75,7 @@ describe.each(targets)("%s", (target) => {
       const { exit, output } = await world.apply(words, answer);
       expect(output).toMatch(
         new RegExp(
-          `shop, ${target}: new\n(?:warning: No node .*\n)?${target === "compose" ? "" : "warning: There is no default StorageClass .*\n"}\n(?: {2}[+] .*\n)+(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
+          `shop, ${target}: new\n\n(?: {2}[+] .*\n)+${target === "compose" ? "" : "\n(?:warning: No node .*\n)?warning: There is no default StorageClass .*\n"}(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
         ),
       );
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
