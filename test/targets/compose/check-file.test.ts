@@ -134,10 +134,10 @@ test("a script of the user, or an edited one, is not overwritten", async () => {
 });
 
 test("with `data-check off`, there is no file, and the setting is reported", async () => {
-  const { files, errors } = await build(
-    program(setting, "standalone < milvus 2.6.27; data-check off"),
-  );
+  const { files } = await build(program(setting, "standalone < milvus 2.6.27; data-check off"));
   expect(files["data-check.sh"]).toBeUndefined();
+
+  const { errors } = await milvusc(["check", "a.mvs", "--verbose"], { files });
   expect(errors).toContain('"data-check-script" has no effect');
 });
 
