@@ -75,6 +75,9 @@ function cacheName(): string {
   // A SARIF report describes all rules, so it loads most of the program.
   if (words.some((word) => word.endsWith("sarif"))) return "sarif";
   if (words.some((word) => /\.ya?ml$/i.test(word))) return `${command}-yaml`;
+  // The charts share little code with Compose and the manifests.
+  if (command === "build" && words.some((word) => /^(?:--target=)?(?:helm|operator)$/.test(word)))
+    return "build-chart";
   if (command !== "check") return command;
 
   // A hook names other files at each commit.

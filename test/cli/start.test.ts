@@ -127,6 +127,7 @@ describe("the cache of compiled code", () => {
     for (const words of [
       "explain even-quorum",
       "build - --target k8s",
+      "build - --target helm",
       "fmt -",
       "check compose.yaml",
     ]) {
@@ -137,7 +138,7 @@ describe("the cache of compiled code", () => {
         input,
       });
     }
-    expect(cachesIn(dist)).toHaveLength(5);
+    expect(cachesIn(dist)).toHaveLength(6);
     expect(statSync(cache).ino).toBe(ino);
   });
 
