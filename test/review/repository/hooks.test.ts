@@ -342,7 +342,9 @@ test.each([
   expect(codesIn(await runHook("check-yaml"))).toEqual(codes);
   const inProduction = await runHook("check-yaml", "--as", "production");
   const oldError = "plaintext-credentials";
-  expect(codesIn(inProduction).toSorted()).toEqual([oldError, ...codes].toSorted());
+  // Of two errors, the open port comes first. A missing login is only a warning.
+  const isError = codes.includes("exposed-metrics");
+  expect(codesIn(inProduction)).toEqual(isError ? [...codes, oldError] : [oldError, ...codes]);
 });
 
 test.each(["check", "check-yaml"])(
