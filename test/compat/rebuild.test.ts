@@ -108,10 +108,15 @@ const ofLastRelease = [
     ),
   {
     name: "starter",
-    files: frozenFiles(lastRelease, "starter-0.17"),
-    target: "k8s",
-    source: "cluster.mvs",
-    out: "deploy",
+    files: Object.fromEntries(
+      Object.entries(frozenFiles(lastRelease, "starter-0.18")).map(([path, text]) => [
+        `app/${path}`,
+        text,
+      ]),
+    ),
+    target: "compose",
+    source: "app/cluster.mvs",
+    out: "app",
   },
 ];
 
