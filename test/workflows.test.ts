@@ -1,16 +1,18 @@
 /** A test file that no workflow runs breaks unnoticed. */
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { imageJob, listJobs } from "../scripts/gate/jobs.mjs";
 import { lines } from "../src/compiler/catalog/version.ts";
+import { program } from "./support/built.ts";
 
 const root = join(import.meta.dirname, "..");
 const read = (path) => readFileSync(join(root, path), "utf8");
-const linesOf = (program, ...words) =>
-  execFileSync(program, words, { cwd: root, encoding: "utf8" }).trim().split("\n");
+const linesOf = (tool, ...words) =>
+  execFileSync(tool, words, { cwd: root, encoding: "utf8" }).trim().split("\n");
 
 const [ci, weekly] = ["ci", "live"].map(
   (name) => parse(read(`.github/workflows/${name}.yml`)).jobs,
@@ -71,4 +73,18 @@ test("no shard is missing", () => {
     strategy?.matrix.shard ? [strategy.matrix.shard] : [],
   ))
     expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
+});
+
+test("the job `examples` builds each cluster for its own targets", { timeout: 300_000 }, () => {
+  const cwd = mkdtempSync(join(tmpdir(), "milvusc-examples-"));
+  cpSync(join(root, "examples"), join(cwd, "examples"), { recursive: true });
+  const step = commandsOf(ci.examples).find((command) => command.includes("milvusc build"));
+  const script = `milvusc() { node "$MILVUSC" "$@"; }\n${step}`;
+  const env = { ...process.env, MILVUSC: program };
+  execFileSync("bash", ["-eo", "pipefail", "-c", script], { cwd, env, stdio: "pipe" });
+
+  const isBuilt = (path) => existsSync(join(cwd, "output/examples", path));
+  const wanted = ["environments/dev/compose", "environments/prod/k8s", "gke/gke/helm"];
+  expect([...wanted, "environments/prod/compose"].filter(isBuilt)).toEqual(wanted);
+  rmSync(cwd, { recursive: true });
 });

@@ -1,8 +1,11 @@
+# Pushes and pull requests run on the oldest supported version of Node. The newer versions run every night.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "41 2 * * *"
 permissions:
   contents: read
 jobs:
@@ -11,7 +14,7 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: ["20.19", "24", "26"]
+        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -24,7 +27,7 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: ["20.19", "26"]
+        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
         shard: [1/3, 2/3, 3/3]
     env:
       SHARD: ${{ matrix.shard }}
@@ -42,7 +45,7 @@ jobs:
     timeout-minutes: 45
     strategy:
       matrix:
-        node: ["20.19", "26"]
+        node: ${{ fromJSON(github.event_name == 'schedule' && '["22", "24", "26"]' || '["20.19"]') }}
         shard: [1/2, 2/2]
     env:
       SHARD: ${{ matrix.shard }}
@@ -81,14 +84,16 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: "24"
+          node-version: "20.19"
           cache: npm
       - run: npm ci && npm install --global --install-links .
-      - name: Build the examples
+      - name: Build each cluster of the examples for its own targets
         run: |
-          for program in examples/*.mvs examples/*/cluster.mvs; do
-            grep -oE 'target (compose|k8s|helm|operator)' "$program" | sort -u | while read -r _ target; do
-              milvusc build "$program" --target "$target" --out "output/${program%.mvs}/$target" --new-cluster
+          list_targets='JSON.parse(fs.readFileSync(0, "utf8")).deployments
+            .flatMap(({ name, targets }) => Object.keys(targets).map((target) => name + " " + target)).join("\n")'
+          for file in examples/*.mvs examples/*/cluster.mvs; do
+            milvusc build "$file" --emit ir | node --print "$list_targets" | while read -r cluster target; do
+              milvusc build "$file" --cluster "$cluster" --target "$target" --out "output/${file%.mvs}/$cluster/$target" --new-cluster
             done
           done
       - uses: actions/upload-artifact@v4
