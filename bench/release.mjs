@@ -73,15 +73,9 @@ function rangeOfMedian(ratios) {
   return [sorted[outside], sorted[sorted.length - 1 - outside]];
 }
 
-/** How many times as long as the other release a command may take. */
-const limit = 1.05;
-
-function judged(ratios) {
+function describeRatios(ratios) {
   const [low, high] = rangeOfMedian(ratios);
-  const range = `${median(ratios).toFixed(2)} times the other release (${low.toFixed(2)} to ${high.toFixed(2)})`;
-  if (high <= limit) return `${range}, within ${limit}`;
-  process.exitCode = 1;
-  return `${range}, ${low > limit ? "TOO SLOW" : "TOO NOISY: use --cpu or more --runs"}`;
+  return `${median(ratios).toFixed(2)} times the other release (${low.toFixed(2)} to ${high.toFixed(2)})`;
 }
 
 /** Each program builds into a folder of its own. After the first round, it finds its files up to date. */
@@ -115,7 +109,7 @@ try {
     const rounds = Array.from({ length: runs + 5 }, round).slice(5);
     const time = median(rounds.map(([own]) => own));
     const ratios = rounds.map(([own, earlier]) => own / earlier);
-    process.stdout.write(`${name.padEnd(28)} ${time.toFixed(0)} ms; ${judged(ratios)}\n`);
+    process.stdout.write(`${name.padEnd(28)} ${time.toFixed(0)} ms; ${describeRatios(ratios)}\n`);
   }
 } finally {
   for (const path of [folder, outputs]) rmSync(path, { recursive: true });

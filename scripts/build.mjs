@@ -1,8 +1,8 @@
 /** Builds dist/: the CLI with its launcher, the public API with its types, and the third-party licences. */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { compiledTemplates, notices, onlyVersion, shared } from "./bundle.mjs";
 
@@ -16,9 +16,6 @@ const program = {
   platform: "node",
   target: "node20.19",
 };
-
-/** The commands of hooks and CI. Each function of a bundle costs time at the start, so these have a smaller one. */
-const leanCommands = ["check", "build", "fmt", "diff"];
 
 const protocol = "vscode-languageserver/node";
 
@@ -40,41 +37,25 @@ const filesBeside = {
   },
 };
 
-/** Leaves the other commands out of the bundle. start.ts gives it none of them to run. */
-const onlyLeanCommands = {
-  name: "only-lean-commands",
-  setup({ onResolve }) {
-    onResolve({ filter: /^\.\/\w+\.ts$/ }, ({ path, importer, kind }) => {
-      const isCommand = kind === "dynamic-import" && /commands[\\/]index\.ts$/.test(importer);
-      const isLean = leanCommands.some((name) => path === `./${name}.ts`);
-      return isCommand && !isLean ? { path, external: true } : undefined;
-    });
-  },
-};
-
-/** start.ts runs the bundle as a script. A script has no `import()`. */
-const bundle = (name, plugins) =>
-  build({
-    ...program,
-    entryPoints: { [name]: "src/cli/main.ts" },
-    supported: { "dynamic-import": false },
-    // In a script, names at the top level would be globals, which are slow.
-    banner: { js: "(() => {" },
-    footer: { js: "})();" },
-    // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
-    // The wheel has no map, so it keeps them.
-    minify: !process.argv.includes("--keep-names"),
-    minifySyntax: true,
-    minifyWhitespace: true,
-    lineLimit: 200,
-    sourcemap: "external",
-    sourcesContent: false,
-    plugins: [...plugins, filesBeside, compiledTemplates, onlyVersion],
-  });
-
 rmSync(folder, { recursive: true, force: true });
-const { metafile } = await bundle("program", []);
-await bundle("lean-program", [onlyLeanCommands]);
+const { metafile } = await build({
+  ...program,
+  entryPoints: { program: "src/cli/main.ts" },
+  // start.ts runs the bundle as a script. A script has no `import()`.
+  supported: { "dynamic-import": false },
+  // In a script, names at the top level would be globals, which are slow.
+  banner: { js: "(() => {" },
+  footer: { js: "})();" },
+  // Short names save a tenth of each `check`. After a crash, src/base/host/stack.ts finds those of the source in the map.
+  // The wheel has no map, so it keeps them.
+  minify: !process.argv.includes("--keep-names"),
+  minifySyntax: true,
+  minifyWhitespace: true,
+  lineLimit: 200,
+  sourcemap: "external",
+  sourcesContent: false,
+  plugins: [filesBeside, compiledTemplates, onlyVersion],
+});
 const beside = await build({
   ...program,
   entryPoints: { manual: "src/cli/generated/pages.ts", protocol },
@@ -85,7 +66,9 @@ await build({
   entryPoints: { milvusc: "src/cli/start.ts" },
   define: {
     programHash: `"${createHash("sha256").update(text).digest("hex")}"`,
-    leanCommands: JSON.stringify(leanCommands),
+    commandNames: JSON.stringify(
+      readdirSync("src/cli/commands").map((file) => basename(file, ".ts")),
+    ),
   },
 });
 chmodSync(`${folder}/milvusc.js`, 0o755);

@@ -8,7 +8,6 @@
 import {
   accessSync,
   constants,
-  existsSync,
   mkdirSync,
   readFileSync,
   renameSync,
@@ -26,29 +25,21 @@ import { crc32 } from "node:zlib";
  */
 const worthSaving = 50_000;
 
-/**
- * Most checks of a program need less cached code than this many bytes. One that builds for Helm, or reads a folder of
- * YAML, needs up to twice as much, and would slow all others down. So such a command line moves to a second cache.
- */
-const leanCacheSize = 3_600_000;
-const mostLargeChecks = 200;
-
 /** The hash of program.js, from scripts/build.mjs. Hashing it here would add 3 % to each `check`. */
 declare const programHash: string;
 
-/** The commands of lean-program.js, from scripts/build.mjs. It has a part of the same source. */
-declare const leanCommands: readonly string[];
+/** The names of the commands, from scripts/build.mjs. */
+declare const commandNames: readonly string[];
 
-const isLean = leanCommands.includes(process.argv[2] ?? "");
-const filename = join(__dirname, isLean ? "lean-program.js" : "program.js");
+const filename = join(__dirname, "program.js");
 // The time covers a bundle that somebody patched after the build.
 const program = `${programHash}-${statSync(filename).mtimeMs}`;
 // The file size distinguishes builds of the same Node version, such as those for different C libraries.
 const executable = `${process.version}-${process.arch}-${statSync(process.execPath).size}`;
 const folder = findFolder();
-const commandLine = hashCommandLine();
-const name = cacheName();
-const file = folder && cachePath(name);
+// Loading a cache takes time for all the code in it, so each command has its own.
+const command = commandNames.find((name) => name === process.argv[2]) ?? "help";
+const file = folder && join(folder, `milvusc-${command}-${executable}.cache`);
 // Given an encoding, Node 20 reads in small pieces, which takes twice as long.
 // The bundle is ASCII. As Latin-1, it stays outside of the heap.
 const text = readFileSync(filename).toString("latin1");
@@ -64,48 +55,6 @@ process.on("exit", () => {
 });
 Object.assign(globalThis, { require });
 script.runInThisContext();
-
-/**
- * Loading a cache takes time for all code in it. So the commands that run in Git hooks and CI each have their own,
- * and a second one for YAML files. The name only affects speed, as long as two bundles never share one.
- */
-function cacheName(): string {
-  const [command = "", ...words] = process.argv.slice(2);
-  if (!isLean) return "program";
-  // A SARIF report describes all rules, so it loads most of the program.
-  if (words.some((word) => word.endsWith("sarif"))) return "sarif";
-  if (words.some((word) => /\.ya?ml$/i.test(word))) return `${command}-yaml`;
-  // The charts share little code with Compose and the manifests.
-  if (command === "build" && words.some((word) => /^(?:--target=)?(?:helm|operator)$/.test(word)))
-    return "build-chart";
-  if (command !== "check") return command;
-
-  // A hook names other files at each commit.
-  if (words.includes("--against")) return "check-hook";
-  return readLargeChecks().includes(commandLine) ? "check-large" : "check";
-}
-
-function hashCommandLine(): string {
-  try {
-    return String(crc32([process.cwd(), ...process.argv.slice(2)].join("\n")));
-  } catch {
-    // The current folder was deleted.
-    return "";
-  }
-}
-
-function cachePath(kind: string): string {
-  return join(folder ?? __dirname, `milvusc-${kind}-${executable}.cache`);
-}
-
-/** Returns the hashes of the command lines that have outgrown the lean cache, the newest first. */
-function readLargeChecks(): readonly string[] {
-  try {
-    return readFileSync(cachePath("command-lines"), "utf8").split("\n");
-  } catch {
-    return [];
-  }
-}
 
 /** File layout: checksum (4 bytes), V8's bytecode size at the time of saving (4 bytes), cached code. */
 function read(path: string): { size: number; code: Buffer } | undefined {
@@ -125,16 +74,8 @@ function save(path: string, size: number): void {
     const content = Buffer.concat([Buffer.alloc(8), script.createCachedData()]);
     content.writeUInt32LE(size, 4);
     content.writeUInt32LE(checksum(content.subarray(4)));
-
-    const hasOutgrown = name === "check" && content.length > leanCacheSize;
-    if (hasOutgrown) {
-      const largeChecks = [commandLine, ...readLargeChecks()].slice(0, mostLargeChecks);
-      writeFileSync(cachePath("command-lines"), largeChecks.join("\n"));
-      if (existsSync(cachePath("check-large"))) return;
-    }
-
     writeFileSync(temporary, content);
-    renameSync(temporary, hasOutgrown ? cachePath("check-large") : path);
+    renameSync(temporary, path);
   } catch {
     rmSync(temporary, { force: true });
   }

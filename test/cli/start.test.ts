@@ -87,7 +87,7 @@ describe("the stack of a crash", () => {
   });
 
   test("has those of the bundle if the map is missing", () => {
-    rmSync(join(dist, "lean-program.js.map"));
+    rmSync(join(dist, "program.js.map"));
     expect(crash(inCompiler)).toMatch(/TypeError.*\n +at .*program\.js:\d+/);
   });
 
@@ -102,12 +102,6 @@ test("the bundle is ASCII", () => {
   expect(readFileSync(join(dist, "program.js"), "utf8").match(/.{0,30}[^\p{ASCII}]/gu)).toBeNull();
 });
 
-test("the bundle for hooks has no code of the doctor or of `apply`", () => {
-  const { sources } = JSON.parse(readFileSync(join(dist, "lean-program.js.map"), "utf8"));
-  expect(sources).toContain("../src/cli/commands/diff.ts");
-  expect(sources.join()).not.toMatch(/commands\/(?:apply|doctor)\.ts|doctor\/rules/);
-});
-
 describe("the cache of compiled code", () => {
   test("grows if the first run used little of the program, and is then complete", () => {
     spawnSync(process.execPath, [join(dist, "milvusc.js"), "check", "-h"], { env });
@@ -119,18 +113,11 @@ describe("the cache of compiled code", () => {
     expect(statSync(onlyCacheIn(dist)).ino).toBe(ino);
   });
 
-  test("of check is not changed by other commands, nor by a check of YAML", () => {
+  test("of check is not changed by other commands, and mistyped commands share one", () => {
     check();
     const cache = onlyCacheIn(dist);
     const { ino } = statSync(cache);
-    writeFileSync(join(work, "compose.yaml"), "services:\n  a: {image: milvusdb/milvus:v2.6.27}\n");
-    for (const words of [
-      "explain even-quorum",
-      "build - --target k8s",
-      "build - --target helm",
-      "fmt -",
-      "check compose.yaml",
-    ]) {
+    for (const words of ["explain even-quorum", "build - --target k8s", "fmt -", "chek", "../a"]) {
       const input = "cluster a standalone < milvus 2.6.27 >\n";
       spawnSync(process.execPath, [join(dist, "milvusc.js"), ...words.split(" ")], {
         cwd: work,
@@ -138,28 +125,8 @@ describe("the cache of compiled code", () => {
         input,
       });
     }
-    expect(cachesIn(dist)).toHaveLength(6);
+    expect(cachesIn(dist)).toHaveLength(5);
     expect(statSync(cache).ino).toBe(ino);
-  });
-
-  test("of a small program is not changed by a check that needs far more code", () => {
-    const run = (fixture) =>
-      spawnSync(
-        process.execPath,
-        [join(dist, "milvusc.js"), "check", `fixtures/${fixture}/main.mvs`],
-        { env },
-      );
-    run("valid/distributed-one-line");
-    const lean = onlyCacheIn(dist);
-    const { ino } = statSync(lean);
-
-    run("releases/f2d458e7/production");
-    const large = lean.replace("milvusc-check-", "milvusc-check-large-");
-    writeFileSync(large, "damaged");
-    run("releases/f2d458e7/production");
-
-    expect(statSync(lean).ino).toBe(ino);
-    expect(statSync(large).size).toBeGreaterThan(statSync(lean).size);
   });
 
   test("is replaced if it is damaged", () => {
@@ -187,7 +154,7 @@ describe("the cache of compiled code", () => {
 
   // V8 itself only compares the length of the program.
   test("is replaced if another program of the same length wrote it", () => {
-    const bundle = join(dist, "lean-program.js");
+    const bundle = join(dist, "program.js");
     const original = readFileSync(bundle, "utf8");
     writeFileSync(bundle, original.replaceAll("unknown statement", "UNKNOWN STATEMENT"));
     expect(check()).toContain("UNKNOWN STATEMENT");
