@@ -130,7 +130,7 @@ async function pinFirstRelease(
     ? []
     : folderBuildsOf(request)) {
     if (!present.files.some(({ text }) => isFormat1(readStamp(text)))) continue;
-    const { pin } = await import("./migration.ts");
+    const { pin } = await import("./migrations/pin.ts");
     const options = destination
       ? { cluster: destination.resolved.deployment.name, target: destination.target.name }
       : {};

@@ -57,7 +57,7 @@ function diagnoseDifference(
   // If release 0.1 wrote the old files, the update of milvusc alone can cause a refused change. That stops the build.
   const isFromFirstRelease = isFormat1(before.stamp);
   const { allowances } = program.deployment;
-  // `allow changed-meaning` accepts that defaults have changed since 0.1. migration/migrate.ts acts on it, so it must
+  // `allow changed-meaning` accepts that defaults have changed since 0.1. migrations/migrate.ts acts on it, so it must
   // not be reported as unused here.
   if (isFromFirstRelease)
     for (const one of allowances) if (one.code === "changed-meaning") used.add(one);

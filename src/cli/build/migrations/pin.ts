@@ -1,16 +1,16 @@
 /** Finds the pins that `build` needs over output of the first release, and writes them with `--fix`. */
 
-import { hasErrors, invariant } from "../../base/diagnostics/diagnostic.ts";
-import type { SourceFile } from "../../base/text/source.ts";
-import type { Checked } from "../../compiler/compile.ts";
-import { createCompiler } from "../../index.ts";
-import type { YamlFolder } from "../../review/changes/files/snapshot.ts";
-import { migrate } from "../../review/changes/migration/migrate.ts";
-import { phaseOf } from "../../review/program-codes.ts";
-import type { Sources } from "../../review/repository/files/sources.ts";
-import type { Call } from "../command.ts";
-import { optionsOf, report } from "../compiler.ts";
-import { writeAll } from "../write.ts";
+import { hasErrors, invariant } from "../../../base/diagnostics/diagnostic.ts";
+import type { SourceFile } from "../../../base/text/source.ts";
+import type { Checked } from "../../../compiler/compile.ts";
+import { createCompiler } from "../../../index.ts";
+import type { YamlFolder } from "../../../review/changes/files/snapshot.ts";
+import { migrate } from "../../../review/changes/migrations/migrate.ts";
+import { phaseOf } from "../../../review/program-codes.ts";
+import type { Sources } from "../../../review/repository/files/sources.ts";
+import type { Call } from "../../command.ts";
+import { optionsOf, report } from "../../compiler.ts";
+import { writeAll } from "../../write.ts";
 
 /** Reports missing pins. After `written`, the programs must be read again. */
 export async function pin(
