@@ -13,7 +13,7 @@ const slow = [
   "checkout",
   "cli/{action,explain-examples,folder-backup*,init-engine,interrupted,selection,start}",
   "cli/{line-breaks,links,unknown-releases}",
-  "compat/{rebuild,sizes}",
+  "compat/{moved-data,rebuild}",
   "compiler/bind/{inherited-fixes,repeated-fixes,values}",
   "compiler/catalog/{corrections,upstream}",
   "compiler/emit/drill",
