@@ -32,7 +32,7 @@ async function build(files) {
   return ran;
 }
 
-test("the unedited program keeps its volumes, and its stores only get the announced hardening", async () => {
+test("the unedited program keeps its volumes, and its stores only get the hardening", async () => {
   const { files, errors } = await build(frozen);
 
   expect(mountsOf(files, "shop")).toEqual(expectedIn("shop"));
@@ -43,7 +43,7 @@ test("the unedited program keeps its volumes, and its stores only get the announ
       cap_add: ["DAC_OVERRIDE", "FOWNER"],
       security_opt: ["no-new-privileges:true"],
     });
-  expect(errors).toMatch(/0\.16\.0 restarts etcd and minio once: a known `image`/);
+  expect(errors).toContain("warning[interrupted-service]");
 });
 
 test("the edit that check offers keeps them, and gives another project its own", async () => {

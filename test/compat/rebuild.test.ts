@@ -1,12 +1,11 @@
 /**
  * Building over the output of an earlier release needs no --force, and keeps the data where it is. Over the output of
- * 0.4 and later, it restarts a store only for a listed correction, and never one that holds Woodpecker's log.
+ * 0.4 and later, it never restarts a store that holds Woodpecker's log.
  */
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { changedFields, changedFieldsIn, corrections } from "./corrections.ts";
 import { firstRelease, frozenFiles, lastRelease, programs } from "./releases.ts";
 import { storesIn } from "./stores.ts";
 
@@ -46,18 +45,9 @@ function volumesIn(files, target) {
     ]);
 }
 
-/** Returns whether a listed correction restarts a store. With Woodpecker, a restart of the object store can lose rows. */
-function expectSameStores(program, before, after) {
-  const hasOtherQueue = /^[^/\n]*\b(?:pulsar|kafka|rocksmq)\b/m.test(program);
-  const isAllowed = (path) =>
-    hasOtherQueue && corrections.some(({ field }) => field.test(`StatefulSet ${path}`));
-
-  const changed = changedFields(before, after);
-  expect(
-    changed.filter((path) => !isAllowed(path)),
-    "a store would restart",
-  ).toEqual([]);
-  return changed.length > 0;
+/** Whether Woodpecker keeps its log in the object store. A restart of that store can then lose rows. */
+function usesWoodpecker(program) {
+  return !/^[^/\n]*\b(?:pulsar|kafka|rocksmq)\b/m.test(program);
 }
 
 describe.each(programs)("$name of $release", ({ release, files }) => {
@@ -91,10 +81,8 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
       const stores = storesIn(files, target);
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
         if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
-      const restarts = expectSameStores(files["main.mvs"], stores, storesIn(ran.files, target));
-      expect(
-        /the update to milvusc \S+ restarts (?:minio|silo|kafka|pulsar|seaweedfs)/.test(ran.errors),
-      ).toBe(restarts);
+      if (usesWoodpecker(files["main.mvs"]))
+        expect(storesIn(ran.files, target), "a store would restart").toEqual(stores);
     }
     expect((await milvuscOn(host, [...build, "--check"])).exit).toBe(0);
   });
@@ -121,7 +109,7 @@ const ofLastRelease = [
 ];
 
 test.each(ofLastRelease)(
-  "$name of the last release, $target: only listed corrections arrive, and each is announced once",
+  "$name of the last release, $target: no store restarts, and the other release is named once",
   async ({ files, target, source, out }) => {
     const host = createMemoryHost({ files });
     const build = ["build", source, "--target", target, "--out", out];
@@ -129,24 +117,12 @@ test.each(ofLastRelease)(
     const built = await milvuscOn(host, build);
     expect(built.exit, built.errors).toBe(0);
 
-    const changed = changedFieldsIn(out, files, built.files);
-    expect(changed.filter((path) => !corrections.some(({ field }) => field.test(path)))).toEqual(
-      [],
-    );
     expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
-    expectSameStores(
-      files[source],
-      storesIn(files, target, out),
-      storesIn(built.files, target, out),
-    );
+    expect(storesIn(built.files, target, out)).toEqual(storesIn(files, target, out));
 
-    const arrived = corrections.filter(
-      ({ field, word }) => word && changed.some((path) => field.test(path)),
-    );
-    for (const printed of [compared.output, built.errors]) {
-      const warnings = printed.match(/the update to milvusc .*/g) ?? [];
-      expect(warnings, printed).toEqual(arrived.map(({ word }) => expect.stringContaining(word)));
-    }
-    expect((await milvuscOn(host, build)).errors).not.toContain("the update to milvusc");
+    const pointer = /milvusc explain changelog/g;
+    for (const printed of [compared.output, built.errors])
+      expect(printed.match(pointer), printed).toHaveLength(1);
+    expect((await milvuscOn(host, build)).errors).not.toMatch(pointer);
   },
 );

@@ -11,9 +11,9 @@ import {
   unsupportedWorkload,
   workloadExceedsMemory,
 } from "../../src/compiler/rules/resources/index.ts";
-import { sizesOf } from "../compat/sizes.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { compileText, described } from "../support/compile.ts";
+import { sizesOf } from "../support/sizes.ts";
 
 const parameterValues = {
   m: [8, 64],

@@ -146,8 +146,6 @@ export interface Sized {
   /** The limit of the local folder of a query node without a disk, if the usual one is too small. */
   readonly folderBytes?: number;
   readonly because: string;
-  /** The size by Milvus' sizing tool, if that cannot load the workloads. */
-  readonly raisedFrom?: Sized;
 }
 
 /** A component before general settings of the program are applied (image, alias, logging, spread, …). */

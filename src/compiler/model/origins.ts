@@ -98,8 +98,6 @@ export type Origin =
       readonly kind: "derived";
       readonly from: readonly IrPath[];
       readonly because: string;
-      /** Of a size that was raised: the size by Milvus' sizing tool, which cannot load the workloads. */
-      readonly raisedFrom?: number | undefined;
     };
 
 export class Origins {

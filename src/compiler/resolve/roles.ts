@@ -68,8 +68,7 @@ export function selectRoles(
     if (count === undefined && sized !== undefined) {
       const because =
         copies > 1 ? `${sized.because}, for each of ${copies} loaded copies` : sized.because;
-      const raisedFrom = sized.raisedFrom && sized.raisedFrom.count * copies;
-      context.record.set(path, { kind: "derived", because, from: [["workload"]], raisedFrom });
+      context.record.set(path, { kind: "derived", because, from: [["workload"]] });
       return { ...member, component, count: sized.count * copies, sized, settings };
     }
     const holdsCopies = isGroupRole(name) && member.resourceGroup === undefined;

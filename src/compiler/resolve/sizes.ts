@@ -83,7 +83,6 @@ export function mergeSizes(
     written: T,
     derived: T | undefined,
     usual: T,
-    raisedFrom: number | undefined,
   ): T => {
     const path = ["components", component, ...value] as const;
     const words = setting(name)?.words;
@@ -93,7 +92,6 @@ export function mergeSizes(
         kind: "derived",
         because: sized.because,
         from: [["workload"]],
-        raisedFrom,
       });
       return derived;
     }
@@ -109,14 +107,7 @@ export function mergeSizes(
     const { request, limit } = kindOf("range", argumentOf(setting(name), argument)) ?? {};
     const exactly = wanted === undefined ? undefined : { request: wanted, limit: wanted };
     const usual = defaults.requirements[name];
-    return choose(
-      name,
-      ["requirements", name],
-      { request, limit },
-      exactly,
-      usual,
-      sized?.raisedFrom?.[field],
-    );
+    return choose(name, ["requirements", name], { request, limit }, exactly, usual);
   };
   const [disk, gpu] = [setting("disk"), setting("gpu")];
   record.written(["components", component, "requirements", "gpu"], gpu?.words);
@@ -132,7 +123,6 @@ export function mergeSizes(
       numberOf(disk, "amount"),
       sized?.diskBytes,
       defaults.diskBytes,
-      sized?.raisedFrom?.diskBytes,
     ),
     folderBytes: sized?.folderBytes,
     isDiskOff: hasWord(disk, "off"),

@@ -15,7 +15,6 @@ import { withSearchEffects } from "../../review/changes/searches.ts";
 import { patchedGraceIn } from "../../review/changes/stop-times.ts";
 import { compareTotals } from "../../review/changes/totals.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
-import { type ExplainedChanges, explainNewDefaults } from "../../review/changes/update-restarts.ts";
 import { loadPlatform } from "../platforms/index.ts";
 import { Failure } from "../running/tools.ts";
 import type { Built, Findings, Installed } from "./installer.ts";
@@ -111,7 +110,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     after: snapshot,
     rank: worstRank(changes),
     changes,
-    warnings: [...((hasWorkloads && compared?.warnings) || []), ...caveats],
+    warnings: [...caveats],
     diagnostics: [],
     ...(compared && presence === "whole" && compareSizes(compared.comparison, snapshot)),
   };
@@ -303,7 +302,7 @@ async function compareSides(
   snapshot: Snapshot,
   before: readonly YamlFile[],
   after: Snapshot["files"],
-): Promise<ExplainedChanges & { installedView: ClusterView; comparison: Comparison }> {
+): Promise<{ changes: readonly Change[]; installedView: ClusterView; comparison: Comparison }> {
   const counterpart = after.filter((file) => "documents" in file);
   const views = [
     await readSide({ ...snapshot, files: before, counterpart }),
@@ -312,15 +311,10 @@ async function compareSides(
 
   const harmless = unreadOnBothSides(...views).map(({ why }) => why);
   const compared = compareViews(...views, await loadPlatform(snapshot.entry), harmless);
-  const { changes, warnings } = explainNewDefaults(
-    compared.changes,
-    compared.comparison,
-    snapshot.resolved,
-  );
-  const explained = changes.map((change) =>
+  const explained = compared.changes.map((change) =>
     withCauseAndAcceptance(change, withoutFiles(snapshot), snapshot, views),
   );
-  return { changes: explained, warnings, installedView: views[0], comparison: compared.comparison };
+  return { changes: explained, installedView: views[0], comparison: compared.comparison };
 }
 
 async function readSide(snapshot: Snapshot): Promise<ClusterView> {

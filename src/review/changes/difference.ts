@@ -32,6 +32,7 @@ import { deletedDeployment } from "./kinds/deletions.ts";
 import { foreignStore } from "./kinds/foreign-stores.ts";
 import { movedNeighbour } from "./kinds/neighbours.ts";
 import { unexplainedChange } from "./kinds/unexplained.ts";
+import { warnOfOtherRelease } from "./other-release.ts";
 import { passwordWarnings, spanOfCausingOwnValue } from "./own-values.ts";
 import { type ClusterView, checksData } from "./pair.ts";
 import { withMissingPause } from "./pauses.ts";
@@ -58,7 +59,6 @@ import {
   unseenChartChange,
 } from "./unread.ts";
 import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
-import { explainNewDefaults } from "./update-restarts.ts";
 import { needOfWorkload } from "./workload-needs.ts";
 
 /** The changes of one cluster for one target. */
@@ -204,15 +204,7 @@ async function compareCluster(
     [...harmlessReasons, ...findHarmlessScripts(old.value, now.value)],
     listChangedValues,
   );
-  // Two programs are compiled with the same defaults, and hand-written files have none of ours.
-  const oldRelease = before.resolved ? undefined : before.stamp?.toolVersion;
-  const update = explainNewDefaults(
-    viewChanges,
-    comparison,
-    oldRelease ? after.resolved : undefined,
-    oldRelease,
-  );
-  const applied = await judgeRelease([before, after], comparison, update.changes);
+  const applied = await judgeRelease([before, after], comparison, viewChanges);
   const risks =
     worstRank(applied.changes) === "data"
       ? []
@@ -247,7 +239,7 @@ async function compareCluster(
     ),
     warnings: [
       ...warnings,
-      ...update.warnings,
+      ...(after.resolved ? warnOfOtherRelease(before) : []),
       ...applied.warnings,
       ...new Set(changes.flatMap(({ caveats }) => caveats ?? [])),
       ...passwordWarnings(old.value, now.value),

@@ -1,8 +1,7 @@
-/** The defaults that milvusc corrects: where they apply, what replaces them, and how the commands announce them. */
-import { describe, expect, test, vi } from "vitest";
+/** The defaults that milvusc corrects: where they apply, and what replaces them. */
+import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { corrections } from "../../../src/compiler/catalog/milvus/corrections.ts";
-import { program, targets, World } from "../../operate/apply/world.ts";
+import { program, targets } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const key = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
@@ -133,75 +132,4 @@ test.each([
     files: { "compose.yaml": text },
   });
   expect(output, errors).toMatch(statement);
-});
-
-describe.each(targets)("apply on %s", (target) => {
-  const withStatements = (statements) => program(target, statements, { version: "2.6.11" });
-
-  test("names the update, and its advice keeps the old values", async () => {
-    const world = new World(withStatements(""));
-    const spies = corrections.map((correction) =>
-      vi.spyOn(correction, "appliesTo").mockReturnValue(false),
-    );
-    await world.apply().finally(() => spies.map((spy) => spy.mockRestore()));
-
-    const { said } = await world.copy().apply();
-    expect(said.match(/the update to milvusc 0.14.0 restarts standalone once/g), said).toHaveLength(
-      3,
-    );
-    expect(said).toMatch(/0.17.0 restarts standalone once: queryNode.gracefulStopTimeout/);
-    expect(said).toContain("restarted with the update of milvusc");
-
-    const advice = said.match(/(?<=old value, write `)[^`]+/g).join("\n");
-    world.edit(withStatements(advice.replace(/variables.*/, "roles { $& }")));
-    const kept = await world.apply();
-    expect(kept.exit, kept.said).toBe(0);
-    expect(kept.said).not.toMatch(/update (?:to|of) milvusc/);
-    expect(Object.values(world.host.files()).join()).not.toMatch(/\b30ms/);
-
-    // The defaults now come from an edit.
-    world.edit(withStatements(""));
-    expect((await world.apply()).said).not.toMatch(/update (?:to|of) milvusc/);
-  });
-});
-
-test("the update is the cause of Prometheus' restart only if it brings the new alerts", async () => {
-  const monitored = (memory) => program("compose", `monitor; standalone { memory ${memory} }`);
-  const { files } = await build(monitored("4Gi"));
-  const current = files["deploy/compose.yaml"].replace(/milvusc \d+\.\d+\.\d+/, "milvusc 0.16.0");
-  const compare = async (emitted) => {
-    const edited = { ...files, "cluster.mvs": monitored("8Gi"), "deploy/compose.yaml": emitted };
-    return (await milvusc(["diff", "deploy", "cluster.mvs"], { files: edited })).output;
-  };
-
-  expect(await compare(current.replace("MilvusProcessRestarting", "Other"))).toContain(
-    "the update to milvusc 0.17.0 restarts prometheus",
-  );
-  expect(await compare(current)).not.toContain("the update to milvusc");
-});
-
-test.each([
-  [
-    "a small node",
-    "standalone { memory 4Gi }",
-    /min_over_time\(cluster:memory:used.*/,
-    "2 * sum by (instance) (milvus_querynode_entity_size{}))",
-  ],
-  [
-    "tiered storage",
-    "standalone { memory 32Gi }; config { queryNode.segcore.tieredStorage.evictionEnabled true }",
-    "0.9 * cluster:memory:limit",
-    "0.8 * cluster:memory:limit",
-  ],
-])("the update announces the corrected memory alert of %s", async (_, body, rule, oldRule) => {
-  const { files } = await build(program("compose", `monitor; ${body}`));
-  const emitted = files["deploy/compose.yaml"]
-    .replace(/milvusc \d+\.\d+\.\d+/, "milvusc 0.17.0")
-    .replace(rule, oldRule)
-    .replace(/(checksum\/configuration:) .*/, "$1 old");
-
-  const edited = { ...files, "deploy/compose.yaml": emitted };
-  expect((await milvusc(["diff", "deploy", "cluster.mvs"], { files: edited })).output).toContain(
-    "the update to milvusc 0.18.0 restarts prometheus",
-  );
 });

@@ -5,9 +5,9 @@ import { deploymentLoadOf } from "../../../src/compiler/catalog/sizing/copies.ts
 import { rowSizeOf } from "../../../src/compiler/catalog/sizing/indexes.ts";
 import { workloadsOf } from "../../../src/compiler/model/queries.ts";
 import { unsupportedWorkload } from "../../../src/compiler/rules/resources/index.ts";
-import { sizesOf } from "../../compat/sizes.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { compileText, described } from "../../support/compile.ts";
+import { sizesOf } from "../../support/sizes.ts";
 
 const gib = 2 ** 30;
 const program = (body, version = "2.6.27", mode = "distributed") =>

@@ -5,7 +5,6 @@ import { applyEdits } from "../../../src/base/diagnostics/fix.ts";
 import { printReserve } from "../../../src/compiler/catalog/stores/reserve.ts";
 import { kafkaWithDisk, yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
 import { check } from "../../../src/index.ts";
-import { frozenFiles } from "../../compat/releases.ts";
 import { program, targets, World } from "../../operate/apply/world.ts";
 import { milvusc } from "../../support/command-line.ts";
 
@@ -133,15 +132,6 @@ test.each(targets)(
     expect(await emitted(target, statements)).not.toMatch(/KAFKA_LOG_RETENTION_HOURS\W+720/);
   },
 );
-
-test("the update warns a stopped cluster whose chart has the limit of 0.15", async () => {
-  const files = frozenFiles("544f9404", "production");
-  const limit = '$&  logRetentionHours: "-1"\n  logRetentionBytes: _12884901888\n';
-  files["helm/values.yaml"] = files["helm/values.yaml"].replace(/^kafka:\n/m, limit);
-
-  const { output } = await milvusc(["diff", "helm", "main.mvs", "--target", "helm"], { files });
-  expect(output).toMatch(/restarts kafka once: Kafka deletes .* KAFKA_LOG_RETENTION_MS "-1"/);
-});
 
 describe("a limit of size", () => {
   const values = "cluster: { enabled: true }\nimage: { all: { tag: v2.6.15 } }\n";

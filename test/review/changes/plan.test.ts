@@ -58,14 +58,13 @@ test("each change of a growth points at the number of vectors", async () => {
   expect(report).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores.*\n\nresult: /);
 });
 
-test("`build` has the totals and the statements too, and blames no update of milvusc", async () => {
+test("`build` has the totals and the statements too", async () => {
   const { host, build } = await built(program(), "k8s");
   host.writeFile("c.mvs", program("", "vectors 30M; dim 768"));
 
   const { errors } = await build();
   expect(errors).toContain("\n  querynode x8 { cpu 4; memory 16Gi }\n");
   expect(errors).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores/);
-  expect(errors).not.toContain("update");
 });
 
 test("an edit that changes no size has no totals", async () => {

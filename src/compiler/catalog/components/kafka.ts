@@ -125,7 +125,7 @@ const kafkaHealth: Component["health"] = health(
  * A new Kafka does not sync this file, and cannot start again if a power cut empties it (BootstrapDirectory.java).
  * Variables can move it within the volume.
  */
-export const bootstrapSync = `find ${volumePath} -name bootstrap.checkpoint -exec sync {} +`;
+const bootstrapSync = `find ${volumePath} -name bootstrap.checkpoint -exec sync {} +`;
 
 /** Milvus writes only to a broker that is ready, and the image keeps its own command. */
 const syncingCheck: Check = {

@@ -17,19 +17,13 @@ export interface Correction {
   /** The key of milvus.yaml, if the variable stands for one. */
   readonly key?: string;
   readonly value: string;
-  /** What counts without the variable. */
-  readonly oldValue: string;
-  /** The release of milvusc that first set it. */
-  readonly since: string;
-  /** Completes "so that". */
-  readonly gain: string;
   readonly appliesTo: (context: ClusterContext) => boolean;
 }
 
 export const syncIntervalKey = "woodpecker.logstore.segmentSyncPolicy.maxInterval";
 export const metadataSwitch = "AWS_EC2_METADATA_DISABLED";
-export const checksumSwitch = "AWS_REQUEST_CHECKSUM_CALCULATION";
-export const checksumKey = "minio.ssl.useCRC32C";
+const checksumSwitch = "AWS_REQUEST_CHECKSUM_CALCULATION";
+const checksumKey = "minio.ssl.useCRC32C";
 
 const forKey = (key: string) => ({ key, variable: environmentName(key) });
 
@@ -38,9 +32,7 @@ export const corrections: readonly Correction[] = [
     // An insert waits for the next upload. A cloud bills each one, and several members each write a part of it.
     ...forKey(syncIntervalKey),
     value: "30ms",
-    oldValue: "200ms",
-    since: "0.14.0",
-    gain: "inserts return sooner",
+    // With this value, inserts return sooner.
     appliesTo: ({ queue, objects, milvusVersion }) =>
       queue.product.name === "woodpecker" &&
       queue.count === 0 &&
@@ -51,9 +43,7 @@ export const corrections: readonly Correction[] = [
     // Milvus' own default from 2.6.12 on (pkg/util/paramtable/component_param.go).
     ...forKey("streaming.walBalancer.operationTimeout"),
     value: "30m",
-    oldValue: "30s",
-    since: "0.14.0",
-    gain: "a busy channel has time to recover",
+    // With this value, a busy channel has time to recover.
     appliesTo: ({ line, milvusVersion }) =>
       line.name === "2.6" && !isAtLeast(milvusVersion, "2.6.12"),
   },
@@ -62,18 +52,14 @@ export const corrections: readonly Correction[] = [
     // internal/core/src/storage/ChunkManager.cpp @2.6.11; aws/aws-sdk-cpp ClientConfiguration.cpp).
     variable: metadataSwitch,
     value: "true",
-    oldValue: "false",
-    since: "0.14.0",
-    gain: "Milvus does not wait for Amazon's metadata service",
+    // With this value, Milvus does not wait for Amazon's metadata service.
     appliesTo: (context) => usesS3Client(context) && !needsMetadataService(context),
   },
   {
     // Milvus turns the SDK's trailing checksums off only for the clouds that it knows (milvus-io/milvus#49978).
     variable: checksumSwitch,
     value: "when_required",
-    oldValue: "when_supported",
-    since: "0.14.0",
-    gain: "stores without Amazon's checksums accept indexes",
+    // With this value, stores without Amazon's checksums accept indexes.
     appliesTo: (context) =>
       isAtLeast(context.milvusVersion, "3.0.0") &&
       isUnknownS3(context) &&
@@ -82,9 +68,7 @@ export const corrections: readonly Correction[] = [
   {
     ...forKey("grpc.client.keepAliveTimeout"),
     value: "5000",
-    oldValue: "20000",
-    since: "0.15.0",
-    gain: "a role gives up on a silent peer after 15 seconds, and not after 30",
+    // With this value, a role gives up on a silent peer after 15 seconds, and not after 30.
     appliesTo: ({ mode }) => mode === "distributed",
   },
   {
@@ -92,9 +76,7 @@ export const corrections: readonly Correction[] = [
     key: "kafka.producer.socket.timeout.ms",
     variable: "kafka.producer.socket.timeout.ms",
     value: "15000",
-    oldValue: "60000",
-    since: "0.15.0",
-    gain: "writes leave a silent member of Kafka after 15 seconds, and not after 60",
+    // With this value, writes leave a silent member of Kafka after 15 seconds, and not after 60.
     appliesTo: ({ queue }) => queue.product.name === "kafka" && queue.count > 1,
   },
   {
@@ -102,9 +84,7 @@ export const corrections: readonly Correction[] = [
     key: "kafka.consumer.auto.offset.reset",
     variable: "kafka.consumer.auto.offset.reset",
     value: "earliest",
-    oldValue: "latest",
-    since: "0.15.0",
-    gain: "a channel recovers after Kafka has deleted the message of its checkpoint",
+    // With this value, a channel recovers after Kafka has deleted the message of its checkpoint.
     appliesTo: ({ queue, line, milvusVersion }) =>
       queue.product.name === "kafka" && line.name === "2.6" && !isAtLeast(milvusVersion, "2.6.5"),
   },
@@ -112,10 +92,7 @@ export const corrections: readonly Correction[] = [
     // When this time ends, Milvus exits with 1. It answers a write only once the queue has it, so none is lost.
     ...forKey(handoverKeys[0]),
     value: "2",
-    // The container was killed after this time. Milvus' default of 1800 in `config` would also raise the stop timeout.
-    oldValue: "30",
-    since: "0.17.0",
-    gain: "a standalone with loaded collections stops at once, and does not wait until it is killed",
+    // With this value, a standalone with loaded collections stops at once, and does not wait until it is killed.
     appliesTo: (context) => waitsInVain(context) && mayExitEarly(context),
   },
 ];
@@ -134,7 +111,7 @@ export function correctionOf({ name, value }: Variable): Correction | undefined 
 }
 
 /** An earlier Woodpecker keeps each upload for 72 hours. At 30 ms, those are more files than 100Gi of ext4 can hold. */
-export function deletesSmallBlocks(milvusVersion: string): boolean {
+function deletesSmallBlocks(milvusVersion: string): boolean {
   return isAtLeast(milvusVersion, "2.6.3");
 }
 

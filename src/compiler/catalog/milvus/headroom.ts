@@ -14,9 +14,6 @@ export const usablePercent = thresholds.memory.percent;
 
 const evictionKey = "queryNode.segcore.tieredStorage.evictionEnabled";
 
-/** The keys that decide when memory counts as full. */
-export const fullMemoryKeys: readonly string[] = [thresholds.memory.key, evictionKey];
-
 /** The loader adds what the next segment needs, so it refuses somewhat earlier. */
 const marginPercent = 10;
 

@@ -101,7 +101,6 @@ function sizeQueryNodes(demand: Demand, toolSize: RoleSize, written: WrittenSize
     ...size,
     ...(!hasDisk && { [place]: diskFor(load.largestDiskBytes / nodes) }),
     because: describeNeed(demand.workloads, load, size.count),
-    raisedFrom: tool,
   };
 }
 
@@ -145,7 +144,7 @@ function sizeStandalone({ workloads, load, buildBytes }: Demand, toolSize: RoleS
 
   const memoryBytes = standaloneMemoryGib(neededBytes / gib) * gib;
   const because = `${describeData(workloads)} need ${formatGib(neededBytes)} of memory`;
-  return { ...tool, memoryBytes, because, raisedFrom: tool };
+  return { ...tool, memoryBytes, because };
 }
 
 /**
@@ -166,7 +165,7 @@ function sizeBuilders({ buildBytes }: Demand, tool: RoleSize): RoleSize {
 
   const memoryBytes = standaloneMemoryGib(buildBytes / gib) * gib;
   const because = `indexing one segment needs ${formatGib(buildBytes)} of memory`;
-  return { ...tool, memoryBytes, because, raisedFrom: tool };
+  return { ...tool, memoryBytes, because };
 }
 
 function describeNeed(workloads: readonly Workload[], load: Load, nodes: number): string {

@@ -11,7 +11,6 @@ import { indexKindOf } from "./indexes.ts";
 export interface RoleSize extends Sized {
   readonly role: RoleName;
   readonly count: number;
-  readonly raisedFrom?: RoleSize;
 }
 
 export interface Sizing {

@@ -61,7 +61,7 @@ const maxFrameSize = "104867840";
 const retention = Object.entries(pulsarRetention);
 
 /** A bookie would keep five journals that it never reads again. The charts keep none either. */
-export const noOldJournals = { name: "PULSAR_PREFIX_journalMaxBackups", value: "0" } as const;
+const noOldJournals = { name: "PULSAR_PREFIX_journalMaxBackups", value: "0" } as const;
 
 /** The size at which a bookie begins a new journal. */
 export const journalFileBytes = 2 * gibibyte;
@@ -151,7 +151,7 @@ function startWith(configuration: string, process: string, prelude = ""): Templa
 }
 
 /** Syncs the identity of a bookie, which BookKeeper calls its cookie. Variables can move it within the volume. */
-export const cookieSync = `find ${dataPath} -name VERSION -exec sync {} +`;
+const cookieSync = `find ${dataPath} -name VERSION -exec sync {} +`;
 
 /** BookKeeper has no setting for this (apache/bookkeeper Cookie.java, writeToDirectory). */
 function printCookieSync({ context }: Request): string {

@@ -59,7 +59,7 @@ export function isOnlyForBitnami(name: string, image: string): boolean {
   return name.startsWith("KAFKA_CFG_") && /\bapache\/kafka/.test(image);
 }
 
-export function isSizeSetting(name: string): boolean {
+function isSizeSetting(name: string): boolean {
   return ["logretentionbytes", "defaultretentionsizeinmb"].includes(keyOf(name));
 }
 

@@ -6,6 +6,7 @@
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
+import { warnOfOtherRelease } from "../../../review/changes/other-release.ts";
 import { isSameResolved } from "../../../review/changes/stores.ts";
 import { concernsData } from "../../../review/guard/data-warnings.ts";
 import { type BuildPlan, planBuild } from "../../../review/guard/plan.ts";
@@ -57,8 +58,13 @@ function listDifferences({ planned }: Session): readonly Difference[] {
   return planned.plan.folders.flatMap(({ verdict }) => verdict?.differences ?? []);
 }
 
-/** Returns the warnings for earlier output that points to a cluster in another place. */
+/** Returns the warnings for earlier output that came from another release, or is for a cluster in another place. */
 export function warnOfEarlierOutput(session: Session, plan: Plan): readonly string[] {
+  const ofRelease = listDifferences(session).flatMap(({ before }) => warnOfOtherRelease(before));
+  return [...new Set(ofRelease), ...warnOfOtherPlace(session, plan)];
+}
+
+function warnOfOtherPlace(session: Session, plan: Plan): readonly string[] {
   const { folders } = session.planned.plan;
   const differences = listDifferences(session);
 
