@@ -67,7 +67,8 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
 }
 
 /** Where a diagnostic is reported, with labels, fixes and overrides. `asksNothing` counts only for a note. */
-export interface Place extends Pick<Diagnostic, "seen" | "commands" | "asksNothing"> {
+export interface Place
+  extends Pick<Diagnostic, "seen" | "commands" | "asksNothing" | "openPort" | "deadPort"> {
   readonly at: Span;
   readonly params?: Values;
   readonly label?: string;
@@ -117,6 +118,8 @@ export function diagnosticOf(
     help: withDataWarning(place.help ?? definition.help, dataWarning),
     ...(dataWarning && { dataWarning }),
     ...(place.asksNothing && severity === "note" && { asksNothing: true }),
+    ...(place.openPort && { openPort: place.openPort }),
+    ...(place.deadPort && { deadPort: place.deadPort }),
     ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),
     fixes: (place.fixes ?? []).map(withDistinctEdits).map(unsafeIfCommentLost),
   };

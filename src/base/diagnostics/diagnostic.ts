@@ -71,6 +71,10 @@ export interface Diagnostic {
   readonly isSolvedByOpenShift?: boolean | undefined;
   /** Findings with the same group are printed together, such as the open ports of one deployment. */
   readonly group?: string | undefined;
+  /** The container's port that the finding calls open. One entry of `ports` can publish a range of them. */
+  readonly openPort?: number | undefined;
+  /** The container's port that is published although nothing listens on it. */
+  readonly deadPort?: number | undefined;
   /** Where an open port is published. With a further or wider binding, `--against` calls the finding new. */
   readonly bindings?: readonly HostBinding[] | undefined;
   /** Hashes of the values that the finding is about. With another one, `--against` calls the finding new. */

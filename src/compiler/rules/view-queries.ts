@@ -174,7 +174,7 @@ export function openingsOf(
 export function randomPortsOf(
   { servers }: LintContext,
   isMeant: (server: Workload, port: Port) => boolean,
-): readonly (Opening & { readonly help: string })[] {
+): readonly (Opening & { readonly help: string; readonly openPort: number })[] {
   return servers.flatMap((server) => {
     const { name, component, ports, networks } = server;
     // Docker ignores `ports` in the host's network.
@@ -185,6 +185,7 @@ export function randomPortsOf(
       .filter(({ address }) => address === undefined)
       .map(({ at, target }) => ({
         at,
+        openPort: target,
         component,
         params: { service: "random host port", name, field: "ports" },
         help: `Write \`127.0.0.1::${target}\`, or remove the entry from \`ports\`.`,

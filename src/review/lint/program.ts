@@ -16,6 +16,7 @@ import { rules } from "../../compiler/rules/index.ts";
 import { isCopiedKey, likelyVersion } from "../../compiler/rules/view-queries.ts";
 import type { LintContext, ViaProgram, Wording } from "../../compiler/rules/yaml.ts";
 import { type Decompiled, decompile, resolveProgram } from "../import/decompile.ts";
+import { originalPort } from "../import/statements/ports.ts";
 import { ledBy, unrepresented, withoutDefaults, withValuesAsVariables } from "./decompiled.ts";
 
 type Translation = Omit<ViaProgram<never>, "via" | "check" | "examples">;
@@ -185,6 +186,9 @@ function translated(
       // A rule lowers its severity in harmless cases.
       ...(translation.harm && isError(diagnostic) && { harm: translation.harm }),
       primary,
+      ...(diagnostic.openPort && {
+        openPort: originalPort(context.view, primary, diagnostic.openPort),
+      }),
       primaryLabel: undefined,
       labels: translation.withoutLabels ? [] : labels,
       help: helpFor(diagnostic, translation, context),

@@ -298,3 +298,20 @@ metadata: { name: shop }
 spec: { mode: cluster, components: { image: "milvusdb/milvus:v2.6.27", ${fields} }, dependencies: { storage: { inCluster: { values: { image: { repository: pgsty/silo, tag: RELEASE.2026-11-12T00-00-00Z } } } } } }`;
   expect((await check([{ name: "milvus.yaml", text }])).map(({ code }) => code)).toEqual(codes);
 });
+
+test.each([
+  ["9000-9002", "--console-address :9001", ["exposed-console", "exposed-store"]],
+  ["9000-9002", "--console-address :9002", ["exposed-console", "exposed-store"]],
+  ["9000-9001", "--console-address :9002", ["exposed-store"]],
+  ["9000-9001", "", ["exposed-store"]],
+  ["9001", "", []],
+])(
+  "of MinIO's ports %s with `%s`, only those that it listens on are open",
+  async (ports, flag, open) => {
+    const minio = [`command: minio server /data ${flag}`, `ports: ["${ports}:${ports}"]`];
+    const findings = await check([{ name: "a.yaml", text: yamlOf({ minio }) }]);
+    const codes = findings.map(({ code }) => code);
+    expect(codes).toContain("wrong-port");
+    expect(codes.filter((code) => code.startsWith("exposed-")).sort()).toEqual(open);
+  },
+);

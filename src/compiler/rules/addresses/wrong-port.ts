@@ -17,8 +17,6 @@ import { defineFileRule, message } from "../rule.ts";
 import { isSettled, serversOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 
-const whyDead = "Connections to it are refused.";
-
 export const wrongPort = defineFileRule({
   code: "wrong-port",
   severity: "warning",
@@ -123,7 +121,8 @@ export const wrongPort = defineFileRule({
             component,
             params: { port, name },
             harm: "none",
-            why: whyDead,
+            deadPort: port,
+            why: "Connections to it are refused.",
             help: helpForDead(server, port),
           });
         continue;
@@ -156,10 +155,13 @@ export const wrongPort = defineFileRule({
 
 /** Leaves out the findings that call a port open, although nothing listens on it. */
 export function withoutDeadOpenings(findings: readonly Diagnostic[]): readonly Diagnostic[] {
-  const dead = findings.filter(({ code, why }) => code === wrongPort.code && why === whyDead);
-  const isAtDeadPort = ({ primary: { source, start, end } }: Diagnostic): boolean =>
-    dead.some(({ primary: at }) => at.source === source && at.start < end && start < at.end);
-  return findings.filter((one) => !(one.code.startsWith("exposed-") && isAtDeadPort(one)));
+  const dead = findings.filter(({ deadPort }) => deadPort !== undefined);
+  const isAtDeadPort = ({ openPort, primary: { source, start, end } }: Diagnostic): boolean =>
+    dead.some(
+      ({ deadPort, primary: at }) =>
+        deadPort === openPort && at.source === source && at.start < end && start < at.end,
+    );
+  return findings.filter((finding) => !isAtDeadPort(finding));
 }
 
 function isShared({ workloads, neighbours }: View, server: Workload): boolean {

@@ -45,6 +45,7 @@ export const exposedMetrics = defineRule({
 
       context.report("open", {
         at: publicationPath(publication),
+        openPort: listener.port,
         see: clientPortLabels(context, publication),
         params: { component: context.nameOf(publication.component), who },
         ...lesserRisk,

@@ -40,6 +40,7 @@ export const exposedStore = defineRule({
 
       report(loginVariantOf(listener), {
         at: publicationPath(publication),
+        openPort: listener.port,
         see: clientPortLabels(context, publication),
         params: { component: nameOf(component.group), who },
         // No error if the password is secret, because the port may be published on purpose.
@@ -79,6 +80,7 @@ export const exposedStore = defineRule({
         if (open)
           context.report("loginless", {
             at: open.at,
+            openPort: open.target,
             component: role.component,
             params: { component: `the embedded etcd of ${role.name}`, who: otherHosts },
             help: `Remove port ${open.target} from \`ports\`. Milvus does not need it.`,
@@ -100,6 +102,7 @@ export const exposedStore = defineRule({
         if (open)
           context.report("login", {
             at: open.at,
+            openPort: open.target,
             component,
             params: { component: name, who: otherHosts },
             severity: "warning",

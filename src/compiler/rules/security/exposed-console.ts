@@ -33,6 +33,7 @@ export const exposedConsole = defineRule({
       const { endpoint } = publication;
       report(loginVariantOf(listener), {
         at: publicationPath(publication),
+        openPort: listener.port,
         see: clientPortLabels(context, publication),
         params: {
           endpoint: endpoint === "admin" ? "administration" : "console",

@@ -1,5 +1,6 @@
 /** `expose`: the ports that the old files publish on the host. */
 
+import type { Span } from "../../../base/text/source.ts";
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
 import { exposableEndpoints, productOf } from "../../../compiler/catalog/products.ts";
 import { isMilvus } from "../../../compiler/model/queries.ts";
@@ -108,6 +109,18 @@ function endpointOf(
 /** The port on which the new container serves what the old one served on `target`. */
 function usualPort({ view }: Draft, workload: Workload, target: number): number {
   return movedPorts(view, workload).find(([old]) => old === target)?.[1] ?? target;
+}
+
+/** Returns the container's port in the old files for the usual port of an endpoint that `entry` publishes. */
+export function originalPort(view: View, entry: Span, usualPort: number): number {
+  const moved = view.workloads.flatMap((workload) =>
+    movedPorts(view, workload).filter(
+      ([old, usual]) =>
+        usual === usualPort &&
+        workload.ports.some(({ at, target }) => at === entry && target === old),
+    ),
+  );
+  return moved[0]?.[0] ?? usualPort;
 }
 
 /** The ports that the old files chose for a container. A program always has the usual ones. */
