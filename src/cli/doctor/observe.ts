@@ -27,6 +27,7 @@ import {
 } from "../../operate/doctor/collect/survey.ts";
 import type { Observations } from "../../operate/doctor/observations.ts";
 import { redact } from "../../operate/doctor/redact.ts";
+import { subject } from "../../operate/doctor/skipped-checks.ts";
 import { gates } from "../../operate/doctor/verdict.ts";
 import { chooseProgram, programs } from "../../operate/running/docker/choice.ts";
 import { type Inspected, labelOf } from "../../operate/running/docker/objects.ts";
@@ -158,7 +159,7 @@ async function onKubernetes(
   const release = call.value("release") ?? (deployment && placeIn(deployment, "release"));
   const session = open("kubectl", [...options, `--namespace=${namespace}`]);
   if (current.needsLogin && current.context !== undefined && !listener.isLoggedIn) {
-    session.note("the login", await logIn(session.machine, current.context));
+    session.note(subject("login"), await logIn(session.machine, current.context));
     session.extend(limits.allSeconds);
   }
 

@@ -8,7 +8,7 @@ import { describeAccess } from "./evidence/access.ts";
 import { addressOf, hasTls } from "./evidence/address.ts";
 import { withCopies } from "./evidence/copies.ts";
 import { flushGaps } from "./evidence/flush.ts";
-import { listGaps } from "./evidence/gaps.ts";
+import { describeSkipped, listGaps } from "./evidence/gaps.ts";
 import { healingGaps } from "./evidence/healing.ts";
 import { checksOf } from "./evidence/health.ts";
 import { collectionGaps, listCollections } from "./evidence/loaded-copies.ts";
@@ -23,6 +23,7 @@ import type { SystemRule } from "./rule.ts";
 import { rulesFor } from "./rules/index.ts";
 import { withProcedureFirst } from "./rules/state/unfinished-procedure.ts";
 import { runningView } from "./running.ts";
+import { skipped, subject } from "./skipped-checks.ts";
 import { isShutDown, nameOf, type System, servesClients, systemOf } from "./system.ts";
 import { withoutApplications } from "./verdict.ts";
 
@@ -49,10 +50,9 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
   const diagnostics = (["error", "warning", "note"] as const).flatMap((severity) =>
     withProcedureFirst(found).filter((one) => one.severity === severity),
   );
-  const unread = (isEngine ? ((file ?? running)?.unread ?? []) : []).map(({ why }) => ({
-    what: "a part of the configuration",
-    why,
-  }));
+  const unread = (isEngine ? ((file ?? running)?.unread ?? []) : []).map(({ why }) =>
+    skipped(subject("configuration"), why),
+  );
   const shown = system.members.filter(
     ({ role, condition }) => role !== "task" || (condition !== "ready" && condition !== "waiting"),
   );
@@ -70,7 +70,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
       ...healingGaps(system),
       ...flushGaps(system),
     ],
-    ({ what, why }) => what + why,
+    ({ code, params, why }) => JSON.stringify([code, params, why]),
   );
   const gaps = status === "unseen" ? [] : listGaps(system, checks, notLookedAt);
   const failsByApplication =
@@ -102,7 +102,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     ...(ranOutOfTime(seen) && { ranOutOfTime: true }),
     ...(mayBeServing(system, checks) && { mayBeServing: true }),
     ...(gaps.length > 0 && { gaps }),
-    notLookedAt,
+    notLookedAt: notLookedAt.map(describeSkipped),
   };
 }
 
@@ -139,11 +139,8 @@ function mayBeServing({ containers, members }: System, checks: readonly Check[])
 }
 
 function ranOutOfTime(seen: Observations): boolean {
-  if (seen.containers?.some(({ reads }) => reads?.copies?.isLate)) return true;
-  // Releases before 0.14 saved this only in words.
-  return (
-    seen.ranOutOfTime ?? seen.notLookedAt.some(({ why }) => why.endsWith("did not answer in time"))
-  );
+  const hasLateRead = seen.containers?.some(({ reads }) => reads?.copies?.isLate);
+  return Boolean(seen.ranOutOfTime || hasLateRead);
 }
 
 /** Any other error may be about data, or hide a finding that is. These come after all such rules. */

@@ -58,6 +58,13 @@ export interface Room {
   readonly disk?: { readonly used: number; readonly size: number } | undefined;
 }
 
+/** A check that was skipped or has no answer. `code` is stable, while `what` and `why` are text for people. */
+export interface Gap {
+  readonly code: string;
+  readonly what: string;
+  readonly why: string;
+}
+
 export interface Diagnosis {
   /**
    * `ready`: each check has passed. `running`: none has failed, but not all could be made. `absent`: there are no
@@ -100,7 +107,7 @@ export interface Diagnosis {
   readonly ranOutOfTime?: true;
   /** Set if the request has not passed, but nothing shows that each proxy or standalone is down either. */
   readonly mayBeServing?: true;
-  /** What the verdict needs, and the doctor has not seen. Missing if there is no gap. */
-  readonly gaps?: readonly { readonly what: string; readonly why: string }[];
-  readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];
+  /** The skipped checks that keep `--strict` and `--before-drain` from passing. Missing if there are none. */
+  readonly gaps?: readonly Gap[];
+  readonly notLookedAt: readonly Gap[];
 }

@@ -1,6 +1,6 @@
 /**
  * What `milvusc doctor` saw, and the format of `--save`. Times are seconds since 1970, and sizes are bytes.
- * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion here.
+ * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion in migrations/.
  */
 
 import * as z from "zod/mini";
@@ -8,10 +8,12 @@ import { ApplicationFacts } from "./applications/facts.ts";
 import { ClientRequest } from "./client-request.ts";
 import { EngineHost } from "./host.ts";
 import { Isolation } from "./isolation.ts";
+import { migrateFormat1 } from "./migrations/format-1.ts";
 import { Deletion, Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
-import { Gap, Reads } from "./reads.ts";
+import { Failure, Reads } from "./reads.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
+import { SkippedCheck } from "./skipped-checks.ts";
 import { Write } from "./tried-write.ts";
 
 const text = z.string();
@@ -325,7 +327,7 @@ const Procedure = z.object({
 });
 
 const Observations = z.object({
-  observationsVersion: z.literal(1),
+  observationsVersion: z.literal(2),
   at: number,
   platform: z.object({
     tool: z.enum(["docker", "podman", "kubectl"]),
@@ -359,7 +361,12 @@ const Observations = z.object({
   /** A command was cut off, or never started, for lack of time. */
   ranOutOfTime: flag,
   deletion: maybe(Deletion),
-  notLookedAt: z.array(Gap),
+  notLookedAt: z.array(SkippedCheck),
+});
+
+const Format1 = z.extend(Observations, {
+  observationsVersion: z.literal(1),
+  notLookedAt: z.array(Failure),
 });
 
 export type Observations = z.infer<typeof Observations>;
@@ -374,7 +381,7 @@ export type Files = z.infer<typeof SavedFiles>;
 export type Procedure = z.infer<typeof Procedure>;
 export type Route = z.infer<typeof Route>;
 export type StoreProbe = z.infer<typeof StoreProbe>;
-export type { Copies, Gap, Reads } from "./reads.ts";
+export type { Copies, Reads } from "./reads.ts";
 export type { Write, WriteStep } from "./tried-write.ts";
 
 /** Returns the observations of a saved file, or a clause that says why it has none. */
@@ -387,9 +394,13 @@ export function parseObservations(saved: string): Observations | string {
   }
   const version = value?.observationsVersion;
   if (typeof version !== "number") return "it was not written by `milvusc doctor --save`";
-  if (version > 1) return `it has format ${version}, which needs a newer milvusc`;
-  const parsed = Observations.safeParse(value);
-  return parsed.data ?? `${parsed.error?.issues[0]?.path.join(".")} is missing or invalid`;
+  if (version > 2) return `it has format ${version}, which needs a newer milvusc`;
+  const { data, error } = z.safeParse(
+    z.discriminatedUnion("observationsVersion", [Observations, Format1]),
+    value,
+  );
+  if (data === undefined) return `${error.issues[0]?.path.join(".")} is missing or invalid`;
+  return data.observationsVersion === 1 ? migrateFormat1(data) : data;
 }
 
 export function printObservations(observations: Observations): string {

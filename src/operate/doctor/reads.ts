@@ -5,14 +5,14 @@ const maybe = z.optional;
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
 
-export const Gap = z.object({ what: text, why: text });
+export const Failure = z.object({ what: text, why: text });
 
 /** Of a distributed cluster: whether each copy of the loaded collections has its leaders and segments. */
 const Copies = z.object({
   /** How many collections were asked. */
   asked: number,
   /** `what` is the collection. */
-  incomplete: z.array(Gap),
+  incomplete: z.array(Failure),
   /** Why Milvus did not tell. `isLate`: it said nothing in time. */
   unknown: maybe(text),
   isLate: maybe(z.boolean()),
@@ -30,7 +30,7 @@ export const Reads = z.object({
   loading: texts,
   /** Of the collections that are loading, if Milvus tells. `hasRisen` while the doctor looked. */
   progress: maybe(z.array(z.object({ name: text, percent: number, hasRisen: maybe(z.boolean()) }))),
-  failures: z.array(Gap),
+  failures: z.array(Failure),
   /** The collections whose query has failed because no copy has all their data. */
   unserved: maybe(texts),
   copies: maybe(Copies),
@@ -38,6 +38,5 @@ export const Reads = z.object({
   unknown: maybe(text),
 });
 
-export type Gap = z.infer<typeof Gap>;
 export type Copies = z.infer<typeof Copies>;
 export type Reads = z.infer<typeof Reads>;

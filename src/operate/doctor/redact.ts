@@ -43,6 +43,7 @@ const fixedFields = new Set([
   "unit",
   "spread",
   "goal",
+  "code",
 ]);
 
 /** A name of each kind, for the values that only their place shows to be secret. */

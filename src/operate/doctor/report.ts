@@ -7,7 +7,6 @@ import { type PrettyStyle, paint, type Tone } from "../../base/diagnostics/rende
 import { counted, groupBy, listed } from "../../base/text/lists.ts";
 import { formatAmount } from "../../compiler/model/quantity.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
-import { loadsQuestion } from "./evidence/loaded-copies.ts";
 import { describeFill } from "./evidence/room.ts";
 import { isAboutCluster } from "./impacts.ts";
 import { describeVerdict } from "./verdict.ts";
@@ -100,7 +99,7 @@ export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string 
   const address = clientAddress(diagnosis);
   const plain = (text: string): string => printable(text, style.ascii);
   const unknown = checks.find(({ outcome }) => outcome === "unknown");
-  const unseenLoads = notLookedAt.filter(({ what }) => what === loadsQuestion);
+  const unseenLoads = notLookedAt.filter(({ code }) => code === "loaded-collections");
   const where = address ? `Clients connect to ${plain(address)}. ` : "";
 
   const lines = [

@@ -88,6 +88,7 @@ test("a pod of a client's namespace needs the namespace in its address", async (
 test("a namespace without rights is named, and is no gap in the verdict on the cluster", async () => {
   const { notLookedAt, gaps = [] } = await examine("shop");
   expect(notLookedAt).toContainEqual({
+    code: "applications",
     what: "the applications in shop",
     why: "pods is forbidden",
   });

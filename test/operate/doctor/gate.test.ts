@@ -1,9 +1,7 @@
 /** `doctor --strict`, `--before-drain` and `--timeout`. */
 import { expect, test } from "vitest";
 import { describeService } from "../../../src/operate/apply/flow/finding.ts";
-import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
-import { partsQuestion } from "../../../src/operate/doctor/evidence/healing.ts";
 import { codesByImpact } from "../../../src/operate/doctor/impacts.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
 import { describeVerdict, findObjection, resultOf } from "../../../src/operate/doctor/verdict.ts";
@@ -20,7 +18,11 @@ test.each([
   ["ready.inside", {}, 0, 0, /^$/],
   [
     "ready.requests",
-    { notLookedAt: [{ what: partsQuestion, why: "too many" }] },
+    {
+      notLookedAt: [
+        { what: "whether each member of the object store has all objects", why: "too many" },
+      ],
+    },
     0,
     1,
     /has all objects/,
@@ -46,16 +48,36 @@ test.each([
   },
 );
 
+async function isDrainBlocked(change: object): Promise<boolean> {
+  const saved = JSON.stringify({ ...JSON.parse(savedText("ready.requests")), ...change });
+  const { exit } = await milvusc(["doctor", "--from", "a.json", "--before-drain"], {
+    files: { "a.json": saved },
+  });
+  expect([0, 1]).toContain(exit);
+  return exit === 1;
+}
+
 test.each([
-  ["deployments", "the doctor could not see deployments"],
-  ["the metrics of standalone", "the doctor could not see the metrics of standalone"],
-  ["a subject of a later release", "the doctor could not see a subject of a later release"],
-  ["the metrics of etcd", undefined],
-  ["nodes", undefined],
-])("a Milvus that works, without a look at %s", async (what, objection) => {
-  const seen = JSON.parse(savedText("ready.requests"));
-  const diagnosis = await analyse({ ...seen, notLookedAt: [{ what, why: "forbidden" }] });
-  expect(findObjection(diagnosis, "strict")).toBe(objection);
+  ["deployments", true],
+  ["the metrics of standalone", true],
+  ["the metrics of container standalone", true],
+  ["the log of an unknown thing", true],
+  ["a subject of no release", true],
+  ["the metrics of etcd", false],
+  ["the log of standalone", false],
+  ["nodes", false],
+])("in format 1, skipping %s blocks a drain: %s", async (what, isBlocked) => {
+  expect(await isDrainBlocked({ notLookedAt: [{ what, why: "forbidden" }] })).toBe(isBlocked);
+});
+
+test.each([
+  ["milvus-metrics", true],
+  ["a-code-of-a-later-release", true],
+  ["constructor", true],
+  ["etcd-metrics", false],
+])("in format 2, skipping %s blocks a drain: %s", async (code, isBlocked) => {
+  const notLookedAt = [{ code, params: { member: "any" }, why: "forbidden" }];
+  expect(await isDrainBlocked({ observationsVersion: 2, notLookedAt })).toBe(isBlocked);
 });
 
 test("a Milvus that works does not pass without a pod that its workload still counts", async () => {

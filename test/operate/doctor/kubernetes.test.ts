@@ -147,7 +147,11 @@ describe("a Helm release", () => {
     [{ status: 1, errors: "Error: release: not found" }, "Helm has no such release"],
   ])("without an answer of Helm, the pods are still compared", async (history, why) => {
     const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
-    expect(notLookedAt).toContainEqual({ what: "the Helm release shop", why });
+    expect(notLookedAt).toContainEqual({
+      code: "helm-release",
+      what: "the Helm release shop",
+      why,
+    });
     expect(finding("drifted-pod").seen).toEqual([
       "milvus runs v2.6.28, and the files say v2.6.27",
       "milvus has a memory limit of 8Gi, and the files say 4Gi",
@@ -201,10 +205,12 @@ describe("an empty etcd beside minio(4)", () => {
     const { notLookedAt, seen } = await withDrives([[id], [id], undefined, undefined]);
     const what = "whether etcd and the objects belong together";
     expect(notLookedAt).toContainEqual({
+      code: "matching-stores",
       what,
       why: expect.stringContaining("could not read both"),
     });
     expect((await analyse({ ...seen, files: undefined })).notLookedAt).toContainEqual({
+      code: "matching-stores",
       what,
       why: "the doctor needs the files to compare them",
     });

@@ -21,6 +21,7 @@ test.each([
   Object.assign(cluster.named("pods", "minio-4").status.containerStatuses[0], status);
 
   expect((await cluster.examine()).notLookedAt).toContainEqual({
+    code: "object-healing",
     what: "whether the object store is healed since a member was away",
     why: expect.stringContaining("milvusc explain drain"),
   });
@@ -199,6 +200,7 @@ describe("the real placement", () => {
     expect(finding.help).toMatch(/^Too few zones/);
 
     expect((await cluster.examine({ forbidden: ["nodes"] })).notLookedAt).toContainEqual({
+      code: "survival",
       what: "whether `survive zone` holds",
       why: "the zones of the pods are unknown",
     });

@@ -437,7 +437,9 @@ test.each([
 test("a doctor that ran out of time gives no all-clear, also for a file of an earlier release", async () => {
   const [logCommand] = Object.keys(logOfMilvus(""));
   const { seen } = await examine({ answers: { [logCommand]: { status: "late" } } });
-  for (const saved of [seen, { ...seen, ranOutOfTime: undefined }]) {
+  const notLookedAt = [{ what: "the log of standalone", why: "docker did not answer in time" }];
+  const format1 = { ...seen, observationsVersion: 1, ranOutOfTime: undefined, notLookedAt };
+  for (const saved of [seen, format1]) {
     const files = { "seen.json": JSON.stringify(saved) };
     const { output } = await milvusc(["doctor", "--from", "seen.json"], { files });
     expect(output).toContain("The doctor ran out of time");

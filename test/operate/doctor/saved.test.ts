@@ -1,9 +1,11 @@
 /** What the live tests saw, analysed again. `UPDATE=1` writes the reports to rendered/. */
+
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { signatures } from "../../../src/compiler/catalog/signatures.ts";
 import { doctor } from "../../../src/index.ts";
+import { parseObservations } from "../../../src/operate/doctor/observations.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { savedNames, savedText } from "./support.ts";
 
@@ -74,7 +76,7 @@ test("JSON has the cause first, also if a warning is on an earlier line", async 
 test.each([
   ["nonsense", "it is not JSON"],
   ["null", "it was not written by `milvusc doctor --save`"],
-  ['{"observationsVersion": 2}', "it has format 2, which needs a newer milvusc"],
+  ['{"observationsVersion": 3}', "it has format 3, which needs a newer milvusc"],
   [
     '{"observationsVersion": 1, "at": 1, "platform": {"tool": "rm"}}',
     "platform.tool is missing or invalid",
@@ -94,7 +96,7 @@ test("--save replaces only observations", async () => {
   });
   expect([refused.exit, refused.files]).toEqual([2, files]);
   const copied = await milvusc(["doctor", "--from", "seen.json", "--save", "copy.json"], { files });
-  expect(JSON.parse(copied.files["copy.json"])).toEqual(JSON.parse(files["seen.json"]));
+  expect(JSON.parse(copied.files["copy.json"])).toEqual(parseObservations(files["seen.json"]));
 });
 
 test("no field that a saved file lacks makes a rule throw", async () => {

@@ -190,7 +190,9 @@ describe("a log with zero bytes", () => {
     const { seen } = await diagnose({ intercept });
     return {
       texts: seen.containers[1].log.map(({ text }) => text),
-      unread: seen.notLookedAt.filter(({ what }) => what === "the log of standalone"),
+      unread: seen.notLookedAt.filter(
+        ({ code, params }) => code === "log" && params.member === "standalone",
+      ),
     };
   };
   const failure = { status: 1, errors: "Error grabbing logs: invalid character '\\x00'" };

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { Output } from "../../../src/cli/apply/output.ts";
 import { doctor } from "../../../src/index.ts";
 import { conclude } from "../../../src/operate/apply/flow/conclusion.ts";
-import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { parseObservations, printObservations } from "../../../src/operate/doctor/observations.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { distribute, examine } from "./cluster.ts";
@@ -16,8 +16,8 @@ import { savedNames, savedText } from "./support.ts";
 const readerOf = (seen) => seen.containers.find(({ reads }) => reads);
 const coordinatorOf = (seen) => seen.containers.find(({ quotaStates }) => quotaStates);
 const withReads = (change) => (seen) => Object.assign(readerOf(seen).reads, change);
-const without = (subjectOf) => (seen) =>
-  seen.notLookedAt.push({ what: subjectOf(seen), why: "it is forbidden" });
+const without = (code: string, params: object) => (seen) =>
+  seen.notLookedAt.push({ code, params, why: "it is forbidden" });
 const hundred = { total: 100, asked: 100, loaded: 100, queried: 100 };
 
 /** Each takes something that the verdict needs from the observations. */
@@ -28,11 +28,9 @@ const gaps = {
   "no answer to a request": (seen) => delete readerOf(seen).request,
   "no answer about health": (seen) => delete readerOf(seen).answer,
   "too little time": (seen) => Object.assign(seen, { ranOutOfTime: true }),
-  "no list of the workloads": without(() => "statefulsets"),
-  "no metrics of the coordinator": without(
-    (seen) => `the metrics of ${coordinatorOf(seen).service}`,
-  ),
-  "no look at a subject of a later release": without(() => "the moon"),
+  "no list of the workloads": without("workloads", { resource: "statefulsets" }),
+  "no metrics of the coordinator": without("milvus-metrics", { member: "coordinator" }),
+  "no look at a subject of a later release": without("moon", {}),
 };
 const gapsOfCopies = {
   "a sample of the copies": withReads({ ...hundred, copies: { asked: 30, incomplete: [] } }),
@@ -57,7 +55,10 @@ const { seen } = await examine({
   milvus: { collections: { books: collection() } },
   change: distribute(),
 });
-const healthy = { standalone: savedText("ready.requests"), distributed: printObservations(seen) };
+const healthy = {
+  standalone: printObservations(parseObservations(savedText("ready.requests"))),
+  distributed: printObservations(seen),
+};
 
 function mutate(base, mutations, truth) {
   return Object.entries(mutations).map(([name, change]) => {

@@ -19,6 +19,7 @@ import {
   selectMentioned,
 } from "../applications/variables.ts";
 import type { Container } from "../observations.ts";
+import { skipped, subject } from "../skipped-checks.ts";
 import { identityOf } from "../system.ts";
 import { mostApplications } from "./applications.ts";
 import { kubernetesCommands } from "./commands.ts";
@@ -53,10 +54,12 @@ export async function observeApplicationPods(
 ): Promise<ApplicationPods> {
   const others = listClientNamespaces(policies).filter((name) => name !== own.name);
   for (const name of others.slice(mostNamespaces))
-    session.gaps.push({
-      what: `the applications in ${name}`,
-      why: `the doctor looks into ${mostNamespaces} namespaces of clients`,
-    });
+    session.gaps.push(
+      skipped(
+        subject("applications", { namespace: name }),
+        `the doctor looks into ${mostNamespaces} namespaces of clients`,
+      ),
+    );
 
   const services = own.services?.filter(({ metadata }) => !fronts.includes(metadata.name));
   const all = await Promise.all([
@@ -82,7 +85,7 @@ function listClientNamespaces(policies: readonly KubeObject[]): readonly string[
 }
 
 async function readNamespace(session: Session, name: string): Promise<Namespace> {
-  const what = `the applications in ${name}`;
+  const what = subject("applications", { namespace: name });
   const pods = await session.read(oneOrList(kinds.pod), what, kubernetesCommands.getIn, [
     "pods",
     name,
@@ -91,7 +94,7 @@ async function readNamespace(session: Session, name: string): Promise<Namespace>
 
   const services = await session.read(
     oneOrList(kinds.service),
-    `the applications' Services in ${name}`,
+    subject("application-objects", { kind: "Services", namespace: name }),
     kubernetesCommands.getIn,
     ["services", name],
   );
@@ -168,7 +171,7 @@ async function readConfigMaps(
 
   const configMaps = await session.read(
     oneOrList(kinds.configMap),
-    `the applications' ConfigMaps in ${namespace}`,
+    subject("application-objects", { kind: "ConfigMaps", namespace }),
     kubernetesCommands.configMapsIn,
     [namespace, [...new Set(names)]],
   );
@@ -204,7 +207,7 @@ async function readLog(session: Session, container: Container, namespace: string
   const values = [container.name, container.pod?.container ?? "", applicationLines, namespace];
   const options = { onLine: reader.add };
   const ended = await session.run(kubernetesCommands.logsIn, values, options);
-  session.note(`the log of ${container.name}`, ended);
+  session.note(subject("log", { member: container.name }), ended);
   if (ended.status !== 0) return { log: undefined, library: undefined };
 
   // The plain log is that of the last run, until the next one starts. That may have been since the pods were listed.

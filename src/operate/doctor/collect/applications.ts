@@ -17,6 +17,7 @@ import {
 } from "../applications/variables.ts";
 import { namesOf } from "../evidence/clients.ts";
 import type { Container } from "../observations.ts";
+import { subject } from "../skipped-checks.ts";
 import { identityOf, isBalancer, servesClients } from "../system.ts";
 import { engineCommands } from "./commands.ts";
 import type { Session } from "./session.ts";
@@ -103,7 +104,7 @@ export async function readApplicationLog(
   };
 
   const { ended, reader } = await readToEnd(readTail, applicationLines, container.startedAt);
-  session.note(`the log of ${container.service}`, ended);
+  session.note(subject("log", { member: container.service }), ended);
   if (ended.status !== 0) return;
 
   const { log, library } = reader.result();

@@ -5,6 +5,7 @@ import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
 import type { Observations } from "../observations.ts";
+import { subject } from "../skipped-checks.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { type Session, timeOf } from "./session.ts";
 
@@ -14,16 +15,19 @@ export async function readDeletion(
   namespace: string,
 ): Promise<Observations["deletion"]> {
   const ended = await session.run(kubernetesCommands.namespace, [namespace]);
-  session.note("whether the namespace is being deleted", ended);
+  session.note(subject("namespace-deletion"), ended);
   const [object] = oneOrList(kubeObject).safeParse(parsed(ended.output)).data ?? [];
   const since = timeOf(object?.metadata.deletionTimestamp);
   if (since === undefined) return undefined;
 
   // The pods may be gone, so nothing tells which of the claims are Milvus' own.
   const resource = "persistentvolumeclaims";
-  const claims = await session.read(oneOrList(kinds.claim), resource, kubernetesCommands.get, [
-    resource,
-  ]);
+  const claims = await session.read(
+    oneOrList(kinds.claim),
+    subject("related-objects", { resource }),
+    kubernetesCommands.get,
+    [resource],
+  );
   const volumes = (claims ?? []).flatMap(({ metadata, spec }) =>
     spec?.volumeName ? { name: spec.volumeName, claim: metadata.name } : [],
   );

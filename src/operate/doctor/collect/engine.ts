@@ -20,6 +20,7 @@ import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, MachineFacts, Observations } from "../observations.ts";
 import { runningView } from "../running.ts";
 import { settingIn } from "../settings.ts";
+import { subject } from "../skipped-checks.ts";
 import { identityOf, isBalancer, killedCode, servesClients, systemOf } from "../system.ts";
 import {
   chooseLogs,
@@ -97,7 +98,7 @@ export async function observeEngine(
     };
 
     const { ended, digest } = await readToEnd(readTail, linesFor(container), container.startedAt);
-    session.note(`the log of ${container.service}`, ended);
+    session.note(subject("log", { member: container.service }), ended);
     Object.assign(container, digest.result(container));
   };
   const readMemory = async (container: Container): Promise<void> => {
@@ -133,7 +134,7 @@ export async function observeEngine(
   ]);
   if (localRoot !== undefined) await knockAtPorts(members, session);
   const seen: Observations = {
-    observationsVersion: 1,
+    observationsVersion: 2,
     at,
     platform: { ...survey.platform, composeVersion },
     place,
@@ -188,7 +189,9 @@ async function findRootPassword(
 }
 
 async function inspectImages(references: string[], session: Session): Promise<readonly Image[]> {
-  return (await session.read(ImageList, "the images", engineCommands.images, [references])) ?? [];
+  return (
+    (await session.read(ImageList, subject("images"), engineCommands.images, [references])) ?? []
+  );
 }
 
 async function composeVersionOf(session: Session): Promise<string | undefined> {
@@ -205,7 +208,7 @@ async function volumesOf(
     view?.stores.flatMap((one) => one.disks).filter(({ kind }) => kind === "volume") ?? [];
   if (disks.length === 0) return undefined;
   const ended = await session.run(engineCommands.volumes);
-  session.note("the volumes", ended);
+  session.note(subject("volumes"), ended);
   if (ended.status !== 0) return undefined;
   const existing = ended.output.split(/\s+/);
   const names = disks.map(({ source }) => currentText(source));
@@ -248,7 +251,7 @@ async function readEnds(
   session: Session,
 ): Promise<void> {
   const ended = await session.run(engineCommands.events);
-  session.note("the engine's events", ended);
+  session.note(subject("engine-events"), ended);
   const events = ended.output.split("\n").flatMap((line) => parsed<Event>(line) ?? []);
   for (const member of members.filter(({ restarts }) => restarts > 0)) {
     const own = events.filter(({ Actor, ID }) => (Actor?.ID ?? ID) === idOf(member));

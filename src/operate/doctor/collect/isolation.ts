@@ -17,6 +17,7 @@ import {
 } from "../../running/kubernetes/traffic.ts";
 import type { Isolation } from "../isolation.ts";
 import type { Container } from "../observations.ts";
+import { skipped, subject } from "../skipped-checks.ts";
 import { identityOf, servesClients } from "../system.ts";
 import { filled, insideCommands } from "./commands.ts";
 import type { Exec } from "./inside/fetch.ts";
@@ -76,7 +77,7 @@ export async function observeIsolation(surroundings: Surroundings): Promise<Isol
   const probe = await tryForbidden(guarded, [...ours, ...foreign], surroundings);
   if (typeof probe !== "string") return { probe, admissions };
 
-  session.gaps.push({ what: "whether the network policies are enforced", why: probe });
+  session.gaps.push(skipped(subject("policy-enforcement"), probe));
   return { admissions };
 }
 

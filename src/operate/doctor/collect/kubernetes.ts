@@ -17,6 +17,7 @@ import { parsed } from "../../running/output.ts";
 import { readRootPassword } from "../../running/root-password.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
+import { type Subject, skipped, subject } from "../skipped-checks.ts";
 import { identityOf, nameOf, systemOf } from "../system.ts";
 import { observeApplicationPods } from "./application-pods.ts";
 import { kubernetesCommands } from "./commands.ts";
@@ -64,8 +65,12 @@ export async function observeKubernetes(
   session: Session,
   { platform, namespace, release, files, view, token, logs = "all" }: Request,
 ): Promise<Collected> {
-  const list = <T>(kind: z.ZodMiniType<T>, resource: string) =>
-    readList(session, kind, resource, kubernetesCommands.get, [resource]);
+  const list = <T>(
+    kind: z.ZodMiniType<T>,
+    resource: string,
+    code: "workloads" | "related-objects" = "related-objects",
+  ) => readList(session, kind, subject(code, { resource }), kubernetesCommands.get, [resource]);
+  const events = subject("related-objects", { resource: "events" });
   const writtenPolicies = listWrittenPolicies(view, namespace);
   const [
     allPods,
@@ -78,18 +83,13 @@ export async function observeKubernetes(
     policies,
     nodes,
   ] = await Promise.all([
-    list(kinds.pod, "pods"),
-    list(kinds.workload, "deployments"),
-    list(kinds.workload, "statefulsets"),
+    list(kinds.pod, "pods", "workloads"),
+    list(kinds.workload, "deployments", "workloads"),
+    list(kinds.workload, "statefulsets", "workloads"),
     list(kinds.claim, "persistentvolumeclaims"),
     list(kinds.service, "services"),
-    readList(session, kinds.event, "events", kubernetesCommands.warnings),
-    readList(
-      session,
-      kinds.configMap,
-      "the lock of a move or an upgrade",
-      kubernetesCommands.locks,
-    ),
+    readList(session, kinds.event, events, kubernetesCommands.warnings),
+    readList(session, kinds.configMap, subject("lock"), kubernetesCommands.locks),
     writtenPolicies.length > 0 || view === undefined
       ? list(kubeObject, "networkpolicies")
       : undefined,
@@ -114,10 +114,12 @@ export async function observeKubernetes(
     .filter((one) => !isPastTask(one, at));
   const workloads = allWorkloads.filter((one) => isOurs(asPod(one)));
   if (allPods && deployments && sets && pods.length + workloads.length === 0)
-    session.gaps.push({
-      what: release ?? "Milvus",
-      why: `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
-    });
+    session.gaps.push(
+      skipped(
+        subject("deployment", { name: release ?? "Milvus" }),
+        `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
+      ),
+    );
   const living = (allPods ?? []).filter(({ metadata }) => !metadata.deletionTimestamp);
   const routes =
     services && allPods && routesOf(writtenFirst(services, view), pods, living, namespace);
@@ -159,7 +161,7 @@ export async function observeKubernetes(
   };
   // That a PVC has no StorageClass is an event of the type Normal.
   const bindings = objects.claims.some(({ phase }) => phase === "Pending")
-    ? await readList(session, kinds.event, "events", kubernetesCommands.bindings)
+    ? await readList(session, kinds.event, events, kubernetesCommands.bindings)
     : undefined;
   objects.events = eventsOf(
     [...warnings, ...(bindings ?? [])],
@@ -186,7 +188,7 @@ export async function observeKubernetes(
     if (restarts > 0 && state === "running")
       await session.run(kubernetesCommands.formerLogs, values, options);
     session.note(
-      `the log of ${nameOf(container)}`,
+      subject("log", { member: nameOf(container) }),
       await session.run(kubernetesCommands.logs, values, options),
     );
     Object.assign(container, digest.result(container));
@@ -248,7 +250,7 @@ export async function observeKubernetes(
     for (const probe of failedProbes)
       probe.service = serviceAt(probe, { name: namespace, services, pods: living, containers });
   const seen = {
-    observationsVersion: 1,
+    observationsVersion: 2,
     at,
     platform,
     place: namespace,
@@ -289,7 +291,7 @@ function placedContainersOf(
 async function readList<T>(
   session: Session,
   kind: z.ZodMiniType<T>,
-  what: string,
+  what: Subject,
   command: readonly string[],
   values: readonly string[] = [],
 ): Promise<readonly T[] | undefined> {
@@ -298,7 +300,7 @@ async function readList<T>(
 
   const { data } = oneOrList(kind).safeParse(answer);
   if (data === undefined)
-    session.gaps.push({ what, why: "kubectl printed JSON of an unknown form" });
+    session.gaps.push(skipped(what, "kubectl printed JSON of an unknown form"));
   return data;
 }
 
@@ -391,7 +393,7 @@ async function secretsOf(pods: readonly Pod[], session: Session): Promise<readon
   ]);
   if (names.length === 0) return [];
   const ended = await session.run(kubernetesCommands.secrets, [[...new Set(names)]]);
-  session.note("the Secrets, whose values are to be removed from logs", ended);
+  session.note(subject("secrets"), ended);
   const { data: secrets = [] } = oneOrList(kinds.secret).safeParse(parsed(ended.output));
   return secrets.flatMap(({ data = {} }) =>
     Object.values(data).flatMap((value) => [value, Buffer.from(value, "base64").toString().trim()]),

@@ -7,6 +7,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import type { Inspected } from "../../running/docker/objects.ts";
 import type { Container, Files, MachineFacts } from "../observations.ts";
 import { absolutePath } from "../running.ts";
+import { skipped, subject } from "../skipped-checks.ts";
 import { identityOf, isBalancer } from "../system.ts";
 import { holdsData } from "./inside/inside.ts";
 import type { Session } from "./session.ts";
@@ -93,10 +94,9 @@ export function factsOf(
   const { machine, gaps } = session;
   if (localRoot === undefined) {
     if (all && !members.some((one) => identityOf(one).role === "milvus" && one.state === "running"))
-      gaps.push({
-        what: "the host's processor, ports and folders",
-        why: "the engine runs on another host or in a virtual machine",
-      });
+      gaps.push(
+        skipped(subject("host"), "the engine runs on another host or in a virtual machine"),
+      );
     return facts;
   }
   const ports = publishedBy(view, members);
@@ -123,7 +123,7 @@ export function factsOf(
     folders: [...new Set([...paths, ...mounted, ...inner])].flatMap((path) => {
       const status = path.startsWith("/") ? machine.statusOf(path) : undefined;
       if (status === undefined && !inner.includes(path))
-        gaps.push({ what: `the folder ${path}`, why: "it cannot be read" });
+        gaps.push(skipped(subject("folder", { path }), "it cannot be read"));
       if (status === undefined) return [];
       const owner = status
         ? { user: status.user, group: status.group, mode: status.mode }

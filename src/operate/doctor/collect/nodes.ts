@@ -1,4 +1,5 @@
 /** Converts the nodes and the PersistentVolumes that `kubectl get` prints. */
+
 import { topologyKeys } from "../../../compiler/model/target-settings.ts";
 import { kinds, type Node, type Pod, type Volume } from "../../running/kubernetes/kinds.ts";
 import {
@@ -13,6 +14,7 @@ import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
 import type { Container, Objects } from "../observations.ts";
 import type { PodPlace, UnreadyNode, VolumeReach } from "../placement.ts";
+import { subject } from "../skipped-checks.ts";
 import { kubernetesCommands } from "./commands.ts";
 import { ownerOf } from "./pods.ts";
 import { type Session, timeOf } from "./session.ts";
@@ -53,7 +55,7 @@ export async function readBudgets(
 
   const budgets = await session.read(
     oneOrList(kinds.budget),
-    "whether a budget blocks a drain",
+    subject("disruption-budgets"),
     kubernetesCommands.get,
     ["poddisruptionbudgets"],
   );
@@ -151,7 +153,7 @@ export async function readVolumes(
   if (names.length === 0) return;
 
   const ended = await session.run(kubernetesCommands.volumes, [names]);
-  session.note("where the volumes are", ended);
+  session.note(subject("volume-locations"), ended);
   const { data: volumes = [] } = oneOrList(kinds.volume).safeParse(parsed(ended.output));
   for (const claim of claims) {
     const volume = volumes.find(({ metadata }) => metadata.name === claim.volume);

@@ -6,6 +6,7 @@ import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { history, isReleaseAbsent, withoutNullValues } from "../../running/helm/history.ts";
 import { parsed } from "../../running/output.ts";
 import { type Release, valueDifferences } from "../release.ts";
+import { skipped, subject } from "../skipped-checks.ts";
 import { helmCommands } from "./commands.ts";
 import { type Session, timeOf } from "./session.ts";
 
@@ -23,7 +24,7 @@ export async function observeRelease(
     // Argo CD installs a chart without a release.
     const isAbsent = isReleaseAbsent(ended);
     session.note(
-      `the Helm release ${name}`,
+      subject("helm-release", { name }),
       isAbsent ? { ...ended, errors: "Helm has no such release" } : ended,
     );
     return undefined;
@@ -31,7 +32,7 @@ export async function observeRelease(
 
   const { latest, base: deployed } = history.safeParse(parsed(ended.output)).data ?? {};
   if (latest === undefined)
-    session.gaps.push({ what: `the state of the release ${name}`, why: "helm printed no history" });
+    session.gaps.push(skipped(subject("helm-history", { name }), "helm printed no history"));
 
   return {
     name,
@@ -60,7 +61,7 @@ async function compareValues(
 
     // What Helm has printed may have passwords.
     const errors = ended.errors || "helm printed no values";
-    session.note("the values of the release", { status: ended.status || 1, output: "", errors });
+    session.note(subject("helm-values"), { status: ended.status || 1, output: "", errors });
     return undefined;
   };
 

@@ -2,7 +2,7 @@
 
 import type { Ended, Limits, Machine } from "../../../base/host/machine.ts";
 import { parsed, type Schema, usualBytes, whyOf } from "../../running/output.ts";
-import type { Gap } from "../observations.ts";
+import { type SkippedCheck, type Subject, skipped } from "../skipped-checks.ts";
 import { filled, type Values } from "./commands.ts";
 
 /** After `allSeconds`, the report has what was seen so far. A longer `--timeout` stretches each time in proportion. */
@@ -29,7 +29,7 @@ export interface Reach {
 export interface Session {
   readonly machine: Machine;
   readonly asksAll: boolean;
-  readonly gaps: Gap[];
+  readonly gaps: SkippedCheck[];
   /** Whether a command has failed because the program is not installed. */
   isMissing(): boolean;
   /** Whether the time was too short for a command of any session. */
@@ -40,17 +40,17 @@ export interface Session {
   extend(seconds: number): void;
   /** Gives a patient session all its time again. */
   noteProgress(): void;
-  /** Runs a command that prints JSON. After a failure, it notes `what` as not looked at and returns undefined. */
-  json<T>(what: string, command: readonly string[], values?: Values): Promise<T | undefined>;
+  /** Runs a command that prints JSON. After a failure, it records `what` as a skipped check and returns undefined. */
+  json<T>(what: Subject, command: readonly string[], values?: Values): Promise<T | undefined>;
   /** As `json`, and JSON that does not fit the schema is a failure. */
   read<T>(
     schema: Schema<T>,
-    what: string,
+    what: Subject,
     command: readonly string[],
     values?: Values,
   ): Promise<T | undefined>;
-  /** Notes `what` as not looked at, if the command has failed. */
-  note(what: string, ended: Ended): void;
+  /** Records `what` as a skipped check if the command has failed. */
+  note(what: Subject, ended: Ended): void;
 }
 
 /** Returns a function that opens a session for a program with its options. All sessions share the deadline. */
@@ -66,7 +66,7 @@ export function createSessions(
   let isLate = false;
   let [asked, done] = [0, 0];
   return (program, options) => {
-    const gaps: Gap[] = [];
+    const gaps: SkippedCheck[] = [];
     let isMissing = false;
     const run: Session["run"] = async (command, values = [], { isUrgent, ...own } = {}) => {
       asked += 1;
@@ -89,10 +89,10 @@ export function createSessions(
     };
     const note: Session["note"] = (what, ended) => {
       isMissing ||= ended.status === "missing";
-      if (ended.status !== 0) gaps.push({ what, why: whyOf(program, ended) });
+      if (ended.status !== 0) gaps.push(skipped(what, whyOf(program, ended)));
     };
     const json = async <T>(
-      what: string,
+      what: Subject,
       command: readonly string[],
       values?: Values,
     ): Promise<T | undefined> => {
@@ -110,7 +110,7 @@ export function createSessions(
       const value = await json(what, command, values);
       const result = value === undefined ? undefined : schema.safeParse(value);
       if (result?.success === false)
-        gaps.push({ what, why: `${program} printed JSON of an unknown form` });
+        gaps.push(skipped(what, `${program} printed JSON of an unknown form`));
       return result?.data;
     };
     const extend = (seconds: number): void => {

@@ -6,6 +6,7 @@ import { idsAtOnce } from "../../running/docker/engine.ts";
 import { Info, isRootless, isSnap, runsAsUser, runsOn } from "../../running/docker/info.ts";
 import { type Inspected, InspectedList, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { MachineFacts, Observations } from "../observations.ts";
+import { subject } from "../skipped-checks.ts";
 import { identityOf } from "../system.ts";
 import { engineCommands } from "./commands.ts";
 import { containerOf, hostPath } from "./inspect.ts";
@@ -36,7 +37,7 @@ export async function surveyEngine(
   const { machine } = session;
   const listeners = machine.listeners();
   const [info = {}, all] = await Promise.all([
-    session.read(Info, "the engine", engineCommands.info),
+    session.read(Info, subject("engine"), engineCommands.info),
     listAll(session),
   ]);
   const architecture = info.Architecture ?? info.host?.arch;
@@ -71,12 +72,12 @@ export async function surveyEngine(
 
 async function listAll(session: Session): Promise<readonly Inspected[] | undefined> {
   const listed = await session.run(engineCommands.list);
-  session.note("the containers", listed);
+  session.note(subject("containers"), listed);
   if (listed.status !== 0) return undefined;
   const ids: readonly string[] = listed.output.match(/^[\da-f]{12,}$/gm) ?? [];
   const all: Inspected[] = [];
   for (let start = 0; start < ids.length; start += idsAtOnce) {
-    const part = await session.read(InspectedList, "the containers", engineCommands.inspect, [
+    const part = await session.read(InspectedList, subject("containers"), engineCommands.inspect, [
       ids.slice(start, start + idsAtOnce),
     ]);
     if (part === undefined) return undefined;

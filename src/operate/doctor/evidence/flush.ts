@@ -1,8 +1,8 @@
 /** How far Milvus has flushed. Each row that is newer than its collection's checkpoint may be only in the queue. */
 
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { Observations } from "../observations.ts";
 import { settingIn } from "../settings.ts";
+import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
 import { milvusOf, type System } from "../system.ts";
 import { formatPeriod } from "./evidence.ts";
 import { brokenRouteOf } from "./store-routes.ts";
@@ -57,12 +57,12 @@ export function describeFlush(system: System): string {
 }
 
 /** Returns a gap if Milvus has collections, and its metrics have no checkpoint. */
-export function flushGaps(system: System): Observations["notLookedAt"] {
+export function flushGaps(system: System): readonly SkippedCheck[] {
   const wasAsked = milvusOf(system).some(
     ({ channels, collectionCount }) => channels?.checkpoints && collectionCount,
   );
   return wasAsked && flushOf(system) === undefined
-    ? [{ what: "whether the flush lags", why: "the metrics of Milvus have no checkpoint" }]
+    ? [skipped(subject("flush-lag"), "the metrics of Milvus have no checkpoint")]
     : [];
 }
 

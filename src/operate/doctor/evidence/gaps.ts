@@ -1,11 +1,10 @@
-/** Finds the gaps: what the verdict needs, and the doctor has not seen. */
+/** Finds the skipped checks that keep `--strict` and `--before-drain` from passing. */
 
+import { renderSubject } from "../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
-import type { Check } from "../diagnosis.ts";
-import type { Gap } from "../observations.ts";
-import { milvusOf, nameOf, type System } from "../system.ts";
-import { healingQuestion, partsQuestion } from "./healing.ts";
-import { loadsQuestion } from "./loaded-copies.ts";
+import type { Check, Gap } from "../diagnosis.ts";
+import { type SkippedCheck, subjectOfSkipped } from "../skipped-checks.ts";
+import type { System } from "../system.ts";
 
 const questions: Readonly<Record<Check["name"], string>> = {
   health: "the health of each role",
@@ -23,75 +22,37 @@ const questions: Readonly<Record<Check["name"], string>> = {
   write: "a write",
 };
 
-/** How the subjects under "Not looked at" begin that the verdict can do without. Any other is a gap. */
-const dispensableSubjects: readonly string[] = [
-  // A check says `unknown` if it needs one of these.
-  "services",
-  "a request to ",
-  "the health of ",
-  "the connection from ",
-  "the embedded etcd ",
-  "the alarms of ",
-  "the metrics of ",
-  "how far ",
-  loadsQuestion,
-  // These explain a fault that a check or a container shows.
-  "events",
-  "nodes",
-  "persistentvolumeclaims",
-  "the log of ",
-  "the login",
-  "the engine",
-  "the images",
-  "the volumes",
-  "where the volumes are",
-  "the Secrets, ",
-  "the folder ",
-  "the host's ",
-  "the lock of ",
-  "whether a budget blocks a drain",
-  "whether the namespace is being deleted",
-  // These give advice about a cluster that serves. Many clusters, and many users' rights, never allow a look.
-  "networkpolicies",
-  "a part of the configuration",
-  "the applications",
-  "the Helm release ",
-  "the state of the release ",
-  "the values of the release",
-  "the contents of the stores",
-  "the free space of ",
-  "the local disk of ",
-  "the memory of ",
-  "whether etcd and the objects belong together",
-  "whether the flush lags",
-  "whether the network policies are enforced",
-  "whether `survive ",
-];
-
-/** Returns each check that says `unknown`, and each subject of `notLookedAt` that the verdict needs. */
+/** Returns each check whose outcome is `unknown`, and each skipped check that blocks the gates. */
 export function listGaps(
   system: System,
   checks: readonly Check[],
-  notLookedAt: readonly Gap[],
+  notLookedAt: readonly SkippedCheck[],
 ): readonly Gap[] {
-  const ofChecks = checks
+  const unanswered = checks
     .filter(({ outcome }) => outcome === "unknown")
-    .map(({ name, text, gap = questions[name] }) => ({ what: gap, why: text }));
-  const others = notLookedAt.filter(({ what }) => isNeeded(what, system));
-  return uniqueBy([...ofChecks, ...others], ({ what }) => what);
+    .map(({ name, text, gap = questions[name] }) => ({
+      code: `unknown-${name}`,
+      what: gap,
+      why: text,
+    }));
+  const blocking = notLookedAt.filter((check) => blocksGates(check, system));
+  const distinct = uniqueBy(blocking, ({ code, params }) => JSON.stringify([code, params]));
+  return [...unanswered, ...distinct.map(describeSkipped)];
 }
 
-function isNeeded(subject: string, system: System): boolean {
-  // A store can be too large to compare. It passes all the same if each member says that it has healed itself.
-  if (subject === partsQuestion || subject === healingQuestion)
-    return !system.members
-      .filter(({ role }) => role === "objects")
-      .every(({ healStatus }) => healStatus?.startsWith("done"));
+/** Returns a skipped check as reports and the API show it. */
+export function describeSkipped(check: SkippedCheck): Gap {
+  const subject = subjectOfSkipped(check);
+  return { code: subject.code, what: renderSubject(subject), why: check.why };
+}
 
-  // Only these show a quota that denies writes, and a node that has ended unnoticed.
-  if (milvusOf(system).some((member) => subject === `the metrics of ${nameOf(member)}`))
-    return true;
+function blocksGates(check: SkippedCheck, { members }: System): boolean {
+  const { code, effect } = subjectOfSkipped(check);
 
-  const isAboutSync = subject.endsWith(" syncs its writes");
-  return !isAboutSync && !dispensableSubjects.some((start) => subject.startsWith(start));
+  // An object store can be too large to compare. It still passes if each server reports that it has healed itself.
+  const isAboutHealing = code === "object-parts" || code === "object-healing";
+  const isHealed = members
+    .filter(({ role }) => role === "objects")
+    .every(({ healStatus }) => healStatus?.startsWith("done"));
+  return effect === "blocks" && !(isAboutHealing && isHealed);
 }

@@ -1,15 +1,12 @@
 /** A ready member of MinIO can lack what was written while it was away. */
+
 import { counted } from "../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../compiler/catalog/stores/minio-peers.ts";
-import type { Container, Gap } from "../observations.ts";
+import type { Container } from "../observations.ts";
+import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
 import { type Member, nameOf, type System } from "../system.ts";
-
-/** The subject of the gap that a partial comparison of the disks leaves. */
-export const partsQuestion = "whether each member of the object store has all objects";
-
-export const healingQuestion = "whether the object store is healed since a member was away";
 
 export const healingAdvice = {
   why: "With `heal on`, a member first waits until all members reach each other. It then heals what its disk lacks.",
@@ -59,7 +56,7 @@ export function explainMismatch(
 const togetherSeconds = 20;
 
 /** Returns a gap if the program has a goal, a member has been away, and the disks were not compared. */
-export function healingGaps({ goal, members }: System): readonly Gap[] {
+export function healingGaps({ goal, members }: System): readonly SkippedCheck[] {
   const servers = members.filter(({ role, state }) => role === "objects" && state === "running");
   if (goal === undefined || servers.length < 2 || servers.some(({ parts }) => parts)) return [];
 
@@ -70,9 +67,9 @@ export function healingGaps({ goal, members }: System): readonly Gap[] {
   if (!wasAway) return [];
 
   return [
-    {
-      what: healingQuestion,
-      why: "until it is, lost disks can lose rows. See `milvusc explain drain`",
-    },
+    skipped(
+      subject("object-healing"),
+      "until it is, lost disks can lose rows. See `milvusc explain drain`",
+    ),
   ];
 }

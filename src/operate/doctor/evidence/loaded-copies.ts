@@ -2,7 +2,8 @@
 
 import { counted, uniqueBy } from "../../../base/text/lists.ts";
 import { type Collections, failed, type Outcome, passed, unknown } from "../diagnosis.ts";
-import type { Container, Gap } from "../observations.ts";
+import type { Container } from "../observations.ts";
+import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
 import { identityOf, milvusOf, type System, startSeconds } from "../system.ts";
 import { readsOf, sampled } from "./requests.ts";
 
@@ -84,10 +85,8 @@ export function listCollections(system: System): Collections | undefined {
   };
 }
 
-export const loadsQuestion = "the loaded collections and their copies";
-
-export function collectionGaps(system: System): readonly Gap[] {
+export function collectionGaps(system: System): readonly SkippedCheck[] {
   const isRefused = milvusOf(system).some(({ request }) => request?.outcome === "login");
   if (!isRefused || readsOf(system) !== undefined) return [];
-  return [{ what: loadsQuestion, why: "Milvus refuses the doctor's request" }];
+  return [skipped(subject("loaded-collections"), "Milvus refuses the doctor's request")];
 }

@@ -6,8 +6,9 @@ import { placeOf } from "../../../compiler/read/paths.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { checksData } from "../../../review/changes/pair.ts";
-import type { Etcd, Gap, MachineFacts } from "../observations.ts";
+import type { Etcd, MachineFacts } from "../observations.ts";
 import { absolutePath } from "../running.ts";
+import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
 import {
   isCoordinator,
   type Member,
@@ -134,7 +135,7 @@ export function contentsOf(system: System): Contents | undefined {
 }
 
 /** Says so if Milvus runs, and nothing shows that its etcd belongs to its objects. */
-export function comparisonGaps(system: System): readonly Gap[] {
+export function comparisonGaps(system: System): readonly SkippedCheck[] {
   const etcd = system.members.filter(
     ({ role, state }) => role === "metadata" && state === "running",
   );
@@ -152,7 +153,7 @@ export function comparisonGaps(system: System): readonly Gap[] {
     objects === undefined
       ? "the doctor needs the files to compare them"
       : `the doctor did not compare them, because ${obstacle}`;
-  return [{ what: "whether etcd and the objects belong together", why }];
+  return [skipped(subject("matching-stores"), why)];
 }
 
 /** Whether etcd knows none of the collections in the object store, and is younger than they are. */

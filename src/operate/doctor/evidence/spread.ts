@@ -1,11 +1,12 @@
 /** Holds the pods' real hosts or zones against the program's goal. */
+
 import { listed } from "../../../base/text/lists.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import type { Placement } from "../../../compiler/survival/placement.ts";
 import { chartZookeepers, type Part, type Topology } from "../../../compiler/survival/topology.ts";
-import type { Gap } from "../observations.ts";
 import type { Goal } from "../placement.ts";
+import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
 import type { Member, System } from "../system.ts";
 
 export function podsOfPart(part: Part, { members }: System): readonly Member[] {
@@ -66,12 +67,12 @@ export function readPlacement(goal: Goal, system: System): Placement | string {
   return new Map(parts.map((part) => [part.name, part.pods.flatMap((pod) => domainOf(pod) ?? [])]));
 }
 
-export function placementGaps(system: System): readonly Gap[] {
+export function placementGaps(system: System): readonly SkippedCheck[] {
   const { goal, members } = system;
   if (goal === undefined || members.length === 0) return [];
 
   const placement = readPlacement(goal, system);
   return typeof placement === "string"
-    ? [{ what: `whether \`survive ${goal.unit}\` holds`, why: placement }]
+    ? [skipped(subject("survival", { unit: goal.unit }), placement)]
     : [];
 }

@@ -12,6 +12,7 @@ import type { View } from "../../../../compiler/read/view.ts";
 import { hasYoungNode, recoverySeconds } from "../../evidence/loaded-copies.ts";
 import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
+import { skipped, subject } from "../../skipped-checks.ts";
 import { hasChannels, identityOf, isCoordinator, nameOf } from "../../system.ts";
 import { readServedCertificate, servesTls } from "./certificate.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
@@ -43,11 +44,12 @@ export async function askMetricsPort(inside: Inside, milvus: Container): Promise
     hasMetrics ? fetchFrom(inside, milvus, `${origin}/metrics`) : undefined,
   ]);
   milvus.answer = healthOf(health, milvus);
-  if (milvus.answer === undefined) noteReply(inside, `the health of ${nameOf(milvus)}`, health);
+  if (milvus.answer === undefined)
+    noteReply(inside, subject("health", { member: nameOf(milvus) }), health);
   // The metrics of a Milvus that has not started say nothing.
   if (!milvus.answer?.isGood || metrics === undefined) return;
   if (metrics.status !== 200) {
-    noteReply(inside, `the metrics of ${nameOf(milvus)}`, metrics);
+    noteReply(inside, subject("milvus-metrics", { member: nameOf(milvus) }), metrics);
     return;
   }
   milvus.nodeCount = nodeCountOf(metrics.body);
@@ -96,10 +98,9 @@ export async function askClientPort(
   if (origin.startsWith("https:")) {
     milvus.certificate = await readServedCertificate(inside.exec, milvus, view);
     if (milvus.certificate === undefined && scheme === "https")
-      inside.session.gaps.push({
-        what: `the certificate of ${nameOf(milvus)}`,
-        why: "no TLS handshake",
-      });
+      inside.session.gaps.push(
+        skipped(subject("certificate", { member: nameOf(milvus) }), "no TLS handshake"),
+      );
   }
 
   const { client, list } = contact;
@@ -113,7 +114,7 @@ export async function askClientPort(
   else {
     const isOff = list.kind === "foreign" || list.kind === "absent";
     const why = isOff ? "its REST API is off, or wants a client's certificate" : list.text;
-    inside.session.gaps.push({ what: `a request to ${nameOf(milvus)}`, why });
+    inside.session.gaps.push(skipped(subject("request", { member: nameOf(milvus) }), why));
   }
 
   if (list.kind !== "done") return undefined;

@@ -1,4 +1,5 @@
 /** Asks each container of a store whether it answers. probe-stores.ts asks at the addresses that Milvus has. */
+
 import { minioServer } from "../../../../compiler/catalog/components/minio.ts";
 import { productOf } from "../../../../compiler/catalog/products.ts";
 import { s3PortOf } from "../../../../compiler/read/cluster/object-servers.ts";
@@ -6,6 +7,7 @@ import { currentText, known } from "../../../../compiler/read/value.ts";
 import { settingOf, type View } from "../../../../compiler/read/view.ts";
 import { parsed } from "../../../running/output.ts";
 import type { Container } from "../../observations.ts";
+import { type Subject, skipped, subject } from "../../skipped-checks.ts";
 import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
@@ -64,9 +66,9 @@ function fetchBeside(
 const good = { isGood: true, text: "it answers" } as const;
 const silent = { isGood: false, isSilent: true, text: "it does not answer" } as const;
 
-function noteUnasked(inside: Inside, what: string, reply: Reply | undefined): void {
+function noteUnasked(inside: Inside, what: Subject, reply: Reply | undefined): void {
   if (reply) noteReply(inside, what, reply);
-  else inside.session.gaps.push({ what, why: "no container with curl runs on its networks" });
+  else inside.session.gaps.push(skipped(what, "no container with curl runs on its networks"));
 }
 
 function portIn({ command }: Container, flag: string, otherwise: string | undefined): number {
@@ -102,7 +104,8 @@ export async function askEtcd(inside: Inside, etcd: Container): Promise<void> {
   // etcd's image has no curl, so only etcdctl tells a frozen member from one behind a network policy.
   const isUnproven = answer?.isSilent && isLate;
   if (!isUnproven) etcd.answer = alarms?.length === 0 ? good : answer;
-  if (etcd.etcd.size === undefined) noteUnasked(inside, `the metrics of ${nameOf(etcd)}`, metrics);
+  if (etcd.etcd.size === undefined)
+    noteUnasked(inside, subject("etcd-metrics", { member: nameOf(etcd) }), metrics);
 }
 
 async function listAlarms(
@@ -111,7 +114,7 @@ async function listAlarms(
 ): Promise<{ alarms: string[] | undefined; isLate: boolean }> {
   const ended = await exec(etcd, insideCommands.alarms, { isUrgent: true });
   session.note(
-    `the alarms of ${nameOf(etcd)}`,
+    subject("etcd-alarms", { member: nameOf(etcd) }),
     ended.status === 1 ? { ...ended, errors: "etcdctl got no answer" } : ended,
   );
   const alarms = ended.status === 0 ? (ended.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
@@ -134,7 +137,7 @@ export async function askEmbeddedEtcd(
   ]);
   const answer = etcdAnswerOf(health);
   if (answer === undefined || answer.isSilent) {
-    noteReply(inside, `the embedded etcd on port ${port}`, health);
+    noteReply(inside, subject("embedded-etcd", { port }), health);
     return;
   }
   const alarms = health.body.match(/(?<=ALARM )\w+/g) ?? [];
@@ -161,7 +164,7 @@ export async function askObjectStore(inside: Inside, store: Container): Promise<
   else if (status === 503 && reply?.body === "")
     store.answer = { isGood: false, text: "it has too few drives to write" };
   else if (typeof status === "number" && status < 500) store.answer = good;
-  else noteUnasked(inside, `the health of ${nameOf(store)}`, reply);
+  else noteUnasked(inside, subject("health", { member: nameOf(store) }), reply);
 }
 
 /** By component: the port that Milvus or its clients dial. */
@@ -180,5 +183,5 @@ export async function askPort(inside: Inside, server: Container): Promise<void> 
   const reply = await fetchOf(inside, server, port, "/");
   if (reply?.status === "silent") server.answer = silent;
   else if (isReaction(reply)) server.answer = good;
-  else noteUnasked(inside, `the health of ${nameOf(server)}`, reply);
+  else noteUnasked(inside, subject("health", { member: nameOf(server) }), reply);
 }

@@ -12,6 +12,7 @@ import {
 import { parsed } from "../../../running/output.ts";
 import type { Container, Etcd } from "../../observations.ts";
 import { divergenceOf } from "../../settings.ts";
+import { skipped, subject } from "../../skipped-checks.ts";
 import { identityOf, isCoordinator, storeOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import type { Exec, Inside } from "./fetch.ts";
@@ -38,10 +39,7 @@ export async function compareContents(
   };
   const found = await compare({ ...inside, exec }, etcd, view);
   if (isUnfinished)
-    inside.session.gaps.push({
-      what: "the contents of the stores",
-      why: "they did not answer in time",
-    });
+    inside.session.gaps.push(skipped(subject("store-contents"), "they did not answer in time"));
   return { ...found, isUnfinished };
 }
 

@@ -3,6 +3,7 @@
 import type { Ended } from "../../../../base/host/machine.ts";
 import type { RootPassword } from "../../../running/root-password.ts";
 import type { Container } from "../../observations.ts";
+import { type Subject, skipped } from "../../skipped-checks.ts";
 import { filled, insideCommands } from "../commands.ts";
 import { type RunOptions, type Session, timeOf } from "../session.ts";
 
@@ -62,7 +63,7 @@ export function httpReplyIn(
 }
 
 /** Notes `what` as not looked at, because the reply says nothing about it. */
-export function noteReply({ session }: Inside, what: string, { status, ended }: Reply): void {
+export function noteReply({ session }: Inside, what: Subject, { status, ended }: Reply): void {
   if (status === "unasked") {
     session.note(what, { ...ended, status: ended.status || 1 });
     return;
@@ -74,5 +75,5 @@ export function noteReply({ session }: Inside, what: string, { status, ended }: 
     other: "the port does not speak plain HTTP",
   };
   const why = typeof status === "number" ? `the answer has HTTP status ${status}` : reasons[status];
-  session.gaps.push({ what, why });
+  session.gaps.push(skipped(what, why));
 }

@@ -1,9 +1,11 @@
 /** Sees whether the kernel really syncs the folders that a container gives to `chattr +S`, which fails in silence. */
+
 import { durabilityOf, listSyncedFolders } from "../../../../compiler/catalog/stores/durability.ts";
 import { syncsFolders } from "../../../../compiler/read/cluster/sync.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Container } from "../../observations.ts";
+import { subject } from "../../skipped-checks.ts";
 import { identityOf, nameOf, storeOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import type { Inside } from "./fetch.ts";
@@ -24,7 +26,10 @@ export async function readFolderSync(
   // On a file system without attributes, such as NFS, lsattr answers with an error of its own.
   const hasAnswer = attributes.status === 0 || /^lsattr: /m.test(attributes.errors);
   if (!hasAnswer || mounts.status !== 0) {
-    session.note(`whether ${nameOf(container)} syncs its writes`, hasAnswer ? mounts : attributes);
+    session.note(
+      subject("synced-writes", { member: nameOf(container) }),
+      hasAnswer ? mounts : attributes,
+    );
     return;
   }
 

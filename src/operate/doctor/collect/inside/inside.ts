@@ -4,6 +4,7 @@ import type { Ended } from "../../../../base/host/machine.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import { loadingRoleOf } from "../../evidence/room.ts";
 import type { Container, Observations } from "../../observations.ts";
+import { subject } from "../../skipped-checks.ts";
 import { identityOf, nameOf, servesClients, storeOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import type { Session } from "../session.ts";
@@ -134,7 +135,7 @@ async function readDisks({ exec, session }: Inside, container: Container): Promi
     if (options?.split(",").includes("ro")) mount.isReadOnly = true;
   }
   if (blocks && mounts.some((one) => one.space === undefined))
-    session.note(`the free space of ${nameOf(container)}`, blocks);
+    session.note(subject("free-space", { member: nameOf(container) }), blocks);
 }
 
 /** Reads the line of a mount in what `df -P` prints. */

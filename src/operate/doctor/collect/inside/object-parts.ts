@@ -5,8 +5,9 @@ import { isLikeMinio } from "../../../../compiler/catalog/products.ts";
 import { healFiles, isOneErasureSet } from "../../../../compiler/catalog/stores/healing.ts";
 import { parityOf } from "../../../../compiler/catalog/stores/object-stores.ts";
 import { expandRanges } from "../../../../compiler/read/cluster/commands.ts";
-import { healsItself, partsQuestion } from "../../evidence/healing.ts";
+import { healsItself } from "../../evidence/healing.ts";
 import type { Container } from "../../observations.ts";
+import { skipped, subject } from "../../skipped-checks.ts";
 import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import { limits } from "../session.ts";
@@ -27,7 +28,7 @@ export async function readHealStatus({ exec, session }: Inside, member: Containe
   if (!healsItself(member)) return;
 
   const ended = await exec(member, filled(insideCommands.read, [healFiles.status]));
-  session.note(`how far ${nameOf(member)} has healed`, ended);
+  session.note(subject("healing-progress", { member: nameOf(member) }), ended);
   if (ended.status === 0) member.healStatus = ended.output.trim();
 }
 
@@ -38,7 +39,7 @@ export async function compareDisks(inside: Inside): Promise<void> {
   );
   for (const store of groupBy(members, (member) => drivesOf(member).join()).values()) {
     const why = await compareStore(inside, store);
-    if (why !== undefined) inside.session.gaps.push({ what: partsQuestion, why });
+    if (why !== undefined) inside.session.gaps.push(skipped(subject("object-parts"), why));
   }
 }
 

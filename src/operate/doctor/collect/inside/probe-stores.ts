@@ -6,6 +6,7 @@ import { isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import { namesOf } from "../../evidence/clients.ts";
 import type { Container, StoreProbe } from "../../observations.ts";
+import { subject } from "../../skipped-checks.ts";
 import { nameOf } from "../../system.ts";
 import { fetchFrom, type Inside, noteReply, type Reply } from "./fetch.ts";
 import { type DialledStore, listStores, storesDialledBy } from "./store-addresses.ts";
@@ -70,7 +71,7 @@ async function probeStore(
   };
   const [first, reply] = await ask(address);
   if (first.outcome === "unasked")
-    noteReply(inside, `the connection from ${nameOf(milvus)} to ${address}`, reply);
+    noteReply(inside, subject("connection", { member: nameOf(milvus), address }), reply);
   if (first.outcome === "answers" || first.outcome === "unasked") return first;
   const again = await Promise.all(addresses.map(ask));
   const answered = again.find(([{ outcome }]) => outcome === "answers");

@@ -5,6 +5,7 @@ import type { View } from "../../../../compiler/read/view.ts";
 import { memoryOf } from "../../evidence/room.ts";
 import type { Container } from "../../observations.ts";
 import { settingIn } from "../../settings.ts";
+import { skipped, subject } from "../../skipped-checks.ts";
 import { identityOf, nameOf } from "../../system.ts";
 import { filled, insideCommands } from "../commands.ts";
 import { metricsOriginOf } from "./ask-milvus.ts";
@@ -58,7 +59,10 @@ async function readCgroup({ exec, session }: Inside, node: Container): Promise<v
 
   if (Object.values(memory).every(Number.isFinite))
     node.memory = swap > 0 ? { ...memory, swap } : memory;
-  else session.gaps.push({ what: `the memory of ${nameOf(node)}`, why: "its cgroup was not read" });
+  else
+    session.gaps.push(
+      skipped(subject("memory", { member: nameOf(node) }), "its cgroup was not read"),
+    );
 }
 
 /** Fills in `localDisk`. Milvus compares its folder with LOCAL_STORAGE_SIZE, or else with the whole disk. */
@@ -82,7 +86,10 @@ export async function readLocalDisk(
   const size = Math.min(limit, used + Number(free) * 1024);
 
   if (Number.isFinite(size)) node.localDisk = { used, size, isLimit: size === limit };
-  else session.gaps.push({ what: `the local disk of ${nameOf(node)}`, why: "it was not measured" });
+  else
+    session.gaps.push(
+      skipped(subject("local-disk", { member: nameOf(node) }), "it was not measured"),
+    );
 }
 
 /** Milvus may create the folder only for its first file. Until then, the nearest parent shows the disk. */

@@ -10,9 +10,6 @@ const effects: Readonly<Record<string, string>> = {
   restart: "applying them restarts containers",
 };
 
-/** Observations of milvusc 0.13 with this reason lack that file. */
-const unreadOverride = "the application has an override file";
-
 export const unappliedChange = defineSystemRule({
   code: "unapplied-change",
   severity: "warning",
@@ -24,7 +21,8 @@ export const unappliedChange = defineSystemRule({
   source: "milvusc explain changes",
   messages: { differs: message`the containers differ from the files, and ${"effect"}` },
   check(system, report) {
-    if (system.notLookedAt.some(({ why }) => why.startsWith(unreadOverride))) return;
+    // Without the override file, the containers would seem to differ from the files.
+    if (system.notLookedAt.some(({ code }) => code === "override-file")) return;
 
     const changes = changesOf(system);
     const all = changes.filter(({ rank }) => Object.hasOwn(effects, rank));

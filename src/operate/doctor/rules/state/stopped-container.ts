@@ -93,7 +93,7 @@ function helpFor(system: System, areStoresFirst: boolean, lacksImage: boolean): 
   return undefined;
 }
 
-/** Releases before 0.18 saved no `host`, so their observations do not say whether the user lingers. */
+/** Returns a hint that a logout may have stopped rootless Podman, if it is unknown whether lingering is enabled. */
 function suspectLogout({ host, platform, machine }: System): string | undefined {
   const isLocal = machine?.listeners !== undefined;
   if (host !== undefined || platform.tool !== "podman" || !platform.isRootless || !isLocal)
