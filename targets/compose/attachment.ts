@@ -128,9 +128,11 @@ export function isOnForeignNetwork(name: string, { networksOf, foreign }: Attach
 
 /** Whether the settings of a component name the machine that runs Docker. */
 export function dialsDockerHost(component: Component, { configuration }: Deployment): boolean {
-  const { command, variables, files } = component;
+  const { entrypoint, command, variables, files } = component;
   const settings = isMilvus(component) ? configuration.settings : [];
-  return JSON.stringify([command, variables, files, settings]).toLowerCase().includes(dockerHost);
+  return JSON.stringify([entrypoint, command, variables, files, settings])
+    .toLowerCase()
+    .includes(dockerHost);
 }
 
 /** Docker filters nothing inside a network, so only staying off it closes the other ports of Milvus. */

@@ -26,7 +26,7 @@ const codes = defineCodes({
       newNetwork: message`Compose creates PROJECT_${"network"}, so containers on ${"network"} cannot connect`,
       members: message`network ${"network"} has no members`,
       twice: message`two networks have the name "${"name"}"`,
-      volumes: message`"data ${"subject"}" has no effect: it has no volume`,
+      volumes: message`"data ${"subject"}" has no effect, because there is no persistent volume to move`,
       alias: message`the name "${"name"}" would lead to several services: ${"owners"}`,
       places: message`"each" needs one location for each volume: expected ${"needed"}, found ${"given"}`,
       keys: message`"key" needs one key for each volume: expected ${"needed"}, found ${"given"}`,

@@ -51,6 +51,7 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
   checkSharedNetworks(layout, limits);
   checkClientNetworks(layout, limits);
   checkJoinedRoles(layout, limits);
+  checkJoinedHosts(layout, limits);
   checkIpv6(layout, limits);
   checkNames(layout, limits);
   checkBrokerPorts(layout, limits);
@@ -252,7 +253,7 @@ function checkIpv6({ deployment }: Layout, { dropped }: ComposeLimits): void {
 /** On a shared network, the balancer can answer for the proxies. It cannot connect out for any role. */
 function checkJoinedRoles(
   { deployment, attachments: { joined, networksOf } }: Layout,
-  { unsupported, dropped }: ComposeLimits,
+  { unsupported }: ComposeLimits,
 ): void {
   const roles = deployment.components.filter(isMilvus).map(({ name }) => name);
   const all = `Write \`members ${roles.join(", ")}\``;
@@ -269,19 +270,40 @@ function checkJoinedRoles(
       `Roles must reach each other on all their networks. ${all}, or only \`proxy\` for clients.`,
     );
   }
-  const [first] = joined;
-  const outside = roles.filter(
-    (role) => !joined.some(({ name }) => networksOf.get(role)?.includes(name)),
+}
+
+/** An external service with a short host name is probably a container, which its callers reach only on its network. */
+function checkJoinedHosts(
+  { deployment, attachments: { joined, networksOf } }: Layout,
+  { dropped }: ComposeLimits,
+): void {
+  const [network] = joined;
+  if (network === undefined) return;
+
+  const { components, connections, externals } = deployment;
+  const outside = components.filter(
+    (component) => !joined.some(({ name }) => networksOf.get(component.name)?.includes(name)),
   );
-  for (const { name, addresses } of deployment.externals) {
-    const host = addresses.find((one) => /^(?!localhost$)[\w-]+$/.test(one.host))?.host;
-    const callers = outside.filter((role) =>
-      deployment.connections.some(({ from, to }) => from === role && to === name),
+  for (const { name, addresses } of externals) {
+    const host = addresses.find((address) => /^(?!localhost$)[\w-]+$/.test(address.host))?.host;
+    const callers = outside.filter((component) =>
+      connections.some(({ from, to }) => from === component.name && to === name),
     );
-    if (first === undefined || host === undefined || callers.length === 0) continue;
-    const params = { host, roles: callers.join(", "), network: first.name };
-    const remedy = first.setting.isClientOnly ? `${all} without \`ports client\`` : all;
-    dropped("unjoined", first.setting.path, params, `${remedy}, or use the full name of the host.`);
+    if (host === undefined || callers.length === 0) continue;
+
+    // One role can only join together with all others.
+    const needed = components.filter(
+      (component) => callers.includes(component) || (isMilvus(component) && callers.some(isMilvus)),
+    );
+    const members = new Set([...network.setting.members, ...needed.map((member) => member.name)]);
+    const condition =
+      network.setting.isClientOnly && callers.some(isMilvus) ? " and remove `ports client`" : "";
+    dropped(
+      "unjoined",
+      network.setting.path,
+      { host, roles: callers.map((caller) => caller.name).join(", "), network: network.name },
+      `Set \`members ${[...members].join(", ")}\`${condition}. If "${host}" isn't a container, use its full host name.`,
+    );
   }
 }
 
@@ -303,16 +325,17 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
     const names = dataPlacesOf(deployment).flatMap(({ component, name }) =>
       components.includes(component.name) ? name : [],
     );
-    // `disk off` leaves a volume that is not persistent. The rules about ephemeral data report that.
+    // The rules about ephemeral data report a store or a standalone instance with `disk off`.
     const hasVolumes = deployment.components.some(
-      (one) => components.includes(one.name) && one.volumes.length > 0 && !isAnonymous(one),
+      (one) => components.includes(one.name) && one.volumes.length > 0 && !hasOnlyCache(one),
     );
     if (!hasVolumes)
       dropped(
         "volumes",
         path,
         { subject },
-        "Remove it. Only a store or a single replica with a disk has such a volume.",
+        "Remove it. Only stores and a standalone instance keep their data in a volume. " +
+          "The disk of a Milvus node is a cache inside its container.",
       );
     else if (isEach && names.length > 0 && sources.length !== names.length) {
       const params = { given: String(sources.length), needed: String(names.length) };
@@ -328,6 +351,13 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
           "`external` takes the name of a volume. Remove it for a folder.",
         );
   }
+}
+
+function hasOnlyCache(component: Component): boolean {
+  const isNode = isMilvus(component) && component.role !== "standalone";
+  return (
+    isAnonymous(component) || (isNode && component.volumes.every(({ persistent }) => !persistent))
+  );
 }
 
 function checkMounts({ deployment }: Layout, { dropped, unsupported }: ComposeLimits): void {

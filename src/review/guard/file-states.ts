@@ -107,7 +107,7 @@ export async function compareWithDisk(
   return [...(await Promise.all(emitted)), ...(await obsoleteFiles(host, folder, output))];
 }
 
-/** Other line ends, and the changes of a formatter, do not make a YAML file out of date. */
+/** Other line ends, the changes of a formatter and the version of milvusc in the header do not make a file out of date. */
 async function isUpToDate(
   before: string | undefined,
   { path, text }: OutputFile,
@@ -116,8 +116,20 @@ async function isUpToDate(
   // A script does not run with CRLF, or with a byte order mark before `#!`.
   if (text.startsWith("#!") && /^\ufeff|\r/.test(before)) return false;
   const found = readStamp(before);
-  if (found?.path !== path || found.hash !== readStamp(text)?.hash) return false;
+  if (found?.path !== path || !(await hasSameContent({ path, text }, found))) return false;
   return !(await isEdited({ path, text: before }, found));
+}
+
+/** Whether the release that wrote the `earlier` stamp would have given this file the same hash. */
+async function hasSameContent({ path, text }: OutputFile, earlier: Stamp): Promise<boolean> {
+  const { toolVersion, hash } = readStamp(text) as Stamp;
+  if (toolVersion === earlier.toolVersion) return hash === earlier.hash;
+
+  const asEarlier = text.replace(
+    `milvusc ${toolVersion} `,
+    () => `milvusc ${earlier.toolVersion} `,
+  );
+  return !(await isEdited({ path, text: asEarlier }, earlier));
 }
 
 /**

@@ -101,7 +101,7 @@ test.each([
     "join n { members standalone }; network a { members standalone; name n }",
     'two networks have the name "n"',
   ],
-  ['data attu "./a"', "it has no volume"],
+  ['data attu "./a"', "there is no persistent volume"],
 ])("%s is reported", (settings, message) => {
   expect(compiled(program(settings, "attu")).said).toContain(message);
 });

@@ -56,7 +56,7 @@ export function cronJob(
     tolerations,
     ...podValues(component, layout.options),
     containers: [
-      container(component, resources(component), {
+      container(component, resources(component, layout), {
         name,
         command: nonEmpty(entrypoint.map(render)),
         args: nonEmpty(command.map(render)),

@@ -42,7 +42,7 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   }
   const seeds: NamedFolder[] = [];
   const folders: NamedFolder[] = [];
-  for (const [index, one] of writableFolders(component).entries()) {
+  for (const [index, one] of writableFolders(component, layout).entries()) {
     const name = `writable-${index + 1}`;
     volumes.push(folder({ name, sizeBytes: one.sizeBytes }));
     mounts.push({ name, mountPath: one.path });
@@ -69,15 +69,17 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
 }
 
 /** Folders that the process writes to outside its volumes. They need mounts, because the image is read-only. */
-function writableFolders({ confinement, volumes }: Component): readonly Folder[] {
+function writableFolders(component: Component, { deployment }: Layout): readonly Folder[] {
+  const { confinement, volumes } = component;
+  const logClaim = isMilvus(component) ? (deployment.logFiles ?? []) : [];
   const isCovered = (path: string) =>
-    volumes.some((volume) => path === volume.path || path.startsWith(`${volume.path}/`));
+    [volumes, logClaim].flat().some((volume) => `${path}/`.startsWith(`${volume.path}/`));
   return (confinement.writable ?? []).filter(({ path }) => !isCovered(path));
 }
 
 /** Variables that tell the process how large its folders are, in GiB. It would otherwise go by the node's disk. */
-export function sizeVariables(component: Component): readonly Variable[] {
-  return writableFolders(component).flatMap(({ sizeVariable: name, sizeBytes }) =>
+export function sizeVariables(component: Component, layout: Layout): readonly Variable[] {
+  return writableFolders(component, layout).flatMap(({ sizeVariable: name, sizeBytes }) =>
     name === undefined || component.variables.some((one) => one.name === name)
       ? []
       : [{ name, value: String(Math.floor(sizeBytes / 2 ** 30)) }],
@@ -89,12 +91,12 @@ const logBytes = 2 ** 30;
 const smallestRequest = "64Mi";
 
 /** A container's requests and limits, including ephemeral storage. */
-export function resources(component: Component): Yaml {
+export function resources(component: Component, layout: Layout): Yaml {
   const { requests, limits, devices } = quantities(component);
   const volumes = component.volumes.filter(
     ({ persistent }) => !persistent && !isScratchDisk(component),
   );
-  const temporary = logBytes + totalBytes([...writableFolders(component), ...volumes]);
+  const temporary = logBytes + totalBytes([...writableFolders(component, layout), ...volumes]);
   return {
     requests: { ...requests, "ephemeral-storage": smallestRequest },
     limits: {
