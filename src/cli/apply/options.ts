@@ -41,6 +41,8 @@ const weekSeconds = 7 * 24 * 3600;
 /** Returns the seconds of `--timeout`. Throws a `UsageError` for options that do not fit together. */
 export function checkOptions(call: Call): number {
   if (call.has("out") && !call.has("target")) throw new UsageError("--out needs --target NAME");
+  if (call.has("fix") && call.has("dry-run"))
+    throw new UsageError("--fix edits the cluster file, so it does not work with --dry-run");
   if (call.operands.includes("-")) throw new UsageError("this command cannot read standard input");
 
   return parseTimeout(call.value("timeout") ?? "20m");

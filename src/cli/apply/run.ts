@@ -2,6 +2,7 @@
 import type { Machine } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { applyCluster } from "../../operate/apply/flow/apply.ts";
+import { readEarlierCluster } from "../../operate/apply/flow/changed-meaning.ts";
 import { destroyCluster } from "../../operate/apply/flow/destroy.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
 import {
@@ -13,7 +14,7 @@ import {
 import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
 import { planFolders } from "../build/folders.ts";
 import { printErrors } from "../build/report.ts";
-import { type Call, exitCodes } from "../command.ts";
+import { type Call, exitCodes, retyped } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
 import { onlyOutput, openInstaller, subjectOf } from "./built.ts";
@@ -57,12 +58,18 @@ async function runSession(
   const report: Report = { outcome: "failed", folder: ".", refusals: [] };
 
   try {
-    const cluster = await openCluster(call, computer, output);
+    // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
+    const checksPins = work === applyCluster && !call.has("rollback");
+    const cluster = await openCluster(call, computer, output, checksPins);
     if (cluster === undefined) report.failure = "the program cannot be built";
     else {
       report.subject = cluster.installer.subject;
       report.folder = cluster.installer.folder ?? cluster.built.folder;
-      report.outcome = await work({ request: readRequest(typed), output, report, ...cluster });
+
+      const session = { request: readRequest(typed), output, report, ...cluster };
+      if (call.has("fix") && (await pinInstalledCluster(call, session)))
+        return await runSession(retyped(typed, { omitted: ["fix"] }), computer, work);
+      report.outcome = await work(session);
     }
   } catch (error) {
     // Ctrl-C also reaches the tools, which then fail.
@@ -80,14 +87,24 @@ async function runSession(
   return exitCodeByOutcome[report.outcome];
 }
 
+/** Returns whether `--fix` has edited the cluster file to keep the installed cluster as it is. */
+async function pinInstalledCluster(call: Call, session: Session): Promise<boolean> {
+  const earlier = await readEarlierCluster(session);
+  if (earlier === undefined) return false;
+
+  const { pinClusters } = await import("../build/migrations/pin.ts");
+  return (await pinClusters(call, session.planned.request, [earlier])) === "written";
+}
+
 /** Undefined after an error of the program, which has been printed. */
 async function openCluster(
   call: Call,
   computer: Pick<Environment, "machine" | "user">,
   output: Output,
+  checksPins: boolean,
 ): Promise<Omit<Session, "request" | "output" | "report"> | undefined> {
   const seconds = checkOptions(call);
-  const planned = await planFolders(call);
+  const planned = await planFolders(call, checksPins);
   if (planned === undefined) return undefined;
   if (planned.plan.errors.length > 0) {
     printErrors(call.host, planned.plan.errors);

@@ -1,9 +1,10 @@
 import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
 import { shellWord } from "../../base/text/shell.ts";
-import { isFormat1, readStamp } from "../../compiler/emit/stamp.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
 import { compile } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
+import { mayNeedPins } from "../../review/changes/migrations/releases.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
 import { isChange } from "../../review/guard/file-states.ts";
 import { attributesFor } from "../../review/guard/line-ends.ts";
@@ -14,7 +15,7 @@ import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
-import { type Call, exitCodes, isInHook, retyped, UsageError } from "../command.ts";
+import { type Call, exitCodes, isInHook, UsageError } from "../command.ts";
 import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { targetList } from "../help.ts";
 import { reportOnce } from "../hooks/errors.ts";
@@ -41,8 +42,14 @@ export async function buildFolders(call: Call): Promise<number> {
   return plan.isRefused ? exitCodes.errors : exitCodes.success;
 }
 
-/** Compiles, and asks the guard. Undefined after an error, which has been printed. */
-export async function planFolders(call: Call): Promise<PlannedBuild | undefined> {
+/**
+ * Compiles, and asks the guard. Undefined after an error, which has been printed.
+ * Without `checksPins`, changed defaults stop nothing.
+ */
+export async function planFolders(
+  call: Call,
+  checksPins = true,
+): Promise<PlannedBuild | undefined> {
   const { host, operands, has, value } = call;
   const sources = new Sources(host, value("root"));
   const programFiles = sources.open(operands);
@@ -74,8 +81,14 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
     printErrors(host, errors);
     return undefined;
   }
-  const pins = await pinFirstRelease(call, request);
-  if (pins !== "complete") return pins === "written" ? await planFolders(call) : undefined;
+
+  // The pins come first, because they can also remove errors of the cluster file.
+  const needsPins = checksPins && request.compare !== "never";
+  if (needsPins && mayFoldersNeedPins(request)) {
+    const pins = await (await loadPins()).pinFolders(call, request);
+    if (pins !== "complete") return pins === "written" ? await planFolders(call) : undefined;
+  }
+
   const diagnostics = [...sources.diagnostics, ...checked.diagnostics];
   if (hasErrors(diagnostics)) {
     await (isInHook(host) ? reportOnce : report)(host, diagnostics);
@@ -84,6 +97,11 @@ export async function planFolders(call: Call): Promise<PlannedBuild | undefined>
   if (!has("out")) requireOut(request);
 
   const plan = await planBuild(request);
+  if (needsPins && plan.folders.some(({ comparison }) => comparison?.recovered.length)) {
+    const pins = await (await loadPins()).pinRecovered(call, request, plan);
+    if (pins !== "complete") return pins === "written" ? await planFolders(call) : undefined;
+  }
+
   // This throws, and says why there is no cluster to build.
   if (plan.folders.length + plan.removed.length === 0)
     selectClusters(request.program, request.cluster);
@@ -121,28 +139,15 @@ function outputFolders({ host, has }: Call, { folders }: BuildPlan): readonly Ou
   return outputs.map((output) => ({ ...output, folder: host.paths.dirname(output.main) }));
 }
 
-/** Files of the first release may need statements in the program, which can also remove its errors. */
-async function pinFirstRelease(
-  call: Call,
-  request: BuildRequest,
-): Promise<"complete" | "missing" | "written"> {
-  for (const { present, destination } of request.compare === "never"
-    ? []
-    : folderBuildsOf(request)) {
-    if (!present.files.some(({ text }) => isFormat1(readStamp(text)))) continue;
-    const { pin } = await import("./migrations/pin.ts");
-    const options = destination
-      ? { cluster: destination.resolved.deployment.name, target: destination.target.name }
-      : {};
-    const pins = await pin(
-      retyped(call, { options }),
-      request.sources,
-      request.programFiles,
-      present,
-    );
-    if (pins !== "complete") return pins;
-  }
-  return "complete";
+const loadPins = () => import("./migrations/pin.ts");
+
+/** Returns whether the headers in the output folders call for a closer look. Most builds then load no migration. */
+function mayFoldersNeedPins(request: BuildRequest): boolean {
+  return folderBuildsOf(request).some(({ present, clusters }) =>
+    present.files
+      .flatMap(({ text }) => readStamp(text) ?? [])
+      .some((stamp) => clusters.some((cluster) => mayNeedPins(stamp, cluster))),
+  );
 }
 
 /** A missing `out` is a usage error, like the missing `--target` that it replaces. */

@@ -25,6 +25,11 @@ export const apply: Command = {
       name: "set-root-password",
       summary: "give root the password that the program's secret has now",
     },
+    {
+      name: "fix",
+      summary:
+        "add the statements to FILE that keep an existing cluster as it is after defaults have changed",
+    },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),
     ...procedureOptions,

@@ -64,7 +64,8 @@ export const build: Command = {
     },
     {
       name: "fix",
-      summary: "add the statements to FILE that keep a cluster of an earlier milvusc unchanged",
+      summary:
+        "add the statements to FILE that keep an existing cluster as it is after defaults have changed",
     },
     {
       name: "stage",

@@ -66,14 +66,15 @@ export const changeCodes = defineCodes({
   },
   "changed-meaning": {
     severity: "error",
-    summary: "the files in the folder are from milvusc 0.1, which gave the program another meaning",
+    summary:
+      "a default has changed since the cluster was deployed, and the cluster file relies on it",
     background:
-      "Its defaults for replicas, sizes, disks and the operator's data names were different. `allow` accepts the new " +
-      "meaning, but not a loss of data.",
-    help: "Build again with --fix.",
+      "`build` and `apply` stop if a new default would cut off clients, change a store or change the Milvus " +
+      "version. `allow` accepts the new defaults, but neither another Milvus version nor a loss of data.",
+    help: "Run the command again with --fix, which writes the old defaults into the cluster file.",
     source: "milvusc explain compatibility",
     messages: {
-      found: message`cluster ${"cluster"} meant something else to the milvusc that wrote the old files`,
+      found: message`cluster "${"cluster"}" relies on defaults that have changed since it was deployed`,
     },
     examples: {
       wrong: "// Release 0.1 built this before, for helm.\ncluster a standalone < milvus 2.6.27 >",

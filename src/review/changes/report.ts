@@ -19,6 +19,7 @@ import { changeCodes } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
+import { hasOlderDefaults } from "./migrations/releases.ts";
 import { summarize } from "./summary.ts";
 
 /**
@@ -57,9 +58,8 @@ function diagnoseDifference(
   // If release 0.1 wrote the old files, the update of milvusc alone can cause a refused change. That stops the build.
   const isFromFirstRelease = isFormat1(before.stamp);
   const { allowances } = program.deployment;
-  // `allow changed-meaning` accepts that defaults have changed since 0.1. migrations/migrate.ts acts on it, so it must
-  // not be reported as unused here.
-  if (isFromFirstRelease)
+  // migrations/ acts on `allow changed-meaning`, so it must not be reported as unused here.
+  if (before.stamp && hasOlderDefaults(before.stamp))
     for (const one of allowances) if (one.code === "changed-meaning") used.add(one);
   // `missing-secret` means that the new files need a further secret. Compose reads secrets from `.env`, and `build`
   // already lists those that it lacks, so only Kubernetes gets the warning.

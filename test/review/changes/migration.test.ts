@@ -126,7 +126,8 @@ test("a written size is not overridden, and gets the command that applies it", a
 });
 
 test("`allow changed-meaning` takes the new meaning, but accepts no loss of data", async () => {
-  const allow = (text: string) => text.replace("<", '< allow changed-meaning "newer defaults";');
+  const allow = (text: string) =>
+    text.replace("<", '< milvus 2.6.27; allow changed-meaning "newer defaults";');
   expect((await frozen("standalone", "compose", allow).build()).exit).toBe(0);
   expect((await frozen("standalone", "operator", allow).build()).errors).toContain(
     "error[data-left-behind]",

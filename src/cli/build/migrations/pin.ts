@@ -1,41 +1,63 @@
-/** Finds the pins that `build` needs over output of the first release, and writes them with `--fix`. */
+/** Stops `build` and `apply` if an existing cluster needs pins, and writes the pins with `--fix`. */
 
 import { hasErrors, invariant } from "../../../base/diagnostics/diagnostic.ts";
-import type { SourceFile } from "../../../base/text/source.ts";
 import type { Checked } from "../../../compiler/compile.ts";
 import { createCompiler } from "../../../index.ts";
-import type { YamlFolder } from "../../../review/changes/files/snapshot.ts";
-import { migrate } from "../../../review/changes/migrations/migrate.ts";
+import { originalsIn } from "../../../review/changes/files/folder.ts";
+import { migrate, readEarlierClusters } from "../../../review/changes/migrations/migrate.ts";
+import type { EarlierCluster } from "../../../review/changes/migrations/pin.ts";
+import type { BuildPlan } from "../../../review/guard/plan.ts";
+import { type BuildRequest, folderBuildsOf } from "../../../review/guard/request.ts";
 import { phaseOf } from "../../../review/program-codes.ts";
-import type { Sources } from "../../../review/repository/files/sources.ts";
 import type { Call } from "../../command.ts";
 import { optionsOf, report } from "../../compiler.ts";
 import { writeAll } from "../../write.ts";
 
-/** Reports missing pins. After `written`, the programs must be read again. */
-export async function pin(
+/** After `written`, the cluster files must be read again. After `missing`, the errors have been printed. */
+export type PinState = "complete" | "missing" | "written";
+
+/** Finds the pins for the files that are in the output folders. */
+export async function pinFolders(call: Call, request: BuildRequest): Promise<PinState> {
+  const earlier: EarlierCluster[] = [];
+  for (const { present, clusters, targets } of folderBuildsOf(request)) {
+    const snapshots = originalsIn(present).filter(({ entry }) => targets.includes(entry));
+    earlier.push(...(await readEarlierClusters(snapshots, clusters)));
+  }
+  return await pinClusters(call, request, earlier);
+}
+
+/** Finds the pins for the earlier files that the build has recovered from Git or from another folder. */
+export async function pinRecovered(
   call: Call,
-  sources: Sources,
-  files: readonly SourceFile[],
-  folder: YamlFolder,
-): Promise<"complete" | "missing" | "written"> {
+  request: BuildRequest,
+  { folders }: BuildPlan,
+): Promise<PinState> {
+  const earlier: EarlierCluster[] = [];
+  for (const { before, after } of folders.flatMap(({ comparison }) => comparison?.recovered ?? []))
+    if (before && after?.resolved)
+      earlier.push(...(await readEarlierClusters([before], [after.resolved])));
+  return await pinClusters(call, request, earlier);
+}
+
+export async function pinClusters(
+  call: Call,
+  { sources, programFiles }: BuildRequest,
+  earlier: readonly EarlierCluster[],
+): Promise<PinState> {
+  if (earlier.length === 0) return "complete";
+
   const { host } = call;
-  const options = optionsOf(call, sources);
-  const compile = await createCompiler(options);
-  const first = compile(files);
-  if (!isBound(first)) return "complete";
-  const chosen = first.resolved.filter(
-    ({ deployment: { name } }) => name === (options.cluster ?? name),
-  );
-  const { changed, diagnostics } = await migrate(folder, chosen, options.targets, (all) => {
-    const next = compile(
-      files.map((file) => all.find(({ name }) => name === file.name) ?? file),
-      all,
-    );
+  const compile = await createCompiler(optionsOf(call, sources));
+  if (!isBound(compile(programFiles))) return "complete";
+
+  const { changed, diagnostics } = migrate(earlier, (edited) => {
+    const files = programFiles.map((file) => edited.find(({ name }) => name === file.name) ?? file);
+    const next = compile(files, edited);
     invariant(isBound(next), "a pin is not valid");
     return next.resolved;
   });
   if (changed.length === 0) return "complete";
+
   if (!call.has("fix")) {
     await report(host, diagnostics);
     host.writeError("No files were written.\n");

@@ -9,8 +9,8 @@ import { explainRefusals } from "../record/texts.ts";
 import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printPasswordCommand } from "../secrets/generation.ts";
-import { planWithSecrets } from "../secrets/plan.ts";
 import { printStep } from "../steps/print.ts";
+import { readWholePlan } from "./changed-meaning.ts";
 import { conclude } from "./conclusion.ts";
 import { createRun } from "./finding.ts";
 import {
@@ -19,7 +19,7 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
-import { readInstalled, recordEnd, recordStart, refreshRecord } from "./record.ts";
+import { recordEnd, recordStart, refreshRecord } from "./record.ts";
 import { refuseBuild } from "./refused-build.ts";
 import { weighRoom } from "./room.ts";
 import {
@@ -82,7 +82,7 @@ export async function applyCluster(session: Session): Promise<Outcome> {
 
 async function readPlan(session: Session): Promise<Plan> {
   const { request } = session;
-  const { installed, plan } = await planWithSecrets(session, await readInstalled(session));
+  const { installed, plan } = await readWholePlan(session);
   const isInPlace = request.procedure === "--upgrade in-place";
   const settled = isInPlace ? settlePlan(plan, installed.refusals, settledCodes.upgrade) : plan;
   return await weighRestarts(session, settled);

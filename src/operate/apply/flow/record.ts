@@ -1,8 +1,10 @@
 /** Reads the record beside the data for each plan, and says when a run writes it. record/README.md explains it. */
+
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import { versionOf } from "../../../review/changes/kinds/versions.ts";
+import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
 import { type Command, Failure } from "../../running/tools.ts";
 import { type Destruction, type Installed, nothingInstalled, type OwnData } from "../installer.ts";
 import { type Plan, planOf } from "../plan.ts";
@@ -219,6 +221,7 @@ function describeStart(session: Session, { history, difference }: Plan): DataRec
     ...record,
     ...(survey.isReady && isUpgrade && { ready: last.milvus }),
     ...(isTakenOver && { checkout: survey.checkout?.describe() }),
+    release: lastChangeOfMeaning,
     isProduction: environment === "production" || undefined,
     mayHaveDefaultPassword: mayFollowRestore(history) || undefined,
     allows: addUses(record.allows, allowances, difference.changes, wanted),

@@ -2,11 +2,10 @@
 
 import type { UpgradeContext } from "../../../review/changes/platform.ts";
 import { ago } from "../../doctor/evidence/evidence.ts";
-import { readInstalled } from "../flow/record.ts";
+import { readWholePlan } from "../flow/changed-meaning.ts";
 import type { Session } from "../flow/session.ts";
 import type { Refusal } from "../installer.ts";
 import type { Plan } from "../plan.ts";
-import { planWithSecrets } from "../secrets/plan.ts";
 import { settlePlan } from "./decisions.ts";
 import type { Copy, ProcedureReader, ProcedureState } from "./state.ts";
 
@@ -69,7 +68,7 @@ const changedStores: Refusal = {
 
 /** Returns the plan of a plain `apply`, without the changes and refusals that have these codes. */
 export async function readSettledPlan(session: Session, codes: readonly string[]): Promise<Plan> {
-  const { installed, plan: plain } = await planWithSecrets(session, await readInstalled(session));
+  const { installed, plan: plain } = await readWholePlan(session);
   const plan = settlePlan(plain, installed.refusals, codes);
 
   // The script takes the stores from the program, so it would copy or restore the wrong ones.

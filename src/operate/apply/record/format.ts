@@ -90,6 +90,8 @@ const record = z.object({
   mayHaveDefaultPassword: z.optional(z.boolean()),
   /** The program that was applied last has `environment production`. */
   isProduction: z.optional(z.boolean()),
+  /** The release of milvusc whose defaults the cluster has. Releases before 0.19 did not write it. */
+  release: optionalText,
   /** What has run on the data last, or was about to. */
   cluster: summary,
   /** The last Milvus that was seen ready. */

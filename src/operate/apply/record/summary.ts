@@ -184,7 +184,8 @@ function withCurrentImages(summary: Summary): Summary {
   return { ...summary, workloads: workloads.map(retag) };
 }
 
-function toView(summary: Summary, view: ClusterView): ClusterView {
+/** Returns a view of a summary. What the summary does not keep comes from `view`, or is empty. */
+export function toView(summary: Summary, view: ClusterView): ClusterView {
   const settings = Object.entries(summary.settings).map(([key, text]): [string, Setting] => [
     normalizeKey(key),
     { key, value: known(text), from: "file" },

@@ -28,6 +28,7 @@ export function advanceRecord(
     format: recordFormat,
     mayHaveDefaultPassword: previous?.isRestored ?? previous?.mayHaveDefaultPassword,
     isProduction: previous?.isProduction,
+    release: previous?.release,
     cluster,
     ready: isRolledBack ? cluster.milvus : previous?.ready,
     claims: listLocations(listDisks(cluster), survey).claims,

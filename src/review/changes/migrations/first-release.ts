@@ -1,40 +1,20 @@
-/**
- * Finds the "pins" for a cluster that milvusc 0.1, the first release, has built. That release had other defaults, so
- * the same program would now deploy something else. A pin is a statement, such as `storage etcd(3)`, that writes out
- * the old default. Its value is read from the old files.
- */
+/** Finds the pins for a cluster that milvusc 0.1 has built. Their values are read from the old files. */
 
 import { groupBy } from "../../../base/text/lists.ts";
 import { isSameFamily } from "../../../compiler/catalog/products.ts";
-import type { IrPath, Resolved } from "../../../compiler/model/origins.ts";
 import { formatBytes, formatCpu } from "../../../compiler/model/quantity.ts";
 import { totalBytes } from "../../../compiler/model/queries.ts";
 import type { Component, Deployment } from "../../../compiler/model/schema.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
-import type { View, Workload } from "../../../compiler/read/view.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
 import type { Level } from "../../../compiler/syntax/edit.ts";
 import { printText } from "../../../compiler/syntax/print.ts";
-import { versionOf } from "../kinds/versions.ts";
 import { claimedBytes } from "../stores.ts";
+import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 
-export interface Pin {
-  /** The statement with the blocks around it, such as `[["storage etcd"], ["disk", "5Gi"]]`. */
-  readonly path: readonly Level[];
-  /** What would happen without the pin, as a clause. */
-  readonly why: string;
-}
-
-export interface MigratedCluster {
-  readonly old: View;
-  /** What the program means with the pins that were found so far. */
-  readonly deployment: Deployment;
-  /** The program as the user wrote it. No pin overrides one of its values. */
-  readonly written: Resolved;
-}
-
-export function pinsFor(subject: MigratedCluster): readonly Pin[] {
-  // The version and the members decide which components exist, so the other pins wait for the next round.
-  const first = [versionPins, memberPins].flatMap((find) => find(subject));
+export function firstReleasePins(subject: MigratedCluster): readonly Pin[] {
+  // The members decide which components exist, so the other pins wait for the next round.
+  const first = memberPins(subject);
   if (first.length > 0) return first;
   const others = [dataNamePins, loginPins, diskPins, sizePins, statefulSetPins].flatMap((find) =>
     find(subject),
@@ -48,16 +28,6 @@ function withMembers(pin: Pin, { dependencies }: Deployment): Pin {
   const count =
     dependencies.find(({ product }) => outer?.[0] === `storage ${product}`)?.members ?? 1;
   return outer && count > 1 ? { ...pin, path: [[outer[0], `(${count})`], ...inner] } : pin;
-}
-
-function isDefault({ written }: MigratedCluster, path: IrPath): boolean {
-  return written.origins.spanOf(path) === undefined;
-}
-
-function versionPins(subject: MigratedCluster): readonly Pin[] {
-  const [old, now] = [versionOf(subject.old), subject.deployment.milvusVersion];
-  if (old === undefined || old === now || !isDefault(subject, ["milvusVersion"])) return [];
-  return [{ path: [["milvus", old]], why: `Milvus would change to ${now}` }];
 }
 
 /** The stores that the old files and the program both deploy. */

@@ -1,0 +1,65 @@
+/** Stops `apply` if a new default would change the installed cluster. This needs none of the earlier files. */
+
+import {
+  changedMeaningError,
+  pinsFor,
+} from "../../../review/changes/migrations/changed-meanings.ts";
+import type { EarlierCluster } from "../../../review/changes/migrations/pin.ts";
+import { lastChangeOfMeaning } from "../../../review/changes/migrations/releases.ts";
+import { refusalCodeOf } from "../codes/index.ts";
+import type { Installed } from "../installer.ts";
+import { type Plan, planOf } from "../plan.ts";
+import { toView } from "../record/summary.ts";
+import { planWithSecrets } from "../secrets/plan.ts";
+import { readInstalled } from "./record.ts";
+import type { Session } from "./session.ts";
+
+/** The last release that did not write `release` into the saved state. */
+const lastUnrecordedRelease = "0.18.0";
+
+/** Returns what is installed, and the plan. If the cluster needs pins, that is the only refusal of both. */
+export async function readWholePlan(
+  session: Session,
+): Promise<{ installed: Installed; plan: Plan }> {
+  const { installed, plan } = await planWithSecrets(session, await readInstalled(session));
+  const earlier = await describeCluster(session, plan);
+  const pins = earlier ? pinsFor(earlier, earlier.written) : [];
+  if (pins.length === 0) return { installed, plan };
+
+  const error = changedMeaningError(session.built.resolved, pins);
+  const remedy = [error.why, error.help].flatMap((sentence) => sentence ?? []);
+  const refusals = [{ code: refusalCodeOf(error), reason: error.message, remedy }];
+  return { installed: { ...installed, refusals }, plan: { ...plan, refusals } };
+}
+
+/** Returns the installed cluster, for `--fix`. Undefined if there is none. */
+export async function readEarlierCluster(session: Session): Promise<EarlierCluster | undefined> {
+  return await describeCluster(session, await planOf(session.built, await readInstalled(session)));
+}
+
+async function describeCluster(
+  { built, planned, request }: Session,
+  { history, installedView }: Plan,
+): Promise<EarlierCluster | undefined> {
+  if (history?.source !== "workloads" && history?.source !== "record") return undefined;
+
+  const { last, wanted, record, source } = history;
+  const running = source === "workloads" ? installedView : undefined;
+
+  // The earlier files say more about a stopped cluster than its saved state, and the build has checked them.
+  const hasEarlierFiles = planned.plan.folders.some(({ outputs }) =>
+    outputs.some(({ states }) => states[0]?.before !== undefined),
+  );
+  const assumedRelease = !running && hasEarlierFiles ? lastChangeOfMeaning : lastUnrecordedRelease;
+
+  // A rollback is meant to change the version.
+  const keepsVersion = last.milvus === wanted.milvus || request.procedure === "--rollback";
+  return {
+    old: running ?? toView(last, built.view),
+    release: record?.release ?? assumedRelease,
+    milvusVersion: keepsVersion ? undefined : last.milvus,
+    isStopped: running === undefined,
+    target: await built.snapshot.entry.load(),
+    written: built.resolved,
+  };
+}

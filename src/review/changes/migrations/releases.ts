@@ -1,0 +1,25 @@
+/** Tells from the header of a generated file whether it may need pins. Every build asks this, so it loads little. */
+import { isAtLeast } from "../../../compiler/catalog/version.ts";
+import { isFormat1, type Stamp } from "../../../compiler/emit/stamp.ts";
+import type { Resolved } from "../../../compiler/model/origins.ts";
+
+/** The newest release that has a row in `changedMeanings`. */
+export const lastChangeOfMeaning = "0.19.0";
+
+/** Returns the release of milvusc that wrote a file. */
+export function releaseOfStamp(stamp: Stamp): string {
+  return isFormat1(stamp) ? "0.1.0" : stamp.toolVersion;
+}
+
+/** Returns whether a default has changed its meaning since the file was written. */
+export function hasOlderDefaults(stamp: Stamp): boolean {
+  return !isAtLeast(releaseOfStamp(stamp), lastChangeOfMeaning);
+}
+
+/** Returns whether the cluster file may now mean something else than when it generated this file. */
+export function mayNeedPins(stamp: Stamp, { deployment, origins }: Resolved): boolean {
+  const { milvusVersion = deployment.milvusVersion } = stamp;
+  const changesVersion =
+    milvusVersion !== deployment.milvusVersion && origins.spanOf(["milvusVersion"]) === undefined;
+  return stamp.cluster === deployment.name && (hasOlderDefaults(stamp) || changesVersion);
+}
