@@ -27,8 +27,16 @@ import {
   requireRecord,
   type Summary,
 } from "./format.ts";
+import { migrateDevices, migrateWindowsPaths } from "./migrations/old-records.ts";
 import { Checkouts } from "./namesakes.ts";
-import { listDisks, listPlaces, type Records, type Survey, withoutOutdated } from "./records.ts";
+import {
+  listDisks,
+  listPlaces,
+  mapDisks,
+  type Records,
+  type Survey,
+  withoutOutdated,
+} from "./records.ts";
 import { findIgnoredProject, refuseRename, selectVolumes } from "./renames.ts";
 import { summarizeView } from "./summary.ts";
 
@@ -60,9 +68,7 @@ export class ProjectRecords implements Records {
 
     const volume = records.findLast((other) => this.#isOwn(other) || this.#sharesData(other));
     const holder = volume && this.#describe(volume);
-    const record =
-      holder &&
-      this.#withDevices(this.#followRename(requireRecord(volume.Labels?.[contentLabel], holder)));
+    const record = holder && this.#update(requireRecord(volume.Labels?.[contentLabel], holder));
     const owner = record?.checkout && { ...record.checkout, cluster: record.cluster.name };
     const isForeign = volume !== undefined && !this.#isOwn(volume);
     const moved = moves.flatMap((move) => this.#readLocation(move) ?? []);
@@ -180,7 +186,9 @@ export class ProjectRecords implements Records {
     const exists = (disk: DiskSummary): boolean => this.#hasData(disk, volumes) !== false;
     return records
       .flatMap(({ Labels }) => parseRecord(Labels?.[contentLabel]) ?? [])
-      .filter((record) => listDisks(this.#followRename(record).cluster).some(exists));
+      .filter((record) =>
+        listDisks(this.#followRename(migrateWindowsPaths(record)).cluster).some(exists),
+      );
   }
 
   #describe({ Name }: Volume): Holder {
@@ -216,15 +224,10 @@ export class ProjectRecords implements Records {
     return machine.statusOf(path) !== null && machine.hasFiles(path) !== false;
   }
 
-  /** A record of 0.13 has only check digits of a volume's device. If they fit, the program tells that device. */
-  #withDevices(record: DataRecord): DataRecord {
-    const wanted = listDisks(summarizeProject(this.#project)).filter(({ hasDevice }) => hasDevice);
-    return mapDisks(record, (disk) => {
-      const same = wanted.find(
-        ({ source, backing }) => source === disk.source && backing === disk.backing,
-      );
-      return same && !disk.hasDevice ? { ...disk, hasDevice: true, folder: same.folder } : disk;
-    });
+  /** Returns a stored record in today's format, with its data folders where they are now. */
+  #update(stored: DataRecord): DataRecord {
+    const record = this.#followRename(migrateWindowsPaths(stored));
+    return migrateDevices(record, listDisks(summarizeProject(this.#project)));
   }
 
   /** A checkout may have been renamed with its data folders inside. */
@@ -233,8 +236,7 @@ export class ProjectRecords implements Records {
     if (former === undefined) return record;
 
     const follow = (recorded: string): string => {
-      // On Windows, milvusc 0.11 recorded `./C:\shop/volumes`.
-      const path = withSlashes(recorded.replace(/^\.\/(?=[A-Za-z]:\\)/, ""));
+      const path = withSlashes(recorded);
       const renamed = withSlashes(this.#checkouts.folder) + path.slice(former.length);
       const isRenamed = isWithin(path, former) && !this.#hasFiles(path) && this.#hasFiles(renamed);
       return isRenamed ? renamed : path;
@@ -245,14 +247,6 @@ export class ProjectRecords implements Records {
       folder: disk.folder && follow(disk.folder),
     }));
   }
-}
-
-function mapDisks(record: DataRecord, change: (disk: DiskSummary) => DiskSummary): DataRecord {
-  const stores = record.cluster.stores.map((store) => ({
-    ...store,
-    disks: store.disks.map(change),
-  }));
-  return { ...record, cluster: { ...record.cluster, stores } };
 }
 
 function summarizeProject(project: Project): Summary {

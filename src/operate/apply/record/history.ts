@@ -6,6 +6,7 @@ import { parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import type { ClusterView } from "../../../review/changes/pair.ts";
 import type { ClaimSummary, DataRecord, DiskSummary, StoreSummary, Summary } from "./format.ts";
+import { migratePasswords } from "./migrations/old-records.ts";
 import { findValidRecord, isDeleted, listDisks, type Survey } from "./records.ts";
 import { summarizeView } from "./summary.ts";
 
@@ -69,7 +70,8 @@ export function readHistory({ survey, earlier }: Evidence, sides: Sides): Histor
   // The file of passwords is no part of the output.
   const settings = sides.wanted.passwords === undefined ? {} : { settings: wanted.settings };
   const output = isOutputValid ? { ...earlier, ...settings } : undefined;
-  const remembered = withRealDisks(record?.cluster ?? output ?? wanted, wanted, survey, record);
+  const saved = record && migratePasswords(record.cluster, wanted);
+  const remembered = withRealDisks(saved ?? output ?? wanted, wanted, survey, record);
   const last = installed ? withWorkloads(remembered, installed, names, hasMilvus) : remembered;
 
   const mounted = (installed ? listDisks(installed) : []).filter(({ workload }) =>

@@ -28,9 +28,3 @@ export function isPublicPassword(password: string | undefined): boolean {
     ({ wellKnownCredentials: known }) => known !== undefined && known.password === password,
   );
 }
-
-/** Returns whether both sides have a password from one source. A record of 0.11 has four hex digits for any source. */
-export function isSameSource(recorded: string | undefined, wanted: string | undefined): boolean {
-  if (recorded === undefined || wanted === undefined) return false;
-  return recorded === wanted || /^[\da-f]{4}$/.test(recorded);
-}

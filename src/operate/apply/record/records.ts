@@ -73,6 +73,18 @@ export function listDisks({ stores }: Pick<Summary, "stores">): readonly DiskSum
   return stores.flatMap(({ disks }) => disks).filter(({ kind }) => kind !== "none");
 }
 
+/** Returns the record with each of its disks changed. */
+export function mapDisks(
+  record: DataRecord,
+  change: (disk: DiskSummary) => DiskSummary,
+): DataRecord {
+  const stores = record.cluster.stores.map((store) => ({
+    ...store,
+    disks: store.disks.map(change),
+  }));
+  return { ...record, cluster: { ...record.cluster, stores } };
+}
+
 /** Returns each volume, folder and PVC by itself. A volume that is bound to a folder gives both. */
 export function listPlaces(
   cluster: Pick<Summary, "stores">,

@@ -3,7 +3,7 @@
  * So the kinds of `changes/` compare a record as they compare a cluster that runs.
  */
 import { contentHash } from "../../../base/text/hash.ts";
-import { normalizeKey, rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
 import { currentText, known, type Value } from "../../../compiler/read/value.ts";
 import {
@@ -25,7 +25,7 @@ import { type ClusterView, comparisonOf } from "../../../review/changes/pair.ts"
 import type { Platform } from "../../../review/changes/platform.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import type { StoreSummary, Summary, WorkloadSummary } from "./format.ts";
-import { isSameSource, summarizePasswords } from "./passwords.ts";
+import { summarizePasswords } from "./passwords.ts";
 import type { Survey } from "./records.ts";
 
 /** The values of these are stored as they are. All others may be secret. */
@@ -154,20 +154,12 @@ export function compareSummaries(
   // A start runs the hooks of a chart, as a change of its values does. One of them can empty a bucket.
   const root = { ...view.root, value: {} };
   const comparison = comparisonOf(
-    toView(withCurrentImages(withoutCheckDigits(before, after)), { ...view, root }),
+    toView(withCurrentImages(before), { ...view, root }),
     toView(after, view),
   );
   return changeKinds
     .filter(({ rank, code }) => rank === "data" || lastingCodes.includes(code))
     .flatMap((kind) => kind.find(comparison, platform).map((change) => changeOf(kind, change)));
-}
-
-/** A record of 0.11 has check digits in place of the source of root's password. */
-function withoutCheckDigits(recorded: Summary, wanted: Summary): Summary {
-  const source = wanted.settings[rootPasswordKey];
-  if (source === undefined || !isSameSource(recorded.settings[rootPasswordKey], source))
-    return recorded;
-  return { ...recorded, settings: { ...recorded.settings, [rootPasswordKey]: source } };
 }
 
 /** A script replaces only `milvus` in a record, and leaves the tags of the images as they were. */

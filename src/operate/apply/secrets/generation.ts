@@ -7,7 +7,7 @@ import { hasFeature } from "../../../compiler/catalog/version.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed, Refusal } from "../installer.ts";
 import type { History } from "../record/history.ts";
-import { isSameSource, storePasswordKey } from "../record/passwords.ts";
+import { storePasswordKey } from "../record/passwords.ts";
 import type { Step } from "../steps/step.ts";
 import { includesKey, listGeneratedKeys, type SecretKey, secretKeyOf } from "./store.ts";
 
@@ -55,7 +55,8 @@ function refuseLost(
 
   const lost = missing.filter((key) => {
     const setting = includesKey([key], root) ? rootPasswordKey : storePasswordKey;
-    return hasRun && isSameSource(last.settings[setting], wanted.settings[setting]);
+    const saved = last.settings[setting];
+    return hasRun && saved !== undefined && saved === wanted.settings[setting];
   });
   if (lost.length === 0) return undefined;
 
