@@ -164,16 +164,17 @@ describe("a wrong command line exits with 2", () => {
   });
 });
 
-test("--script writes the script for Kubernetes, and replaces no other file", async () => {
-  const words = ["upgrade", "--script", "old/upgrade.sh"];
-  const { exit, files } = await milvusc(words);
+test("--script writes the script, and replaces no other file", async () => {
+  const words = ["upgrade", "a.mvs", "--script", "old/upgrade.sh"];
+  const planned = [...words, "--to", "2.6.27"];
+  const { exit, files } = await milvusc(planned, { files: { "a.mvs": one } });
   expect([exit, files["old/upgrade.sh"]]).toEqual([
     0,
     expect.stringMatching(/^#!.*main "\$@"\n$/s),
   ]);
-  const own = { "old/upgrade.sh": "echo mine\n" };
-  expect(await milvusc(words, { files: own })).toMatchObject({ exit: 1, files: own });
-  expect((await milvusc([...words, "a.mvs"])).errors).toContain("missing --to");
+  const own = { "a.mvs": one, "old/upgrade.sh": "echo mine\n" };
+  expect(await milvusc(planned, { files: own })).toMatchObject({ exit: 1, files: own });
+  expect((await milvusc(words, { files: own })).errors).toContain("missing --to");
 });
 
 test.each(["compose", "k8s", "helm", "operator"])(

@@ -43,11 +43,5 @@ withOracle(
       const isWhole = program.startsWith("standalone") && ["compose", "helm"].includes(target);
       expect(isWhole ? findings(script) : findingsInJob(script)).toBe("");
     });
-
-    test.each(["compose", "k8s"])("the script of a saved plan for %s", async (target) => {
-      const { files } = await milvusc(["upgrade", "--target", target, "--script", "upgrade.sh"]);
-      expect(files["upgrade.sh"]).toContain(target === "k8s" ? "step_restore" : "roll_back");
-      expect(findings(files["upgrade.sh"])).toBe("");
-    });
   },
 );

@@ -78,9 +78,7 @@ export const upgrade: Command = {
       summary:
         "the folder that `build --out` wrote to (default: that of `out`, else the current one)",
     },
-    scriptOption(
-      "write the script that the plan runs; without --to, that of a saved plan of milvusc 0.9",
-    ),
+    scriptOption("write the script that the plan runs"),
     { name: "context", value: "NAME", summary: "the context of kubectl or Docker for the script" },
     formatOption(formats),
     rootOption,
@@ -91,23 +89,14 @@ export const upgrade: Command = {
     "write the plan as a checklist":
       "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
   },
-  run: async (call) =>
-    call.has("script") && !call.has("to") && call.operands.length === 0
-      ? writeScript(call)
-      : printUpgrade(await withOneProgram(call)),
+  run: async (call) => printUpgrade(await withOneProgram(call)),
 };
 
-/** Without a plan, this writes the script for which a saved plan of milvusc 0.9 or earlier asks. */
-async function writeScript(call: Call, plan?: Plan): Promise<number> {
+async function writeScript(call: Call, plan: Plan): Promise<number> {
   const { checkScriptFile, locateScript, writtenLine } = await import("../script.ts");
-  const { renderSavedPlanScript, renderUpgradeScript } = await import(
-    "../../operate/scripts/scripts.ts"
-  );
+  const { renderUpgradeScript } = await import("../../operate/scripts/scripts.ts");
   const path = call.value("script") ?? scriptName;
-  const isCompose = namedTargets(call).some(({ name }) => name === "compose");
-  const script = plan
-    ? renderUpgradeScript(plan.job, locateScript(call.host, path))
-    : renderSavedPlanScript(isCompose ? "compose" : "kubernetes");
+  const script = renderUpgradeScript(plan.job, locateScript(call.host, path));
 
   const change = { path, before: checkScriptFile(call), after: script };
   writeAll(call.host, [change]);

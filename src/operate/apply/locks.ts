@@ -28,11 +28,10 @@ export interface LockRun {
   readonly start?: string | undefined;
 }
 
-/** Returns the run in the labels of a lock on Docker. The `apply` of 0.10 has noted only its number. */
+/** Returns the run in the labels of a lock on Docker. */
 export function readProjectRun(lock: Inspected | undefined): LockRun {
   const labels = lock?.Config?.Labels;
-  const process = labels?.["milvusc.process"] ?? labels?.["milvusc.apply"];
-  const [, processId, start] = process?.match(/^(\d+)(?: (.+))?/) ?? [];
+  const [, processId, start] = labels?.["milvusc.process"]?.match(/^(\d+)(?: (.+))?/) ?? [];
   return {
     id: lock?.Id.slice(0, 8),
     holder: labels?.["milvusc.holder"],
@@ -65,12 +64,11 @@ export function isRunOver(
   return start !== undefined && (user.startOf(processId) ?? start) !== start;
 }
 
-/** Returns the labels by which `apply` and the scripts, also those of 0.10, see that this run has ended. */
+/** Returns the label by which `apply` and the scripts see that this run has ended. */
 export function labelProcess({ user }: Environment): Readonly<Record<string, string>> {
   const { processId } = user;
   return {
     "milvusc.process": [processId, user.startOf(processId)].join(" "),
-    "milvusc.apply": String(processId),
   };
 }
 

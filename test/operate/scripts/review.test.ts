@@ -60,12 +60,6 @@ for (const [title, programs] of Object.entries({ ...kubernetesMoves, ...largeMov
   await add(title, "move.sh", scriptedPlainly(...programs));
 for (const [title, input] of Object.entries(switches))
   await add(`the switch of ${title}`, "s.sh", importWith(input, ["--script", "s.sh"]));
-for (const target of ["compose", "k8s"])
-  await add(
-    `an upgrade on ${target}`,
-    "u.sh",
-    milvusc(["upgrade", "--target", target, "--script", "u.sh"]),
-  );
 for (const target of ["compose", "k8s", "helm", "operator"])
   await add(
     `the job of an upgrade on ${target}`,
@@ -147,7 +141,7 @@ test("a job has the library of each platform that it changes", () => {
 
 /** What `rm` may remove anywhere: the script's notes and trial files. */
 const ownFile =
-  /^"?(?:\$work|\$partial|\$unfinished|\$folder\/(?:state|checked)|\.move\/|compose\.next\.|\/tmp\/go|\/to\/\.speed|restored snapshot\.db)/;
+  /^"?(?:\$work|\$partial|\$unfinished|\$folder\/state|\.move\/|compose\.next\.|\/tmp\/go|\/to\/\.speed|restored snapshot\.db)/;
 const deletion =
   /\bkube delete|\bdelete_(?:version|object|checked_pvc|workload|members)\b|\b(?:docker|engine)(?: \S+)? rm\b|\b(?:old|new|current|compose) [^\n]*\bdown$| -delete\b|\berase_location\b/m;
 

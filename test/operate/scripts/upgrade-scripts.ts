@@ -1,6 +1,4 @@
-/** The scripts of upgrades, and the plans that milvusc 0.9.0 has printed. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+/** The scripts of upgrades. */
 import { expect } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 
@@ -9,13 +7,6 @@ export async function upgradeScript(files, ...words) {
   const ran = await milvusc(["upgrade", ...words, "--script", "upgrade.sh"], { files });
   expect(ran.exit, ran.errors).toBe(0);
   return ran.files["upgrade.sh"];
-}
-
-/** Returns the blocks of a saved plan: copy, cancel, upgrade, rollback and the deletion. */
-export function savedPlan(target) {
-  const plan = readFileSync(join(import.meta.dirname, `saved-plans/${target}.txt`), "utf8");
-  const blocks = [...plan.matchAll(/^```sh\n(.*?)\n```/gms)].map(([, block]) => block);
-  return blocks.filter((block) => block.includes("upgrade.sh"));
 }
 
 /**

@@ -18,10 +18,10 @@ lock_for_move() {
   else
     project=$(project_of old)
   fi
+  [ ! -e compose.next.places ] ||
+    abort "milvusc 0.7 started a migration in this folder, and didn't finish it. Nothing was changed." \
+      "Finish it with its original script, or with a script from milvusc 0.18."
   lock_project
-  # A script of milvusc 0.7 has marked its helpers in this way.
-  ids=$(docker ps --all --quiet --filter "label=milvusc.copy=$PWD")
-  for id in $ids; do remove_helper "$id"; done
   read_copies
 }
 
@@ -52,9 +52,8 @@ open_compose_move() {
     esac
   elif [ -z "$is_unfinished" ] && has_hash compose.yaml "$new_hash"; then
     milvus_project=$(project_of current)
-    # A move that milvusc 0.7 began has this file in place of a job.
-    [ -e compose.next.places ] || { echo "compose.yaml is the new file already, and no move is unfinished." && exit; }
-    is_copied=yes
+    echo "compose.yaml is the new file already, and no move is unfinished."
+    exit
   fi
   if [ -z "$is_copied" ] || ! has_hash compose.yaml "$new_hash"; then need_old_file; fi
   [ -n "$is_copied" ] || : >"$work/copies"
@@ -154,7 +153,7 @@ check_destination() {
     [ ! /from -ef /to ] || fail "the old and the new location are one folder."
     files /to -name .speed -prune -o ! -type d ! -name .trial -print -quit' -v "$2:/from:ro" -v "$3:/to:ro"
   case $job_note in *"$tab$2$tab$3$tab"*) return ;; esac
-  [ -z "$answer" ] || grep -qsFx -- "$2 $3" compose.next.places || printf '  %s\n' "$delete $(shell_word "$3")" >>"$work/filled"
+  [ -z "$answer" ] || printf '  %s\n' "$delete $(shell_word "$3")" >>"$work/filled"
 }
 
 check_compose_move() {
@@ -184,7 +183,6 @@ check_compose_move() {
 stop_for_copy() {
   job_note=$(cat "$work/copies")
   enter_step "2 of 4: stop Milvus"
-  rm -f compose.next.places
   stop_project
   enter_step "3 of 4: copy and compare the data"
   each_copy erase_copy
@@ -206,7 +204,7 @@ start_on_copy() {
   is_run_by_apply || record_project_move
   if is_run_by_apply; then install_on_copy; else start_project current; fi
   finish_job
-  rm -f compose.next.places "$work/created"
+  rm -f "$work/created"
   is_run_by_apply || echo "The data has moved. Count your rows before you delete the old volumes or folders."
 }
 
@@ -240,7 +238,7 @@ finish_copied_move() {
 
 give_up_compose_move() {
   lock_for_move
-  [ -n "$is_unfinished" ] || [ -e compose.next.places ] || { echo "The project $project has no unfinished move." && exit; }
+  [ -n "$is_unfinished" ] || { echo "The project $project has no unfinished move." && exit; }
   ! copied_line >/dev/null || abort "The data has been copied, and Milvus may have written to the copy."
   need_old_file
   check_milvus_image
@@ -250,7 +248,7 @@ give_up_compose_move() {
   show_step "2 of 2: start Milvus on the old data"
   start_project old
   finish_job
-  rm -f compose.next.yaml data-check.next.yaml compose.next.places
+  rm -f compose.next.yaml data-check.next.yaml
   echo "The move has been given up. Undo the edit in the program."
 }
 

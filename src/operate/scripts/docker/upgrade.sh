@@ -1,13 +1,6 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034,SC2154 # The parts of the script share variables.
 # ---- An upgrade on Compose
 
-# A plan of milvusc 0.8 or earlier does not name them. They are those of the old file, without the override file.
-find_own_services() {
-  if [ -e "$saved/compose.yaml" ]; then main_file=$saved/compose.yaml; else main_file=compose.yaml; fi
-  defined_services=$(docker compose --project-directory . --file "$main_file" config --services)
-  own_services=$(echo "$defined_services" | tr '\n' ' ')$changing_services
-}
-
 make_copy() {
   count_other_steps 0 3
   show_step "1 of 3: checks"

@@ -27,8 +27,6 @@ test.each([
   ["a killed run", { process: `${dead} 1` }, true],
   ["a run from before a reboot", { process: `${living} 1` }, true],
   ["a living run without a time", { process: `${living} ` }, false],
-  ["a living apply of 0.10", { apply: `${living}` }, false],
-  ["a killed apply of 0.10", { apply: `${dead}` }, true],
   ["an unknown process", {}, false],
   ["another computer", { holder: "ada@desk", process: `${dead} 1` }, false],
   ["another user", { holder: "bob@laptop", process: `${dead} 1` }, false],

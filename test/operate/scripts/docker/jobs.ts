@@ -37,7 +37,6 @@ export async function upgradeOf(text = plain) {
   return {
     old: { ...old, "upgrade.sh": await upgradeScript(old, "a.mvs", "--to", "2.6.27") },
     now: (await build(text.replace("2.5.27", "2.6.27"))).files,
-    scripts: (await milvusc(["upgrade", "--target", "compose", "--script", "upgrade.sh"])).files,
     ...Object.fromEntries(
       Object.entries(blocks).map(([name, { commands }]) => [name, commands.join("\n")]),
     ),

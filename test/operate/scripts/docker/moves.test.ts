@@ -278,12 +278,14 @@ test("a script from two programs, which lacks the old hash, finishes a rename th
   expect([one.isRunning(), one.list("markers")]).toEqual([true, []]);
 });
 
-test("a move that 0.7 began is finished", () => {
+test("a move that 0.7 began is refused, and its files stay", () => {
   const one = machine(simple);
   one.succeed(
     'docker compose stop; mkdir "$VOLUMES/new"; echo half >"$VOLUMES/new/rows"; echo a_etcd new >compose.next.places',
   );
-  expect(one.succeed(`${move} && echo compose.*`)).toMatch(/\ncompose.old.yaml compose.yaml\n$/);
+  expect(one.run(move)).toEqual({ status: 1, output: expect.stringContaining("milvusc 0.18") });
+  expect([one.read("volumes/new/rows"), one.list("markers")]).toEqual(["half\n", []]);
+  expect(one.read("work/compose.next.places")).toBe("a_etcd new\n");
 });
 
 test("data-check.sh is replaced with compose.yaml, and not before", async () => {

@@ -1,7 +1,6 @@
 /** The plan of an upgrade on Compose, pasted into a shell. */
 import { expect, test } from "vitest";
 import { program, up } from "../machine.ts";
-import { savedPlan } from "../upgrade-scripts.ts";
 import { inFolder, moveOf, plain, upgradeOf, whileCopying } from "./jobs.ts";
 import { damagingCopy, faults, machine } from "./machine.ts";
 
@@ -60,30 +59,10 @@ test.each([
   for (const block of [copy, upgrade]) one.succeed(block);
 });
 
-test("a saved plan of 0.9 works, and the new script can go on with it", () => {
-  const [oldCopy, , oldUpgrade, oldBack, oldClean] = savedPlan("compose");
-  const one = after(oldCopy, oldUpgrade, oldBack, oldClean, oldCopy, upgrade);
-  expect(one.read("volumes/a_etcd/rows")).toBe("556\n");
-  one.succeed(back);
-  expect(one.read("volumes/a_etcd/rows")).toBe("555\n");
-});
-
 test("a volume with other files is not taken for a copy", () => {
   const one = after('mkdir "$VOLUMES/a-2.5.27"; echo mine >"$VOLUMES/a-2.5.27/notes"');
   expect(one.run(clean).output).toContain("files that no upgrade has put there");
   expect(one.read("volumes/a-2.5.27/notes")).toBe("mine\n");
-});
-
-test("a plan of 0.8, which does not name the services, leaves those of the override file alone", () => {
-  const one = after("echo web >compose.override.yaml", up);
-  const web = one.read("services/a.web");
-  const [copy, , upgrade, back] = savedPlan("compose");
-  const older = copy.replace(/'own_services=.*'/, "");
-  expect(older).not.toBe(copy);
-
-  for (const block of [older, upgrade, back]) one.succeed(block);
-  expect([one.isRunning(), one.read("services/a.web")]).toEqual([true, web]);
-  expect(web).toContain("running");
 });
 
 test.each([

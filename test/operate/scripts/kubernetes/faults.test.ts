@@ -104,25 +104,25 @@ test("rows that Milvus takes between two runs are not deleted", long, async () =
   await team.fail(folder, move, /Milvus was started while PVC data-etcd-0 was being replaced/);
 });
 
-test(
-  "a move without a lock, as milvusc 0.7 leaves it, and a StatefulSet that is gone",
-  long,
-  async () => {
-    const { team, cluster, folder } = await prepared();
-    await team.run(folder, move, at(creatingEtcd, "killed"));
-    cluster.objects.delete("configmap/milvusc-lock-a");
-    await team.fail(await team.upgrade(), "sh copy.sh", /a move has stopped Milvus/);
-    await team.fail(await team.move(), `${move} back`, /has been replaced/);
-    await team.fail(
-      await team.move(),
-      move,
-      /injected/,
-      at(/^create -f - \S+ \{.*StatefulSet/s, "refused"),
-    );
-    await team.succeed(await team.move(), move);
-    team.expectRunning();
-  },
-);
+test("a move without a lock, as milvusc 0.7 leaves it, is refused", long, async () => {
+  const { team, cluster, folder } = await prepared();
+  await team.run(folder, move, at(creatingEtcd, "killed"));
+  cluster.objects.delete("configmap/milvusc-lock-a");
+  const objects = [...cluster.objects.keys()];
+
+  await team.fail(await team.upgrade(), "sh copy.sh", /a move has stopped Milvus/);
+  for (const command of [move, `${move} back`])
+    await team.fail(await team.move(), command, /milvusc 0\.18/);
+  expect([...cluster.objects.keys()]).toEqual(objects);
+});
+
+test("a move goes on from another checkout while a StatefulSet is gone", long, async () => {
+  const { team, folder } = await prepared();
+  await team.fail(folder, move, /injected/, at(/^create -f - \S+ \{.*StatefulSet/s, "refused"));
+  await team.fail(await team.move(), `${move} back`, /has replaced workloads/);
+  await team.succeed(await team.move(), move);
+  team.expectRunning();
+});
 
 test.each([
   ["etcd(3), minio", "unpack", { rows: "et" }, /differs from its source/],

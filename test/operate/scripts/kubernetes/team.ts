@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { milvusc } from "../../../support/command-line.ts";
 import { on, scriptedPlainly } from "../kubernetes-scripts.ts";
-import { savedPlan, upgradeScript } from "../upgrade-scripts.ts";
+import { upgradeScript } from "../upgrade-scripts.ts";
 import { Cluster, Refusal } from "./cluster.ts";
 import { helm, installOperator } from "./helm.ts";
 import { kubectl } from "./kubectl.ts";
@@ -120,21 +120,12 @@ export class Team {
     const words = ["--to", "2.6.27", ...(isRolling ? ["--rolling"] : [])];
     const { output } = await milvusc(["upgrade", ...words], { files });
     const blocks = output.match(/sh upgrade\.sh (?!check|restore).*/g);
-    return this.#withPlan(text, await upgradeScript(files, ...words), blocks, isRolling);
-  }
-
-  /** The same with the plan that milvusc 0.9.0 has printed. */
-  async savedUpgrade() {
-    return this.#withPlan(program(), await upgradeScript({}), savedPlan("k8s"), false);
-  }
-
-  async #withPlan(text, script, blocks, isRolling) {
-    const files = { ...(await built(text)), "upgrade.sh": script };
+    const planned = { ...files, "upgrade.sh": await upgradeScript(files, ...words) };
     const names = isRolling
       ? ["save", "next", "cancel", "clean"]
       : ["copy", "cancel", "next", "rollback", "clean"];
     const scripts = names.map((name, at) => [`${name}.sh`, blocks[at]]);
-    const folder = this.checkout({ ...files, ...Object.fromEntries(scripts) }, files);
+    const folder = this.checkout({ ...planned, ...Object.fromEntries(scripts) }, planned);
     writeFiles(join(folder, "upgraded"), await built(text.replace("2.6.26", "2.6.27")));
     return folder;
   }

@@ -90,35 +90,20 @@ test("a copy keeps moves out, serves one rollback, and gives way to the next", l
   expect(team.cluster.pvc("data-etcd-0-2-6-26").rows).toBe("etcd rows later");
 });
 
-test("a saved plan of 0.9 works, and the new script can go on with it", long, async () => {
-  const team = await Team.with();
-  const folder = await team.savedUpgrade();
-  for (const step of ["copy", "next"]) await team.succeed(folder, `sh ${step}.sh`);
-  team.cluster.pvc("data-etcd-0").rows = "a newer format";
-
-  await team.succeed(await team.upgrade(), "sh rollback.sh");
-  await team.succeed(folder, "sh clean.sh");
-  team.expectRunning();
-});
-
-test("a plan that does not name the workloads is refused", long, async () => {
-  const team = await Team.with();
-  const folder = await team.savedUpgrade();
-  const older = "sed 's/own_milvus=/unused=/' copy.sh >older.sh; sh older.sh";
-  const { requests } = await team.fail(folder, `sh -c "${older}"`, /write the plan again/);
-  expect(requests).toEqual([]);
-});
-
 test("a rolling upgrade is over only when it has finished, and Milvus runs", long, async () => {
   const team = await Team.with();
-  const folder = await team.savedUpgrade();
+  const folder = await team.upgrade();
   await team.fail(folder, "sh next.sh", /Copy the data first/);
-  const script = (verb) => `sh deploy/.milvus-2.6.26/upgrade.sh ${verb}`;
 
-  await team.succeed(folder, script("roll"));
+  // The step `check` now runs one function of the script, under the lock.
+  const callFunction = `sed 's/check) run_check/check) $CALLED/' upgrade.sh >call.sh`;
+  await team.succeed(folder, callFunction);
+  const script = (name) => `CALLED=${name} sh call.sh check`;
+
+  await team.succeed(folder, script("step_roll"));
   await team.fail(folder, script("check_over"), /the upgrade is unfinished/);
   await team.succeed(folder, `GIVE_UP=1 ${script("check_over")}`);
-  await team.succeed(folder, script("finish"));
+  await team.succeed(folder, script("step_finish"));
   await team.succeed(folder, script("check_over"));
 
   team.cluster.get("statefulset/standalone").spec.replicas = 0;

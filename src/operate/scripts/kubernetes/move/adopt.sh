@@ -16,7 +16,7 @@ begin_adoption() {
     source_lock "$script"
     copying=yes
     [ -z "$copied" ] || update_lock copied ''
-  elif [ -n "$copied$final" ] || { [ -e .move/context ] && [ ! -e .move/locked ]; }; then
+  elif [ -n "$copied$final" ]; then
     update_lock final yes
   else
     # A script that has finished, or has lost the old files, must not start an empty Milvus.

@@ -15,19 +15,18 @@ begin_move() {
   take_lock "$job" "${MILVUSC_APPLY:-run \`sh ${0##*/}\`} in a checkout with this edit: $change"
   remove_killed_release
   unfinished=$(lock_field unfinished)
-  [ -n "$unfinished" ] || adopt_unlocked_move
+  [ -n "$unfinished" ] || refuse_unlocked_move
   note_pvcs
 }
 
-# Notes in the lock what a script of milvusc 0.7 has left, in the cluster or in this folder.
-adopt_unlocked_move() {
-  unfinished=$(has_stopped_move)
-  if [ ! -e .move/locked ] && grep -qsFx "$context" .move/context; then unfinished=yes; fi
-  [ -n "$unfinished" ] || return 0
-  update_lock unfinished yes finish "run \`sh ${0##*/}\` in a checkout with the edit that began the move" \
-    statefulset "$(cat .move/statefulset.json 2>/dev/null)" final "$([ ! -d .move/old ] || echo yes)"
-  rm -f .move/statefulset.json
-}
+# Fails if a migration is unfinished, but has no lock that says how far it got. milvusc 0.7 took no lock.
+refuse_unlocked_move() (
+  moving=$(has_stopped_move)
+  if [ ! -e .move/locked ] && grep -qsFx "$context" .move/context; then moving=yes; fi
+  [ -z "$moving" ] ||
+    fail "an earlier migration is unfinished, and has no lock. Either milvusc 0.7 started it, or the lock was deleted." \
+      "Nothing was changed. Finish that migration with a script from milvusc 0.18."
+)
 
 # leave_move CLEANUP STATUS: runs at each end. Cleans up, releases the lock, and says how to go on after a failure.
 leave_move() {

@@ -84,9 +84,9 @@ check_copies() (
 # Milvus has run on the old data since these copies were made or used, so they lack rows that nobody has given up.
 refuse_outdated_copy() {
   ! has_state copied || fail "the upgrade was cancelled, so its copy is outdated. Nothing was changed."
-  # A rollback that milvusc 0.7 began has this line in place of a lock.
-  has_state restored && ! grep -qs '^The .* is unfinished' ./*.yaml || return 0
-  check_old_version 2>/dev/null || fail "an earlier rollback has used the copy up. Nothing was changed."
+  has_state restored || return 0
+  check_old_version 2>/dev/null || fail "an earlier rollback has used the copy up. Nothing was changed." \
+    "If milvusc 0.7 started that rollback and didn't finish it, finish it with milvusc 0.18."
 }
 
 # A rollback must not leave a store with some old and some new PVCs.
@@ -160,8 +160,8 @@ keep_copies() {
 # prepare_copy PVC: chooses the kind of its copy, and tries it.
 prepare_copy() (
   delete_snapshot "$1"
-  obstacle='' started=$(date +%s)
-  grep -qsFx "$1 volumesnapshot" "$folder/checked" || obstacle=$(snapshot_obstacle "$1")
+  started=$(date +%s)
+  obstacle=$(snapshot_obstacle "$1")
   if [ -z "$obstacle" ]; then
     size=$(field "pvc/$1" '{.spec.resources.requests.storage}')
     echo "PVC $1 gets a snapshot. It has $size."

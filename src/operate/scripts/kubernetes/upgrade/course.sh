@@ -10,7 +10,6 @@ open_upgrade() {
   folder=.milvus-$(echo "$suffix" | tr - .) record=milvusc-upgrade-$instance-$suffix
   if is_run_by_apply; then folder=$work/old again=$MILVUSC_APPLY; fi
   chart_folder=$folder
-  unset MILVUSC_RUN
 
   # After the first step, the folder has the context. Nobody is asked again while that is the current one.
   if [ -z "${CONTEXT:-}" ] && [ -e "$folder/context" ]; then choose_context; else check_access ${charts:+helm}; fi
@@ -50,7 +49,6 @@ copy_pvcs() {
     exit
   fi
 
-  rm -f "$folder/checked"
   if [ -z "$unfinished" ] && has_state restored; then
     check_old_version
     step_delete

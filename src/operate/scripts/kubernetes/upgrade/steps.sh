@@ -8,7 +8,7 @@ end_step() {
     check_lock 2>/dev/null
     end_trials
   )
-  [ -n "${MILVUSC_RUN:-}" ] || step_unlock "$1"
+  step_unlock "$1"
 }
 
 end_trials() {
@@ -23,7 +23,7 @@ step_unlock() {
   set +e
   trap '' HUP INT TERM PIPE
   [ "$1" = 0 ] || exec >&2
-  run=${run:-${MILVUSC_RUN:-}} context=${context:-$(command kubectl config current-context)}
+  run=${run:-} context=${context:-$(command kubectl config current-context)}
   next=$(read_lock '{.data.run}:{.data.unfinished}:{.data.next}' 2>/dev/null)
   release_lock 2>/dev/null || release_lock 2>/dev/null ||
     echo "This run may still hold the lock. Before the next one, run: export TAKE_OVER=$run"
@@ -34,10 +34,8 @@ step_unlock() {
 
 step_check() {
   [ -z "$unfinished" ] || fail "the upgrade has begun, so there is nothing to rehearse."
-  rm -f "$folder/checked"
   show_step "1 of 1: check"
   prepare_copies
-  echo "$methods" >"$folder/checked"
   echo "All checks have passed."
 }
 
@@ -76,17 +74,9 @@ note_stopped() {
   note_unfinished "stop Milvus" "Run the step that copies the data again, or its rollback, which starts Milvus."
 }
 
-step_stop() {
-  [ -n "$unfinished" ] || note_stopped
-  show_step "1 of 1: stop Milvus"
-  stop_milvus
-}
-
 step_copy() {
   count_other_steps 0 2
   show_step "1 of 3: check"
-  # A trial snapshot makes the real one quicker, so a plan takes it again, however long ago `check` has run.
-  [ -z "${MILVUSC_RUN:-}" ] || rm -f "$folder/checked"
   prepare_copies
   hand_over stop
   note_stopped
@@ -103,7 +93,7 @@ step_copy() {
   start_stores
   uids=$(uids_of_copies)
   write_record "$record" methods "$methods" copies "$uids" generation "$stopped"
-  [ -n "${MILVUSC_RUN:-}" ] || note_unfinished "the data is copied" "Go on with the next step of the plan."
+  note_unfinished "the data is copied" "Go on with the next step of the plan."
   echo "The copy is complete."
 }
 
@@ -128,9 +118,6 @@ step_finish() {
   update_lock unfinished ''
   unfinished=
 }
-
-# step_try [REPLACED...]
-step_try() { try_objects "$(cat)" "$@"; }
 
 step_start() {
   refuse_begun
