@@ -1,5 +1,7 @@
 /** Types and shared options of commands. Argument parsing, help and completion all read the same `Command` objects. */
+
 import { environments } from "../../grammar/vocabulary.ts";
+import type { Verdict } from "../base/diagnostics/verdict.ts";
 import { type Host, UsageError } from "../base/host/host.ts";
 
 export { UsageError };
@@ -121,3 +123,10 @@ export function formatOption(formats: readonly string[]): Option {
 }
 
 export const exitCodes = { success: 0, errors: 1, usage: 2, bug: 70 } as const;
+
+/** Returns the exit code for the verdict of any command. */
+export function exitCodeOf({ outcome }: Pick<Verdict, "outcome">): number {
+  return { passed: exitCodes.success, failed: exitCodes.errors, undecided: exitCodes.usage }[
+    outcome
+  ];
+}

@@ -1,7 +1,9 @@
 /** No value, key or name of the user's starts a line of the output, where CI would take it for a command. */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isScalar, parseAllDocuments, type Scalar, visit } from "yaml";
+import { defineNotices, message } from "../../src/base/diagnostics/notice.ts";
 import { harmless } from "../../src/base/host/output.ts";
 import { renderDestruction, renderRefusals } from "../../src/operate/apply/render.ts";
 import { milvusc } from "../support/command-line.ts";
@@ -60,7 +62,9 @@ test.each([
 test("a line break in a refusal of `apply`, and in the plan of `destroy`", () => {
   const [text, style] = ["a\nplanted", { colour: false, ascii: false }];
   const refusals = ["one", "other"].map((code) => ({ code, reason: text, remedy: [] }));
-  const lists = { warnings: [text], kept: [text], unchecked: [text] };
+  const notice = defineNotices({ any: { effect: "none", text: message`${"text"}` } });
+  const notices = [notice("any", { text })];
+  const lists = { warnings: notices, kept: [text], unchecked: notices };
   const destruction = { ...lists, removed: [], steps: [], refusals: [] };
 
   const output = renderRefusals(refusals, style) + renderDestruction(destruction, style);

@@ -12,7 +12,7 @@ export { message } from "./define.ts";
  * What a notice means for the verdict of a command.
  *
  * - `none`: the notice is printed, and the verdict is the same without it.
- * - `blocks`: the notice may hide a problem, so a gate such as `--before-drain` or `--fail-on` does not pass.
+ * - `blocks`: the notice may hide a problem, so `doctor --strict`, `--before-drain` or `apply --fail-on` fails.
  * - `data-at-risk`: the notice is about losing data, so it is printed above all changes.
  */
 export type Effect = "none" | "blocks" | "data-at-risk";
@@ -61,6 +61,15 @@ export function noticeKey({ code, params }: Notice): string {
 
 export function uniqueNotices(notices: readonly Notice[]): Notice[] {
   return uniqueBy(notices, noticeKey);
+}
+
+/** Returns the notice with `hide` applied to each text in its parameters, which can quote the user's files. */
+export function hideInNotice(notice: Notice, hide: (text: string) => string): Notice {
+  const params = Object.entries(notice.params).map(([name, value]) => [
+    name,
+    typeof value === "string" ? hide(value) : value,
+  ]);
+  return { ...notice, params: Object.fromEntries(params) };
 }
 
 /** Returns the whole text of a notice. */

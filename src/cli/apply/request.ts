@@ -1,4 +1,5 @@
 /** Turns the command line of `apply` and `destroy` into what the operating part takes. */
+import { renderNotice } from "../../base/diagnostics/notice.ts";
 import type { Machine } from "../../base/host/machine.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import type {
@@ -68,7 +69,7 @@ export function createBuilder(call: Call, plan: BuildPlan): Builder {
       host.writeError(renderBriefly(brief, check.join(" "), styleOf(host, host.errors)));
       printLines(
         host,
-        warnings.map((warning) => `warning: ${warning}`),
+        warnings.map((warning) => `warning: ${renderNotice(warning)}`),
       );
     },
   };

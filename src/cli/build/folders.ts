@@ -1,4 +1,5 @@
 import { hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
@@ -15,7 +16,7 @@ import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
-import { type Call, exitCodes, isInHook, UsageError } from "../command.ts";
+import { type Call, exitCodeOf, exitCodes, isInHook, UsageError } from "../command.ts";
 import { namedTargets, optionsOf, report, selectClusters } from "../compiler.ts";
 import { targetList } from "../help.ts";
 import { reportOnce } from "../hooks/errors.ts";
@@ -23,6 +24,17 @@ import { ignoreDataFolders, ignorePortFile } from "./data-folders.ts";
 import { reportMoved, showDifferences, write } from "./files.ts";
 import { nextSteps } from "./next-steps.ts";
 import { printErrors, printLines, printPlan, printRefusal, removalLines } from "./report.ts";
+
+const notice = defineNotices({
+  "left-out-file": {
+    effect: "none",
+    text: message`${"name"} has errors, and was left out. \`milvusc check\` shows them`,
+  },
+  "folder-named-like-file": {
+    effect: "none",
+    text: message`--out makes a folder named ${"out"}. For one file, remove that folder before the first start, and run \`${"command"}\`. Only a build into a folder is compared with the earlier one.`,
+  },
+});
 
 export async function buildFolders(call: Call): Promise<number> {
   const { host, has } = call;
@@ -39,7 +51,7 @@ export async function buildFolders(call: Call): Promise<number> {
   else if (has("stage")) for (const { folder, states } of plan.folders) write(host, folder, states);
   else await carryOut(call, plan);
   if (has("script")) await writeScript(call, plan);
-  return plan.isRefused ? exitCodes.errors : exitCodes.success;
+  return exitCodeOf({ outcome: plan.isRefused ? "failed" : "passed" });
 }
 
 /**
@@ -115,22 +127,19 @@ export async function planFolders(
   return { request, plan: { ...plan, warnings }, diagnostics: [...diagnostics, ...ofPasswords] };
 }
 
-function warnOfFaulty(name: string): string {
-  return `${name} has errors, and was left out. \`milvusc check\` shows them`;
+function warnOfFaulty(name: string): Notice {
+  return notice("left-out-file", { name });
 }
 
 /** `--out compose.dev.yml` reads like a file. It stays a folder, because clusters run from such folders. */
-function warnOfFileName({ host, operands, value, values }: Call): readonly string[] {
+function warnOfFileName({ host, operands, value, values }: Call): readonly Notice[] {
   const out = value("out");
   if (out === undefined || !/\.(?:ya?ml|json)$/i.test(out)) return [];
   if (host.kindFollowingLinks(out) !== "nothing") return [];
 
   const flags = ["target", "cluster", "as", "root"].map((name) => [name, values(name)]);
   const command = `${buildCommand(operands, Object.fromEntries(flags))} > ${shellWord(out)}`;
-  return [
-    `--out makes a folder named ${out}. For one file, remove that folder before the first start, ` +
-      `and run \`${command}\`. Only a build into a folder is compared with the earlier one.`,
-  ];
+  return [notice("folder-named-like-file", { out, command })];
 }
 
 /** Staged files are not yet beside their passwords. The script that stages them verifies those. */

@@ -1,9 +1,10 @@
 /** Prints the guard's plan for `build`: the findings, the changes, what they were compared with, and a refusal. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
 import { groupBy, listed } from "../../base/text/lists.ts";
-import { doubtText } from "../../review/guard/compare.ts";
+import { warnIfAssumedNew } from "../../review/guard/compare.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import type { RemovedCluster } from "../../review/guard/out/removal.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
@@ -33,7 +34,7 @@ export async function printPlan(
   await report(host, [...ofProgram, ...findingsOf(folders)]);
   printLines(
     host,
-    plan.warnings.map((warning) => `warning: ${warning}`),
+    plan.warnings.map((warning) => `warning: ${renderNotice(warning)}`),
   );
   for (const { verdict, comparison } of folders) {
     if (verdict === undefined) continue;
@@ -47,7 +48,7 @@ export async function printPlan(
   const names = [...new Set(added.flatMap(({ name, doubt }) => (doubt ? [] : name)))];
   printLines(host, [
     ...(names.length > 0 ? [`first build of ${listed(names)}`] : []),
-    ...new Set(added.flatMap(doubtText)),
+    ...uniqueNotices(added.flatMap(warnIfAssumedNew)).map(renderNotice),
   ]);
 }
 
@@ -68,7 +69,7 @@ function findingsOf(folders: readonly FolderPlan[]): readonly Diagnostic[] {
 
 async function changeLines(
   call: Call,
-  { differences, moves, isUnsafe }: FolderVerdict,
+  { differences, moves, outcome }: FolderVerdict,
   hasOtherFolders: boolean,
 ): Promise<readonly string[]> {
   const { summarize } = await import("../../review/changes/summary.ts");
@@ -86,15 +87,15 @@ async function changeLines(
     // A hook prints no script. The same build by hand does.
     if (procedure && moves.includes(difference) && !isInHook(call.host))
       lines.push(procedure.title, "", ...procedure.commands, "");
-    lines.push(...warnings.map((text) => `warning: ${text}`));
-    if (!isUnsafe) {
+    lines.push(...warnings.map((warning) => `warning: ${renderNotice(warning)}`));
+    if (outcome === "passed") {
       const restarts = changes.filter(
         ({ rank, needsManualStep, caveats }) => rank === "restart" && !needsManualStep && !caveats,
       );
       // With too little room, the restart is what interrupts Milvus.
       if (restarts.length > 0 && changes.every(({ code }) => code !== "too-little-room"))
         lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);
-      lines.push(...gapsOf(changes).map((gap) => `not checked: ${gap}`));
+      lines.push(...gapsOf(changes).map((gap) => `not checked: ${renderNotice(gap)}`));
       lines.push(...describeKeptNodes(difference.keptNodes), ...describeTotals(difference.size));
       for (const { title, commands } of consents) lines.push(title, "", ...commands, "");
     }
@@ -110,7 +111,7 @@ export async function printRefusal(call: Call, { folders }: BuildPlan): Promise<
     printLines(host, ["No files were written. Use --force to overwrite existing files."]);
     return;
   }
-  const unsafe = folders.flatMap(({ verdict }) => (verdict?.isUnsafe ? verdict : []));
+  const unsafe = folders.flatMap(({ verdict }) => (verdict?.outcome === "failed" ? verdict : []));
   printLines(host, [
     `No ${call.has("script") ? "deployment files" : "files"} were written.`,
     ...new Set(unsafe.flatMap(({ advice }) => advice.join("\n") || [])),

@@ -26,6 +26,7 @@ import {
   type Call,
   type Command,
   environmentOption,
+  exitCodeOf,
   exitCodes,
   formatOption,
   isInHook,
@@ -336,7 +337,7 @@ async function finish(
   const format = (call.value("format") ?? "pretty") as Format;
   const isPretty = format === "pretty";
   const showsAll = !isPretty || call.has("verbose");
-  const { hasFailed, failsForGap, old, ...verdict } = verdictOf(outcome, {
+  const { old, ...verdict } = verdictOf(outcome, {
     isStrict: call.has("strict"),
     failOn: call.value("fail-on") as Harm | undefined,
     shortens: !showsAll && !call.has("against"),
@@ -356,6 +357,7 @@ async function finish(
   // An open client port of a program has no finding of its own in development.
   const isOpenInHook = isInHook(host) && Boolean(tally.open);
   const hasNews = (isPretty && diagnostics.length > 0) || hasGaps(tally) || isOpenInHook;
+  const failsForGap = verdict.gaps.length > 0;
   if (hasNews || failsForGap || host.errors.isTerminal) {
     const { renderReport } = await import("../../base/diagnostics/render/pretty.ts");
     const style = styleOf(host, host.errors);
@@ -365,7 +367,7 @@ async function finish(
     host.writeError(renderReport(shown, style, summary, fixStatus, short, advice));
   }
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
-  return hasFailed ? exitCodes.errors : exitCodes.success;
+  return exitCodeOf(verdict);
 }
 
 const [delayMilliseconds, intervalMilliseconds, barColumns] = [1000, 100, 30];

@@ -1,5 +1,6 @@
 /** `milvusc diff`: shows what a change would do to a running cluster. */
 
+import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { isMerging, isUnborn } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
@@ -16,12 +17,13 @@ import {
   withCode,
   withoutUnchanged,
 } from "../../review/changes/render.ts";
-import { type Verdict, verdictOf } from "../../review/changes/verdict.ts";
+import { describeResult, reachesLimit, verdictOf } from "../../review/changes/verdict.ts";
 import { isUnrelatedCommit } from "../../review/check/unrelated.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import {
   type Call,
   type Command,
+  exitCodeOf,
   exitCodes,
   formatOption,
   isInHook,
@@ -124,8 +126,8 @@ async function diffInHook(call: Call): Promise<number> {
   if (outcome.broken) return await finish(call, outcome);
 
   await reportOnce(call.host, outcome.errors);
-  const shown = judge(call, outcome).isBlocked ? outcome : await findUndoneByMerge(call);
-  if (shown && judge(call, shown).isBlocked) {
+  const shown = reachesLimit(outcome, limitOf(call)) ? outcome : await findUndoneByMerge(call);
+  if (shown && reachesLimit(shown, limitOf(call))) {
     if (call.has("script")) return await finish(call, { ...shown, errors: [] });
 
     const base = shown === outcome ? undefined : "MERGE_HEAD";
@@ -134,7 +136,7 @@ async function diffInHook(call: Call): Promise<number> {
   }
 
   call.host.writeOutput(briefReport(call, outcome));
-  return judge(call, outcome).hasFailed ? exitCodes.errors : exitCodes.success;
+  return exitCodeOf(verdictOf(outcome, limitOf(call)));
 }
 
 async function diffFiles(call: Call): Promise<number> {
@@ -149,11 +151,11 @@ async function finish(call: Call, outcome: Outcome): Promise<number> {
     print(call, outcome);
     call.host.writeError(written);
   }
-  return judge(call, outcome).hasFailed ? exitCodes.errors : exitCodes.success;
+  return exitCodeOf(verdictOf(outcome, limitOf(call)));
 }
 
-function judge(call: Call, outcome: Outcome): Verdict {
-  return verdictOf(outcome, call.value("fail-on") as Rank | undefined);
+function limitOf(call: Call): Rank | undefined {
+  return call.value("fail-on") as Rank | undefined;
 }
 
 function print(call: Call, outcome: Outcome): void {
@@ -165,14 +167,15 @@ function print(call: Call, outcome: Outcome): void {
     isSearch && format !== "json" ? withoutUnchanged(differences, title) : { shown: differences };
   const all = shown.map((one) => ({ ...one, warnings: [...warnings, ...one.warnings] }));
   // Without any heading, the warnings about the whole comparison follow the last line.
-  const remarks = all.length > 0 ? [] : warnings.map((warning) => `warning: ${warning}`);
+  const remarks =
+    all.length > 0 ? [] : warnings.map((warning) => `warning: ${renderNotice(warning)}`);
   const notFollowed = notFollowedClause(files ?? []);
   const titled = all.map((one) => {
     // "Its files are unchanged" claims too much while other files were not followed.
     const note = notFollowed && one.unread?.length ? undefined : one.note;
     return { ...one, note: note ?? noteOf(one, title) };
   });
-  const { lastLine } = judge(call, outcome);
+  const lastLine = describeResult(outcome);
   const hasTitle = rest !== undefined || titled.some(({ note }) => note === title);
   const lines = [
     ...(rest === undefined ? [] : [rest, ...remarks]),

@@ -1,5 +1,6 @@
 /** `milvusc doctor`: tells why a cluster does not start, and whether what runs is what its files say. */
 
+import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { printable } from "../../base/diagnostics/render/cells.ts";
 import { createMachine } from "../../base/host/machine.ts";
 import { analyse, subjectOf } from "../../operate/doctor/analyse.ts";
@@ -9,13 +10,13 @@ import {
   printObservations,
 } from "../../operate/doctor/observations.ts";
 import { headline, renderReport, renderReportJson } from "../../operate/doctor/report.ts";
-import { findObjection, gates, resultOf } from "../../operate/doctor/verdict.ts";
+import { findObjection, gates, isObjection, verdictOf } from "../../operate/doctor/verdict.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { parseTimeout } from "../apply/options.ts";
 import {
   type Call,
   type Command,
-  exitCodes,
+  exitCodeOf,
   formatOption,
   rootOption,
   UsageError,
@@ -37,12 +38,6 @@ const liveOptions = [
   "token-env",
   "timeout",
 ];
-
-const exitCodeOf = {
-  passed: exitCodes.success,
-  failed: exitCodes.errors,
-  undecided: exitCodes.usage,
-} as const;
 
 export const doctor: Command = {
   name: "doctor",
@@ -169,20 +164,23 @@ async function examine(call: Call): Promise<number> {
     writeAll(host, [{ path: save, before, after: printObservations(seen), isPrivate: true }]);
 
   const gate = gates.find((name) => call.has(name));
-  const { outcome, objection } = resultOf(diagnosis, gate);
+  const verdict = verdictOf(diagnosis, gate);
+  const objection = verdict.reasons.find(isObjection);
   const isKubernetes = seen.platform.tool === "kubectl";
 
   // In a folder with all environments, a plain `doctor` takes the one on Compose, which says nothing about a node.
-  const reachesGate = outcome === "passed" || objection !== undefined;
+  const reachesGate = verdict.outcome === "passed" || objection !== undefined;
   if (call.has("before-drain") && reachesGate && leftOut !== "" && !isKubernetes)
     throw new UsageError("--before-drain has not looked at Kubernetes", "Add --cluster NAME.");
 
   if (objection !== undefined) {
     if (isKubernetes && findObjection(diagnosis, "before-drain") === undefined)
       host.writeError("To ask only whether a node may be drained, use --before-drain instead.\n");
-    host.writeError(`--${gate} fails, because ${printable(objection, style.ascii)}.\n`);
+    host.writeError(
+      `--${gate} fails, because ${printable(renderNotice(objection), style.ascii)}.\n`,
+    );
   }
-  return exitCodeOf[outcome];
+  return exitCodeOf(verdict);
 }
 
 function saved(call: Call, path: string): Observations {

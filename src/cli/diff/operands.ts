@@ -1,6 +1,7 @@
 /** `diff OLD NEW` and `diff FILE --against REF`: decides which files the operands stand for, and compares them. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import {
   commitBeforeEdit,
   createGitHost,
@@ -27,6 +28,29 @@ import type { Session, Versions } from "../../review/repository/session.ts";
 import { type Call, UsageError } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
 import { sessionOf } from "./plan.ts";
+
+const notice = defineNotices({
+  "shallow-clone": {
+    effect: "none",
+    text: message`this clone is too shallow to have the merge base, so newer changes of ${"ref"} appear as undone. ${"advice"}`,
+  },
+  "behind-commit": {
+    effect: "none",
+    text: message`${"ref"} has commits that this checkout lacks, so their changes appear as undone`,
+  },
+  "behind-branch": {
+    effect: "none",
+    text: message`${"ref"} has commits that this checkout lacks, so only your own changes are compared. To deploy without merging, check \`${"command"}\``,
+  },
+  "earlier-base": {
+    effect: "none",
+    text: message`${"file"} has errors in ${"ref"}, so it is compared with commit ${"commit"}`,
+  },
+  "no-valid-base": {
+    effect: "none",
+    text: message`${"file"} has errors in ${"ref"} and in all earlier commits`,
+  },
+});
 
 /** With `ref`, both operands are the same path. */
 export async function compareOperands(
@@ -92,7 +116,7 @@ export interface Base {
   readonly ref: string;
   /** For a branch that has moved on, this is where the checkout left it. */
   readonly commit: string;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
 }
 
 const toDeepen = "Run `git fetch --unshallow`";
@@ -100,18 +124,15 @@ const toDeepen = "Run `git fetch --unshallow`";
 export function baseOf({ host }: Call, ref: string, path: string): Base {
   const fork = forkOf(host, ref);
   if (fork === "unrelated" && isShallow(host)) {
-    const warning = `this clone is too shallow to have the merge base, so newer changes of ${ref} appear as undone`;
-    return { ref, commit: ref, warnings: [`${warning}. ${toDeepen}`] };
+    return { ref, commit: ref, warnings: [notice("shallow-clone", { ref, advice: toDeepen })] };
   }
   if (typeof fork === "string") return { ref, commit: ref, warnings: [] };
-  const ahead = `${ref} has commits that this checkout lacks`;
-  if (!fork.isBranch)
-    return { ref, commit: ref, warnings: [`${ahead}, so their changes appear as undone`] };
+  if (!fork.isBranch) return { ref, commit: ref, warnings: [notice("behind-commit", { ref })] };
   const exact =
     host.kindFollowingLinks(path) === "directory"
       ? `milvusc diff ${pathWord(path)} --against ${shellWord(`${ref}~0`)}`
       : `milvusc diff ${shellWord(`git:${ref}:${path}`)} ${pathWord(path)}`;
-  const warning = `${ahead}, so only your own changes are compared. To deploy without merging, check \`${exact}\``;
+  const warning = notice("behind-branch", { ref, command: exact });
   return { ref, commit: fork.commit, warnings: [warning] };
 }
 
@@ -119,7 +140,7 @@ interface Read {
   readonly session: Session;
   readonly versions: Versions | Broken;
   /** Why the old side is not the commit that the user named. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
 }
 
 /** OLD is a path, or git:REF:PATH. */
@@ -142,7 +163,6 @@ export async function readAgainst(call: Call, { ref, commit }: Base, file: strin
   };
   const first = await readAt(commit);
   if (!("errors" in first.versions && first.versions.isOld)) return first;
-  const broken = `${file} has errors in ${ref}`;
   const files = [
     ...new Set([file, ...first.versions.errors.map(({ primary }) => primary.source.name)]),
   ];
@@ -150,16 +170,16 @@ export async function readAgainst(call: Call, { ref, commit }: Base, file: strin
   for (let earlier = previous(commit); earlier !== undefined; earlier = previous(earlier)) {
     const read = await readAt(earlier);
     if ("errors" in read.versions) continue;
-    return { ...read, warnings: [`${broken}, so it is compared with commit ${earlier}`] };
+    return { ...read, warnings: [notice("earlier-base", { file, ref, commit: earlier })] };
   }
   if (isShallow(call.host))
     throw new GitError(
-      `${broken}, and this clone is too shallow to have a version without them. ${toDeepen}.`,
+      `${file} has errors in ${ref}, and this clone is too shallow to have a version without them. ${toDeepen}.`,
     );
   const after = await readSide(first.session, first.session.now, [file]);
   if ("errors" in after) return first;
   const versions = { before: [], after, name: file };
-  return { ...first, versions, warnings: [`${broken} and in all earlier commits`] };
+  return { ...first, versions, warnings: [notice("no-valid-base", { file, ref })] };
 }
 
 /** Reads a file, and what it was in the commit: itself, the file that it was renamed from, or one that it hides. */

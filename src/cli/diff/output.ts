@@ -1,10 +1,11 @@
 /** A plain `diff` shows the guard's plan for a plain `build`: a program against the files in its `out` folders. */
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { HostError } from "../../base/host/host.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import type { Difference } from "../../review/changes/difference.ts";
-import { doubtText, type FolderComparison } from "../../review/guard/compare.ts";
+import { type FolderComparison, warnIfAssumedNew } from "../../review/guard/compare.ts";
 import { destinationsOf, isSameFolder } from "../../review/guard/destinations.ts";
 import { folderErrors } from "../../review/guard/out/folders.ts";
 import { leftFolders } from "../../review/guard/out/left-folders.ts";
@@ -19,6 +20,18 @@ import { type Call, retyped, UsageError } from "../command.ts";
 import { namedTargets, selectClusters } from "../compiler.ts";
 import { givenOf } from "../given.ts";
 import { defaultPrograms, withPrograms } from "../selection.ts";
+
+const notice = defineNotices({
+  "no-output-folder": {
+    effect: "none",
+    text: message`${"cluster"} has no \`out\`, and was not compared`,
+  },
+  baseline: { effect: "none", text: message`compared with ${"baseline"}` },
+  "left-files": {
+    effect: "none",
+    text: message`${"folder"} still has its files. \`milvusc build\` says how to remove the cluster`,
+  },
+});
 
 /** With `errors`, the program is empty. */
 export type OutputRequest = BuildRequest & { readonly errors: readonly Diagnostic[] };
@@ -100,7 +113,7 @@ export async function compareWithOutput(request: OutputRequest): Promise<Outcome
   const omitted = (cluster === undefined ? program : [])
     .filter((one) => destinationsOf(host, [one]).length === 0)
     .map(({ deployment }) => `cluster ${deployment.name}`);
-  const withoutOut = omitted.map((cluster) => `${cluster} has no \`out\`, and was not compared`);
+  const withoutOut = omitted.map((cluster) => notice("no-output-folder", { cluster }));
   return {
     differences,
     errors: [
@@ -126,8 +139,8 @@ function differencesIn({
   newClusters,
 }: FolderComparison): readonly Difference[] {
   const notes = [
-    ...(recovered.length > 0 ? baselines.map((baseline) => `compared with ${baseline}`) : []),
-    ...newClusters.flatMap(doubtText),
+    ...(recovered.length > 0 ? baselines.map((baseline) => notice("baseline", { baseline })) : []),
+    ...newClusters.flatMap(warnIfAssumedNew),
   ];
   return [...inFolder, ...recovered].map((one) => ({
     ...one,
@@ -136,6 +149,6 @@ function differencesIn({
 }
 
 function ofRemoved({ difference, folder }: RemovedCluster): readonly Difference[] {
-  const warning = `${folderText(folder)} still has its files. \`milvusc build\` says how to remove the cluster`;
+  const warning = notice("left-files", { folder: folderText(folder) });
   return difference ? [{ ...difference, warnings: [warning] }] : [];
 }

@@ -1,4 +1,5 @@
 /** What the hook `milvusc-diff` adds to `diff`: its short report, and its look at the other side of a merge. */
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { hasStagedChanges, isMerging, mergeBaseOf, shortNameOf } from "../../base/host/git.ts";
 import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
@@ -10,6 +11,13 @@ import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
 import { outcomeOf } from "../diff/engine.ts";
 import { findRange } from "./range.ts";
+
+const notice = defineNotices({
+  "undone-by-merge": {
+    effect: "none",
+    text: message`this merge undoes an edit of the other side, MERGE_HEAD`,
+  },
+});
 
 /** Returns why pre-commit has given the hook no commit to judge. "Passed" alone would be taken for an all-clear. */
 export function explainEmptyRun(host: Host, ref: string): string | undefined {
@@ -82,6 +90,6 @@ export async function findUndoneByMerge(call: Call): Promise<Outcome | undefined
   const differences = sinceTheirs.differences.filter((one) =>
     one.changes.some((change) => change.rank === one.rank && !own.has(keyOf(one, change))),
   );
-  const warnings = ["this merge undoes an edit of the other side, MERGE_HEAD"];
+  const warnings = [notice("undone-by-merge")];
   return { differences, errors: [], warnings };
 }

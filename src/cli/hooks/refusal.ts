@@ -1,5 +1,6 @@
 /** The report of the hook `milvusc-diff` for a commit that it stops: what blocks it, and the way on. */
 
+import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { paint } from "../../base/diagnostics/render/style.ts";
 import { oneLine } from "../../base/text/lines.ts";
 import { counted } from "../../base/text/lists.ts";
@@ -7,7 +8,7 @@ import { worstRank } from "../../review/changes/compare.ts";
 import { type Difference, followSteps } from "../../review/changes/difference.ts";
 import { isAtLeastRank, type Rank, ranks } from "../../review/changes/kind.ts";
 import { acceptanceLine, byRank, nameRank } from "../../review/changes/render.ts";
-import { verdictOf } from "../../review/changes/verdict.ts";
+import { describeResult } from "../../review/changes/verdict.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import type { Call } from "../command.ts";
 import { styleOf } from "../compiler.ts";
@@ -30,7 +31,7 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
   const heading =
     paint(style, "strong", `${worst.cluster}, ${worst.target}: `) +
     paint(style, "error", nameRank(worst.rank, worst.changes));
-  const warnings = outcome.warnings.map((warning) => `warning: ${warning}`);
+  const warnings = outcome.warnings.map((warning) => `warning: ${renderNotice(warning)}`);
   const remedy = worst.procedure || worst.removal ? "the steps" : "the whole report";
 
   const lines = [
@@ -40,7 +41,7 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
     ...warnings,
     ...acceptanceLine([worst]),
     `For ${remedy}, run \`${fullCommand(call, base)}\`.`,
-    verdictOf(outcome, limit).lastLine ?? "",
+    describeResult(outcome) ?? "",
   ];
   return lines.map((line) => `${oneLine(line)}\n`).join("");
 }

@@ -1,5 +1,6 @@
 /** Defines `Installer`: how `apply` reads and changes the cluster of one target. */
 
+import type { Notice } from "../../base/diagnostics/notice.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
@@ -59,10 +60,10 @@ export interface Installer {
 
 export interface Findings {
   readonly refusals: readonly Refusal[];
-  /** Sentences about what may go wrong. They stop nothing. */
-  readonly warnings: readonly string[];
-  /** What was not looked at, and why, such as `quotas: you may not list resourcequotas`. */
-  readonly unchecked: readonly string[];
+  /** What may go wrong. A warning does not stop the run. */
+  readonly warnings: readonly Notice[];
+  /** The checks that were skipped, each with its reason. */
+  readonly unchecked: readonly Notice[];
 }
 
 export interface Destruction extends Findings {

@@ -1,5 +1,6 @@
 /** Compares what is installed with the new files, as `diff` compares two sets of files, and makes one plan of it. */
 
+import { uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { YamlFile } from "../../compiler/read/node.ts";
 import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
@@ -102,7 +103,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
         isProgram: true,
       })
     : ranked;
-  const caveats = new Set(changes.flatMap((change) => change.caveats ?? []));
+  const caveats = uniqueNotices(changes.flatMap((change) => change.caveats ?? []));
   const difference: Difference = {
     cluster: snapshot.cluster,
     target: snapshot.target,
@@ -110,7 +111,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     after: snapshot,
     rank: worstRank(changes),
     changes,
-    warnings: [...caveats],
+    warnings: caveats,
     diagnostics: [],
     ...(compared && presence === "whole" && compareSizes(compared.comparison, snapshot)),
   };
@@ -220,7 +221,7 @@ export function withFindings(plan: Plan, findings: Partial<Findings>): Plan {
     ...plan,
     difference: { ...plan.difference, warnings: [...plan.difference.warnings, ...warnings] },
     refusals: [...plan.refusals, ...refusals],
-    unchecked: [...new Set([...plan.unchecked, ...unchecked])],
+    unchecked: uniqueNotices([...plan.unchecked, ...unchecked]),
   };
 }
 

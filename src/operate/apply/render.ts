@@ -1,5 +1,6 @@
 /** Prints the plans of `apply` and `destroy` for a terminal. The ranked changes look as they do in `diff`. */
 
+import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { type PrettyStyle, paint } from "../../base/diagnostics/render/style.ts";
 import { oneLine } from "../../base/text/lines.ts";
 import { groupBy } from "../../base/text/lists.ts";
@@ -37,7 +38,7 @@ export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): stri
 export function listSections(plan: Plan, folder: string): readonly Section[] {
   return [
     ["Not in the program, and kept:", plan.kept.map(oneLine)],
-    ["Not checked:", plan.unchecked.map(oneLine)],
+    ["Not checked:", plan.unchecked.map(renderNotice).map(oneLine)],
     [`Steps, in ${folderText(folder)}:`, listSteps(plan)],
   ];
 }
@@ -48,11 +49,11 @@ export function renderDestruction(destruction: Destruction, style: PrettyStyle):
   const sections: readonly Section[] = [
     ["Removed:", removed.map((object) => signed(style, "-", object))],
     ["Kept:", kept.map(oneLine)],
-    ["Not checked:", unchecked.map(oneLine)],
+    ["Not checked:", unchecked.map(renderNotice).map(oneLine)],
     ["Steps:", listSteps(destruction)],
   ];
   const lines = warnings.map(
-    (warning) => `${paint(style, "warning", "warning")}: ${oneLine(warning)}\n`,
+    (warning) => `${paint(style, "warning", "warning")}: ${oneLine(renderNotice(warning))}\n`,
   );
   return lines.join("") + renderSections(sections, style);
 }

@@ -1,5 +1,6 @@
 /** Prints a run of `apply` as JSON or Markdown. Both begin as the output of `diff` does. */
 
+import { hideInNotice, renderNotice } from "../../base/diagnostics/notice.ts";
 import { fenced } from "../../base/text/markdown.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { renderMarkdown, reportOf, withCode } from "../../review/changes/render.ts";
@@ -38,7 +39,7 @@ export function renderJsonReport(report: Report, hide: Hide): string {
     fields: fields.map(printField),
     removed,
     kept,
-    unchecked,
+    unchecked: unchecked.map(renderNotice),
     notes,
     steps: plan?.refusals.length === 0 ? plan.steps.map((step) => printStep(step)) : [],
     refusals,
@@ -88,5 +89,9 @@ function hideInChanges(difference: Difference, hide: Hide): Difference {
     why: hide(change.why),
     ...(change.help !== undefined && { help: hide(change.help) }),
   }));
-  return { ...difference, changes, warnings: difference.warnings.map(hide) };
+  return {
+    ...difference,
+    changes,
+    warnings: difference.warnings.map((warning) => hideInNotice(warning, hide)),
+  };
 }

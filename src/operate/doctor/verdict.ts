@@ -1,21 +1,28 @@
-/** The one place where the last line and the result of the doctor follow from its findings and its gaps. */
+/** Derives the verdict and the last line of `milvusc doctor` from its findings and its skipped checks. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import {
+  defineNotices,
+  message,
+  type Notice,
+  type NoticeKind,
+} from "../../base/diagnostics/notice.ts";
 import { summaryText } from "../../base/diagnostics/render/limit.ts";
+import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import { listed } from "../../base/text/lists.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import { findIrreplaceableNode } from "./evidence/room.ts";
 import { type Impact, impactOf, isAboutCluster } from "./impacts.ts";
 
+const notice = defineNotices({
+  errors: { effect: "blocks", text: message`the doctor found errors` },
+  "unlisted-containers": { effect: "blocks", text: message`the containers could not be listed` },
+  "untried-write": { effect: "blocks", text: message`the write could not be tried` },
+  gap: { effect: "blocks", text: message`${"what"}`, why: message`${"why"}` },
+});
+
 export const gates = ["strict", "before-drain"] as const;
 export type Gate = (typeof gates)[number];
-
-export interface Result {
-  /** `undecided`: there was nothing to look at, or `--write` could not try its steps. */
-  readonly outcome: "passed" | "failed" | "undecided";
-  /** Why the gate fails although the doctor alone would pass, as a clause. */
-  readonly objection?: string;
-}
 
 const openings: Readonly<Record<Diagnosis["status"], string>> = {
   failing: "",
@@ -27,14 +34,32 @@ const openings: Readonly<Record<Diagnosis["status"], string>> = {
   unseen: "The containers could not be looked at.",
 };
 
-const unreadyStates: Readonly<Record<Exclude<Diagnosis["status"], "ready">, string>> = {
-  failing: "the cluster has a fault",
-  running: "the doctor could not confirm that Milvus works",
-  starting: "the cluster is still starting",
-  stopped: "the cluster is stopped",
-  absent: "the cluster has not been started",
-  unseen: "the containers could not be looked at",
-};
+/** Why a gate fails although `milvusc doctor` alone would pass. Each text completes "--strict fails, because". */
+const objections = {
+  failing: { effect: "blocks", text: message`the cluster has a fault` },
+  running: { effect: "blocks", text: message`the doctor could not confirm that Milvus works` },
+  starting: { effect: "blocks", text: message`the cluster is still starting` },
+  stopped: { effect: "blocks", text: message`the cluster is stopped` },
+  absent: { effect: "blocks", text: message`the cluster has not been started` },
+  unseen: { effect: "blocks", text: message`the containers could not be looked at` },
+  unconfirmed: {
+    effect: "blocks",
+    text: message`the doctor could not confirm that Milvus works`,
+    why: message`${"why"}`,
+  },
+  "out-of-time": { effect: "blocks", text: message`the doctor ran out of time` },
+  "incomplete-replicas": { effect: "blocks", text: message`${"result"}` },
+  "stopping-pods": { effect: "blocks", text: message`${"pods"} ${"verb"} still stopping` },
+  warnings: { effect: "blocks", text: message`the doctor warns of ${"codes"}` },
+  "skipped-check": { effect: "blocks", text: message`the doctor could not see ${"what"}` },
+  "no-spare-memory": {
+    effect: "blocks",
+    text: message`the other query nodes have no room for the data of ${"node"}`,
+  },
+  "missing-pods": { effect: "blocks", text: message`${"count"}` },
+} as const satisfies Record<string, NoticeKind>;
+
+const objection = defineNotices(objections);
 
 const lateText =
   "The doctor ran out of time, and may have missed a fault. Give it more: `milvusc doctor --timeout 5m`.";
@@ -110,49 +135,67 @@ function listCodes(findings: readonly Diagnostic[]): string {
   return listed([...new Set(findings.map(({ code }) => code))]);
 }
 
-/** Returns what decides the exit code of `milvusc doctor`. */
-export function resultOf(diagnosis: Diagnosis, gate?: Gate): Result {
+export function verdictOf(diagnosis: Diagnosis, gate?: Gate): Verdict {
   const { status, checks } = gate === "before-drain" ? withoutApplications(diagnosis) : diagnosis;
-  if (status === "failing") return { outcome: "failed" };
+  const gaps = (diagnosis.gaps ?? []).map(({ code, what, why }) => ({
+    ...notice("gap", { what, why }),
+    code,
+  }));
+  if (status === "failing") return verdictFrom([notice("errors")], gaps);
+  if (status === "unseen")
+    return { outcome: "undecided", reasons: [notice("unlisted-containers")], gaps };
 
   // A write shows that a client can work only together with the way that the client takes.
   const proofs = checks.filter(({ name }) => name === "write" || name === "address");
   const isUntried =
     proofs.some(({ name }) => name === "write") &&
     proofs.some(({ outcome }) => outcome !== "passed");
-  if (status === "unseen" || isUntried) return { outcome: "undecided" };
+  if (isUntried) return { outcome: "undecided", reasons: [notice("untried-write")], gaps };
 
-  const objection = gate && findObjection(diagnosis, gate);
-  return objection === undefined ? { outcome: "passed" } : { outcome: "failed", objection };
+  const reason = gate && findObjection(diagnosis, gate);
+  return verdictFrom(reason ? [reason] : [], gaps);
 }
 
-/** Returns why the cluster does not pass the gate, as a clause, or undefined if it passes. */
-export function findObjection(whole: Diagnosis, gate: Gate): string | undefined {
+/** Returns whether only a gate fails for this reason. The report itself explains the other reasons. */
+export function isObjection({ code }: Notice): boolean {
+  return Object.hasOwn(objections, code);
+}
+
+/** Returns why the cluster does not pass the gate, or undefined if it passes. */
+export function findObjection(whole: Diagnosis, gate: Gate): Notice | undefined {
   const diagnosis = gate === "before-drain" ? withoutApplications(whole) : whole;
   const { status, diagnostics, checks, stopping, missingPods, ranOutOfTime } = diagnosis;
-  if (ranOutOfTime) return "the doctor ran out of time";
+  if (ranOutOfTime) return objection("out-of-time");
 
   const copies = checks.find(({ name }) => name === "copies");
   const isAboutCopies = copies?.outcome === (status === "running" ? "unknown" : "failed");
-  if (isAboutCopies && status !== "failing") return copies.text;
+  if (isAboutCopies && status !== "failing")
+    return objection("incomplete-replicas", { result: copies.text });
   const [gap] = diagnosis.gaps ?? [];
-  if (status === "running" && gap) return `${unreadyStates.running}: ${gap.why}`;
-  if (status !== "ready") return unreadyStates[status];
-  if (stopping) return `${listed(stopping)} ${stopping.length === 1 ? "is" : "are"} still stopping`;
+  if (status === "running" && gap) return objection("unconfirmed", { why: gap.why });
+  if (status !== "ready") return objection(status);
+  if (stopping)
+    return objection("stopping-pods", {
+      pods: listed(stopping),
+      verb: stopping.length === 1 ? "is" : "are",
+    });
 
   const isIgnored = (finding: Diagnostic): boolean =>
     gate === "before-drain" && impactOf(finding) === "upkeep";
   const warnings = diagnostics.filter(
     (finding) => finding.severity === "warning" && !isIgnored(finding),
   );
-  if (warnings.length > 0) return `the doctor warns of ${listCodes(warnings)}`;
+  if (warnings.length > 0) return objection("warnings", { codes: listCodes(warnings) });
 
-  if (gap) return `the doctor could not see ${gap.what}`;
-  return describeLackOfRoom(diagnosis) ?? missingPods;
+  if (gap) return objection("skipped-check", { what: gap.what });
+
+  const node = findNodeWithoutSpare(diagnosis);
+  if (node) return objection("no-spare-memory", { node });
+  return missingPods === undefined ? undefined : objection("missing-pods", { count: missingPods });
 }
 
-function describeLackOfRoom({ diagnostics, room = [] }: Diagnosis): string | undefined {
+/** Returns a query node whose data would not fit on the others, if memory is already short. */
+function findNodeWithoutSpare({ diagnostics, room = [] }: Diagnosis): string | undefined {
   const isShort = diagnostics.some(({ code }) => ["low-room", "swapped-memory"].includes(code));
-  const node = isShort && findIrreplaceableNode(room);
-  return node ? `the other query nodes have no room for the data of ${node}` : undefined;
+  return isShort ? findIrreplaceableNode(room) : undefined;
 }

@@ -7,6 +7,13 @@
  */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import {
+  defineNotices,
+  message,
+  type Notice,
+  renderNotice,
+  uniqueNotices,
+} from "../../base/diagnostics/notice.ts";
 import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
 import { findCause } from "./cause.ts";
 import { listChangedValues } from "./changed-values.ts";
@@ -61,6 +68,14 @@ import {
 import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
 import { needOfWorkload } from "./workload-needs.ts";
 
+const notice = defineNotices({
+  "unreadable-file": { effect: "none", text: message`${"file"} cannot be read (${"why"})` },
+  "unread-part": {
+    effect: "none",
+    text: message`the same before and after, but not read: ${"why"}`,
+  },
+});
+
 /** The changes of one cluster for one target. */
 export interface Difference {
   readonly cluster: string;
@@ -92,9 +107,9 @@ export interface Difference {
   readonly size?: ReportedSize | undefined;
   readonly keptNodes?: KeptNodes | undefined;
   /** What limits the comparison. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
   /** The subset of `warnings` about parts that could not be read, but are the same on both sides. */
-  readonly unread?: readonly string[];
+  readonly unread?: readonly Notice[];
   /** Errors in files that could not be read. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -176,10 +191,15 @@ async function compareCluster(
       problem?.message ??
       whyUnreadable ??
       "no Milvus found; for one file of several, name their folder";
-    const message = `${file?.name} cannot be read (${why})`;
+    const unreadable = notice("unreadable-file", { file: file?.name ?? cluster, why });
     if (await isUntouched(before, after))
-      return { ...plain, note: "its files are unchanged", warnings: [message], unread: [message] };
-    const change = unknownChange(message);
+      return {
+        ...plain,
+        note: "its files are unchanged",
+        warnings: [unreadable],
+        unread: [unreadable],
+      };
+    const change = unknownChange(renderNotice(unreadable));
     const diagnostics = problem === undefined ? [] : [problem];
     return {
       ...plain,
@@ -229,7 +249,7 @@ async function compareCluster(
   const unread = [
     ...harmlessReasons,
     ...(worstRank(changes) === "data" ? [] : unreadValuesOf(after)),
-  ].map((why) => `the same before and after, but not read: ${why}`);
+  ].map((why) => notice("unread-part", { why }));
   const stated = await Promise.all((changes.length > 0 ? [before, after] : []).map(findStatedSize));
   const difference = {
     ...plain,
@@ -241,7 +261,7 @@ async function compareCluster(
       ...warnings,
       ...(after.resolved ? warnOfOtherRelease(before) : []),
       ...applied.warnings,
-      ...new Set(changes.flatMap(({ caveats }) => caveats ?? [])),
+      ...uniqueNotices(changes.flatMap(({ caveats }) => caveats ?? [])),
       ...passwordWarnings(old.value, now.value),
       ...chartWarnings([before, old.value], [after, now.value]),
       ...unread,

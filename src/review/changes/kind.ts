@@ -4,6 +4,7 @@
  * is, from `nothing` to `data` (data is at risk).
  */
 
+import type { Notice } from "../../base/diagnostics/notice.ts";
 import type { Span } from "../../base/text/source.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import type { Comparison } from "./pair.ts";
@@ -51,9 +52,9 @@ export interface FoundChange {
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
   readonly replacesContainers?: boolean;
   /** Each is printed as a warning. One that names a condition under which clients fail needs a gap too. */
-  readonly caveats?: readonly string[] | undefined;
+  readonly caveats?: readonly Notice[] | undefined;
   /** What the rank depends on, and the files do not show: "whether …". The last line names each. */
-  readonly gaps?: readonly string[] | undefined;
+  readonly gaps?: readonly Notice[] | undefined;
   /** The nodes that stop may serve on for as long as Milvus itself would wait for a handover. */
   readonly hasTimeToHandOver?: boolean;
   /** Overrides `ChangeKind.why` with a more specific reason. */

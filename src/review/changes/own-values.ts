@@ -6,6 +6,7 @@
  * This file also warns if the setting `passwords` changes, which names a further values file for Helm.
  */
 
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import type { Span } from "../../base/text/source.ts";
 import { type OwnPlaces, placeOfKey, userFilePath } from "../../compiler/model/own-values.ts";
 import {
@@ -17,6 +18,13 @@ import {
 import type { View } from "../../compiler/read/view.ts";
 import type { OldAndNewViews } from "./allow.ts";
 import type { Change } from "./kind.ts";
+
+const notice = defineNotices({
+  "dropped-passwords-file": {
+    effect: "none",
+    text: message`the commands no longer pass ${"file"}, so the passwords in it may change`,
+  },
+});
 
 /** A key of the emitted file that is new, or has another value. */
 interface EditedKey {
@@ -83,7 +91,7 @@ function editsOf(before: View, after: View, { root, config }: OwnPlaces): readon
  * Warns if the Helm commands no longer pass the file that `passwords` named. That file is no part of a view, so the
  * comparison of the values cannot notice that it is gone.
  */
-export function passwordWarnings({ passwords }: View, after: View): readonly string[] {
+export function passwordWarnings({ passwords }: View, after: View): readonly Notice[] {
   if (passwords === undefined || passwords === after.passwords) return [];
-  return [`the commands no longer pass ${passwords}, so the passwords in it may change`];
+  return [notice("dropped-passwords-file", { file: passwords })];
 }

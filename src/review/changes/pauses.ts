@@ -1,11 +1,23 @@
 /** Says which stores restart without a pause between their members, unless `apply` installs the files. */
 
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { gitOpsToolIn } from "../../compiler/model/gitops.ts";
 import { hasChartDefaults } from "../../compiler/model/own-values.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { restartPause } from "../../compiler/survival/members.ts";
 import type { Snapshot } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
+
+const notice = defineNotices({
+  "missing-pause": {
+    effect: "none",
+    text: message`${"store"} restarts without a pause between its members, so writes may stop briefly: ${"remedy"}`,
+  },
+  "uninterrupted-writes": {
+    effect: "none",
+    text: message`whether ${"store"} takes writes throughout`,
+  },
+});
 
 /** Returns the change with a caveat, if it restarts a store whose chart has no value for the pause. */
 export function withMissingPause(
@@ -25,10 +37,10 @@ export function withMissingPause(
   if (hasPatch || !needsPause) return change;
 
   const remedy = resolved ? "`milvusc apply` adds one" : "`minReadySeconds` adds one";
-  const caveat = `${change.object} restarts without a pause between its members, so writes may stop briefly: ${remedy}`;
+  const caveat = notice("missing-pause", { store: change.object, remedy });
   return {
     ...change,
     caveats: [...(change.caveats ?? []), caveat],
-    gaps: [...(change.gaps ?? []), `whether ${change.object} takes writes throughout`],
+    gaps: [...(change.gaps ?? []), notice("uninterrupted-writes", { store: change.object })],
   };
 }

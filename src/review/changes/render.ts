@@ -3,6 +3,7 @@
  * gets a heading. Its changes are grouped by rank, which says how bad they are.
  */
 
+import { type Notice, noticeKey, renderNotice } from "../../base/diagnostics/notice.ts";
 import { type PrettyStyle, paint, type Tone, wrap } from "../../base/diagnostics/render/style.ts";
 import { oneLine, rangeOf } from "../../base/text/lines.ts";
 import { counted, groupBy, listed } from "../../base/text/lists.ts";
@@ -107,6 +108,12 @@ export function perhapsInputsLine(files: readonly ReportedFile[]): readonly stri
   return names.length === 0 ? [] : [`changed, but not compared: ${all}`];
 }
 
+/** Returns the warnings of a difference, except those about parts that are unread but the same on both sides. */
+export function warningsBesidesUnread({ warnings, unread = [] }: Difference): readonly Notice[] {
+  const unreadKeys = unread.map(noticeKey);
+  return warnings.filter((warning) => !unreadKeys.includes(noticeKey(warning)));
+}
+
 /** Splits the deployments of a repository into those with something to report, and one line that counts the others. */
 export function withoutUnchanged(
   all: readonly Difference[],
@@ -115,10 +122,11 @@ export function withoutUnchanged(
   readonly shown: readonly Difference[];
   readonly rest?: string;
 } {
-  const hasNothingToReport = ({ changes, warnings, unread = [], note }: Difference) => {
+  const hasNothingToReport = (difference: Difference) => {
+    const { changes, unread = [], note } = difference;
     // A note says that the cluster is new or gone, unless it says why it was not read.
     if (changes.length > 0 || (note !== undefined && unread.length === 0)) return false;
-    return warnings.every((warning) => unread.includes(warning));
+    return warningsBesidesUnread(difference).length === 0;
   };
   const [quiet, shown] = [
     all.filter(hasNothingToReport),
@@ -157,7 +165,10 @@ export function prettyDifference(
     ]),
   ]);
   const steps = stepsOf(one).flatMap(({ title, commands }) => ["", title, "", ...commands]);
-  const [urgent, warnings] = splitWarnings(one, `${paint(style, "warning", "warning")}:`);
+  const [urgent, warnings] = splitWarnings(
+    one,
+    (text) => `${paint(style, "warning", "warning")}: ${text}`,
+  );
   const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
   const list = paragraph(details.map((line) => `  ${line}`));
 
@@ -173,11 +184,20 @@ export function prettyDifference(
   return `${lines.map(oneLine).join("\n")}\n`;
 }
 
-/** A risk to data that has no change of its own, as with another target, is worse than any milder change. */
-function splitWarnings({ warnings, rank }: Difference, label: string): [string[], string[]] {
-  const isUrgent = (text: string): boolean => rank !== "data" && text.includes(" at risk");
-  const lines = warnings.map((text) => `${label} ${text}`);
-  return [lines.filter(isUrgent), lines.filter((line) => !isUrgent(line))];
+/**
+ * Returns the warnings to print above the changes, and those to print below them. A risk to data that has no change
+ * of its own, such as one on another target, matters more than any milder change.
+ */
+function splitWarnings(
+  { warnings, rank }: Difference,
+  format: (text: string) => string,
+): [above: string[], below: string[]] {
+  const isUrgent = ({ effect }: Notice): boolean => rank !== "data" && effect === "data-at-risk";
+  const print = (warning: Notice): string => format(renderNotice(warning));
+  return [
+    warnings.filter(isUrgent).map(print),
+    warnings.filter((warning) => !isUrgent(warning)).map(print),
+  ];
 }
 
 function paragraph(lines: readonly string[]): readonly string[] {
@@ -202,8 +222,7 @@ export function renderMarkdown(all: readonly Difference[]): string {
         `\n${withCode(title)}\n`,
         ...fenced("sh", commands),
       ]);
-      const inMarkdown = { ...one, warnings: one.warnings.map(withCode) };
-      const [urgent, warnings] = splitWarnings(inMarkdown, "\n**warning:**");
+      const [urgent, warnings] = splitWarnings(one, (text) => `\n**warning:** ${withCode(text)}`);
       const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? nameRank(rank, one.changes))}`;
       const sizes = [describeKeptNodes(one.keptNodes), describeTotals(one.size)]
         .filter((lines) => lines.length > 0)
@@ -219,7 +238,8 @@ export function renderJson(all: readonly Difference[], files?: readonly Reported
 }
 
 export function reportOf(difference: Difference): ReportedDifference {
-  const { cluster, target, rank, note, removal, warnings, size, keptNodes } = difference;
+  const { cluster, target, rank, note, removal, size, keptNodes } = difference;
+  const warnings = difference.warnings.map(renderNotice);
   const procedure = difference.procedure && reportedProcedure(difference.procedure);
   const changes = difference.changes.map(
     ({ code, rank, object, message, why, help, allowed, gaps, at }) => ({
@@ -230,7 +250,7 @@ export function reportOf(difference: Difference): ReportedDifference {
       why,
       help,
       allowed,
-      ...(gaps && { gaps }),
+      ...(gaps && { gaps: gaps.map(renderNotice) }),
       ...(at === undefined ? {} : { file: at.source.name, range: rangeOf(at) }),
     }),
   );

@@ -3,12 +3,17 @@
  * program's `workload`, and `apply` from the running nodes.
  */
 
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import { byResourceGroup, resourceGroupOf } from "../../compiler/read/groups.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { changeOf, worstFirst } from "./compare.ts";
 import type { Change } from "./kind.ts";
 import { tooLittleRoom } from "./kinds/loaded-data.ts";
 import { copiesOf, describeLack, roomOfCopy, searchersIn } from "./room.ts";
+
+const notice = defineNotices({
+  "loaded-data-fits": { effect: "none", text: message`whether the loaded data still fits` },
+});
 
 /** The memory that one copy of the loaded data needs. */
 export interface Need {
@@ -61,7 +66,7 @@ export function withRoomEffects(
 }
 
 function withUnknownFit(change: Change): Change {
-  return { ...change, gaps: [...(change.gaps ?? []), "whether the loaded data still fits"] };
+  return { ...change, gaps: [...(change.gaps ?? []), notice("loaded-data-fits")] };
 }
 
 /** Each copy needs a node. The files do not show into which resource group a collection is loaded. */

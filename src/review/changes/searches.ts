@@ -3,6 +3,7 @@
  * data: a restarted node must load it again, and a node that is replaced in turn needs time to hand it over.
  */
 
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import { listed } from "../../base/text/lists.ts";
 import {
   handoverRoles,
@@ -20,7 +21,18 @@ import { shortHandover } from "./kinds/loaded-data.ts";
 import { memoryOf } from "./room.ts";
 import { type Grace, type StopTime, stopTimeOf } from "./stop-times.ts";
 
-export const handoverGap = "whether each node hands over its data in time";
+const notice = defineNotices({
+  "handover-in-time": {
+    effect: "blocks",
+    text: message`whether each node hands over its data in time`,
+  },
+  "short-handover": {
+    effect: "none",
+    text: message`searches fail if an old node needs longer to hand over its loaded data than it gets: ${"times"}. ${"advice"}`,
+  },
+});
+
+export const handoverGap = notice("handover-in-time");
 
 export interface Sides {
   readonly before: View;
@@ -180,15 +192,15 @@ function mayNotSuffice(handover: Handover): boolean {
 }
 
 /** Returns one warning for all roles. */
-function warnOfTime(handovers: readonly Handover[], sides: Sides): string {
+function warnOfTime(handovers: readonly Handover[], sides: Sides): Notice {
   const times = handovers.map(
     ({ node, seconds }) =>
       `${Number.isNaN(seconds) ? "an unknown time" : formatDuration(seconds)} for ${nameInProgram(node)}`,
   );
-  return (
-    "searches fail if an old node needs longer to hand over its loaded data than it gets: " +
-    `${listed(times)}. ${adviseMoreTime(handovers, sides)}`
-  );
+  return notice("short-handover", {
+    times: listed(times),
+    advice: adviseMoreTime(handovers, sides),
+  });
 }
 
 function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {

@@ -2,6 +2,7 @@
  * Hides passwords and other secrets of the old and the new files in the messages of a comparison. Messages can quote
  * values from the files, and end up in logs and pull requests.
  */
+import { hideInNotice } from "../../base/diagnostics/notice.ts";
 import { hideSecrets, pathOutsideSecrets } from "../../base/diagnostics/secrets/hide.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Difference } from "./difference.ts";
@@ -23,8 +24,8 @@ export async function differenceWithoutSecrets(difference: Difference): Promise<
       why: hide(change.why),
       ...(change.help && { help: hide(change.help) }),
     })),
-    warnings: warnings.map(hide),
-    ...(unread && { unread: unread.map(hide) }),
+    warnings: warnings.map((warning) => hideInNotice(warning, hide)),
+    ...(unread && { unread: unread.map((warning) => hideInNotice(warning, hide)) }),
   };
 }
 

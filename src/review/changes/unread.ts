@@ -3,6 +3,7 @@
  * that Argo CD, Flux, Helmfile or the like installs.
  */
 
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { isSame } from "../../compiler/read/fields.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
@@ -14,6 +15,13 @@ import { keyWeight } from "./harmless.ts";
 import type { Change } from "./kind.ts";
 import { changedChart, chartChange } from "./kinds/costs.ts";
 import { unknownData } from "./kinds/data.ts";
+
+const notice = defineNotices({
+  "changed-chart": {
+    effect: "none",
+    text: message`chart ${"from"} becomes ${"to"}: its templates are not compared${"images"}`,
+  },
+});
 
 export function unknownChange(message: string): Change {
   return changeOf(unknownData, { object: "all data", message, causes: [] });
@@ -132,7 +140,7 @@ function writtenChartVersion([{ found }, view]: readonly [Snapshot, View]): stri
 }
 
 /** Warns if the version of the chart changes, because other templates may replace pods although all values stay. */
-export function chartWarnings(...sides: readonly (readonly [Snapshot, View])[]): readonly string[] {
+export function chartWarnings(...sides: readonly (readonly [Snapshot, View])[]): readonly Notice[] {
   const [from, to] = sides.map(writtenChartVersion);
   const isHandWritten = sides.every(([{ found }]) => found !== undefined);
   if (!isHandWritten || !from || !to || from === to) return [];
@@ -141,7 +149,7 @@ export function chartWarnings(...sides: readonly (readonly [Snapshot, View])[]):
   );
   const images =
     unknown.length > 0 ? `, and the images of ${unknown.join(" and ")} are not known` : "";
-  return [`chart ${from} becomes ${to}: its templates are not compared${images}`];
+  return [notice("changed-chart", { from, to, images })];
 }
 
 /** If a tool's file names a range of versions, the views do not show that the chart changes. */

@@ -1,63 +1,79 @@
-/** Derives the last line and the exit code of `diff` from all that it has found, and all that it could not look at. */
+/** Derives the verdict and the last line of `diff` from what it found and what it could not check. */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import {
+  defineNotices,
+  message,
+  type Notice,
+  renderNotice,
+  uniqueNotices,
+} from "../../base/diagnostics/notice.ts";
+import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
 import { type Change, isAtLeastRank, type Rank } from "./kind.ts";
-import { nameRank, notFollowedClause, titles } from "./render.ts";
+import { nameRank, notFollowedClause, titles, warningsBesidesUnread } from "./render.ts";
 import type { ReportedFile } from "./reported.ts";
+
+const notice = defineNotices({
+  "reached-rank": { effect: "blocks", text: message`a change reaches --fail-on ${"limit"}` },
+  "file-errors": { effect: "blocks", text: message`errors in the files: ${"count"}` },
+});
 
 /** What a run of `diff` has found. */
 export interface Findings {
   readonly differences: readonly Difference[];
   readonly errors: readonly Diagnostic[];
   /** The warnings about the whole comparison. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
   /** The deployments that were not compared at all. */
   readonly omitted?: readonly string[];
   /** All changed files. Missing if two single files are compared. */
   readonly files?: readonly ReportedFile[];
 }
 
-export interface Verdict {
-  /** A change that no `allow` accepts reaches the rank of `--fail-on`. */
-  readonly isBlocked: boolean;
-  readonly hasFailed: boolean;
-  /** Undefined if there is nothing to sum up, because there is no change, warning or error. */
-  readonly lastLine: string | undefined;
-}
-
 export function verdictOf(findings: Findings, limit: Rank | undefined): Verdict {
   const { differences, errors } = findings;
-  const changes = differences.flatMap((difference) => difference.changes);
-  const isBlocked =
-    limit !== undefined &&
-    changes.some(({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit));
+  const reasons = [
+    ...(limit && reachesLimit(findings, limit) ? [notice("reached-rank", { limit })] : []),
+    ...(errors.length > 0 ? [notice("file-errors", { count: errors.length })] : []),
+  ];
+  return verdictFrom(reasons, gapsOf(differences.flatMap(({ changes }) => changes)));
+}
 
-  const warnings = new Set([...findings.warnings, ...differences.flatMap(warningsOf)]);
+/** Returns whether a change that no `allow` accepts reaches the impact level of `--fail-on`. */
+export function reachesLimit({ differences }: Findings, limit: Rank | undefined): boolean {
+  const changes = differences.flatMap((difference) => difference.changes);
+  return (
+    limit !== undefined &&
+    changes.some(({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit))
+  );
+}
+
+/** Returns the `result:` line, or undefined if there is no change, warning or error to sum up. */
+export function describeResult(findings: Findings): string | undefined {
+  const { differences, errors } = findings;
+  const changes = differences.flatMap((difference) => difference.changes);
+  const warnings = uniqueNotices([
+    ...findings.warnings,
+    ...differences.flatMap(warningsBesidesUnread),
+  ]);
+
+  // In that case, the line "nothing changes" lists what was not read or followed.
+  if (changes.length + warnings.length + errors.length === 0) return undefined;
+
   const clauses = [
     describeImpact(changes),
-    ...(warnings.size > 0 ? [counted(warnings.size, "warning")] : []),
+    ...(warnings.length > 0 ? [counted(warnings.length, "warning")] : []),
     ...describeGaps(findings),
   ];
-
-  // Without a finding, the line "nothing changes" names what was not read or followed.
-  const isQuiet = changes.length + warnings.size + errors.length === 0;
-  return {
-    isBlocked,
-    hasFailed: isBlocked || errors.length > 0,
-    lastLine: isQuiet ? undefined : `result: ${clauses.join("; ")}`,
-  };
+  return `result: ${clauses.join("; ")}`;
 }
 
-/** Returns what the ranks of these changes depend on, each as "whether …". */
-export function gapsOf(changes: readonly Change[]): readonly string[] {
-  return [...new Set(changes.flatMap(({ gaps = [] }) => gaps))];
-}
-
-function warningsOf({ warnings, unread = [] }: Difference): readonly string[] {
-  return warnings.filter((warning) => !unread.includes(warning));
+/** Returns the skipped checks on which the impact of these changes depends. */
+export function gapsOf(changes: readonly Change[]): readonly Notice[] {
+  return uniqueNotices(changes.flatMap(({ gaps = [] }) => gaps));
 }
 
 function describeImpact(changes: readonly Change[]): string {
@@ -72,7 +88,7 @@ function describeImpact(changes: readonly Change[]): string {
 }
 
 function describeGaps({ differences, errors, omitted = [], files = [] }: Findings): string[] {
-  const conditions = gapsOf(differences.flatMap(({ changes }) => changes));
+  const conditions = gapsOf(differences.flatMap(({ changes }) => changes)).map(renderNotice);
   const broken = errors.map(({ primary }) => primary.source.name);
   const unread = differences.flatMap(({ cluster, unread = [] }) =>
     unread.length > 0 ? cluster : [],

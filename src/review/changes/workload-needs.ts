@@ -1,5 +1,6 @@
 /** What the loaded data needs, as far as the `workload` of a program and the release of Milvus tell. */
 
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import {
   deploymentLoadOf,
   memoryOfNode,
@@ -15,8 +16,15 @@ import { settingOf, type View } from "../../compiler/read/view.ts";
 import { type Snapshot, sideOf } from "./files/snapshot.ts";
 import type { Need } from "./room-effects.ts";
 
+const notice = defineNotices({
+  "quantized-autoindex": {
+    effect: "none",
+    text: message`from Milvus ${"version"} on, AUTOINDEX builds HNSW_SQ in place of HNSW. That needs less memory, but local disk for all raw vectors if clients fetch them. Built indexes stay as they are, so keep the memory`,
+  },
+});
+
 /** Returns the warnings that only `diff` gives. */
-export async function warnOfNeeds(before: Snapshot, after: Snapshot): Promise<readonly string[]> {
+export async function warnOfNeeds(before: Snapshot, after: Snapshot): Promise<readonly Notice[]> {
   const [old, now] = [(await sideOf(before)).value, (await sideOf(after)).value];
   if (old?.mode === undefined || now?.mode === undefined) return [];
 
@@ -58,7 +66,7 @@ function warnOfAutoindex(
   before: View,
   after: View,
   deployment: Deployment | undefined,
-): readonly string[] {
+): readonly Notice[] {
   const isQuantized = ({ milvus }: View): boolean =>
     isAtLeast(catalogVersion(milvus), quantizedAutoindexSince);
   const crosses = !isQuantized(before) && isQuantized(after);
@@ -68,8 +76,5 @@ function warnOfAutoindex(
   const mayUseIt = workloads.some(({ index }) => index.isDefault || index.name === "autoindex");
   if (workloads.length > 0 && !mayUseIt) return [];
 
-  return [
-    `from Milvus ${quantizedAutoindexSince} on, AUTOINDEX builds HNSW_SQ in place of HNSW. That needs less memory, ` +
-      "but local disk for all raw vectors if clients fetch them. Built indexes stay as they are, so keep the memory",
-  ];
+  return [notice("quantized-autoindex", { version: quantizedAutoindexSince })];
 }

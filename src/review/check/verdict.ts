@@ -1,8 +1,19 @@
 /** Decides from its findings and its gaps whether `check` fails, and how much it shows of each finding. */
+
 import { asksSomething, type Diagnostic, type Harm } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import type { Shortened } from "../../base/diagnostics/render/folded.ts";
+import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import type { ComparedOutcome } from "./changes.ts";
 import { isMinor } from "./minor.ts";
+
+const notice = defineNotices({
+  "failing-findings": { effect: "blocks", text: message`findings that fail the check: ${"count"}` },
+  "unchecked-deployments": {
+    effect: "blocks",
+    text: message`deployments that were not checked: ${"count"}`,
+  },
+});
 
 export interface Policy {
   readonly isStrict: boolean;
@@ -12,10 +23,8 @@ export interface Policy {
   readonly showsAll: boolean;
 }
 
-export interface Verdict extends Shortened {
-  readonly hasFailed: boolean;
-  /** `--strict` has met a deployment of which nothing was checked. */
-  readonly failsForGap: boolean;
+/** `gaps` has the deployments of which nothing was checked, if they fail `--strict`. */
+export interface CheckVerdict extends Verdict, Shortened {
   readonly inFull: readonly Diagnostic[];
   /** These are only counted. */
   readonly old: readonly Diagnostic[];
@@ -25,7 +34,7 @@ export interface Verdict extends Shortened {
 export function verdictOf(
   { diagnostics: all, short, old, tally }: ComparedOutcome,
   policy: Policy,
-): Verdict {
+): CheckVerdict {
   const diagnostics = policy.showsAll ? all : all.filter(asksSomething);
   const { missed = [], overlooked = 0 } = policy.isStrict ? tally : {};
   const passes = (finding: Diagnostic): boolean =>
@@ -33,12 +42,18 @@ export function verdictOf(
   const passing = diagnostics.filter(passes);
   const counted = passing.filter((finding) => old?.has(finding));
   const cut = policy.shortens ? short.filter(passes).filter(asksSomething) : [];
-  const failsForGap = missed.length + overlooked > 0;
+
+  const unchecked = missed.length + overlooked;
+  const gaps = unchecked > 0 ? [notice("unchecked-deployments", { count: unchecked })] : [];
+  const failing = diagnostics.length - passing.length;
+  const reasons = [
+    ...(failing > 0 ? [notice("failing-findings", { count: failing })] : []),
+    ...gaps,
+  ];
 
   const shortened = new Set([...counted, ...cut]);
   return {
-    hasFailed: passing.length < diagnostics.length || failsForGap,
-    failsForGap,
+    ...verdictFrom(reasons, gaps),
     inFull: diagnostics.filter((finding) => !shortened.has(finding)),
     brief: cut.filter((finding) => !isMinor(finding)),
     folded: cut.filter(isMinor),

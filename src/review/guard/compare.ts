@@ -4,12 +4,20 @@
  */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import { dockerNetworksOf } from "../../compiler/model/target-settings.ts";
 import type { Difference } from "../changes/difference.ts";
 import { folderText, hasApplication } from "../repository/files/folders.ts";
 import type { EarlierFiles, NoEarlierFiles } from "./earlier/search.ts";
 import type { FileState, NewFiles } from "./file-states.ts";
 import { type BuildRequest, clusterNames, type FolderBuild } from "./request.ts";
+
+const notice = defineNotices({
+  "assumed-new": {
+    effect: "none",
+    text: message`cluster ${"name"} is taken for new, but ${"doubt"}`,
+  },
+});
 
 export interface FolderComparison {
   /** The changes from the files that the folder has. */
@@ -131,6 +139,6 @@ function baselineIn(folder: string, { before, after }: Difference): readonly str
 }
 
 /** The line that says why a cluster without earlier files may be running all the same. Empty if there is no doubt. */
-export function doubtText({ name, doubt }: NewCluster): readonly string[] {
-  return doubt === undefined ? [] : [`cluster ${name} is taken for new, but ${doubt}`];
+export function warnIfAssumedNew({ name, doubt }: NewCluster): readonly Notice[] {
+  return doubt === undefined ? [] : [notice("assumed-new", { name, doubt })];
 }

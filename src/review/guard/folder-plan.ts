@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import { uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { type Host, UsageError } from "../../base/host/host.ts";
 import { groupBy, uniqueBy } from "../../base/text/lists.ts";
 import { toolVersion } from "../../base/version.ts";
@@ -79,7 +80,7 @@ export async function planFolder(
     );
   };
   const [ours, theirs] = [await planAgainst(merge.ours), await planAgainst(merge.theirs)];
-  const unsafe = [ours, theirs].find(({ verdict }) => verdict?.isUnsafe);
+  const unsafe = [ours, theirs].find(({ verdict }) => verdict?.outcome === "failed");
   if (unsafe?.verdict === undefined) return { ...joinSides(ours, theirs), endsConflict: true };
 
   // The steps that move data need the old files, without markers.
@@ -95,7 +96,7 @@ function joinSides(ours: FolderPlan, theirs: FolderPlan): FolderPlan {
   const byOutput = groupBy(all, ({ cluster, target }) => `${cluster} ${target}`);
   const differences = [...byOutput.values()].map((sides) => ({
     ...(sides[0] as Difference),
-    warnings: [...new Set(sides.flatMap(({ warnings }) => warnings))],
+    warnings: uniqueNotices(sides.flatMap(({ warnings }) => warnings)),
     changes: uniqueBy(
       sides.flatMap(({ changes }) => changes),
       ({ object, message }) => `${object} ${message}`,
@@ -135,7 +136,7 @@ async function planStates(
   const { verdictOn } = await import("./verdict.ts");
   const verdict = await verdictOn(request, comparison, folder, states);
   const plan = { ...files, comparison, verdict, diagnostics: verdict.diagnostics };
-  if (verdict.isUnsafe) return { ...plan, refusal: "unsafe-change" };
+  if (verdict.outcome === "failed") return { ...plan, refusal: "unsafe-change" };
   const isApplicationInTheWay =
     areFilesInTheWay && inFolder.some(({ hidesApplicationFile }) => hidesApplicationFile);
   return isApplicationInTheWay ? { ...plan, refusal: "application-in-the-way" } : plan;

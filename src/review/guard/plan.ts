@@ -5,6 +5,7 @@
  */
 
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
+import type { Notice } from "../../base/diagnostics/notice.ts";
 import { type FolderPlan, planFolder } from "./folder-plan.ts";
 import { leftFolders, removedClusters } from "./out/left-folders.ts";
 import type { RemovedCluster } from "./out/removal.ts";
@@ -16,7 +17,7 @@ export interface BuildPlan {
   readonly removed: readonly RemovedCluster[];
   /** The errors for `out` settings that now name another output folder. Each says what to do. */
   readonly errors: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
   /** Whether nothing may be written. A refusal in one folder stops the build for all folders. */
   readonly isRefused: boolean;
 }

@@ -4,12 +4,15 @@
  */
 
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
+import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import type { MergedProject } from "../../compiler/model/reach.ts";
 import { applicationAbove } from "../../compiler/project/search.ts";
 import type { Difference } from "../changes/difference.ts";
 import { isUnaccepted } from "../changes/kind.ts";
 import { removalSteps } from "../changes/procedures/removal.ts";
 import { allowancesFor, diagnose } from "../changes/report.ts";
+import { gapsOf } from "../changes/verdict.ts";
 import type { FolderComparison } from "./compare.ts";
 import { withoutRevivedAllows } from "./earlier/revived-allows.ts";
 import type { FileState } from "./file-states.ts";
@@ -19,11 +22,18 @@ import type { BuildRequest } from "./request.ts";
 import { checkTakenNames } from "./taken-names.ts";
 import { undoDowngrade, undoUpgrade } from "./undo-upgrade.ts";
 
-export interface FolderVerdict {
+const notice = defineNotices({
+  "unsafe-change": {
+    effect: "blocks",
+    text: message`the new files would harm the running cluster`,
+  },
+  "left-to-script": { effect: "blocks", text: message`the script must replace the files itself` },
+});
+
+/** The verdict fails if data would be left behind, or if the script of `--script` must replace the files itself. */
+export interface FolderVerdict extends Verdict {
   readonly differences: readonly Difference[];
   readonly diagnostics: readonly Diagnostic[];
-  /** Whether data would be left behind, or the script of `--script` must replace the files itself. */
-  readonly isUnsafe: boolean;
   /** The differences for which applying the new files is not safe. The user must follow their `procedure` instead. */
   readonly moves: readonly Difference[];
   /** The last lines of the build: the ways out of a refusal, or how to remove or undo something after writing. */
@@ -67,21 +77,26 @@ export async function verdictOn(
     hasScript === true &&
     procedure?.script !== undefined &&
     (rank === "refused" || procedure === onRequest);
-  const isUnsafe = hasErrors(diagnostics) || differences.some(isLeftToScript);
+  const reasons = [
+    ...(hasErrors(diagnostics) ? [notice("unsafe-change")] : []),
+    ...(differences.some(isLeftToScript) ? [notice("left-to-script")] : []),
+  ];
+  const verdict = verdictFrom(reasons, gapsOf(differences.flatMap(({ changes }) => changes)));
   const moves = differences.filter(
     (one) => one.hidesApplicationFile || one.changes.some(isUnaccepted) || isLeftToScript(one),
   );
   const removals = differences.flatMap(({ removal }) => (removal ? removalSteps(removal) : []));
-  const advice = isUnsafe
-    ? [
-        ...inFolder.flatMap((one) => undoDowngrade(host, one)),
-        ...lastResorts({ inFolder, recovered }),
-      ]
-    : [
-        ...removals.flatMap(({ title, commands }) => ["", title, "", ...commands]),
-        ...inFolder.flatMap((one) => undoUpgrade(host, folder, states, one)),
-      ];
-  return { differences, diagnostics, isUnsafe, moves, advice, includers, projects };
+  const advice =
+    verdict.outcome === "failed"
+      ? [
+          ...inFolder.flatMap((one) => undoDowngrade(host, one)),
+          ...lastResorts({ inFolder, recovered }),
+        ]
+      : [
+          ...removals.flatMap(({ title, commands }) => ["", title, "", ...commands]),
+          ...inFolder.flatMap((one) => undoUpgrade(host, folder, states, one)),
+        ];
+  return { ...verdict, differences, diagnostics, moves, advice, includers, projects };
 }
 
 /** These come from the files of other clusters and applications, so the installed cluster does not show them. */

@@ -16,6 +16,7 @@
  * Nothing here starts a program: Git comes in through `Commit`, and the renderers through `DiffPlan.render`.
  */
 
+import { defineNotices, message } from "../../base/diagnostics/notice.ts";
 import type { ListedCommit } from "../../base/host/host.ts";
 import type { Difference } from "../changes/difference.ts";
 import { withSharedPrefixes } from "../changes/files/shared-prefix.ts";
@@ -40,6 +41,10 @@ import { matchPrograms } from "./pairs/programs.ts";
 import { withTakeovers } from "./pairs/takeover.ts";
 import { withoutRepeatedChanges, withRiskToBase } from "./pairs/variants.ts";
 import { createSession, type DiffPlan, type Session } from "./session.ts";
+
+const notice = defineNotices({
+  submodule: { effect: "none", text: message`${"path"} is in a submodule, and was not compared` },
+});
 
 /** What a run of `diff` prints. */
 export interface Outcome extends Findings {
@@ -160,7 +165,7 @@ async function compareDeployments(
   return {
     differences: [...(await Promise.all(differences)), ...programs.untouched],
     errors: [...programs.errors, ...results.flatMap(({ diagnostics }) => diagnostics)],
-    warnings: omitted.map((path) => `${path} is in a submodule, and was not compared`),
+    warnings: omitted.map((path) => notice("submodule", { path })),
     omitted,
     isSearch: true,
   };

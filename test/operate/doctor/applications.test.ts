@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { doctor } from "../../../src/index.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
-import { describeVerdict, resultOf } from "../../../src/operate/doctor/verdict.ts";
+import { describeVerdict, verdictOf } from "../../../src/operate/doctor/verdict.ts";
 import { examine } from "./cluster.ts";
 import { clock } from "./milvus.ts";
 import { inspected } from "./support.ts";
@@ -155,8 +155,8 @@ describe("an error in the log", () => {
 test("a broken application fails the doctor, but holds no drain, and nothing runs in it", async () => {
   const result = await judge({ State: crashed(), log: [[21, wrongPassword]] });
   expect(result.finding.code).toBe("failing-client");
-  expect(resultOf(result).outcome).toBe("failed");
-  expect(resultOf(result, "before-drain").outcome).toBe("passed");
+  expect(verdictOf(result).outcome).toBe("failed");
+  expect(verdictOf(result, "before-drain").outcome).toBe("passed");
   const calls = result.calls.filter((words) => words.includes(result.app.Id));
   expect(calls.map(([, verb]) => verb)).toEqual(["container", "logs"]);
 });

@@ -1,5 +1,7 @@
 /** Which collections are loaded, whether each copy is whole, and what that means for a drain. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { renderSummary } from "../../../src/operate/doctor/report.ts";
 import { describeVerdict, findObjection } from "../../../src/operate/doctor/verdict.ts";
@@ -13,7 +15,10 @@ const books = (segments, copies = [[1], [2]]) => ({
 });
 const look = (milvus, cluster = {}, more = {}) =>
   examine({ milvus, change: distribute(cluster), ...more });
-const againstDrain = (found) => findObjection(found, "before-drain");
+const againstDrain = (found) => {
+  const reason = findObjection(found, "before-drain");
+  return reason && renderNotice(reason);
+};
 
 test("two whole copies pass", async () => {
   const found = await look({ collections: books([both, [1, 3], [2, 1]], [[1], [2, 3]]) });
@@ -203,9 +208,10 @@ test("a pod of Milvus that is stopping holds the next drain, unless its node is 
 
   const found = await cluster.examine();
   expect(found.stopping).toEqual(["querynode-old"]);
-  expect(findObjection({ ...found, status: "ready" }, "strict")).toBe(
-    "querynode-old is still stopping",
-  );
+  expect(findObjection({ ...found, status: "ready" }, "strict")).toMatchObject({
+    code: "stopping-pods",
+    params: { pods: "querynode-old" },
+  });
 
   cluster.switchOff("node3");
   expect((await cluster.examine()).stopping).toBeUndefined();

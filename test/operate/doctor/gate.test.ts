@@ -1,10 +1,12 @@
 /** `doctor --strict`, `--before-drain` and `--timeout`. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
 import { describeService } from "../../../src/operate/apply/flow/finding.ts";
 import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
 import { codesByImpact } from "../../../src/operate/doctor/impacts.ts";
 import { systemRules } from "../../../src/operate/doctor/rules/index.ts";
-import { describeVerdict, findObjection, resultOf } from "../../../src/operate/doctor/verdict.ts";
+import { describeVerdict, findObjection, verdictOf } from "../../../src/operate/doctor/verdict.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { examine } from "./cluster.ts";
 import { reply } from "./milvus.ts";
@@ -89,7 +91,10 @@ test("a Milvus that works does not pass without a pod that its workload still co
   cluster.named("pods", "minio-5").metadata.deletionTimestamp = "2026-03-01T12:30:00Z";
   const { missingPods } = await cluster.examine();
   const diagnosis = { status: "ready", diagnostics: [], checks: [], missingPods };
-  expect(findObjection(diagnosis, "before-drain")).toBe("minio has 5 of 6 pods ready");
+  expect(findObjection(diagnosis, "before-drain")).toMatchObject({
+    code: "missing-pods",
+    params: { count: "minio has 5 of 6 pods ready" },
+  });
 });
 
 test.each([
@@ -100,7 +105,8 @@ test.each([
 ])("a drain after the warnings %j", (codes, objection) => {
   const diagnostics = codes.map((code) => ({ code, severity: "warning" }));
   const diagnosis = { status: "ready", diagnostics, checks: [] };
-  expect(findObjection(diagnosis, "before-drain")).toBe(objection);
+  const reason = findObjection(diagnosis, "before-drain");
+  expect(reason && renderNotice(reason)).toBe(objection);
 });
 
 test("each rule declares its impact, once", () => {
@@ -118,7 +124,7 @@ test("the error of an application fails the doctor and --strict, and holds no dr
     notLookedAt: [],
   };
   const outcomes = [undefined, "strict", "before-drain"].map(
-    (gate) => resultOf(diagnosis, gate).outcome,
+    (gate) => verdictOf(diagnosis, gate).outcome,
   );
   expect(outcomes).toEqual(["failed", "failed", "passed"]);
   expect(describeVerdict(diagnosis)).toMatch(/^Milvus is ready\. 1 error\. An application has a/);
@@ -129,7 +135,10 @@ test("a ready cluster with a warning does not pass", async () => {
     standalone: { RestartCount: 1, Created: "2026-02-01T00:00:00Z" },
   });
   expect(diagnosis.status).toBe("ready");
-  expect(findObjection(diagnosis, "strict")).toBe("the doctor warns of unexplained-restart");
+  expect(findObjection(diagnosis, "strict")).toMatchObject({
+    code: "warnings",
+    params: { codes: "unexplained-restart" },
+  });
 });
 
 test.each([

@@ -1,5 +1,7 @@
 /** How full a node is, and what the doctor says before, between and after the kills. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
 import { containersOf } from "../../../src/operate/doctor/collect/pods.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { findObjection } from "../../../src/operate/doctor/verdict.ts";
@@ -185,7 +187,8 @@ test.each([
   [[3.4, 2, 2], "the other query nodes have no room for the data of work-querynode-1"],
 ])("query nodes with %j of 4Gi hold a drain: %s", async (amounts, objection) => {
   const found = await withQueryNodes(amounts);
-  expect(findObjection(found, "before-drain")).toBe(objection);
+  const reason = findObjection(found, "before-drain");
+  expect(reason && renderNotice(reason)).toBe(objection);
 });
 
 test("a query node that swaps holds a drain if the other has no room for its data", async () => {
@@ -195,9 +198,10 @@ test("a query node that swaps holds a drain if the other has no room for its dat
   };
   const found = await withQueryNodes([2, 1], { answers });
   expect(summary(found)).toBe("ready swapped-memory");
-  expect(findObjection(found, "before-drain")).toContain(
-    "no room for the data of work-querynode-1",
-  );
+  expect(findObjection(found, "before-drain")).toMatchObject({
+    code: "no-spare-memory",
+    params: { node: "work-querynode-1" },
+  });
 });
 
 const refusal = '[WARN] ["load failed"] [error="load segment failed, OOM if load"]';

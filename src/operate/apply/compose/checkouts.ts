@@ -1,6 +1,7 @@
 /** Tells another checkout of this cluster from another cluster with the same project name. */
 
 import { checkFileName } from "../../../../targets/compose/names.ts";
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { readStamp } from "../../../compiler/emit/stamp.ts";
 import { isCheckFile } from "../../../compiler/read/cluster/data-check.ts";
@@ -21,6 +22,17 @@ import {
   type Project,
 } from "./project.ts";
 import { boundFolderOf } from "./volumes.ts";
+
+const notice = defineNotices({
+  "other-checkout": {
+    effect: "none",
+    text: message`The project was started from ${"folder"}. This checkout takes it over.`,
+  },
+  "mounts-of-other-checkout": {
+    effect: "none",
+    text: message`The containers of ${"services"} mount ${"sources"} of another checkout.\nThey cannot start once that checkout is gone, so they are replaced.${"advice"}`,
+  },
+});
 
 function isFromHere(container: EngineContainer, project: Project): boolean {
   const { built, engine, paths, main } = project;
@@ -155,14 +167,14 @@ export function describeTakeOver(
   project: Project,
   containers: readonly EngineContainer[],
   replaced: readonly string[],
-): readonly string[] {
+): readonly Notice[] {
   const elsewhere = containers.filter((container) => !isFromHere(container, project));
   const folder = elsewhere[0]?.folder;
   const isFirstChange = folder !== undefined && elsewhere.length === containers.length;
   // Unchanged containers keep the name of a folder that has been renamed.
   const notes =
     isFirstChange && project.engine.tools.environment.machine.statusOf(folder) !== null
-      ? [`The project was started from ${folder}. This checkout takes it over.`]
+      ? [notice("other-checkout", { folder })]
       : [];
 
   const mounts = elsewhere
@@ -181,17 +193,17 @@ export function describeTakeOver(
 
   const services = listed(nameServices(mounts.map(({ container }) => container)));
   const sources = listed([...new Set(mounts.map(({ source }) => source))].sort());
-  const lines = [
-    `The containers of ${services} mount ${sources} of another checkout.`,
-    "They cannot start once that checkout is gone, so they are replaced.",
-  ];
+  const advice: string[] = [];
   if (project.built.files.some(({ path }) => path === checkFileName))
-    lines.push(
-      "So that a new checkout restarts nothing, change `data-check-script file` to `extends`.",
+    advice.push(
+      "\nSo that a new checkout restarts nothing, change `data-check-script file` to `extends`.",
     );
   if (mounts.some(({ isScript }) => !isScript))
-    lines.push(
-      "Keep mounted files outside the checkout, with an absolute path, or always use the same folder.",
+    advice.push(
+      "\nKeep mounted files outside the checkout, with an absolute path, or always use the same folder.",
     );
-  return [...notes, lines.join("\n")];
+  return [
+    ...notes,
+    notice("mounts-of-other-checkout", { services, sources, advice: advice.join("") }),
+  ];
 }

@@ -1,6 +1,7 @@
 /** Finds what would stop `up` halfway, from what the engine and this machine tell. It pulls and creates nothing. */
 
 import { checkFileName } from "../../../../targets/compose/names.ts";
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { formatBytes } from "../../../compiler/model/quantity.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
@@ -21,6 +22,30 @@ import {
 } from "./project.ts";
 import { warnOfQuickStart } from "./quick-start.ts";
 import { refuseRivals } from "./renames.ts";
+
+const notice = defineNotices({
+  "short-image-names": {
+    effect: "none",
+    text: message`Podman may not know the registry of ${"images"}. ${"remedy"}`,
+  },
+  "remote-mounts": {
+    effect: "none",
+    text: message`The engine runs on another host or in a virtual machine, and may not see ${"paths"}. ${"advice"}`,
+  },
+  "untried-pull": {
+    effect: "none",
+    text: message`whether ${"images"} can be pulled`,
+    why: message`that is tried before the first step`,
+  },
+  "included-paths": {
+    effect: "none",
+    text: message`podman-compose looks for ${"paths"} from the folder of the including file, and not from \`out\`. Unless Milvus' data is there, write absolute paths into the program.`,
+  },
+  "limit-above-engine-memory": {
+    effect: "none",
+    text: message`${"name"} may use ${"limit"} of memory, and the engine has ${"available"}. It starts, but may be killed under load.`,
+  },
+});
 
 export interface HostPort {
   readonly port: number;
@@ -69,24 +94,19 @@ export async function checkHost(project: Project, comparison: Comparison): Promi
       ...warnOfIncludedPaths(project),
       ...warnOfQuickStart(project),
       ...(shortNames.length > 0
-        ? [`Podman may not know the registry of ${listed(shortNames)}. ${shortNameRemedy}`]
+        ? [notice("short-image-names", { images: listed(shortNames), remedy: shortNameRemedy })]
         : []),
       ...(mounted.length > 0
-        ? [
-            "The engine runs on another host or in a virtual machine, " +
-              `and may not see ${listed(mounted)}. ${adviseOnMounts(mounted)}`,
-          ]
+        ? [notice("remote-mounts", { paths: listed(mounted), advice: adviseOnMounts(mounted) })]
         : []),
     ],
     unchecked:
-      missingImages.length > 0
-        ? [`whether ${listed(missingImages)} can be pulled: that is tried before the first step`]
-        : [],
+      missingImages.length > 0 ? [notice("untried-pull", { images: listed(missingImages) })] : [],
   };
 }
 
 /** Returns a warning if podman-compose would mount other folders than Docker Compose, and than the program means. */
-export function warnOfIncludedPaths({ hasDockerCompose, built }: Project): readonly string[] {
+export function warnOfIncludedPaths({ hasDockerCompose, built }: Project): readonly Notice[] {
   if (hasDockerCompose || built.view.includer === undefined) return [];
 
   const paths = Object.values(readServices(built.view.files[0]?.documents[0]?.value))
@@ -95,10 +115,7 @@ export function warnOfIncludedPaths({ hasDockerCompose, built }: Project): reado
     .flatMap((text) => /^(?:\$\{\w+:?-)?\.[^:]*/.exec(text)?.[0] ?? []);
   if (paths.length === 0) return [];
 
-  return [
-    `podman-compose looks for ${listed([...new Set(paths)])} from the folder of the including file, ` +
-      "and not from `out`. Unless Milvus' data is there, write absolute paths into the program.",
-  ];
+  return [notice("included-paths", { paths: listed([...new Set(paths)]) })];
 }
 
 function overlaps(first: HostPort, second: HostPort): boolean {
@@ -219,17 +236,14 @@ function refuseProcessors(
     }));
 }
 
-function warnOfMemory({ info }: Project, services: readonly Workload[]): readonly string[] {
+function warnOfMemory({ info }: Project, services: readonly Workload[]): readonly Notice[] {
   const total = info.MemTotal ?? info.host?.memTotal;
   return services.flatMap(({ name, limits, requests }) => {
     const bytes = Number((limits.memory ?? requests.memory)?.text);
     if (!total || !(bytes > total)) return [];
 
     const available = `${(total / 2 ** 30).toFixed(1)}Gi`;
-    return (
-      `${name} may use ${formatBytes(bytes)} of memory, and the engine has ${available}. ` +
-      "It starts, but may be killed under load."
-    );
+    return notice("limit-above-engine-memory", { name, limit: formatBytes(bytes), available });
   });
 }
 

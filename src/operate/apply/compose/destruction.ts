@@ -1,5 +1,6 @@
 /** Plans `destroy` on Docker and Podman: our containers and networks go, and all data stays. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { isWithin, placeOf } from "../../../compiler/read/paths.ts";
@@ -29,6 +30,13 @@ import {
 import { writeRunningFile } from "./running-file.ts";
 import { removeContainers, removeNetworks } from "./steps.ts";
 import { boundFolderOf } from "./volumes.ts";
+
+const notice = defineNotices({
+  "dependent-service": {
+    effect: "none",
+    text: message`${"service"} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
+  },
+});
 
 /** Returns what `destroy` removes, and what it leaves. */
 export async function planDestruction(project: Project, recorded: OwnData): Promise<Destruction> {
@@ -66,10 +74,7 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
     refusals: [...ofProject, ...refuseDataLoss(running, ours)],
     warnings: [
       ...(ofProject.length > 0 ? [] : describeTakeOver(project, ours, [])),
-      ...dependents.map(
-        (service) =>
-          `${service.name} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
-      ),
+      ...dependents.map((service) => notice("dependent-service", { service: service.name })),
     ],
     unchecked: [],
     removed: [

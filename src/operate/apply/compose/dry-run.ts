@@ -1,4 +1,5 @@
 /** Asks Compose what `up` would do to the containers and networks that exist. */
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { labelOf } from "../../running/docker/objects.ts";
 import {
@@ -11,6 +12,19 @@ import {
 } from "./project.ts";
 import type { Invocation } from "./wanted.ts";
 
+const notice = defineNotices({
+  "no-dry-run": {
+    effect: "none",
+    text: message`what \`up\` will change`,
+    why: message`${"why"}, so the step runs`,
+  },
+  "unfinished-dry-run": {
+    effect: "none",
+    text: message`whether \`up\` changes more than is listed`,
+    why: message`Compose could not finish its dry run, so the step runs`,
+  },
+});
+
 export interface Forecast {
   /** The services that get new containers. Undefined if Compose cannot be asked. */
   readonly replaced: readonly string[] | undefined;
@@ -19,7 +33,7 @@ export interface Forecast {
   readonly removedNetworks: readonly string[];
   /** Compose has confirmed that it would create, stop and remove nothing. */
   readonly isIdle: boolean;
-  readonly unchecked: readonly string[];
+  readonly unchecked: readonly Notice[];
 }
 
 const dryRun = [
@@ -49,7 +63,7 @@ export async function askCompose(
     return {
       ...unknown,
       replaced: undefined,
-      unchecked: [`what \`up\` will change: ${why}, so the step runs`],
+      unchecked: [notice("no-dry-run", { why })],
     };
   }
 
@@ -70,9 +84,7 @@ export async function askCompose(
     ...unknown,
     replaced,
     restarted: findDependents(listStartedServices(project), replaced),
-    unchecked: [
-      "whether `up` changes more than is listed: Compose could not finish its dry run, so the step runs",
-    ],
+    unchecked: [notice("unfinished-dry-run")],
   };
 }
 

@@ -1,5 +1,11 @@
 /** Finds the files and folders of the host that are closed to Milvus' user. A bind mount keeps their owner and mode. */
 
+import {
+  defineNotices,
+  message,
+  type Notice,
+  uniqueNotices,
+} from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { Machine } from "../../../base/host/machine.ts";
 import { followLinks } from "../../../base/host/paths.ts";
@@ -15,6 +21,19 @@ import { isRootless, runsOn } from "../../running/docker/info.ts";
 import type { Findings } from "../installer.ts";
 import type { Comparison } from "./comparison.ts";
 import type { Project } from "./project.ts";
+
+const notice = defineNotices({
+  "remote-file-access": {
+    effect: "none",
+    text: message`whether user ${"user"} may open the mounted files`,
+    why: message`the engine does not share this host's users`,
+  },
+  "file-acl": { effect: "none", text: message`whether the ACL of ${"path"} admits user ${"user"}` },
+  "denied-file": {
+    effect: "none",
+    text: message`${"denial"}. If Milvus needs that, run: ${"command"}`,
+  },
+});
 
 /** A path of the host that a service mounts, and who opens it there. */
 interface Access {
@@ -45,22 +64,19 @@ export async function checkFileAccess(
   const { info, engine } = project;
   const accesses = listAccesses(project, comparison);
   if (!runsOn(info, engine.tools.environment.machine.name) || isRootless(info)) {
-    const unchecked = accesses.map(
-      ({ user }) =>
-        `whether user ${user} may open the mounted files: the engine does not share this host's users`,
-    );
-    return { refusals: [], warnings: [], unchecked: [...new Set(unchecked)] };
+    const unchecked = accesses.map(({ user }) => notice("remote-file-access", { user }));
+    return { refusals: [], warnings: [], unchecked: uniqueNotices(unchecked) };
   }
 
   const denials = accesses.flatMap(
     (access) => findDenial(access, host, engine.tools.environment.machine) ?? [],
   );
   const certain: Denial[] = [];
-  const unchecked: string[] = [];
+  const unchecked: Notice[] = [];
   for (const denial of denials) {
     const { user, closedPath } = denial;
     if (await hasAccessList(project, closedPath))
-      unchecked.push(`whether the ACL of ${closedPath} admits user ${user}`);
+      unchecked.push(notice("file-acl", { path: closedPath, user }));
     else certain.push(denial);
   }
 
@@ -76,9 +92,11 @@ export async function checkFileAccess(
     })),
     warnings: certain
       .filter((denial) => !fatal.includes(denial))
-      .map(
-        (denial) =>
-          `${describeDenial(denial)}. If Milvus needs that, run: ${writeRemedy(denial, host)}`,
+      .map((denial) =>
+        notice("denied-file", {
+          denial: describeDenial(denial),
+          command: writeRemedy(denial, host),
+        }),
       ),
     unchecked,
   };

@@ -1,5 +1,6 @@
 /** Turns the comparison of a Compose project into the lines, refusals and steps of a plan. */
 
+import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { toolText } from "../../../base/text/shell.ts";
 import { fieldsOf } from "../../../compiler/read/fields.ts";
@@ -55,7 +56,8 @@ export function planProject(project: Project, comparison: Comparison): Installed
       running === undefined || steps.length === 0
         ? []
         : [...describeServices(project, comparison), ...describeNetworks(comparison)],
-    notes: steps.length === 0 ? [] : describeTakeOver(project, containers, replaced),
+    notes:
+      steps.length === 0 ? [] : describeTakeOver(project, containers, replaced).map(renderNotice),
     refusals:
       steps.length === 0
         ? []

@@ -1,9 +1,17 @@
 /** `quick-start on` in a program from a host with a newer engine. */
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { minimumVersions } from "../../../compiler/catalog/minimum-versions.ts";
 import { hasQuickStart } from "../../../compiler/model/target-settings.ts";
 import { isBefore, lacksStartInterval } from "../../running/docker/versions.ts";
 import type { Refusal } from "../installer.ts";
 import type { Project } from "./project.ts";
+
+const notice = defineNotices({
+  "slow-start": {
+    effect: "none",
+    text: message`${"reason"}, so a start can take a minute longer. ${"remedy"}`,
+  },
+});
 
 /** Older releases reject `start_interval` for an engine that lacks it (docker/compose pkg/compose/convert.go). */
 const firstTolerantCompose = "5.1.0";
@@ -23,9 +31,9 @@ export async function refuseQuickStart(project: Project): Promise<readonly Refus
 }
 
 /** Returns a warning if the engine ignores `start_interval`. */
-export function warnOfQuickStart(project: Project): readonly string[] {
+export function warnOfQuickStart(project: Project): readonly Notice[] {
   const reason = describeMismatch(project);
-  return reason ? [`${reason}, so a start can take a minute longer. ${remedy}`] : [];
+  return reason ? [notice("slow-start", { reason, remedy })] : [];
 }
 
 function describeMismatch({ built, info }: Project): string | undefined {

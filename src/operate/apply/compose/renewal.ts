@@ -1,5 +1,6 @@
 /** Restarts a Milvus whose certificate file has been renewed. Compose sees no change in that. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { readValidity, type Validity } from "../../../base/host/crypto.ts";
 import { formatTime } from "../../../base/host/machine.ts";
 import { readServedCertificate, servesTls } from "../../doctor/collect/inside/certificate.ts";
@@ -12,10 +13,18 @@ import { commandStep } from "../steps/step.ts";
 import type { Comparison } from "./comparison.ts";
 import { type EngineContainer, nameServices, type Project } from "./project.ts";
 
+const notice = defineNotices({
+  "served-certificate": {
+    effect: "none",
+    text: message`the certificate that ${"service"} serves`,
+    why: message`no TLS handshake`,
+  },
+});
+
 interface Verdict {
   readonly isRenewed?: boolean;
   readonly note?: string;
-  readonly unchecked?: string;
+  readonly unchecked?: Notice;
 }
 
 /** Returns the plan with a restart of each proxy or standalone that serves an older certificate than its file has. */
@@ -68,7 +77,7 @@ async function compare(
     engine.tools.attempt([engine.program, "exec", name, ...words]);
   const served = await readServedCertificate(exec, server, built.view);
   if (served === undefined)
-    return { unchecked: `the certificate that ${server.service} serves: no TLS handshake` };
+    return { unchecked: notice("served-certificate", { service: server.service }) };
 
   const kept = `Milvus keeps the certificate that it serves, because ${file.title}`;
   if (!isNewer(stored, served)) return isNewer(served, stored) ? { note: `${kept} is older.` } : {};

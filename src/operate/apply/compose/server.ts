@@ -1,16 +1,24 @@
 /** What a rootless engine or Podman needs of its host, beyond the emitted files. */
 
 import { printCronLines } from "../../../../targets/compose/backup.ts";
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { shellWord, toolText } from "../../../base/text/shell.ts";
 import { isPodman, runsAsUser, runsOn } from "../../running/docker/info.ts";
 import type { Project } from "./project.ts";
 
+const notice = defineNotices({
+  "missing-podman-socket": {
+    effect: "none",
+    text: message`Docker Compose needs Podman's socket, and ${"socket"} does not exist. Run \`${"systemctl"} enable --now podman.socket\`.`,
+  },
+});
+
 /** Returns a warning if Docker Compose would find no socket of Podman. A dry run does not need it. */
 export function warnOfMissingSocket(
   { engine, info, hasDockerCompose }: Project,
   host: Host,
-): readonly string[] {
+): readonly Notice[] {
   const { machine } = engine.tools.environment;
   const socket = info.host?.remoteSocket?.path?.replace(/^unix:\/\//, "");
   const isLocal = runsOn(info, machine.name) && !info.host?.serviceIsRemote;
@@ -18,10 +26,7 @@ export function warnOfMissingSocket(
   if (socket === undefined || machine.statusOf(socket) !== null) return [];
 
   const systemctl = runsAsUser(info) ? "systemctl --user" : "sudo systemctl";
-  return [
-    `Docker Compose needs Podman's socket, and ${socket} does not exist. ` +
-      `Run \`${systemctl} enable --now podman.socket\`.`,
-  ];
+  return [notice("missing-podman-socket", { socket, systemctl })];
 }
 
 /** Returns the cron line of a backup to an object store, if the line in the file would miss the engine. */

@@ -1,5 +1,6 @@
 /** Lets the engine try what only it can tell: the images, the ports of its host, and the files that it sees. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { hasSignature } from "../../doctor/evidence/evidence.ts";
 import { whyOf } from "../../running/output.ts";
@@ -15,6 +16,14 @@ import {
 import type { Comparison } from "./comparison.ts";
 import { listImages, pullMissingImages } from "./images.ts";
 import { isActive, type Project } from "./project.ts";
+
+const notice = defineNotices({
+  "untried-ports": {
+    effect: "none",
+    text: message`the new ports and mounts on the engine's host`,
+    why: message`${"error"}`,
+  },
+});
 
 const passed: Findings = { refusals: [], warnings: [], unchecked: [] };
 
@@ -62,7 +71,7 @@ export async function tryOnEngine(project: Project, comparison: Comparison): Pro
       refusals: [{ code: "occupied-host-port", reason, remedy: [error, portRemedy] }],
     };
   }
-  return { ...passed, unchecked: [`the new ports and mounts on the engine's host: ${error}`] };
+  return { ...passed, unchecked: [notice("untried-ports", { error })] };
 }
 
 function publishOption({ address, port }: HostPort): string {

@@ -3,6 +3,12 @@
  * and it is the only sign of a cluster in another place.
  */
 
+import {
+  defineNotices,
+  message,
+  type Notice,
+  uniqueNotices,
+} from "../../../base/diagnostics/notice.ts";
 import { changeCodes } from "../../../review/changes/diagnostics.ts";
 import type { Difference } from "../../../review/changes/difference.ts";
 import { sideOf } from "../../../review/changes/files/snapshot.ts";
@@ -17,6 +23,17 @@ import type { Survey } from "../record/records.ts";
 import { summarizeView } from "../record/summary.ts";
 import { isFromEdit } from "../wording/warnings.ts";
 import type { Session } from "./session.ts";
+
+const notice = defineNotices({
+  "output-for-other-place": {
+    effect: "none",
+    text: message`the earlier output is for another place, which was not looked at (${"rename"})`,
+  },
+  "nothing-installed": {
+    effect: "none",
+    text: message`earlier output exists, but nothing is installed in ${"place"}. If the cluster runs elsewhere, name its \`context\` in the target block.`,
+  },
+});
 
 /** Returns the build without the refusals that rest on earlier output. */
 export async function planWithoutEarlierOutput({ planned }: Session): Promise<BuildPlan> {
@@ -59,12 +76,12 @@ function listDifferences({ planned }: Session): readonly Difference[] {
 }
 
 /** Returns the warnings for earlier output that came from another release, or is for a cluster in another place. */
-export function warnOfEarlierOutput(session: Session, plan: Plan): readonly string[] {
+export function warnOfEarlierOutput(session: Session, plan: Plan): readonly Notice[] {
   const ofRelease = listDifferences(session).flatMap(({ before }) => warnOfOtherRelease(before));
-  return [...new Set(ofRelease), ...warnOfOtherPlace(session, plan)];
+  return [...uniqueNotices(ofRelease), ...warnOfOtherPlace(session, plan)];
 }
 
-function warnOfOtherPlace(session: Session, plan: Plan): readonly string[] {
+function warnOfOtherPlace(session: Session, plan: Plan): readonly Notice[] {
   const { folders } = session.planned.plan;
   const differences = listDifferences(session);
 
@@ -72,7 +89,7 @@ function warnOfOtherPlace(session: Session, plan: Plan): readonly string[] {
     const changes = differences.flatMap((difference) => difference.changes);
     const rename = changes.find(({ code }) => code === "renamed-cluster");
     if (rename === undefined) return [];
-    return [`the earlier output is for another place, which was not looked at (${rename.message})`];
+    return [notice("output-for-other-place", { rename: rename.message })];
   }
 
   const hasEarlierOutput =
@@ -82,10 +99,7 @@ function warnOfOtherPlace(session: Session, plan: Plan): readonly string[] {
   // On this computer, `build` and then a first `apply` is the usual way.
   const isLocal = plan.history?.survey.checkout?.isLocal;
   if (!hasEarlierOutput || hasData || isLocal || plan.refusals.length > 0) return [];
-  return [
-    `earlier output exists, but nothing is installed in ${session.installer.subject}. ` +
-      "If the cluster runs elsewhere, name its `context` in the target block.",
-  ];
+  return [notice("nothing-installed", { place: session.installer.subject })];
 }
 
 /** Prints the warnings of the build. The changes from earlier output are left out, as the plan replaces them. */

@@ -1,5 +1,7 @@
 /** What `apply` and `destroy` get from the command line: the user's choices, and the means to print and to write. */
+
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import type { Notice } from "../../../base/diagnostics/notice.ts";
 import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
 import type { Rank } from "../../../review/changes/kind.ts";
@@ -48,7 +50,7 @@ export interface Builder {
   printWarnings(
     inFull: readonly Diagnostic[],
     brief: readonly Diagnostic[],
-    warnings: readonly string[],
+    warnings: readonly Notice[],
   ): Promise<void>;
 }
 

@@ -1,5 +1,6 @@
 /** Ranks an edit by the room that it leaves for what is loaded now. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { idleBytes } from "../../../compiler/catalog/sizing/load.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
@@ -10,8 +11,15 @@ import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { type Plan, withFindings } from "../plan.ts";
 import type { Session } from "./session.ts";
 
-export const unmeasuredRoom =
-  "whether the loaded data still fits: the memory in use could not be read";
+const notice = defineNotices({
+  "unmeasured-memory": {
+    effect: "blocks",
+    text: message`whether the loaded data still fits`,
+    why: message`the memory in use could not be read`,
+  },
+});
+
+export const unmeasuredMemory = notice("unmeasured-memory");
 
 /** Returns the plan with the ranks that the loaded data gives it. Only a shrinking room needs the doctor. */
 export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise<Plan> {
@@ -24,7 +32,7 @@ export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise
   const diagnosis = await doctor.diagnoseProgram();
   const bytes = diagnosis && measureCopy(diagnosis, installedView);
   if (diagnosis === undefined || bytes === undefined)
-    return withFindings(plan, { unchecked: [unmeasuredRoom] });
+    return withFindings(plan, { unchecked: [unmeasuredMemory] });
 
   const changes = withRoomEffects(difference.changes, installedView, built.view, {
     bytes,

@@ -1,5 +1,6 @@
 /** What each command that changes a cluster does: refuse, ask, and hold the lock. */
 
+import { renderNotice } from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { PlannedBuild } from "../../../review/guard/plan.ts";
 import { type Environment, Failure } from "../../running/tools.ts";
@@ -96,8 +97,8 @@ export async function withLock<T>(session: Session, work: () => Promise<T>): Pro
 export async function tryOut({ installer, output, report }: Session): Promise<readonly Refusal[]> {
   const findings = await installer.tryOut();
 
-  for (const warning of findings.warnings) output.print(`warning: ${warning}\n`);
-  for (const gap of findings.unchecked) output.print(`Not checked: ${gap}\n`);
+  for (const warning of findings.warnings) output.print(`warning: ${renderNotice(warning)}\n`);
+  for (const gap of findings.unchecked) output.print(`Not checked: ${renderNotice(gap)}\n`);
   if (report.plan) report.plan = withFindings(report.plan, findings);
   return findings.refusals;
 }

@@ -1,69 +1,95 @@
-/** What a plan's findings and gaps come to: whether `--fail-on` refuses it, and how a dry run or `destroy` ends. */
+/** Decides whether `--fail-on` refuses a plan, and writes the last line of a dry run or of `destroy`. */
 
+import {
+  defineNotices,
+  message,
+  type Notice,
+  renderNotice,
+  renderSubject,
+} from "../../../base/diagnostics/notice.ts";
+import { type Verdict, verdictFrom } from "../../../base/diagnostics/verdict.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { isAtLeastRank } from "../../../review/changes/kind.ts";
 import { handoverGap } from "../../../review/changes/searches.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, reachesRank } from "../plan.ts";
-import { isEmpty, unmeasuredRoom } from "./room.ts";
+import { isEmpty, unmeasuredMemory } from "./room.ts";
 import type { Session } from "./session.ts";
+
+const notice = defineNotices({
+  "reached-rank": { effect: "blocks", text: message`the plan reaches --fail-on ${"limit"}` },
+});
 
 const withoutLimit = "To make these changes, run `milvusc apply` without --fail-on.";
 
-/** Returns a refusal if the plan reaches the rank of `--fail-on`, or if a gap may hide that it does. */
-export async function refuseRank(session: Session, plan: Plan): Promise<Refusal | undefined> {
-  const limit = session.request.failOn;
-  if (limit === undefined) return undefined;
+/** Returns a verdict that fails if the plan reaches the impact level of `--fail-on`, or if a skipped check may hide that. */
+export async function verdictOf({ request, doctor }: Session, plan: Plan): Promise<Verdict> {
+  const limit = request.failOn;
+  const gaps = listGaps(plan);
+  if (limit === undefined) return verdictFrom([], gaps);
+  if (reachesRank(plan, limit)) return verdictFrom([notice("reached-rank", { limit })], gaps);
+  if (!isAtLeastRank("outage", limit)) return verdictFrom([], gaps);
 
-  if (reachesRank(plan, limit)) {
+  // A node that has no loaded data has nothing to hand over.
+  const blocking = gaps.filter(({ effect }) => effect === "blocks");
+  const others = blocking.filter(({ code }) => code !== handoverGap.code);
+  const handovers = blocking.filter(({ code }) => code === handoverGap.code);
+  const mayKillNode =
+    others.length === 0 && handovers.length > 0 && !isEmpty(await doctor.diagnoseProgram());
+  return verdictFrom(mayKillNode ? handovers : others, gaps);
+}
+
+/** Returns the refusal of `--fail-on`, if the plan's verdict fails. */
+export async function refuseRank(session: Session, plan: Plan): Promise<Refusal | undefined> {
+  const [cause] = (await verdictOf(session, plan)).reasons;
+  if (cause === undefined) return undefined;
+
+  if (cause.code === "reached-rank") {
     const ofFields =
       "Write the fields that were added by hand into the program, or remove them with `kubectl edit`.";
     const remedy = [
       ...(plan.steps.length > 0 || !plan.hasAddedFields ? [withoutLimit] : []),
       ...(plan.hasAddedFields ? [ofFields] : []),
     ];
-    return { code: "exceeded-rank", reason: `the plan reaches --fail-on ${limit}`, remedy };
+    return { code: "exceeded-rank", reason: renderNotice(cause), remedy };
   }
 
-  const doubt = isAtLeastRank("outage", limit) ? await findDoubt(session, plan) : undefined;
-  if (doubt === undefined) return undefined;
-
-  const reason = `the plan may reach --fail-on ${limit}: ${doubt.fact}`;
-  return { code: "exceeded-rank", reason, remedy: [doubt.advice, withoutLimit] };
+  const { fact, advice } = explainGap(cause);
+  const reason = `the plan may reach --fail-on ${session.request.failOn}: ${fact}`;
+  return { code: "exceeded-rank", reason, remedy: [...advice, withoutLimit] };
 }
 
-/** Returns the gap behind which searches fail, if the plan has one. */
-async function findDoubt(
-  { doctor }: Session,
-  { unchecked, difference }: Plan,
-): Promise<{ fact: string; advice: string } | undefined> {
-  if (unchecked.includes(unmeasuredRoom))
+function explainGap(gap: Notice): { readonly fact: string; readonly advice: readonly string[] } {
+  if (gap.code === unmeasuredMemory.code)
     return {
       fact: "nothing shows that the loaded data still fits",
-      advice: "`milvusc doctor` says why it cannot read the memory in use.",
+      advice: ["`milvusc doctor` says why it cannot read the memory in use."],
     };
+  if (gap.code === handoverGap.code)
+    return {
+      fact: "an old node may be killed before it has handed over its loaded data",
+      advice: ["Follow the plan's warning, and apply that edit once at a quiet time."],
+    };
+  return { fact: `milvusc could not check ${renderNotice(gap)}`, advice: [] };
+}
 
-  const mayKillNode = difference.changes.some(({ gaps }) => gaps?.includes(handoverGap));
-  if (!mayKillNode || isEmpty(await doctor.diagnoseProgram())) return undefined;
-  return {
-    fact: "an old node may be killed before it has handed over its loaded data",
-    advice: "Follow the plan's warning, and apply that edit once at a quiet time.",
-  };
+function listGaps({ difference, unchecked }: Plan): readonly Notice[] {
+  return [...difference.changes.flatMap(({ gaps = [] }) => gaps), ...unchecked];
 }
 
 /** Returns the last line of a dry run, if the plan interrupts clients or has a gap. */
-export function describeDryRun({ difference: { changes }, unchecked }: Plan): string | undefined {
-  const outages = changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
+export function describeDryRun(plan: Plan): string | undefined {
+  const outages = plan.difference.changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
   const codes = listed([...new Set(outages.map(({ code }) => code))]);
   const sentences = [
     outages.length > 0 && `These changes interrupt clients: ${codes}.`,
-    nameGaps([...changes.flatMap(({ gaps = [] }) => gaps), ...unchecked]),
+    nameGaps(listGaps(plan)),
   ].filter(Boolean);
   return sentences.length > 0 ? `Nothing was changed. ${sentences.join(" ")}` : undefined;
 }
 
 /** Returns a sentence with the subjects of the gaps. The plan above it has their reasons. */
-export function nameGaps(gaps: readonly string[]): string | undefined {
-  const subjects = new Set(gaps.map((gap) => gap.replace(/: .*/s, "")));
+export function nameGaps(gaps: readonly Notice[]): string | undefined {
+  const subjects = new Set(gaps.map(renderSubject));
   return subjects.size > 0 ? `Not checked: ${[...subjects].join("; ")}.` : undefined;
 }

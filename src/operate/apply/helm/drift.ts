@@ -1,5 +1,6 @@
 /** Asks the API server about a chart's objects: what was changed outside Helm, and what it would reject. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, isSame, without } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { type DryRun, dryRunApply, withoutBookkeeping } from "../../running/kubernetes/dry-run.ts";
@@ -18,11 +19,19 @@ import { describeRestart, replacesPods } from "./differences.ts";
 import type { Seen } from "./installed.ts";
 import { markRelease } from "./leftovers.ts";
 
+const notice = defineNotices({
+  "helm-drift": {
+    effect: "none",
+    text: message`changes made outside Helm`,
+    why: message`${"why"}`,
+  },
+});
+
 export interface Drift {
   readonly changes: readonly Change[];
   readonly fields: readonly FieldChange[];
   /** Why the server has not answered for some objects. */
-  readonly unchecked: readonly string[];
+  readonly unchecked: readonly Notice[];
 }
 
 /** Returns how the live objects differ from the release. `beside` are the objects of the second file. */
@@ -75,7 +84,7 @@ export async function readDrift(
   return {
     changes,
     fields,
-    unchecked: [...new Set(reasons)].map((why) => `changes made outside Helm: ${why}`),
+    unchecked: [...new Set(reasons)].map((why) => notice("helm-drift", { why })),
   };
 }
 

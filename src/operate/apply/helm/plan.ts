@@ -1,4 +1,5 @@
 /** Decides what a release needs, from its whole values, the chart's rendering and the live objects. */
+
 import {
   chartFile,
   objectsFile,
@@ -7,6 +8,7 @@ import {
   type SetUpValue,
   setUpValues,
 } from "../../../../targets/helm/header.ts";
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { type Installation, subchartName } from "../../../compiler/emit/charts/installation.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
@@ -43,6 +45,14 @@ import { asValuesFile, type Seen } from "./installed.ts";
 import { type ReleaseLeftovers, sortReleaseLeftovers } from "./leftovers.ts";
 import { installedGrace, listPatchedObjects, type PatchPlan, planPatches } from "./patches.ts";
 import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
+
+const notice = defineNotices({
+  "unread-release-objects": {
+    effect: "none",
+    text: message`the release's ${"resource"}`,
+    why: message`you may not get ${"resource"}`,
+  },
+});
 
 export interface Situation {
   readonly built: Built;
@@ -128,7 +138,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     kept: [...leftovers.kept, ...applied.kept],
     notes: describeState(seen, decision),
     unchecked: [
-      ...forbidden.map((resource) => `the release's ${resource}: you may not get ${resource}`),
+      ...forbidden.map((resource) => notice("unread-release-objects", { resource })),
       ...drift.unchecked,
       ...applied.unchecked,
     ],

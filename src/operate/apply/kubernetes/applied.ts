@@ -1,5 +1,6 @@
 /** Plans what `kubectl apply` installs: all manifests, the operator's resource, or those beside a release. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { fieldsOf, listOf } from "../../../compiler/read/fields.ts";
 import type { YamlFile } from "../../../compiler/read/node.ts";
 import type { Change } from "../../../review/changes/kind.ts";
@@ -31,6 +32,10 @@ import { foreignRefusals, managedRefusals } from "./refusals.ts";
 import { awaitSteps, deletionSteps, referTo, replacementStep, stopSteps } from "./removal.ts";
 import { forgetCount, planUpdate, type Update } from "./updates.ts";
 
+const notice = defineNotices({
+  "server-dry-run": { effect: "none", text: message`${"subject"}`, why: message`${"reasons"}` },
+});
+
 export { installedFile } from "./installed-side.ts";
 
 export interface Applied {
@@ -50,7 +55,7 @@ export interface Applied {
   readonly fields: readonly FieldChange[];
   readonly removed: readonly KubeObject[];
   readonly kept: readonly string[];
-  readonly unchecked: readonly string[];
+  readonly unchecked: readonly Notice[];
   readonly refusals: readonly Refusal[];
   /** The caller applies the files between `first` and `afterApply`. */
   readonly steps: Readonly<Record<"first" | "afterApply" | "last", readonly Step[]>>;
@@ -215,13 +220,13 @@ function describeUpdates(updates: readonly Update[], passwords: unknown): readon
     : [...lines, { path: [], sign: "~", effect: marking, detail: marking }];
 }
 
-function describeUnanswered({ errors }: DryRun): readonly string[] {
+function describeUnanswered({ errors }: DryRun): readonly Notice[] {
   const reasons = errors.filter(({ cause }) => cause !== "rejected").map(({ message }) => message);
   if (reasons.length === 0) return [];
 
   const isForbidden = errors.some(({ cause }) => cause === "forbidden");
   const subject = `whether the server accepts the files${isForbidden ? ", and changes made by hand" : ""}`;
-  return [`${subject}: ${[...new Set(reasons)].join("; ")}`];
+  return [notice("server-dry-run", { subject, reasons: [...new Set(reasons)].join("; ") })];
 }
 
 function refuseRejected(

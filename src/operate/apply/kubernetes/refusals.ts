@@ -1,5 +1,6 @@
 /** What keeps `apply` from changing a namespace, whichever installer it uses. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { layOut } from "../../../compiler/emit/kubernetes/layout.ts";
 import {
@@ -21,6 +22,14 @@ import {
 import type { Built, Findings, Refusal } from "../installer.ts";
 import { instanceLabel, milvusIn, type Namespace } from "./namespace.ts";
 import { managerLabel } from "./pruning/ownership.ts";
+
+const notice = defineNotices({
+  "required-objects": {
+    effect: "none",
+    text: message`whether the required ${"resource"} exist`,
+    why: message`you may not get ${"resource"}`,
+  },
+});
 
 /** Returns Argo CD or Flux, if one of them has put its name on the object. */
 export function managerOf({ metadata }: KubeObject): string | undefined {
@@ -190,9 +199,7 @@ export async function checkSecrets(
       });
   }
 
-  const unchecked = forbidden.map(
-    (resource) => `whether the required ${resource} exist: you may not get ${resource}`,
-  );
+  const unchecked = forbidden.map((resource) => notice("required-objects", { resource }));
   return { refusals: [...refusals.values()], warnings: [], unchecked };
 }
 

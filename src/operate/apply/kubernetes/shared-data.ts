@@ -1,5 +1,6 @@
 /** Finds another Milvus that has this cluster's data. It reads workloads, so any installer counts. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../base/text/lists.ts";
 import type { Store, View } from "../../../compiler/read/view.ts";
 import { isSameStore, shownStore } from "../../../review/changes/stores.ts";
@@ -13,6 +14,19 @@ import { installedFile, viewObjects } from "./installed-side.ts";
 import type { Namespace } from "./namespace.ts";
 import { readRole } from "./pruning/leftovers.ts";
 import { instanceLabel } from "./pruning/ownership.ts";
+
+const notice = defineNotices({
+  "other-milvus": {
+    effect: "none",
+    text: message`another Milvus on the same data, in ${"places"}`,
+    why: message`${"why"}`,
+  },
+  "neighbour-store": {
+    effect: "none",
+    text: message`where ${"name"} has its ${"kind"}`,
+    why: message`${"why"}`,
+  },
+});
 
 const sharedStores = [
   {
@@ -53,9 +67,8 @@ export async function checkSharedData({ view }: Built, namespace: Namespace): Pr
     listings.flatMap(({ gap }) => gap ?? []),
     ({ why }) => why,
   );
-  const unchecked = [...gaps].map(
-    ([why, same]) =>
-      `another Milvus on the same data, in ${listed(same.map(({ place }) => place))}: ${why}`,
+  const unchecked = [...gaps].map(([why, same]) =>
+    notice("other-milvus", { places: listed(same.map(({ place }) => place)), why }),
   );
   return { ...findings, unchecked: [...findings.unchecked, ...unchecked] };
 }
@@ -154,7 +167,7 @@ export function findSharedData(view: View, place: Place, objects: readonly KubeO
   const newStores = selectNewStores(view, place, objects);
   const neighbours = readClusters(objects).filter((cluster) => !isAt(cluster, place));
   const refusals: Refusal[] = [];
-  const unchecked: string[] = [];
+  const unchecked: Notice[] = [];
 
   for (const { name, view: neighbour, isStopped } of neighbours) {
     // A stopped Milvus hands its data over, if this one gets its metadata too.
@@ -171,7 +184,7 @@ export function findSharedData(view: View, place: Place, objects: readonly KubeO
           reason: `another Milvus, ${name}, has its ${kind} in ${shownStore(store, store)}`,
           remedy: [remedy],
         });
-      else if (unread) unchecked.push(`where ${name} has its ${kind}: ${unread.why}`);
+      else if (unread) unchecked.push(notice("neighbour-store", { name, kind, why: unread.why }));
     }
   }
   return { refusals, warnings: [], unchecked };

@@ -1,5 +1,6 @@
 /** What the plans of a plain `apply` and of `destroy` say about upgrades and their copies. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { compareVersions } from "../../../compiler/catalog/version.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Session } from "../flow/session.ts";
@@ -8,6 +9,18 @@ import { type Plan, withFindings } from "../plan.ts";
 import { applyCommand, describeCopyTime } from "./cluster.ts";
 import { openReader } from "./reader.ts";
 import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state.ts";
+
+const notice = defineNotices({
+  "unread-copies": {
+    effect: "none",
+    text: message`the copies of upgrades and moves`,
+    why: message`${"error"}`,
+  },
+  "kept-copies": {
+    effect: "none",
+    text: message`the copies of upgrades and moves stay, and the commands below do not delete them. \`${"command"}\` does, but only while Milvus runs.`,
+  },
+});
 
 /** Returns the plan with a line on the copies that exist, and one on an upgrade that makes none. */
 export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Plan> {
@@ -26,7 +39,7 @@ export async function withUpgradeNotes(session: Session, plan: Plan): Promise<Pl
     };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    const unchecked = [`the copies of upgrades and moves: ${error.message}`];
+    const unchecked = [notice("unread-copies", { error: error.message })];
     return withFindings({ ...plan, notes }, { unchecked });
   }
 }
@@ -39,9 +52,7 @@ export async function withKeptCopies(session: Session, plan: Destruction): Promi
   const kept = copies.map(
     (copy) => `${copy.objects.map(describeStorage).join(", ")}: ${describeCopy(copy)}`,
   );
-  const warning =
-    "the copies of upgrades and moves stay, and the commands below do not delete them. " +
-    `\`${applyCommand(session, "--delete-copy")}\` does, but only while Milvus runs.`;
+  const warning = notice("kept-copies", { command: applyCommand(session, "--delete-copy") });
   return { ...plan, kept: [...plan.kept, ...kept], warnings: [...plan.warnings, warning] };
 }
 

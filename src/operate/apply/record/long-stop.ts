@@ -1,5 +1,6 @@
 /** Milvus does not flush when it stops, so its last rows wait in a queue that deletes by age. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import {
   describeLongStop,
   findBroker,
@@ -9,16 +10,20 @@ import {
 import { dependencyOf } from "../../../compiler/model/queries.ts";
 import type { Built } from "../installer.ts";
 
+const notice = defineNotices({
+  "unflushed-rows": {
+    effect: "none",
+    text: message`the rows of the last ten minutes may be only in ${"product"}, which may delete them by age. Before a long stop, flush each collection: see \`milvusc explain stopping\`.`,
+  },
+});
+
 /** Returns a warning unless the queue is known to keep unflushed rows during a stop of any length. */
-export function warnBeforeStop({ resolved: { deployment }, snapshot }: Built): readonly string[] {
+export function warnBeforeStop({ resolved: { deployment }, snapshot }: Built): readonly Notice[] {
   const { product } = dependencyOf(deployment, "queue");
   const broker = findBroker(deployment);
   if (!hasRetention(product) || (broker && outlastsStops(broker, snapshot.target))) return [];
 
-  return [
-    `the rows of the last ten minutes may be only in ${product}, which may delete them by age. ` +
-      "Before a long stop, flush each collection: see `milvusc explain stopping`.",
-  ];
+  return [notice("unflushed-rows", { product })];
 }
 
 /** Returns the advice for a start on old data. Nothing tells how long ago `docker compose down` ran. */

@@ -1,5 +1,6 @@
 /** Finds the secrets with which a container would not start, or a client not connect. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { findCertificateFault } from "../../../base/host/crypto.ts";
 import { loginIn } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
@@ -9,6 +10,14 @@ import { leastLengths } from "../../../compiler/rules/security/short-credentials
 import type { Findings, Refusal } from "../installer.ts";
 import { isPublicPassword } from "../record/passwords.ts";
 import { includesKey, type Lookup, listGeneratedKeys, type Stored, secretKeyOf } from "./store.ts";
+
+const notice = defineNotices({
+  "unreadable-secret": {
+    effect: "none",
+    text: message`${"title"}`,
+    why: message`you may not read it`,
+  },
+});
 
 /** The limit of bcrypt, and the default of `proxy.minPasswordLength`. */
 const passwordBytes = { most: 72, least: 6 } as const;
@@ -36,7 +45,10 @@ export function checkCertificates(
     return [{ code: "unusable-secret", reason: `the certificate in ${title} ${fault}`, remedy }];
   });
   const unreadable = pairs.flat().filter(({ isUnreadable }) => isUnreadable);
-  return { refusals, unchecked: unreadable.map(({ title }) => `${title}: you may not read it`) };
+  return {
+    refusals,
+    unchecked: unreadable.map(({ title }) => notice("unreadable-secret", { title })),
+  };
 }
 
 /** Returns a refusal for each user or password that is too short for its object store. SeaweedFS takes any length. */

@@ -23,6 +23,8 @@ export interface DryRunError {
   /** Such as `Job pulsar-init`. For a new object, the server does not always say which it means. */
   readonly title: string | undefined;
   readonly message: string;
+  /** The permission that is missing if the cause is `forbidden`, such as `create configmaps`. */
+  readonly permission?: string;
 }
 
 const longestMessage = 400;
@@ -80,7 +82,9 @@ function parseError(text: string): DryRunError | undefined {
   const title = kind && `${kind} ${name}`;
 
   const [, verb, resource] = forbiddenError.exec(text) ?? [];
-  if (verb) return { cause: "forbidden", title, message: `you may not ${verb} ${resource}` };
+  const permission = verb && `${verb} ${resource}`;
+  if (permission)
+    return { cause: "forbidden", title, message: `you may not ${permission}`, permission };
   const [, unknownKind] = unknownKindError.exec(text) ?? [];
   if (unknownKind)
     return { cause: "unknown-kind", title, message: `the server has no CRD for ${unknownKind}` };

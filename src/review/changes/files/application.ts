@@ -3,6 +3,7 @@
  * with the output. The build may replace or hide their file, or use the name of one of their volumes.
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { applicationAbove, type OuterApplication } from "../../../compiler/project/search.ts";
 import { currentText } from "../../../compiler/read/value.ts";
@@ -22,10 +23,21 @@ import { handWrittenAt } from "./folder.ts";
 import { compareWithPredecessor } from "./predecessor.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 
+const notice = defineNotices({
+  "changed-project": {
+    effect: "none",
+    text: message`the project of ${"services"} is now ${"to"}. To keep ${"from"}, write \`project "${"from"}"\``,
+  },
+  "overridden-project": {
+    effect: "none",
+    text: message`${"file"} includes this cluster, so it runs in the project ${"project"}. Commands in its own folder would start another, empty project ${"written"}. Write \`project "${"project"}"\` in \`target compose\``,
+  },
+});
+
 export interface ApplicationEffect {
   /** Data of the application that is at risk. */
   readonly found: readonly FoundChange[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
   /** How to add Milvus without taking the place of the application's file. */
   readonly recipe?: Step | undefined;
 }
@@ -70,7 +82,7 @@ export async function effectOnApplication(
     return { found: [...outer, ...found, ...hidden], warnings, recipe };
   }
   // Only an override file is here. The user has renamed the application's file to make room for the emitted one.
-  const [from, to] = [view, now].map(({ place }) => currentText(place.project));
+  const [from, to] = [currentText(view.place.project), currentText(now.place.project)];
   const keep = platform.keepPlace(view);
   const found = old
     ? []
@@ -84,11 +96,7 @@ export async function effectOnApplication(
     found: [...outer, ...found],
     warnings: [
       ...warnings,
-      ...(changesProject
-        ? [
-            `the project of ${listed(moved)} is now ${to}. To keep ${from}, write \`project "${from}"\``,
-          ]
-        : []),
+      ...(changesProject ? [notice("changed-project", { services: listed(moved), to, from })] : []),
     ],
   };
 }
@@ -110,11 +118,8 @@ function hiddenServices(file: string, application: View, now: View): readonly Fo
   ];
 }
 
-function projectNameWarning({ name }: OuterApplication, now: ClusterView): readonly string[] {
+function projectNameWarning({ name }: OuterApplication, now: ClusterView): readonly Notice[] {
   const [written, project] = [overriddenProjectName(now), currentText(now.place.project)];
   if (written === undefined) return [];
-  return [
-    `${name} includes this cluster, so it runs in the project ${project}. Commands in its own folder would start ` +
-      `another, empty project ${written}. Write \`project "${project}"\` in \`target compose\``,
-  ];
+  return [notice("overridden-project", { file: name, project, written })];
 }

@@ -3,6 +3,7 @@
  * hide, another cluster on the same disk, or an override file that moves data.
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { compareDockerHosts } from "../../../compiler/model/placement.ts";
 import { placeOf } from "../../../compiler/read/paths.ts";
@@ -12,6 +13,25 @@ import { unusedDisks } from "../kinds/data.ts";
 import { type ClusterView, type Comparison, checksData, comparisonOf } from "../pair.ts";
 import { changedNames, isSameDisk } from "../stores.ts";
 import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
+
+const notice = defineNotices({
+  "hidden-files": {
+    effect: "none",
+    text: message`${"file"} hides ${"hidden"}, whose services then start only with \`-f\``,
+  },
+  "no-earlier-milvus": {
+    effect: "none",
+    text: message`${"file"} deploys no Milvus, so nothing was compared`,
+  },
+  "override-moves-data": {
+    effect: "none",
+    text: message`${"file"} moves data, so the program no longer says where the data is. Write into the program: ${"statements"}`,
+  },
+  "shared-disk": {
+    effect: "none",
+    text: message`cluster ${"cluster"} uses the ${"kind"} ${"source"} too: on one host, they would damage each other's data`,
+  },
+});
 
 /** Whether new files go into a subfolder beside a hand-written file, as those that it includes after `import` do. */
 export function isBelowHandWritten(after: Snapshot, before: Snapshot): boolean {
@@ -25,7 +45,7 @@ export function isBelowHandWritten(after: Snapshot, before: Snapshot): boolean {
 export async function hiddenFileWarnings(
   after: Snapshot,
   earlier: readonly Snapshot[],
-): Promise<readonly string[]> {
+): Promise<readonly Notice[]> {
   const hides = (await after.entry.reader()).mainFiles?.slice(1) ?? [];
   const hidden = earlier
     .filter((old) => old.folder === after.folder && !isBelowHandWritten(after, old))
@@ -33,7 +53,10 @@ export async function hiddenFileWarnings(
     .flatMap(({ name }) => (hides.includes(baseName(name)) ? name : []));
   if (hidden.length === 0) return [];
   return [
-    `${sourcesOf(after)[0]?.name} hides ${listed(hidden)}, whose services then start only with \`-f\``,
+    notice("hidden-files", {
+      file: sourcesOf(after)[0]?.name ?? after.cluster,
+      hidden: listed(hidden),
+    }),
   ];
 }
 
@@ -41,19 +64,19 @@ export async function hiddenFileWarnings(
 export function uncomparedFileWarnings(
   after: Snapshot,
   earlier: readonly Snapshot[],
-): readonly string[] {
+): readonly Notice[] {
   const main = sourcesOf(after)[0]?.name;
   const exists = earlier.some(
     (one) => !one.resolved && sourcesOf(one).some(({ name }) => name === main),
   );
-  return exists ? [`${main} deploys no Milvus, so nothing was compared`] : [];
+  return main !== undefined && exists ? [notice("no-earlier-milvus", { file: main })] : [];
 }
 
 /** Warns if a cluster listed before `after` in `all` uses the same folder or volume, and may run on the same host. */
 export async function sharedDisks(
   after: Snapshot,
   all: readonly Snapshot[],
-): Promise<readonly string[]> {
+): Promise<readonly Notice[]> {
   const disksOf = async (one: Snapshot) =>
     ((await sideOf(one)).value?.stores ?? [])
       .flatMap(({ disks }) => disks.map(placeOf))
@@ -69,15 +92,18 @@ export async function sharedDisks(
       .find((one) => own.some((each) => isSameDisk(one, each)));
     if (disk !== undefined)
       return [
-        `cluster ${other.cluster} uses the ${disk.kind} ${resolvedOf(disk.source)} too: ` +
-          "on one host, they would damage each other's data",
+        notice("shared-disk", {
+          cluster: other.cluster,
+          kind: disk.kind,
+          source: resolvedOf(disk.source) ?? disk.source.text,
+        }),
       ];
   }
   return [];
 }
 
 /** Warns if an override file moves data: a restore and the service `data-check` know only what the program says. */
-export async function overrideFileWarnings(after: Snapshot): Promise<readonly string[]> {
+export async function overrideFileWarnings(after: Snapshot): Promise<readonly Notice[]> {
   const { value: view } = await sideOf(after);
   const override = view?.files[after.files.length];
   if (view === undefined || override === undefined || !checksData(view)) return [];
@@ -101,8 +127,10 @@ export async function overrideFileWarnings(after: Snapshot): Promise<readonly st
   ];
   if (statements.length === 0) return [];
   return [
-    `${override.source.name} moves data, so the program no longer says where the data is. ` +
-      `Write into the program: ${listed([...new Set(statements)])}`,
+    notice("override-moves-data", {
+      file: override.source.name,
+      statements: listed([...new Set(statements)]),
+    }),
   ];
 }
 

@@ -3,6 +3,7 @@
  * state after a plain `import`, and the program may have been edited since.
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import type { Load } from "../../../base/text/source.ts";
 import { applicationAbove } from "../../../compiler/project/search.ts";
@@ -15,9 +16,16 @@ import type { Platform } from "../platform.ts";
 import { isSameResolved } from "../stores.ts";
 import { type Snapshot, sideOf } from "./snapshot.ts";
 
+const notice = defineNotices({
+  "milvus-in-same-project": {
+    effect: "none",
+    text: message`${"file"} has a Milvus in the same project. Before you start these files, switch to them with \`milvusc import --in-place\``,
+  },
+});
+
 interface Succession {
   readonly found: readonly FoundChange[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
 }
 
 /** Returns undefined if there is no such Milvus. */
@@ -33,9 +41,7 @@ export async function compareWithPredecessor(
   const isHandWritten = !old.workloads.some(({ at }) => isEmitted(at));
   if (!isHandWritten || !isSameResolved(old.place.project, now.place.project)) return undefined;
 
-  const warning =
-    `${pathWord(name)} has a Milvus in the same project. ` +
-    "Before you start these files, switch to them with `milvusc import --in-place`";
+  const warning = notice("milvus-in-same-project", { file: pathWord(name) });
   const isComparable =
     after.resolved?.deployment.host === undefined && isPlain(old) && isPlain(now);
   const seen = isComparable ? await readFromParent(after, old) : undefined;

@@ -14,6 +14,7 @@ import {
   isError,
   type Result,
 } from "../../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { comparePair, type Difference } from "../difference.ts";
@@ -35,6 +36,13 @@ import {
   treeOf,
   type YamlFolder,
 } from "./snapshot.ts";
+
+const notice = defineNotices({
+  "other-target-risk": {
+    effect: "data-at-risk",
+    text: message`with --target ${"target"}, data is at risk (${"changes"})`,
+  },
+});
 
 type Clusters = readonly Resolved[];
 /** One of the two things that `diff` compares. */
@@ -371,12 +379,12 @@ async function anyToFolder(
 async function risksOnOtherTargets(
   { before, after, changes, target }: Difference,
   request: ComparisonRequest,
-): Promise<readonly string[]> {
+): Promise<readonly Notice[]> {
   const [old, now] = [before?.resolved, after?.resolved];
   if (old === undefined || now === undefined || changes.some(isUnaccepted)) return [];
   const hasBlock = [old, now].every((one) => targetBlocksOf([one]).length > 0);
   if (hasBlock || isSame(dataLocationInputs(old), dataLocationInputs(now))) return [];
-  const warnings: string[] = [];
+  const warnings: Notice[] = [];
   for (const { name } of request.entries.filter((one) => one.name !== target)) {
     const { value } = await compareVersions([old], [now], {
       entries: request.entries,
@@ -386,7 +394,7 @@ async function risksOnOtherTargets(
     });
     const lost = value.flatMap((one) => one.changes.filter(isUnaccepted));
     if (lost.length > 0)
-      warnings.push(`with --target ${name}, data is at risk (${summarize(lost)})`);
+      warnings.push(notice("other-target-risk", { target: name, changes: summarize(lost) }));
   }
   return warnings;
 }

@@ -1,5 +1,6 @@
 /** Finds who gains and who loses access to the cluster, and where the cluster may newly or no longer connect to. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { roleNames } from "../../../compiler/catalog/products.ts";
@@ -15,6 +16,13 @@ import { readGrants } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 
+const notice = defineNotices({
+  "outbound-connections": {
+    effect: "none",
+    text: message`whether Milvus needs an outbound connection, as for an embedding model`,
+  },
+});
+
 type Verb = "gains" | "loses";
 
 const compareAccess = once(
@@ -25,8 +33,6 @@ const compareAccess = once(
     return { gains: subtractGrants(now, old), loses: subtractGrants(old, now) };
   },
 );
-
-const egressGap = "whether Milvus needs an outbound connection, as for an embedding model";
 
 /** Components with the same change share a line. */
 function findAccessChanges(
@@ -52,7 +58,7 @@ function findAccessChanges(
       causes: guessCauses(grant, comparison.after.target),
       ...(verb === "loses" &&
         group.some((one) => isOfMilvus(one) && !cutsOffMilvus(one, comparison)) && {
-          gaps: [egressGap],
+          gaps: [notice("outbound-connections")],
         }),
     };
   });

@@ -1,4 +1,5 @@
 /** Changes of Milvus' resource groups, the sets of query nodes into which collections are loaded. */
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { counted } from "../../../base/text/lists.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
 import {
@@ -13,6 +14,13 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { copiesOf } from "../room.ts";
+
+const notice = defineNotices({
+  "kept-replicas": {
+    effect: "none",
+    text: message`to unload the other copies, write \`copies ${"count"}\` in the block of \`querynode\`. In YAML, set both ${"replicasKey"} and ${"loadKey"}`,
+  },
+});
 
 const exampleWithGroups = (first: string, second: string): string =>
   `distributed < milvus 2.6.27; group a { ${first}querynode }; group b { ${second}querynode } >`;
@@ -117,8 +125,11 @@ function describeKeptCopies(after: View, from: number, to: number): FoundChange 
     message: lacking ? `${kept}, but one has no ${lacking}` : kept,
     ...(lacking && { rank: "outage", why: "Searches can fail while a copy cannot be loaded." }),
     caveats: [
-      `to unload the other copies, write \`copies ${to}\` in the block of \`querynode\`. ` +
-        `In YAML, set both ${groupKeys.replicas} and ${groupKeys.load}`,
+      notice("kept-replicas", {
+        count: to,
+        replicasKey: groupKeys.replicas,
+        loadKey: groupKeys.load,
+      }),
     ],
     causes: [["components", "querynode"]],
   };

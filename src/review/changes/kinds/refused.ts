@@ -1,4 +1,5 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
@@ -9,6 +10,11 @@ import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
 import { claimedBytes, isSameResolved } from "../stores.ts";
+
+const notice = defineNotices({
+  "secret-exists": { effect: "none", text: message`whether ${"name"} exists` },
+  "secret-files-exist": { effect: "none", text: message`whether the new secret files exist` },
+});
 
 const mixedDataHelp =
   "Do not delete the object to force the change: old and new data would be mixed.";
@@ -190,7 +196,7 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
       ...(isOptionalSecret(name, after) && {
         rank: "restart",
         why: "The containers start without it, but an Ingress has no certificate until then.",
-        gaps: [`whether ${name} exists`],
+        gaps: [notice("secret-exists", { name })],
       }),
     }));
 }
@@ -213,7 +219,7 @@ function findNewSecretFiles({ before, after }: Comparison): readonly FoundChange
       message: "must exist",
       rank: "outage",
       help: "Create the file first, or its containers cannot start.",
-      gaps: ["whether the new secret files exist"],
+      gaps: [notice("secret-files-exist")],
       causes: [],
     }));
 }

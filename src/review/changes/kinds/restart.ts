@@ -3,6 +3,7 @@
  * `defineChange` is one kind of change, whose `find` gets the comparison of the old and the new files.
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { counted, listed } from "../../../base/text/lists.ts";
 import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { areMatchingPeers, type Peer } from "../../../compiler/catalog/stores/minio-peers.ts";
@@ -29,6 +30,21 @@ import {
 import { isImmutable } from "./refused.ts";
 import { findJointRestart } from "./store-logins.ts";
 import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
+
+const notice = defineNotices({
+  "mismatched-peers": {
+    effect: "none",
+    text: message`the first restarted members of ${"name"} refuse requests until half of the members have the new image and MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish`,
+  },
+  "retries-suffice": {
+    effect: "none",
+    text: message`whether Milvus' retries outlast the restart of ${"name"}`,
+  },
+  "doubled-nodes": {
+    effect: "none",
+    text: message`for new limits, ${"installer"} starts all new pods of ${"name"} beside the old ones. The update stalls without room for ${"needed"}`,
+  },
+});
 
 const rollingRestart = defineChange({
   code: "rolling-restart",
@@ -68,19 +84,17 @@ function warnOfWaitingMembers(change: ComponentChange): Partial<FoundChange> | u
   if (!old || !now || !isLikeMinio(now.product) || now.count < 3) return undefined;
   if (areMatchingPeers(asPeer(old), asPeer(now))) return undefined;
 
-  const caveat =
-    `the first restarted members of ${change.name} refuse requests until half of the members have the new image and ` +
-    "MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish";
+  const caveat = notice("mismatched-peers", { name: change.name });
   return {
     caveats: [caveat],
-    gaps: [`whether Milvus' retries outlast the restart of ${change.name}`],
+    gaps: [notice("retries-suffice", { name: change.name })],
   };
 }
 
 function warnOfDoubledNodes(
   change: ComponentChange,
   { name: installer, doubledRole }: Platform,
-): readonly string[] | undefined {
+): readonly Notice[] | undefined {
   const [[old], [now]] = [change.before, change.after];
   if (!old || !now || now.component !== doubledRole) return undefined;
   const resources = ["cpu", "memory", "gpu"] as const;
@@ -95,8 +109,12 @@ function warnOfDoubledNodes(
     ...(requested("memory") > 0 ? [formatAmount(requested("memory"))] : []),
   ];
   return [
-    `for new limits, ${installer} starts all new pods of ${now.name} beside the old ones. The update stalls ` +
-      `without room for ${counted(count, "more pod")}${amounts.length > 0 ? `, with ${listed(amounts)} in all` : ""}`,
+    notice("doubled-nodes", {
+      installer,
+      name: now.name,
+      needed:
+        counted(count, "more pod") + (amounts.length > 0 ? `, with ${listed(amounts)} in all` : ""),
+    }),
   ];
 }
 

@@ -4,6 +4,12 @@
  * the pruning, and lists each edited field whose effect is unknown.
  */
 
+import {
+  defineNotices,
+  message,
+  type Notice,
+  uniqueNotices,
+} from "../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
@@ -33,9 +39,16 @@ import { unprotectedClaims } from "../kinds/deletions.ts";
 import { replacedObjects } from "../kinds/releases.ts";
 import { type DeployedKind, isSection, ruleOfField } from "./fields.ts";
 
+const notice = defineNotices({
+  "changed-release-field": {
+    effect: "none",
+    text: message`\`${"path"}\` of the ${"kind"} changes: ${"reason"}`,
+  },
+});
+
 export interface ObjectEdits {
   readonly changes: readonly Change[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
   /** The fields whose effect is not known. A removed field is located at the start of the new object. */
   readonly unexplained: readonly { readonly key: string; readonly at: Span }[];
 }
@@ -57,12 +70,14 @@ export function editsOfObject(
     .filter((key) => !isSame(old.get(key)?.value, now.get(key)?.value))
     .map((key) => ({ key, node: now.get(key), rule: ruleOfField(kind, key, deploys) }));
   const warnings = edits.flatMap(({ rule }) =>
-    rule?.verdict === "warning" ? `\`${rule.path}\` of the ${kind} changes: ${rule.reason}` : [],
+    rule?.verdict === "warning"
+      ? notice("changed-release-field", { path: rule.path, kind, reason: rule.reason })
+      : [],
   );
   const unexplained = edits
     .filter(({ rule }) => rule === undefined || rule.verdict === "unexplained")
     .map(({ key, node }) => ({ key, at: node ? (node.keyAt ?? node.at) : start }));
-  return { changes, warnings: [...new Set(warnings)], unexplained };
+  return { changes, warnings: uniqueNotices(warnings), unexplained };
 }
 
 /**

@@ -1,10 +1,18 @@
 /** Judges an edit of the patches in `postRenderers` of a HelmRelease. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
 import { documentsInside, type Leaf, leavesIn } from "../../../compiler/read/leaves.ts";
 import { entriesAt, get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import type { ObjectEdits } from "./edits.ts";
+
+const notice = defineNotices({
+  "changed-post-renderers": {
+    effect: "none",
+    text: message`\`spec.postRenderers\` of the HelmRelease changes: pods restart if they get another time to stop`,
+  },
+});
 
 /** Returns the edits with only a warning for the patches that milvusc asks for, which let pods stop gracefully. */
 export function explainPostRenderers(
@@ -15,8 +23,7 @@ export function explainPostRenderers(
   const [before, after] = installations.map(listOtherParts);
   if (unexplained.length === edits.unexplained.length || !isSame(before, after)) return edits;
 
-  const warning =
-    "`spec.postRenderers` of the HelmRelease changes: pods restart if they get another time to stop";
+  const warning = notice("changed-post-renderers");
   return { ...edits, unexplained, warnings: [...edits.warnings, warning] };
 }
 

@@ -1,5 +1,6 @@
 /** How a sync of Argo CD or Flux differs from the commands in the header of the emitted files. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { gitOpsNames, gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Installation } from "../../../compiler/read/kubernetes/embedded.ts";
@@ -10,6 +11,13 @@ import type { Change } from "../kind.ts";
 import { addedMembers } from "../kinds/members.ts";
 import { changedJob } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
+
+const notice = defineNotices({
+  "pulsar-restart": {
+    effect: "none",
+    text: message`Pulsar restarts once, because Kustomize adds empty lines to its start scripts`,
+  },
+});
 
 /** Returns the change without the step that the tool of the setting `gitops` takes itself. */
 export function withoutStepOfTool(change: Change, { after }: Comparison): Change {
@@ -105,9 +113,9 @@ export function findChangedJobs(
 export function warnAboutSwitch(
   [earlier, later]: readonly (Installation | undefined)[],
   { after }: Comparison,
-): readonly string[] {
+): readonly Notice[] {
   const isSwitch = earlier?.object && isArgo(earlier.object) && !later && gitOpsToolIn(after.files);
   return isSwitch && after.workloads.some(({ product }) => product === "pulsar")
-    ? ["Pulsar restarts once, because Kustomize adds empty lines to its start scripts"]
+    ? [notice("pulsar-restart")]
     : [];
 }

@@ -7,6 +7,7 @@
  */
 
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { index } from "../../../base/host/git-history.ts";
 import type { Files, Host } from "../../../base/host/host.ts";
 import { placeOf } from "../../../compiler/read/paths.ts";
@@ -35,6 +36,17 @@ import {
 import { type EmittedFiles, isFromProgram } from "./on-disk.ts";
 import type { EarlierFiles } from "./search.ts";
 
+const notice = defineNotices({
+  "former-folder": {
+    effect: "none",
+    text: message`the files are in ${"from"}, but \`out\` names ${"to"}. \`milvusc build\` says what to move`,
+  },
+  "second-folder-risk": {
+    effect: "data-at-risk",
+    text: message`do not apply these files to the cluster that runs from ${"folder"}, because its data would be at risk (${"changes"}). Build into that folder for the steps that keep the data`,
+  },
+});
+
 /**
  * Compares the compiled `program` with the files in the output folder (`present`), or with those in `formerFolder`
  * after `out` has changed. `cluster` is the value of `--cluster`, and `entries` are the known file formats.
@@ -61,9 +73,7 @@ export async function compareWithFolder(
     rebuild: { files: operands, options, out: folder },
   });
   if (formerFolder === undefined) return result;
-  const moved =
-    `the files are in ${folderText(formerFolder)}, but \`out\` names ${folderText(folder)}. ` +
-    "`milvusc build` says what to move";
+  const moved = notice("former-folder", { from: folderText(formerFolder), to: folderText(folder) });
   return {
     ...result,
     value: result.value.map((one) => ({ ...one, warnings: [...one.warnings, moved] })),
@@ -122,9 +132,10 @@ export async function compareWithEarlier(
 
 function asWarning(difference: Difference, folder: string): Difference {
   const risks = difference.changes.filter(isUnaccepted);
-  const warning =
-    `do not apply these files to the cluster that runs from ${folderText(folder)}, because its data would be ` +
-    `at risk (${summarize(risks)}). Build into that folder for the steps that keep the data`;
+  const warning = notice("second-folder-risk", {
+    folder: folderText(folder),
+    changes: summarize(risks),
+  });
   return {
     ...difference,
     changes: difference.changes.filter(({ allowed }) => allowed !== undefined),

@@ -3,6 +3,7 @@
  * But Git's history shows that it was there and was removed, so it has accepted its one change.
  */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { askGitIfPresent, recordsIn } from "../../../base/host/git-command.ts";
 import type { Host } from "../../../base/host/host.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
@@ -17,6 +18,13 @@ import type { Change } from "../../changes/kind.ts";
 import { takesAllow } from "../../changes/refusal.ts";
 import { isProjectFile } from "../../lint/diagnostics.ts";
 
+const notice = defineNotices({
+  "shallow-allow-history": {
+    effect: "none",
+    text: message`whether the \`allow\` was used before, as this clone is shallow`,
+  },
+});
+
 /** Returns the difference without the acceptances by an `allow` that a commit up to `base` has removed. */
 export function withoutRevivedAllows(host: Host, difference: Difference, base: string): Difference {
   const changes = difference.changes.map((change): Change => {
@@ -28,12 +36,12 @@ export function withoutRevivedAllows(host: Host, difference: Difference, base: s
     if (commit !== undefined) return withUsedUpAllow(change, commit);
 
     const isHistoryCut = files.some((file) => isInShallowClone(host, file));
-    return isHistoryCut ? { ...change, gaps: [...(change.gaps ?? []), shallowGap] } : change;
+    return isHistoryCut
+      ? { ...change, gaps: [...(change.gaps ?? []), notice("shallow-allow-history")] }
+      : change;
   });
   return { ...difference, changes };
 }
-
-const shallowGap = "whether the `allow` was used before, as this clone is shallow";
 
 function withUsedUpAllow(change: Change, commit: string): Change {
   const usedUp =

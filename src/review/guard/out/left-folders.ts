@@ -3,6 +3,12 @@
  * After `out` has changed, the new folder is empty and the cluster would seem new, while its `.env` and relative data
  * folders stay in the old folder.
  */
+import {
+  defineNotices,
+  message,
+  type Notice,
+  uniqueNotices,
+} from "../../../base/diagnostics/notice.ts";
 import type { Host } from "../../../base/host/host.ts";
 import { once } from "../../../base/text/once.ts";
 import { outOf } from "../../../compiler/model/target-settings.ts";
@@ -27,11 +33,22 @@ import {
 import { filesOfFormerName } from "../earlier/renames.ts";
 import { type BuildRequest, clusterNames, folderBuildsOf } from "../request.ts";
 
+const notice = defineNotices({
+  "incomplete-search": {
+    effect: "none",
+    text: message`looked for earlier files in only ${"count"} of the folders in ${"root"}. If you changed \`out\`, move the old folder to the new location before you start the cluster`,
+  },
+  "other-target-files": {
+    effect: "none",
+    text: message`cluster ${"cluster"} also has files for ${"otherTarget"}, in ${"folder"}. With ${"target"}, it starts without their data: see \`milvusc explain moving-data\`. To keep those files up to date, write \`target ${"otherTarget"} { ${"out"} }\``,
+  },
+});
+
 interface LeftFolders {
   /** For each `out` that has changed, the files in the folder that it named before. */
   readonly formerFiles: ReadonlyMap<Destination, EmittedFiles>;
   readonly errors: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
 }
 
 /** The disk is searched only if the folder of an `out` lacks its cluster's files. */
@@ -41,7 +58,7 @@ export const leftFolders = once((request: BuildRequest): LeftFolders => {
   const all = destinationsOf(host, program);
   const formerFiles = new Map<Destination, EmittedFiles>();
   const errors: string[] = [];
-  const warnings = new Set<string>();
+  const warnings: Notice[] = [];
   for (const { destination } of folderBuildsOf(request)) {
     if (destination === undefined || request.isNewCluster) continue;
     const { resolved, target, folder, at } = destination;
@@ -49,11 +66,7 @@ export const leftFolders = once((request: BuildRequest): LeftFolders => {
     if (here.some((one) => isOfCluster(host, one, resolved))) continue;
     const root = sources.rootOf(at.source);
     const { found, isComplete } = emittedBelow(request, root);
-    if (!isComplete)
-      warnings.add(
-        `looked for earlier files in only ${mostFolders} of the folders in ${root}. ` +
-          "If you changed `out`, move the old folder to the new location before you start the cluster",
-      );
+    if (!isComplete) warnings.push(notice("incomplete-search", { count: mostFolders, root }));
     const left = found.filter((one) => !isNamedByOut(host, one, all));
     const own = filesOfCluster(host, left, resolved);
     // If the folder itself has the files of a former name, the comparison with them judges the rename.
@@ -71,10 +84,10 @@ export const leftFolders = once((request: BuildRequest): LeftFolders => {
       if (isStillBuilt || isSameFolder(host, other.folder, folder)) continue;
       if (request.hasScript && other.stamp.target === "compose" && target.name === "k8s")
         errors.push(keepFolderError(host, other, destination));
-      else warnings.add(otherTargetWarning(host, other, destination));
+      else warnings.push(otherTargetWarning(host, other, destination));
     }
   }
-  return { formerFiles, errors, warnings: [...warnings] };
+  return { formerFiles, errors, warnings: uniqueNotices(warnings) };
 });
 
 /** The files of clusters that their program no longer has, in folders that the build does not write. */
@@ -134,10 +147,12 @@ function otherTargetWarning(
   host: Host,
   { folder, stamp }: EmittedFiles,
   { resolved, target }: Destination,
-): string {
-  return (
-    `cluster ${stamp.cluster} also has files for ${stamp.target}, in ${folderText(folder)}. ` +
-    `With ${target.name}, it starts without their data: see \`milvusc explain moving-data\`. ` +
-    `To keep those files up to date, write \`target ${stamp.target} { ${outLine(host, resolved, folder)} }\``
-  );
+): Notice {
+  return notice("other-target-files", {
+    cluster: stamp.cluster,
+    otherTarget: stamp.target,
+    folder: folderText(folder),
+    target: target.name,
+    out: outLine(host, resolved, folder),
+  });
 }

@@ -4,6 +4,7 @@
  * (the code that understands a format such as Helm values) has already compared them.
  */
 
+import type { Notice } from "../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
@@ -48,7 +49,7 @@ export interface EditedDeployment extends ComparedDeployment {
   readonly compared: readonly string[];
   /** The findings about edited objects of Flux and Argo CD. */
   readonly changes: readonly Change[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Notice[];
 }
 
 export function sideWithInputs(subjects: readonly Subject[]): DeploymentSide {

@@ -4,12 +4,14 @@
  * `unexplained-change`.
  */
 
+import { uniqueNotices } from "../../../base/diagnostics/notice.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import { worstRank } from "../../changes/compare.ts";
 import { unexplainedCode } from "../../changes/diagnostics.ts";
 import type { Difference } from "../../changes/difference.ts";
 import { type Change, ranks } from "../../changes/kind.ts";
 import { unexplainedChange } from "../../changes/kinds/unexplained.ts";
+import { warningsBesidesUnread } from "../../changes/render.ts";
 import { definesSecret } from "../inputs/objects.ts";
 import type { Session } from "../session.ts";
 import { withAcceptance } from "./acceptance.ts";
@@ -53,13 +55,11 @@ export function findingsOf(
       ...difference.warnings,
       ...deployment.warnings,
       ...renders.failuresOf(deployment),
-      ...rendered.flatMap(({ warnings, unread = [] }) =>
-        warnings.filter((text) => !unread.includes(text)),
-      ),
+      ...rendered.flatMap(warningsBesidesUnread),
     ];
     const isRevised = added.length > 0 || changes.length < earlier.length;
     const heading = isRevised && { note: undefined, rank: worstRank(changes) };
-    return { ...difference, ...heading, changes, warnings: [...new Set(warnings)] };
+    return { ...difference, ...heading, changes, warnings: uniqueNotices(warnings) };
   });
 }
 

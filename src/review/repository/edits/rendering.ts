@@ -4,6 +4,7 @@
  * a safety net, if they load a changed file.
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { spanOf } from "../../../base/text/source.ts";
 import { templateMarks } from "../../../compiler/read/outline.ts";
 import type { Difference } from "../../changes/difference.ts";
@@ -12,6 +13,10 @@ import type { InputEntry } from "../inputs/input.ts";
 import type { DiffPlan, Rendered, RenderRoot } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
+
+const notice = defineNotices({
+  "failed-render": { effect: "none", text: message`${"folder"} was not rendered: ${"why"}` },
+});
 
 export interface Renders {
   /** Whether all roots of the edit have been rendered. */
@@ -22,7 +27,7 @@ export interface Renders {
   /** Returns the outages and risks to data that only the renders of unforeseen roots have shown. */
   unforeseenChangesOf(deployment: EditedDeployment): readonly Change[];
   /** A warning for each render of the deployment that has failed. */
-  failuresOf(deployment: EditedDeployment): readonly string[];
+  failuresOf(deployment: EditedDeployment): readonly Notice[];
 }
 
 const keyOf = (root: RenderRoot): string => JSON.stringify(root);
@@ -82,7 +87,7 @@ export async function renderAll(
       [...roots, ...own.flatMap((edit) => edit.roots)].flatMap((root) => {
         const result = resultOf(root);
         return "unavailable" in result && result.hasFailed
-          ? `${root.newFolder} was not rendered: ${result.unavailable}`
+          ? notice("failed-render", { folder: root.newFolder, why: result.unavailable })
           : [];
       }),
   };

@@ -7,6 +7,7 @@
  * that it refers to or that refer to it, such as values and overlays. A program is a .mvs file, which emits YAML.
  */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Load, SourceFile } from "../../../base/text/source.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { worstRank } from "../../changes/compare.ts";
@@ -17,6 +18,10 @@ import type { Session } from "../session.ts";
 import type { ComparedDeployment, EditedDeployment } from "./deployments.ts";
 import type { DeploymentSide, InputEdit, OldAndNewFileTrees } from "./edits.ts";
 import type { Renders } from "./rendering.ts";
+
+const notice = defineNotices({
+  "unevaluated-deployment": { effect: "none", text: message`${"cluster"} is not evaluated` },
+});
 
 /** The ids of the changed files that the comparison has read. */
 export function changedFilesOf({ sides }: ComparedDeployment): readonly string[] {
@@ -153,7 +158,7 @@ function areEditsListed({ sides }: ComparedDeployment, file: string): boolean {
 
 function withoutUnknownData(difference: Difference): Difference {
   const changes = difference.changes.filter(({ code }) => code !== "unknown-data");
-  const unread = [`${difference.cluster} is not evaluated`];
+  const unread = [notice("unevaluated-deployment", { cluster: difference.cluster })];
   return { ...difference, changes, rank: worstRank(changes), unread, diagnostics: [] };
 }
 

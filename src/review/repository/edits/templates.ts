@@ -4,6 +4,7 @@
  * of a deployment, and the index 0 or 1 selects the old or the new side.
  */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { asDeleted, type Difference } from "../../changes/difference.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
@@ -13,6 +14,10 @@ import { chartAround, chartOfTemplate } from "../inputs/neighbourhood.ts";
 import { type Subject, templateSubject } from "../inputs/subject.ts";
 import { type ComparedDeployment, sideWithInputs } from "./deployments.ts";
 import type { DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
+
+const notice = defineNotices({
+  "unevaluated-template": { effect: "none", text: message`${"cluster"} is not evaluated` },
+});
 
 /** Adds the templates in `folders` to `found`. The single files of a chart become one deployment. */
 export function withTemplatedDeployments(
@@ -144,7 +149,7 @@ function templateDeployment(
     note: sides[0].subjects.length === 0 ? "new" : undefined,
     changes: [],
     warnings: [],
-    unread: sides[0].subjects.length === 0 ? [] : [`${cluster} is not evaluated`],
+    unread: sides[0].subjects.length === 0 ? [] : [notice("unevaluated-template", { cluster })],
     diagnostics: [],
   };
   return { difference: sides[1].subjects.length === 0 ? asDeleted(difference) : difference, sides };

@@ -3,6 +3,7 @@
  * the files of one side, and knows the changed files and the landmarks (kustomizations, charts and the like).
  */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { ChangedFile, ListedCommit } from "../../../base/host/host.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { leavesIn } from "../../../compiler/read/leaves.ts";
@@ -15,6 +16,13 @@ import { isInside } from "../files/sources.ts";
 import { Tree } from "../files/tree.ts";
 import type { Session } from "../session.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
+
+const notice = defineNotices({
+  "new-exclusion": {
+    effect: "none",
+    text: message`${"file"} now excludes ${"patterns"}. This change is still compared there, but later ones will not be`,
+  },
+});
 
 export function treesOfFolders(
   { disk, projects }: Session,
@@ -64,7 +72,7 @@ export async function treesOfCommit(
 }
 
 /** A warning for each project file that excludes more than it did. */
-export function newExclusions(trees: OldAndNewFileTrees): readonly string[] {
+export function newExclusions(trees: OldAndNewFileTrees): readonly Notice[] {
   const [, now] = trees;
   return [...now.changed]
     .filter(([, { id }]) => isProjectFile(id))
@@ -80,7 +88,6 @@ export function newExclusions(trees: OldAndNewFileTrees): readonly string[] {
       ];
       return patterns.length === 0
         ? []
-        : `${now.nameOf(path)} now excludes ${listed(patterns)}. ` +
-            "This change is still compared there, but later ones will not be";
+        : notice("new-exclusion", { file: now.nameOf(path), patterns: listed(patterns) });
     });
 }

@@ -6,6 +6,7 @@
  */
 
 import type { Result } from "../../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Commit } from "../../../base/host/host.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { asDeleted, type Difference } from "../../changes/difference.ts";
@@ -17,6 +18,13 @@ import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
 import type { OutputLocations, Session, Versions } from "../session.ts";
 import { placeAtFluxFolder, placeAtInstalledOutput, placeInOwnFolders } from "./out-folders.ts";
+
+const notice = defineNotices({
+  "moved-files": {
+    effect: "none",
+    text: message`the files move from ${"from"} to ${"to"}. ${"advice"}`,
+  },
+});
 
 type Program = readonly Resolved[];
 
@@ -149,6 +157,6 @@ function withMoveWarning(difference: Difference): Difference {
       : "Give the new path to Flux, Argo CD and your scripts";
   return {
     ...difference,
-    warnings: [...warnings, `the files move from ${from} to ${to}. ${advice}`],
+    warnings: [...warnings, notice("moved-files", { from: from ?? ".", to: to ?? ".", advice })],
   };
 }

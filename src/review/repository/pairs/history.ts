@@ -1,5 +1,6 @@
 /** Finds the old version of a file or cluster that was moved or renamed since the commit of `diff --against`. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import type { Commit, Files } from "../../../base/host/host.ts";
 import { pathWord, shellWord } from "../../../base/text/shell.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
@@ -8,6 +9,13 @@ import { compile } from "../../programs.ts";
 import { targetEntries } from "../../targets.ts";
 import { isYamlName } from "../files/folders.ts";
 import { contentOf, Sources } from "../files/sources.ts";
+
+const notice = defineNotices({
+  "uncompared-file": {
+    effect: "none",
+    text: message`${"path"} has changed too. If it serves this cluster, run \`${"command"}\``,
+  },
+});
 
 /** The predecessors of a path that the commit lacks: deleted programs, or a deleted YAML file with Milvus. */
 export async function formerNames(
@@ -75,7 +83,7 @@ export async function uncomparedFiles(
   { entry, baseFolder, folder }: Snapshot,
   /** The folders whose deployments are compared by themselves. */
   compared: readonly string[] = [],
-): Promise<readonly string[]> {
+): Promise<readonly Notice[]> {
   const { basename, dirname } = git.paths;
   const { companions = [] } = await entry.reader();
   return git
@@ -86,6 +94,6 @@ export async function uncomparedFiles(
     )
     .map((path) => {
       const command = `milvusc diff ${pathWord(path)} --against ${shellWord(ref)}`;
-      return `${path} has changed too. If it serves this cluster, run \`${command}\``;
+      return notice("uncompared-file", { path, command });
     });
 }

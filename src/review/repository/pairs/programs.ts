@@ -4,11 +4,16 @@
  */
 
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { Inventory, InventoryItem } from "../deployments/inventory.ts";
 import type { MatchedVersions, Matches } from "./matching.ts";
+
+const notice = defineNotices({
+  "broken-file": { effect: "none", text: message`${"path"} has errors` },
+});
 
 type Programs = Inventory["programs"];
 
@@ -82,7 +87,7 @@ function without(clusters: readonly Resolved[], others: readonly Resolved[]): re
 }
 
 function notCompared(path: string): Difference {
-  const unread = [`${path} has errors`];
+  const unread = [notice("broken-file", { path })];
   return {
     cluster: path,
     target: "program",

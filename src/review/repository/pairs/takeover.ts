@@ -3,6 +3,7 @@
  * stays, because it also has the application. It is then paired with itself, and the program would count as new.
  */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { namespaceOf } from "../../../compiler/model/target-settings.ts";
 import { hostOf } from "../../../compiler/read/cluster/stores.ts";
 import { currentText, resolvedOf } from "../../../compiler/read/value.ts";
@@ -22,6 +23,10 @@ import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
 import { type Compared, compare } from "./compare.ts";
 import { placeInOwnFolders } from "./out-folders.ts";
+
+const notice = defineNotices({
+  takeover: { effect: "none", text: message`compared with ${"cluster"}, which it takes over` },
+});
 
 /** Returns `compared`, with each new cluster of the program `name` compared with the old files that it takes over. */
 export async function withTakeovers(
@@ -78,7 +83,9 @@ async function compareIfTakenOver(
       ({ code, object, store = object }) =>
         code !== movedNeighbour.code && !staying.includes(store),
     );
-    const warnings = [`compared with ${difference.before?.cluster}, which it takes over`];
+    const warnings = [
+      notice("takeover", { cluster: difference.before?.cluster ?? difference.cluster }),
+    ];
     takeovers.push({ ...difference, changes, rank: worstRank(changes), warnings });
   }
   return takeovers;

@@ -1,5 +1,6 @@
 /** What `diff` does for variants: Compose files that amend another, and so share most of their deployment with it. */
 
+import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import type { Paths } from "../../../base/host/host.ts";
 import type { Difference } from "../../changes/difference.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
@@ -8,6 +9,13 @@ import { summarize } from "../../changes/summary.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import type { Session } from "../session.ts";
 import { type Compared, compare } from "./compare.ts";
+
+const notice = defineNotices({
+  "variant-risk": {
+    effect: "data-at-risk",
+    text: message`do not apply this file to a cluster that runs from ${"base"} alone, because its data would be at risk (${"changes"})`,
+  },
+});
 
 type Item = InventoryItem<YamlFolder>;
 
@@ -60,9 +68,7 @@ export async function withRiskToBase(
   const risks = value.flatMap(({ changes }) => changes).filter(({ rank }) => rank === "data");
   if (risks.length === 0) return compared;
 
-  const warning =
-    `do not apply this file to a cluster that runs from ${base.path} alone, ` +
-    `because its data would be at risk (${summarize(risks)})`;
+  const warning = notice("variant-risk", { base: base.path, changes: summarize(risks) });
   return {
     ...compared,
     value: compared.value.map((fresh) => ({ ...fresh, warnings: [...fresh.warnings, warning] })),

@@ -1,8 +1,10 @@
 /** What `apply` decides on Docker and Podman, and above all what it may remove. */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
 import { known } from "../../../../src/compiler/read/value.ts";
 import { warnOfIncludedPaths } from "../../../../src/operate/apply/compose/checks.ts";
 import { findDependents, parseDryRun } from "../../../../src/operate/apply/compose/dry-run.ts";
@@ -329,7 +331,9 @@ test("relative folders of an included file get a warning only under podman-compo
   const volumes = ["../etcd:/etcd", `${below}:/data`, "/srv/milvus:/milvus", "logs:/logs"];
   const files = [{ documents: [{ value: { services: { store: { volumes } } } }] }];
   const warn = (hasDockerCompose, includer) =>
-    warnOfIncludedPaths({ hasDockerCompose, built: { view: { files, includer } } });
+    warnOfIncludedPaths({ hasDockerCompose, built: { view: { files, includer } } }).map(
+      renderNotice,
+    );
 
   expect(warn(false, "compose.yaml")[0]).toContain(`looks for ../etcd and ${below} from`);
   expect([...warn(true, "compose.yaml"), ...warn(false, undefined)]).toEqual([]);

@@ -1,5 +1,7 @@
 /** `apply` does not wait for a node that is not ready, and counts the nodes before a first start. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
 import { build } from "../../../../src/index.ts";
 import { planRollout } from "../../../../src/operate/apply/kubernetes/checks/planned-rollout.ts";
 import { isReady, selectPods } from "../../../../src/operate/apply/kubernetes/checks/pods.ts";
@@ -46,7 +48,9 @@ test.each([true, false])(
     expect(new Set(progress.causes.map(({ reason }) => reason))).toEqual(new Set([obstacle]));
 
     const rollouts = cluster.workloads.map((workload) => planRollout(workload, workload));
-    expect(checkUnreadyNodes({ rollouts, live: progress.live }).warnings[0]).toContain(obstacle);
+    expect(checkUnreadyNodes({ rollouts, live: progress.live }).warnings[0].params.cause).toContain(
+      obstacle,
+    );
     expect(() => stopIfAllStranded(cluster.podsOn("node2"))).toThrow(obstacle);
     expect(() => stopIfAllStranded(cluster.lists.pods)).not.toThrow();
   },
@@ -105,7 +109,9 @@ test.each([
     );
   };
 
-  expect(check(false).warnings).toEqual(warning ? [expect.stringMatching(warning)] : []);
+  expect(check(false).warnings.map(renderNotice)).toEqual(
+    warning ? [expect.stringMatching(warning)] : [],
+  );
   expect(check(false, ["nodes"]).unchecked).toHaveLength(1);
   expect(check(true)).toEqual({});
 });

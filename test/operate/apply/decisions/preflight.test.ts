@@ -1,5 +1,7 @@
 /** What the checks on Kubernetes conclude. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
 import { judgeRights } from "../../../../src/operate/apply/kubernetes/checks/access.ts";
 import {
   describeConstraints,
@@ -96,9 +98,9 @@ test.each([
     node("small", "8Gi"),
     node("large", "64Gi", [{ key: "large", effect: "NoSchedule" }]),
   ];
-  expect(checkNodes(situation({}, after, ...nodes))).toEqual({
-    warnings: problem ? [expect.stringContaining(problem)] : [],
-  });
+  expect(checkNodes(situation({}, after, ...nodes)).warnings.map(renderNotice)).toEqual(
+    problem ? [expect.stringContaining(problem)] : [],
+  );
 });
 
 test.each([
@@ -123,7 +125,7 @@ test.each([
     const spec = { storageClassName: name, resources: { requests: { storage: "1Gi" } } };
     planned.objects[0].spec.volumeClaimTemplates = [{ metadata: { name: "data" }, spec }];
 
-    expect(checkStorage(planned).warnings ?? []).toEqual(
+    expect(checkStorage(planned).warnings?.map(renderNotice) ?? []).toEqual(
       problem ? [expect.stringMatching(problem)] : [],
     );
   },
@@ -132,7 +134,11 @@ test.each([
 test("a check that lacks a right is named, and stops nothing", () => {
   const blind = { ...situation({}, { memory: "640Gi" }), forbidden: ["nodes", "resourcequotas"] };
   for (const check of [checkNodes, checkQuotas])
-    expect(check(blind)).toEqual({ unchecked: [expect.stringContaining("you may not list")] });
+    expect(check(blind)).toEqual({
+      unchecked: [
+        expect.objectContaining({ code: expect.stringMatching(/^(?:node-fit|quotas)$/) }),
+      ],
+    });
 });
 
 const kindsIn = (findings) =>
@@ -156,9 +162,7 @@ test.each([
   ["create configmaps", "warnings"],
   ["delete ingresses", "refusals"],
 ])("without the right to %s", (right, kind) => {
-  expect(kindsIn(judgeRights([{ cause: "forbidden", message: `you may not ${right}` }]))).toBe(
-    kind,
-  );
+  expect(kindsIn(judgeRights([{ cause: "forbidden", message: "", permission: right }]))).toBe(kind);
 });
 
 test.each([
@@ -214,7 +218,9 @@ test.each([
       status: { allocatable: { memory: "8Gi", cpu: "4" } },
     };
     const rollouts = [planRollout(workload({ cpu }), old)];
-    expect(checkNodes({ rollouts, live: [node], forbidden: [] })).toEqual({ warnings });
+    expect(
+      checkNodes({ rollouts, live: [node], forbidden: [] }).warnings.map(renderNotice),
+    ).toEqual(warnings);
   },
 );
 
@@ -238,6 +244,6 @@ test.each([
       ...situation({}, { image: "b" }, gp2, node),
       disks: [{ name: "data", storageClass }],
     });
-    expect(warnings.join().includes("aws-ebs-csi-driver")).toBe(isLacking);
+    expect(warnings.some(({ code }) => code === "missing-ebs-driver")).toBe(isLacking);
   },
 );

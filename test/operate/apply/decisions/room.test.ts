@@ -1,5 +1,7 @@
 /** Whether the plan of `apply` says that what is loaded now will no longer fit, and `--fail-on` refuses it. */
+
 import { expect, test } from "vitest";
+import { renderNotice } from "../../../../src/base/diagnostics/notice.ts";
 import { weighRoom } from "../../../../src/operate/apply/flow/room.ts";
 import { describeDryRun, refuseRank } from "../../../../src/operate/apply/flow/verdict.ts";
 import { loadTarget } from "../../../../src/operate/scripts/upgrade/plan.ts";
@@ -90,7 +92,7 @@ test.each([
 ])("a handover that may be cut short, with %s", async (_, diagnosis, isRefused) => {
   const { refusal, lastLine } = await check("x4 { memory 8Gi }", diagnosis, [handover]);
   expect(refusal !== undefined).toBe(isRefused);
-  expect(lastLine).toContain(handoverGap);
+  expect(lastLine).toContain(renderNotice(handoverGap));
 });
 
 test("the plan names what it could not measure, also from a checkout without output", async () => {

@@ -1,5 +1,6 @@
 /** Whether the server knows each kind, and lets the user make each request. Dry runs of the requests tell. */
 
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
 import { printObjects } from "../../../running/kubernetes/reader.ts";
@@ -8,6 +9,13 @@ import type { Findings, Refusal } from "../../installer.ts";
 import type { Namespace } from "../namespace.ts";
 import { referTo } from "../removal.ts";
 import type { Situation } from "./situation.ts";
+
+const notice = defineNotices({
+  "plan-only": {
+    effect: "none",
+    text: message`You can plan this, but not apply it: you may not ${"rights"}.`,
+  },
+});
 
 const remediesByGroup: Readonly<Record<string, string>> = {
   "monitoring.coreos.com": "Install the Prometheus operator, or remove `monitor` from the program.",
@@ -77,7 +85,7 @@ export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
 
   // Whoever cannot take the lock changes nothing, and may still want the plan.
   if (rights.includes("create configmaps"))
-    return { warnings: [`You can plan this, but not apply it: you may not ${rights.join(", ")}.`] };
+    return { warnings: [notice("plan-only", { rights: rights.join(", ") })] };
 
   const ofNamespace =
     "If the namespace is not yours to manage, write `namespace NAME existing` in `target k8s`.";
@@ -92,8 +100,8 @@ export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
 }
 
 /** Nobody may create a Role with more rights than they hold, and Pulsar's chart has a wide one. */
-function nameMissingRight({ cause, message }: DryRunError): string | undefined {
-  if (cause === "forbidden") return message.replace("you may not ", "");
+function nameMissingRight({ permission, message }: DryRunError): string | undefined {
+  if (permission !== undefined) return permission;
 
   const [, role] = /"([^"]+)" is forbidden: .*attempting to grant RBAC/.exec(message) ?? [];
   return role && `grant the rights of the Role ${role} (escalate roles)`;

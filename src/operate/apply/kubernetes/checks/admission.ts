@@ -1,5 +1,6 @@
 /** Asks the server whether it admits the new pods. It accepts a workload even if it will refuse each of its pods. */
 
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
@@ -11,7 +12,27 @@ import { startsPods } from "./planned-rollout.ts";
 import { findTemplate, parseAmount, parsePodSpec } from "./pods.ts";
 import type { Situation } from "./situation.ts";
 
-const subject = "whether the pods are admitted";
+const notice = defineNotices({
+  "admission-without-operator": {
+    effect: "none",
+    text: message`whether the pods are admitted`,
+    why: message`without what the operator adds, ${"reason"}`,
+  },
+  "admission-with-other-scc": {
+    effect: "none",
+    text: message`whether the pods are admitted`,
+    why: message`OpenShift has used the SCC ${"name"}, which their ServiceAccounts may lack`,
+  },
+  admission: {
+    effect: "none",
+    text: message`whether the pods are admitted`,
+    why: message`${"reason"}`,
+  },
+  "capped-limit": {
+    effect: "none",
+    text: message`A LimitRange or a policy caps ${"workloads"} at ${"cap"}. If that is too little, set a limit in the program.`,
+  },
+});
 
 /** The server cannot answer yet, for example because the steps have still to create the ServiceAccount. */
 const noAnswer = /looking up service account|status unknown for quota|does not support dry run/;
@@ -80,9 +101,7 @@ export async function checkAdmission(
     unchecked: [
       ...unchecked,
       ...doubts.unchecked,
-      ...doubts.refusals.map(
-        ({ reason }) => `${subject}: without what the operator adds, ${reason}`,
-      ),
+      ...doubts.refusals.map(({ reason }) => notice("admission-without-operator", { reason })),
       ...describeConstraints(admitted),
     ],
   };
@@ -122,7 +141,7 @@ async function tryPods(
 }
 
 /** Returns a warning for each limit that the server sets in place of the program. */
-export function describeCaps(admitted: readonly Admitted[]): readonly string[] {
+export function describeCaps(admitted: readonly Admitted[]): readonly Notice[] {
   const caps = admitted.flatMap(([sent, answer]) =>
     parsePodSpec(sent).containers.flatMap(({ name, resources }) => {
       const stored = parsePodSpec(answer).containers.find((container) => container.name === name);
@@ -137,19 +156,16 @@ export function describeCaps(admitted: readonly Admitted[]): readonly string[] {
 
   return [...groupBy(caps, ({ cap }) => cap)].map(([cap, same]) => {
     const workloads = listed([...new Set(same.map(({ workload }) => workload))]);
-    return `A LimitRange or a policy caps ${workloads} at ${cap}. If that is too little, set a limit in the program.`;
+    return notice("capped-limit", { workloads, cap });
   });
 }
 
 /** OpenShift admits our pod by the rights of the user too, and a controller's only by those of its ServiceAccount. */
-export function describeConstraints(admitted: readonly Admitted[]): readonly string[] {
+export function describeConstraints(admitted: readonly Admitted[]): readonly Notice[] {
   const constraints = admitted
     .flatMap(([, { metadata }]) => metadata.annotations?.["openshift.io/scc"] ?? [])
     .filter((name) => !name.startsWith("restricted"));
-  return [...new Set(constraints)].map(
-    (name) =>
-      `${subject}: OpenShift has used the SCC ${name}, which their ServiceAccounts may lack`,
-  );
+  return [...new Set(constraints)].map((name) => notice("admission-with-other-scc", { name }));
 }
 
 function nameWorkload({ metadata }: KubeObject): string {
@@ -169,7 +185,7 @@ export function judgeAdmission(
     message.replace(/^pods "[^"]+" is forbidden: /, ""),
   );
 
-  const [refusals, unchecked]: [Refusal[], string[]] = [[], []];
+  const [refusals, unchecked]: [Refusal[], Notice[]] = [[], []];
   for (const [reason, same] of byReason) {
     const names = same.flatMap(
       ({ title, message }) => /([\w.-]+)-dry-run/.exec(title ?? message)?.[1] ?? [],
@@ -181,7 +197,7 @@ export function judgeAdmission(
       same[0]?.cause === "forbidden" ||
       noAnswer.test(reason) ||
       (lacksAccount && aboutAccount.test(reason));
-    if (isUnknown) unchecked.push(`${subject}: ${reason}`);
+    if (isUnknown) unchecked.push(notice("admission", { reason }));
     else
       refusals.push({
         code: "refused-pod",

@@ -1,4 +1,5 @@
 /** Warns before a first start if a node would hold more members of a store than its disruption budget lets go. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { groupBy } from "../../../../base/text/lists.ts";
 import { safeMembers } from "../../../../compiler/catalog/catalog.ts";
 import { productOf } from "../../../../compiler/catalog/products.ts";
@@ -10,6 +11,18 @@ import type { Findings } from "../../installer.ts";
 import type { Situation } from "./situation.ts";
 import { findUsableNodes } from "./spread.ts";
 import { mayGetLocalDisks } from "./storage.ts";
+
+const notice = defineNotices({
+  drains: {
+    effect: "none",
+    text: message`whether each node can be drained`,
+    why: message`you may not list nodes`,
+  },
+  "undrainable-node": {
+    effect: "none",
+    text: message`One of the ${"nodes"} usable nodes gets ${"members"} members of ${"store"}, whose disruption budget lets only ${"allowed"} go. A drain of that node cannot finish, unless another node can mount their volumes. Before the first start, ${"advice"}.`,
+  },
+});
 
 /** Returns a warning for each such store. After the first start, the doctor names a drain that is blocked. */
 export function checkDrains(
@@ -31,8 +44,7 @@ export function checkDrains(
       return allowed === undefined ? [] : { part, allowed };
     });
   if (stores.length === 0) return {};
-  if (situation.forbidden.includes("nodes"))
-    return { unchecked: ["whether each node can be drained: you may not list nodes"] };
+  if (situation.forbidden.includes("nodes")) return { unchecked: [notice("drains")] };
 
   const warnings = stores.flatMap(({ part, allowed }) => {
     const nodes = findUsableNodes(situation, deployment, target, part);
@@ -43,11 +55,13 @@ export function checkDrains(
     const hasLoneNode = [...groupBy(nodes, zoneOf).values()].some(({ length }) => length === 1);
     if (!hasLoneNode && !mayGetLocalDisks(situation, part.name)) return [];
 
-    return (
-      `One of the ${nodes.length} usable nodes gets ${fullest} members of ${part.name}, whose disruption budget ` +
-      `lets only ${allowed} go. A drain of that node cannot finish, unless another node can mount their volumes. ` +
-      `Before the first start, ${adviseOnMembers(part, allowed, nodes.length)}.`
-    );
+    return notice("undrainable-node", {
+      nodes: nodes.length,
+      members: fullest,
+      store: part.name,
+      allowed,
+      advice: adviseOnMembers(part, allowed, nodes.length),
+    });
   });
   return { warnings };
 }

@@ -1,5 +1,6 @@
 /** Lets a node get each new image, in a pod that runs nothing. Only it knows its mirrors and loaded images. */
 
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { contentHash } from "../../../../base/text/hash.ts";
 import { groupBy } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
@@ -20,6 +21,16 @@ import {
   selectPods,
 } from "./pods.ts";
 import type { Situation } from "./situation.ts";
+
+const notice = defineNotices({
+  "images-without-nodes": {
+    effect: "none",
+    text: message`the new images`,
+    why: message`Kubernetes has no nodes`,
+  },
+  "unpullable-optional-image": { effect: "none", text: message`${"reason"}. ${"answer"}` },
+  "untried-image": { effect: "none", text: message`the image ${"image"}`, why: message`${"why"}` },
+});
 
 export interface Trial {
   readonly image: string;
@@ -128,7 +139,7 @@ export async function tryImages(
 
   const { live, forbidden } = situation;
   const hasNodes = forbidden.includes("nodes") || live.some(({ kind }) => kind === "Node");
-  if (!hasNodes) return [{ unchecked: ["the new images: Kubernetes has no nodes"] }];
+  if (!hasNodes) return [{ unchecked: [notice("images-without-nodes")] }];
 
   const pods = trials.map(({ pod }) => namespace.withLabels(pod));
   // A run that was killed has left its pods.
@@ -231,9 +242,9 @@ export function judgeTrial(
   ];
   return trial.isRequired
     ? { refusals: [{ code: "unpullable-image", reason, remedy }] }
-    : { warnings: [`${reason}. ${answer}`] };
+    : { warnings: [notice("unpullable-optional-image", { reason, answer })] };
 }
 
 function skip({ image }: Trial, why: string): Partial<Findings> {
-  return { unchecked: [`the image ${image}: ${why}`] };
+  return { unchecked: [notice("untried-image", { image, why })] };
 }

@@ -1,5 +1,6 @@
 /** Warns about pods that no present node can take. It refuses nothing, because an autoscaler may add one. */
 
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import type { Node } from "../../../running/kubernetes/kinds.ts";
 import { listBlockingTaints } from "../../../running/kubernetes/nodes.ts";
@@ -11,26 +12,43 @@ import { formatResource, type PodSpec, parseAmount, parsePodSpec, sumResources }
 import { sum } from "./quotas.ts";
 import type { Situation } from "./situation.ts";
 
+const notice = defineNotices({
+  "node-fit": {
+    effect: "none",
+    text: message`whether the pods fit a node`,
+    why: message`you may not list nodes`,
+  },
+  "no-fitting-node": {
+    effect: "none",
+    text: message`No node can run ${"names"}: ${"reason"}. The new pods stay pending until such a node is added.`,
+  },
+  "pods-do-not-fit": {
+    effect: "none",
+    text: message`The pods do not fit together: ${"shortage"}. Some stay pending until you add a node, or ${"remedy"}.`,
+  },
+  "pods-may-not-fit": {
+    effect: "none",
+    text: message`The pods may not fit: ${"rest"}. If one stays pending, add a node, or ${"remedy"}.`,
+  },
+});
+
 /** Returns a warning for each reason why new pods would not even fit on empty nodes. */
 export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Findings> {
   const starting = rollouts.filter(startsPods).map(({ wanted }) => wanted);
   if (starting.length === 0) return {};
-  if (forbidden.includes("nodes"))
-    return { unchecked: ["whether the pods fit a node: you may not list nodes"] };
+  if (forbidden.includes("nodes")) return { unchecked: [notice("node-fit")] };
 
   const nodes = parseNodes(live);
   const byReason = groupBy(starting, (workload) => findMisfit(parsePodSpec(workload), nodes));
   const warnings = [...byReason].flatMap(([reason, workloads]) => {
     const names = listed(workloads.map(({ metadata }) => metadata.name));
-    return reason
-      ? `No node can run ${names}: ${reason}. The new pods stay pending until such a node is added.`
-      : [];
+    return reason ? notice("no-fitting-node", { names, reason }) : [];
   });
   return { warnings: warnings.length > 0 ? warnings : checkSums(rollouts, nodes) };
 }
 
 /** Adds up, for the nodes of each workload, the pods that can run nowhere else. */
-function checkSums(rollouts: readonly Rollout[], nodes: readonly Node[]): readonly string[] {
+function checkSums(rollouts: readonly Rollout[], nodes: readonly Node[]): readonly Notice[] {
   const demands = rollouts
     .filter(({ wanted }) => isWorkload(wanted))
     .map(({ wanted, replicas }) => {
@@ -54,15 +72,12 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly Node[]): readon
     const [shortage] = ofPools.flatMap(
       ({ requests, pool }) => findShortage(resource, requests, pool) ?? [],
     );
-    if (shortage)
-      return `The pods do not fit together: ${shortage}. Some stay pending until you add a node, or ${remedy}.`;
+    if (shortage) return notice("pods-do-not-fit", { shortage, remedy });
 
     const [rest] = ofPools.flatMap(
       ({ requests, pool }) => findSmallRest(resource, requests, pool) ?? [],
     );
-    return rest && isFirstStart
-      ? `The pods may not fit: ${rest}. If one stays pending, add a node, or ${remedy}.`
-      : [];
+    return rest && isFirstStart ? notice("pods-may-not-fit", { rest, remedy }) : [];
   });
 }
 

@@ -1,5 +1,6 @@
 /** The checks before the first change, for all installers on Kubernetes. */
 
+import { defineNotices, message, uniqueNotices } from "../../../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { Built, Findings } from "../../installer.ts";
@@ -13,6 +14,19 @@ import { checkQuotas } from "./quotas.ts";
 import { type Intent, readSituation, type Situation } from "./situation.ts";
 import { checkSpread, checkUnreadyNodes } from "./spread.ts";
 import { checkStorage } from "./storage.ts";
+
+const notice = defineNotices({
+  "new-store-pods": {
+    effect: "none",
+    text: message`Pod Security, and the pods of new stores`,
+    why: message`the operator has no dry run`,
+  },
+  "queue-pods": {
+    effect: "none",
+    text: message`the pods of the message queue`,
+    why: message`the operator has no dry run`,
+  },
+});
 
 export interface Preflight {
   /** Each `read` of the installer tells what its steps will do. */
@@ -77,12 +91,10 @@ function nameOperatorGaps({ objects, rollouts }: Situation): Partial<Findings> {
 
   const { pulsar, kafka } = fieldsOf(resource.spec?.dependencies);
   const gaps = [
-    ...(rollouts.some(({ isEstimate }) => isEstimate)
-      ? ["Pod Security, and the pods of new stores"]
-      : []),
-    ...(fieldsOf(pulsar ?? kafka).inCluster ? ["the pods of the message queue"] : []),
+    ...(rollouts.some(({ isEstimate }) => isEstimate) ? [notice("new-store-pods")] : []),
+    ...(fieldsOf(pulsar ?? kafka).inCluster ? [notice("queue-pods")] : []),
   ];
-  return { unchecked: gaps.map((gap) => `${gap}: the operator has no dry run`) };
+  return { unchecked: gaps };
 }
 
 function mergeFindings(parts: readonly Partial<Findings>[]): Findings {
@@ -91,7 +103,7 @@ function mergeFindings(parts: readonly Partial<Findings>[]): Findings {
       parts.flatMap(({ refusals = [] }) => refusals),
       ({ reason }) => reason,
     ),
-    warnings: [...new Set(parts.flatMap(({ warnings = [] }) => warnings))],
-    unchecked: [...new Set(parts.flatMap(({ unchecked = [] }) => unchecked))],
+    warnings: uniqueNotices(parts.flatMap(({ warnings = [] }) => warnings)),
+    unchecked: uniqueNotices(parts.flatMap(({ unchecked = [] }) => unchecked)),
   };
 }

@@ -1,4 +1,5 @@
 /** Adds up what the steps need of each ResourceQuota. A dry run cannot, because it tries one object at a time. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { type Fields, fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import {
   findSame,
@@ -21,6 +22,15 @@ import {
 } from "./pods.ts";
 import type { Situation } from "./situation.ts";
 
+const notice = defineNotices({
+  quotas: { effect: "none", text: message`quotas`, why: message`you may not list resourcequotas` },
+  "scoped-quota": {
+    effect: "none",
+    text: message`${"quota"}`,
+    why: message`it counts only some pods`,
+  },
+});
+
 /** What one workload or object does to the use of one resource. */
 interface Need {
   readonly name: string;
@@ -37,8 +47,7 @@ const tolerance = 1e-6;
 
 /** Returns a refusal for each limit that would keep a new pod or object from being created. */
 export function checkQuotas(situation: Situation): Partial<Findings> {
-  if (situation.forbidden.includes("resourcequotas"))
-    return { unchecked: ["quotas: you may not list resourcequotas"] };
+  if (situation.forbidden.includes("resourcequotas")) return { unchecked: [notice("quotas")] };
 
   const quotas = situation.live.filter(({ kind }) => kind === "ResourceQuota");
   const isScoped = ({ spec }: KubeObject): boolean =>
@@ -51,7 +60,7 @@ export function checkQuotas(situation: Situation): Partial<Findings> {
       ),
     unchecked: quotas
       .filter(isScoped)
-      .map((quota) => `${titleOf(quota)}: it counts only some pods`),
+      .map((quota) => notice("scoped-quota", { quota: titleOf(quota) })),
   };
 }
 

@@ -1,4 +1,5 @@
 /** Warns of nodes that are not ready, and before a first start of too few nodes or zones. It refuses nothing. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { counted, groupBy, listed } from "../../../../base/text/lists.ts";
 import type { Deployment } from "../../../../compiler/model/schema.ts";
 import { topologyKeys } from "../../../../compiler/model/target-settings.ts";
@@ -12,6 +13,22 @@ import { describeUnreadyNodes, findStrandedPods, parseNodes } from "../unready-n
 import { findTemplate, selectPods } from "./pods.ts";
 import type { Situation } from "./situation.ts";
 
+const notice = defineNotices({
+  "unready-nodes": {
+    effect: "none",
+    text: message`Some pods are down, because ${"cause"}. This run may not finish: see \`milvusc doctor\`.`,
+  },
+  spread: {
+    effect: "none",
+    text: message`whether \`spread\` has enough nodes and zones`,
+    why: message`you may not list nodes`,
+  },
+  "too-few-domains": {
+    effect: "none",
+    text: message`For ${"names"}, ${"supply"}, and \`${"purpose"}\` needs ${"needed"}. Add nodes before the first start: a volume may stay where it is created.`,
+  },
+});
+
 export function checkUnreadyNodes({ rollouts, live }: Situation): Partial<Findings> {
   const stranded = findStrandedPods(live);
   const nodes = rollouts
@@ -20,9 +37,7 @@ export function checkUnreadyNodes({ rollouts, live }: Situation): Partial<Findin
   if (nodes.length === 0) return {};
 
   return {
-    warnings: [
-      `Some pods are down, because ${describeUnreadyNodes(nodes)}. This run may not finish: see \`milvusc doctor\`.`,
-    ],
+    warnings: [notice("unready-nodes", { cause: describeUnreadyNodes(nodes) })],
   };
 }
 
@@ -43,8 +58,7 @@ export function checkSpread(
     )
     .filter(({ needed }) => needed > 1);
   if (demands.length === 0) return {};
-  if (forbidden.includes("nodes"))
-    return { unchecked: ["whether `spread` has enough nodes and zones: you may not list nodes"] };
+  if (forbidden.includes("nodes")) return { unchecked: [notice("spread")] };
 
   const shortages = demands.flatMap((demand) => {
     const pool = findUsableNodes({ rollouts, live }, deployment, target, demand.part);
@@ -59,10 +73,7 @@ export function checkSpread(
       const names = listed([...new Set(group.map(({ part }) => part.group))]);
       const needed = Math.max(...group.map((shortage) => shortage.needed));
       const purpose = deployment.survival ? `survive ${deployment.survival.unit}` : "spread";
-      return (
-        `For ${names}, ${supply}, and \`${purpose}\` needs ${needed}. ` +
-        "Add nodes before the first start: a volume may stay where it is created."
-      );
+      return notice("too-few-domains", { names, supply, purpose, needed });
     }),
   };
 }

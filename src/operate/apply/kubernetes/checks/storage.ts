@@ -1,4 +1,5 @@
 /** Warns about PVCs that no StorageClass serves. It refuses nothing, because volumes can be made by hand. */
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
@@ -10,13 +11,29 @@ import { startsPods } from "./planned-rollout.ts";
 import { findTemplate } from "./pods.ts";
 import type { Situation, WantedDisk } from "./situation.ts";
 
+const notice = defineNotices({
+  "storage-classes": {
+    effect: "none",
+    text: message`whether the PVCs get volumes`,
+    why: message`you may not list storageclasses`,
+  },
+  "missing-storage-class": {
+    effect: "none",
+    text: message`There is no ${"storageClass"} for ${"disks"}. The PVCs stay pending, unless you provide their volumes. ${"remedy"}.`,
+  },
+  "missing-ebs-driver": {
+    effect: "none",
+    text: message`The StorageClass ${"name"} provides no volumes, because no node has the EBS CSI driver. On EKS, install the add-on aws-ebs-csi-driver.`,
+  },
+});
+
 /** Returns a warning for each class that a disk without a volume needs, and Kubernetes lacks. */
 export function checkStorage(situation: Situation): Partial<Findings> {
   // An empty name asks for a volume without a class.
   const disks = listUnboundDisks(situation).filter(({ storageClass }) => storageClass !== "");
   if (disks.length === 0) return {};
   if (situation.forbidden.includes("storageclasses"))
-    return { unchecked: ["whether the PVCs get volumes: you may not list storageclasses"] };
+    return { unchecked: [notice("storage-classes")] };
 
   const classes = situation.live.filter(({ kind }) => kind === "StorageClass");
   const names = classes.map(({ metadata }) => metadata.name);
@@ -28,10 +45,12 @@ export function checkStorage(situation: Situation): Partial<Findings> {
       ? "Install a storage driver with a StorageClass"
       : `Write \`storage-class NAME\` into the \`target\` block: Kubernetes has ${listed(names)}`;
 
-  const warnings = [...groupBy(unserved, ({ storageClass }) => storageClass)].map(
-    ([name, same]) =>
-      `There is no ${name ? `StorageClass ${name}` : "default StorageClass"} for ` +
-      `${listed(same.map((disk) => disk.name))}. The PVCs stay pending, unless you provide their volumes. ${remedy}.`,
+  const warnings = [...groupBy(unserved, ({ storageClass }) => storageClass)].map(([name, same]) =>
+    notice("missing-storage-class", {
+      storageClass: name ? `StorageClass ${name}` : "default StorageClass",
+      disks: listed(same.map((disk) => disk.name)),
+      remedy,
+    }),
   );
 
   const isUsed = (storageClass: KubeObject): boolean =>
@@ -66,7 +85,7 @@ const ebsDriver = "ebs.csi.aws.com";
 function checkEbsDriver(
   classes: readonly KubeObject[],
   { live, forbidden }: Situation,
-): readonly string[] {
+): readonly Notice[] {
   const hasDriver = live.some(({ metadata }) =>
     metadata.annotations?.["csi.volume.kubernetes.io/nodeid"]?.includes(ebsDriver),
   );
@@ -76,11 +95,7 @@ function checkEbsDriver(
     .filter((storageClass) =>
       ["kubernetes.io/aws-ebs", ebsDriver].includes(String(fieldsOf(storageClass).provisioner)),
     )
-    .map(
-      ({ metadata }) =>
-        `The StorageClass ${metadata.name} provides no volumes, because no node has the EBS CSI driver. ` +
-        "On EKS, install the add-on aws-ebs-csi-driver.",
-    );
+    .map(({ metadata }) => notice("missing-ebs-driver", { name: metadata.name }));
 }
 
 /** Returns the disks of the operator's resource, which no object of the files shows. */

@@ -1,4 +1,5 @@
 /** Plans the changes of disks that move no data: a larger size, naming their class, and replacing unbound PVCs. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
@@ -11,6 +12,14 @@ import type { Namespace } from "../namespace.ts";
 import { type DiskRequest, hasOtherTemplate, isSmaller, readDisk, withDisks } from "./requests.ts";
 import { type Growth, growthStep, recreationSteps, trySteps } from "./steps.ts";
 import { planReplacement } from "./unbound.ts";
+
+const notice = defineNotices({
+  "real-disks": {
+    effect: "none",
+    text: message`the real disks`,
+    why: message`you may not list ${"resource"}`,
+  },
+});
 
 export interface DiskPlan
   extends Required<Pick<Installed, "changes" | "notes" | "refusals" | "unchecked" | "steps">> {
@@ -31,7 +40,7 @@ export async function planDisks(
 ): Promise<DiskPlan> {
   const { objects, forbidden } = await namespace.tryList("statefulsets,persistentvolumeclaims");
   const requests = forbidden.length === 0 ? listRequests(objects) : [];
-  const unlisted = forbidden.map((resource) => `the real disks: you may not list ${resource}`);
+  const unlisted = forbidden.map((resource) => notice("real-disks", { resource }));
 
   const replaced = await planReplacement(namespace, requests);
   const inPlace = requests.filter(

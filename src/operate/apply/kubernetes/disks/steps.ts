@@ -1,4 +1,5 @@
 /** The steps that resize a PVC and create a StatefulSet again, and their dry runs. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
 import { without } from "../../../../compiler/read/fields.ts";
 import { type DryRunError, parseErrors } from "../../../running/kubernetes/dry-run.ts";
@@ -7,6 +8,14 @@ import type { Findings, Refusal } from "../../installer.ts";
 import { identify, type Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
 import { referTo, replacementStep } from "../removal.ts";
+
+const notice = defineNotices({
+  "claim-growth": {
+    effect: "none",
+    text: message`whether the PVCs can grow`,
+    why: message`${"reason"}`,
+  },
+});
 
 export interface Growth {
   readonly claim: KubeObject;
@@ -87,7 +96,7 @@ export async function trySteps(
   // The plan of a user who may only read is no refusal. A run would fail at its first step.
   const forbidden = errors.find(({ cause }) => cause === "forbidden");
   if (forbidden)
-    return { refusals: [], unchecked: [`whether the PVCs can grow: ${forbidden.message}`] };
+    return { refusals: [], unchecked: [notice("claim-growth", { reason: forbidden.message })] };
 
   const ofCreations = await Promise.all(renewed.map((object) => tryCreation(namespace, object)));
   return { refusals: [...refuseGrowths(errors), ...ofCreations.flat()], unchecked: [] };

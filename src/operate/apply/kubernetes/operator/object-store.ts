@@ -1,5 +1,6 @@
 /** The object store that the operator installs as the Helm release NAME-minio: whether it would start, and its stop. */
 
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { firstSiloOperator, isSiloImage } from "../../../../compiler/catalog/charts/silo.ts";
 import { imageOf } from "../../../../compiler/catalog/images.ts";
 import { compareVersions } from "../../../../compiler/catalog/version.ts";
@@ -15,6 +16,14 @@ import { listContainers } from "../checks/pods.ts";
 import type { Namespace } from "../namespace.ts";
 import { referTo } from "../removal.ts";
 import { emptyStorePlan, planSiloKeys, type StoreChart, type StorePlan } from "./store-secret.ts";
+
+const notice = defineNotices({
+  "object-store-start": {
+    effect: "none",
+    text: message`whether the object store starts`,
+    why: message`${"reason"}`,
+  },
+});
 
 export interface Obstacle {
   readonly reason: string;
@@ -163,5 +172,5 @@ async function planKeeping(namespace: Namespace, release: string): Promise<reado
 function reportObstacle({ reason, remedy, isCertain }: Obstacle): StorePlan {
   return isCertain
     ? { ...emptyStorePlan, refusals: [{ code: "unstartable-store", reason, remedy }] }
-    : { ...emptyStorePlan, unchecked: [`whether the object store starts: ${reason}`] };
+    : { ...emptyStorePlan, unchecked: [notice("object-store-start", { reason })] };
 }

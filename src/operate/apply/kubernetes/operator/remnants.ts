@@ -1,5 +1,7 @@
 /** Removes what the operator leaves in its own objects after it has left the resource, such as a variable. */
+
 import { leftovers } from "../../../../../targets/operator/leftovers.ts";
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import type { Change } from "../../../../review/changes/kind.ts";
@@ -9,7 +11,16 @@ import { commandStep, identify, type Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
 import { deletionSteps } from "../removal.ts";
 
-export interface Remnants extends Record<"removed" | "kept" | "unchecked", readonly string[]> {
+const notice = defineNotices({
+  "operator-remnants": {
+    effect: "none",
+    text: message`what the operator has left`,
+    why: message`you may not list ${"resource"}`,
+  },
+});
+
+export interface Remnants extends Record<"removed" | "kept", readonly string[]> {
+  readonly unchecked: readonly Notice[];
   readonly fields: readonly FieldChange[];
   /** They follow the new resource. */
   readonly steps: readonly Step[];
@@ -67,9 +78,7 @@ export async function planRemnants(
     ),
     removed: prunes ? ingresses.map(titleOf) : [],
     kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: --no-prune`),
-    unchecked: forbidden.map(
-      (resource) => `what the operator has left: you may not list ${resource}`,
-    ),
+    unchecked: forbidden.map((resource) => notice("operator-remnants", { resource })),
     steps: [...deletions, ...patches].map((step) => ({ ...step, afterOperator })),
     isSettled: ({ code, object }) =>
       code === "left-in-place" &&

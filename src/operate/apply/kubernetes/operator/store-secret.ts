@@ -1,4 +1,5 @@
 /** The Secret with the login of the operator's object store. The operator itself never changes it. */
+import { defineNotices, message } from "../../../../base/diagnostics/notice.ts";
 import { listed } from "../../../../base/text/lists.ts";
 import { firstSiloOperator, siloKeys } from "../../../../compiler/catalog/charts/silo.ts";
 import { objectKeys } from "../../../../compiler/catalog/charts/traps.ts";
@@ -7,6 +8,14 @@ import { NamespaceSecrets } from "../../secrets/namespace.ts";
 import { includesKey, listGeneratedKeys } from "../../secrets/store.ts";
 import type { Step } from "../../steps/step.ts";
 import type { Namespace } from "../namespace.ts";
+
+const notice = defineNotices({
+  "object-store-login": {
+    effect: "none",
+    text: message`whether the object store starts`,
+    why: message`${"reason"}`,
+  },
+});
 
 export type StoreChart = "minio" | "silo" | "unknown";
 
@@ -69,6 +78,7 @@ function refuseForSilo(chart: StoreChart, refusal: Refusal): StorePlan {
   return {
     firstSteps: [],
     refusals: chart === "silo" ? [refusal] : [],
-    unchecked: chart === "unknown" ? [`whether the object store starts: ${refusal.reason}`] : [],
+    unchecked:
+      chart === "unknown" ? [notice("object-store-login", { reason: refusal.reason })] : [],
   };
 }

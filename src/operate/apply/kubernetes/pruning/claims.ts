@@ -1,4 +1,5 @@
 /** Decides which PVCs are of this cluster. A name alone proves nothing: `milvus-2` may be a neighbour's. */
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { fieldsOf, listOf } from "../../../../compiler/read/fields.ts";
 import type { View } from "../../../../compiler/read/view.ts";
 import {
@@ -12,6 +13,14 @@ import type { OwnData } from "../../installer.ts";
 import { isTerminating, selectPods } from "../checks/pods.ts";
 import type { Namespace } from "../namespace.ts";
 import { componentLabel, instanceLabel, isComponent, type Owner } from "./ownership.ts";
+
+const notice = defineNotices({
+  "claim-users": {
+    effect: "none",
+    text: message`who else mounts the PVCs`,
+    why: message`you may not list ${"resources"}`,
+  },
+});
 
 export interface ClaimEvidence {
   readonly owner: Owner;
@@ -42,9 +51,9 @@ export async function readClaims(
   namespace: Namespace,
   objects: readonly KubeObject[],
   evidence: ClaimEvidence,
-): Promise<SortedClaims & { readonly unchecked: readonly string[] }> {
+): Promise<SortedClaims & { readonly unchecked: readonly Notice[] }> {
   const { objects: more, forbidden } = await namespace.tryList("daemonsets,cronjobs,jobs,pods");
-  const gap = `who else mounts the PVCs: you may not list ${forbidden.join(", ")}`;
+  const gap = notice("claim-users", { resources: forbidden.join(", ") });
   return {
     ...sortClaims([...objects, ...more], evidence),
     unchecked: forbidden.length > 0 ? [gap] : [],

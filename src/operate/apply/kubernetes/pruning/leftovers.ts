@@ -1,4 +1,5 @@
 /** Decides which of the objects that the files no longer have are removed, and in which order. */
+import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { productOf } from "../../../../compiler/catalog/products.ts";
 import { apiVersions } from "../../../../compiler/emit/kubernetes/objects.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
@@ -14,6 +15,14 @@ import { selectServed } from "../../../running/kubernetes/reader.ts";
 import { milvusIn, type Namespace } from "../namespace.ts";
 import { managerOf } from "../refusals.ts";
 import { componentLabel, decideOwnership, managerLabel, type Owner } from "./ownership.ts";
+
+const notice = defineNotices({
+  "leftover-objects": {
+    effect: "none",
+    text: message`objects to remove`,
+    why: message`you may not list ${"resources"}`,
+  },
+});
 
 export interface Leftovers {
   /** All that are of this cluster, whether they go or stay. */
@@ -31,7 +40,7 @@ export interface Leftovers {
 
 export interface Candidates {
   readonly objects: readonly KubeObject[];
-  readonly unchecked: readonly string[];
+  readonly unchecked: readonly Notice[];
 }
 
 /** Each kind that the emitters can make. */
@@ -45,7 +54,7 @@ export async function listCandidates(namespace: Namespace): Promise<Candidates> 
   const selector = `--selector=${managerLabel}=milvusc`;
   const { objects, forbidden } = await namespace.tryList(resources.join(","), selector);
 
-  const unchecked = `objects to remove: you may not list ${forbidden.join(", ")}`;
+  const unchecked = notice("leftover-objects", { resources: forbidden.join(", ") });
   return { objects, unchecked: forbidden.length === 0 ? [] : [unchecked] };
 }
 
