@@ -1,4 +1,4 @@
-/** Lists what users can write against in a built checkout of any release, one fact a line. */
+/** Lists what users can write against in a built checkout, one fact a line. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -61,9 +61,10 @@ export async function surfaceOf(checkout, run) {
 
   for (const command of await found(["--help"], /(?<=^ {2})[a-z]+(?= {2})/gm))
     add(`flag ${command}`, await found([command, "--help"], /(?<=^ {2})--[a-z-]+/gm));
-  // Up to 0.5, `explain` alone listed the codes.
-  const listing = facts.includes("flag explain --all") ? ["explain", "--all"] : ["explain"];
-  add("code", await found(listing, /(?<=^ +)[a-z0-9-]+(?= +(?:error|warning|note) )/gm));
+  add(
+    "code",
+    await found(["explain", "--all"], /(?<=^ +)[a-z0-9-]+(?= +(?:error|warning|note) )/gm),
+  );
   for (const line of commandLines.trim().split("\n")) {
     const { exit, output } = await run(line.split(" "));
     // A command or format that the release lacks.
@@ -114,24 +115,17 @@ async function statementsOf(checkout) {
     write: false,
     format: "esm",
   }).outputFiles;
-  const { statements, roleStatement, targetBlocks } = await import(
+  const { statements, roleStatement } = await import(
     `data:text/javascript,${encodeURIComponent(text)}`
   );
   const formsOf = (entries, path) =>
     Object.entries(entries).flatMap(([name, { forms, settings = {}, settingsBy = {}, open }]) => {
-      // The first release has the settings of `target` in a table of their own.
-      const blocks =
-        settingsBy === "target"
-          ? Object.fromEntries(
-              Object.entries(targetBlocks).map(([key, one]) => [key, { forms: [], settings: one }]),
-            )
-          : settingsBy;
       return [
         ...forms.map((form) =>
           [path + name, ...form.map((part) => (typeof part === "string" ? part : "_"))].join(" "),
         ),
         ...formsOf(
-          { ...settings, ...blocks, ...(open && { NAME: open.entry ?? open }) },
+          { ...settings, ...settingsBy, ...(open && { NAME: open.entry ?? open }) },
           `${path}${name}/`,
         ),
       ];

@@ -43,8 +43,6 @@ import { phaseOf } from "./review/program-codes.ts";
 import { compile, loadTargets, requireTargets } from "./review/programs.ts";
 import { targetEntries } from "./review/targets.ts";
 
-/** @internal */
-export { compile, createCompiler, loadTargets } from "./review/programs.ts";
 export type {
   Diagnosis,
   Diagnostic,

@@ -238,6 +238,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/compiler/graph",
       "src/compiler/read",
       "src/review/import",
+      "src/review/programs.ts",
       "src/review/targets.ts",
       "src/review/codes.ts",
       "src/index.ts",

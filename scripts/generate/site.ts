@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { extname, posix } from "node:path";
 import { pictureOf } from "../../src/compiler/graph/picture/picture.ts";
 import { pictureSvg } from "../../src/compiler/graph/picture/svg.ts";
-import { compile } from "../../src/index.ts";
+import { compile } from "../../src/review/programs.ts";
 import redirects from "../../website/redirects.json" with { type: "json" };
 import { pagePaths, sitePath } from "../manual-layout.ts";
 import { fenced, page } from "./pages.ts";

@@ -4,7 +4,7 @@ import type { Load, SourceFile } from "../base/text/source.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
 import type { Document } from "../compiler/syntax/ast.ts";
 import { parseParts } from "../compiler/syntax/parse.ts";
-import { compile } from "../index.ts";
+import { compile } from "../review/programs.ts";
 import { Parts } from "./parts.ts";
 
 /**

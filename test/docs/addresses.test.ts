@@ -31,7 +31,8 @@ test("no redirect hides a page or a heading", () => {
   expect(Object.keys(formerPages).filter((name) => name in pages)).toEqual([]);
 });
 
-const paths = released.map(([path]) => path).filter((path) => !path.endsWith("/index"));
+// The site redirects the former pages that end in `-reference`, but `explain` has dropped those names.
+const paths = released.map(([path]) => path).filter((path) => !/\/index$|-reference$/.test(path));
 
 test.each(paths)("explain prints %s, by its name and by its file", async (path) => {
   const name = basename(path);

@@ -4,7 +4,7 @@ import { findWithdrawal } from "../../src/compiler/catalog/stores/withdrawn-imag
 import { findLine, isUnknownPatch } from "../../src/compiler/catalog/version.ts";
 import { imagesOf } from "../../src/compiler/emit/emitted.ts";
 import { withRegistry } from "../../src/compiler/model/registry.ts";
-import { compile, loadTargets } from "../../src/index.ts";
+import { compile, loadTargets } from "../../src/review/programs.ts";
 import { targetEntries } from "../../src/review/targets.ts";
 import { applicationImage, journeys, minioImage } from "./programs.ts";
 

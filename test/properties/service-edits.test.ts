@@ -3,7 +3,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/compiler/compile.ts";
 import { Program } from "../../src/editor/program.ts";
-import { compile, type Diagnostic, type SourceFile, type Span } from "../../src/index.ts";
+import type { Diagnostic, SourceFile, Span } from "../../src/index.ts";
+import { compile } from "../../src/review/programs.ts";
 import { change, changed, type Files, fixtures, main, partsOf } from "../generator/mutations.ts";
 import { patience, runs } from "../generator/runs.ts";
 

@@ -16,14 +16,7 @@ export const trueDifferences = [
     twins: /bound/,
     scenarios: /^check (?:example|case) shared-data-folder/,
     marks: /^-exit 1|^\+exit 0|^-error\[shared-data-folder|^\+warning\[shared-data-folder/,
-    why: "milvusc 0.13 built these programs, so they get a warning in place of the error.",
-  },
-  {
-    twins: /tmpfs/,
-    scenarios: /^check \w+ (?:ephemeral-data|unsupported-backup)/,
-    marks:
-      /^-exit 1|^\+exit 0|^(?:-error|\+warning)\[(?:ephemeral-data|unsupported-backup)|^\+note/,
-    why: "milvusc 0.13 built these programs, so they get a warning. Only an error hides the notes.",
+    why: "Different stores use different file names, so sharing a bound folder is only a warning.",
   },
   {
     twins: /bound/,

@@ -3,7 +3,6 @@ import { defineNotices, message, type Notice } from "../../base/diagnostics/noti
 import type { Host } from "../../base/host/host.ts";
 import { shellWord } from "../../base/text/shell.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
-import { compile } from "../../index.ts";
 import { loadPlatform } from "../../operate/platforms/index.ts";
 import { mayNeedPins } from "../../review/changes/migrations/releases.ts";
 import { buildCommand } from "../../review/changes/shell.ts";
@@ -14,6 +13,7 @@ import { folderErrors } from "../../review/guard/out/folders.ts";
 import { checkPasswordFiles, type OutputFolder } from "../../review/guard/passwords.ts";
 import { type BuildPlan, type PlannedBuild, planBuild } from "../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../review/guard/request.ts";
+import { compile } from "../../review/programs.ts";
 import { folderText } from "../../review/repository/files/folders.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { type Call, exitCodeOf, exitCodes, isInHook, UsageError } from "../command.ts";

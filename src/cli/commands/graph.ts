@@ -100,11 +100,7 @@ async function deployedOn(
 }
 
 function print(graphs: readonly Graph[], format: string): string {
-  if (format === "json") {
-    // Scripts may read the connections under either released name.
-    const clusters = graphs.map((one) => ({ ...one, needs: one.connections }));
-    return `${JSON.stringify({ version: 1, clusters }, null, 2)}\n`;
-  }
+  if (format === "json") return `${JSON.stringify({ version: 1, clusters: graphs }, null, 2)}\n`;
   if (format === "mermaid") return graphMermaid(graphs);
   return format === "dot" ? graphDot(graphs) : graphs.map(graphText).join("\n");
 }

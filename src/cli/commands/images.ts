@@ -15,8 +15,9 @@ import {
   withRegistry,
 } from "../../compiler/model/registry.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
-import { type Built, build, loadTargets } from "../../index.ts";
+import { type Built, build } from "../../index.ts";
 import type { OwnImages } from "../../review/merged/images.ts";
+import { loadTargets } from "../../review/programs.ts";
 import { Sources } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import {

@@ -1,5 +1,5 @@
 import { environments } from "../../../grammar/vocabulary.ts";
-import { removedCodes, renamedCodes } from "../../base/diagnostics/former-codes.ts";
+import { removedCodes, renamedCodes } from "../../base/diagnostics/migrations/former-codes.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import { markedDifference } from "../../base/text/unified-diff.ts";
 import { signatures } from "../../compiler/catalog/signatures.ts";

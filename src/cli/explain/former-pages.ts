@@ -6,13 +6,7 @@ export interface Successor {
   readonly heading?: string;
 }
 
-const pagesWithReference =
-  `apply backups changes checking-yaml compose configuration data-check doctor environments
-  existing-deployments groups helm hooks-and-ci kubernetes language monitoring moving-data object-stores operator
-  own-settings security sizes standby upgrades verification`.split(/\s+/);
-
 export const formerPages: Readonly<Record<string, Successor>> = {
-  ...Object.fromEntries(pagesWithReference.map((page) => [`${page}-reference`, { page }])),
   adopting: { page: "existing-deployments", heading: "Adopt the Milvus of `standalone_embed.sh`" },
   autopilot: { page: "kubernetes", heading: "GKE Autopilot" },
   editors: { page: "install", heading: "Editors" },

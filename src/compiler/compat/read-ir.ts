@@ -15,7 +15,7 @@ import { entriesAt, get, itemsAt, spanOfNode, type YamlNode } from "../read/node
 import { parseYaml, YamlProblem } from "../read/yaml.ts";
 import { inconsistencies, type JsonPath, type Problem } from "./consistency.ts";
 import { irCodes } from "./diagnostics.ts";
-import { deriveFields, formerFields, isFormat1, renameFields } from "./format-1.ts";
+import { deriveFields, formerFields, isFormat1, renameFields } from "./migrations/format-1.ts";
 
 const IrFile = z.strictObject({ irVersion: z.literal(1), deployments: z.array(z.unknown()) });
 

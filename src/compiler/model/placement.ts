@@ -1,5 +1,5 @@
 /** Decides whether two clusters run on the same Docker host or Kubernetes cluster. */
-import { coversCode } from "../../base/diagnostics/former-codes.ts";
+import { coversCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import type { Deployment } from "./schema.ts";
 import { contextOf, outOf } from "./target-settings.ts";
 

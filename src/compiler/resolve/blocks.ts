@@ -1,7 +1,7 @@
 /** `target` blocks and `allow` statements. */
 
 import { nearestFix } from "../../base/diagnostics/define.ts";
-import { isFormerCode } from "../../base/diagnostics/former-codes.ts";
+import { isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { compareText } from "../../base/text/lists.ts";
 import {

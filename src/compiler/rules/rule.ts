@@ -58,7 +58,7 @@ export interface RulePlace extends Omit<Place, "at" | "see" | "fixes"> {
   readonly in?: Resolved;
   /** The component that the diagnostic is about, if the path does not contain it. */
   readonly component?: string;
-  /** Marks a warning that would be an error, if earlier releases had not accepted the program. */
+  /** What a warning can cause, for `--fail-on`. */
   readonly harm?: Harm;
   readonly see?: readonly { at: IrPath | Span; in?: Resolved; message: string }[];
   /** A `FixMaker` is called with the span of `at`. It is skipped if the value is a default or derived. */

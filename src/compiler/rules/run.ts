@@ -7,7 +7,7 @@ import {
   isFormerCode,
   removedCodes,
   renamedCodes,
-} from "../../base/diagnostics/former-codes.ts";
+} from "../../base/diagnostics/migrations/former-codes.ts";
 import { overlapsAny } from "../../base/text/lines.ts";
 import { createCache } from "../../base/text/once.ts";
 import type { Span } from "../../base/text/source.ts";

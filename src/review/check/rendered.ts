@@ -1,7 +1,7 @@
 /** Checks what Helm or Kustomize makes of a folder, and leads each finding back to a file that the user can edit. */
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { coversCode } from "../../base/diagnostics/former-codes.ts";
+import { coversCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { createRenderer } from "../../base/host/render.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { allowsInText, isFor } from "../../compiler/read/allow.ts";

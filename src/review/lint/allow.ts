@@ -2,7 +2,7 @@
 
 import { createReport } from "../../base/diagnostics/define.ts";
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
-import { coversCode, isFormerCode } from "../../base/diagnostics/former-codes.ts";
+import { coversCode, isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { type Allow, allowsOf, disposalCode, isFor } from "../../compiler/read/allow.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { ruleCodes } from "../../compiler/rules/run.ts";

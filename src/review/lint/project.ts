@@ -7,7 +7,7 @@ import {
   type Result,
   sortDiagnostics,
 } from "../../base/diagnostics/diagnostic.ts";
-import { isFormerCode } from "../../base/diagnostics/former-codes.ts";
+import { isFormerCode } from "../../base/diagnostics/migrations/former-codes.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { type SourceFile, type Span, textOfSpan } from "../../base/text/source.ts";
 import type { Allow } from "../../compiler/read/allow.ts";

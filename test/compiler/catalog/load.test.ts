@@ -142,7 +142,7 @@ test.each([
   ["2.5.27", "type int8", "error", "int8 needs Milvus 2.6.0"],
   ["2.4.24", "scalars 1Ki; bm25 on", "error", "BM25 needs Milvus 2.5.0"],
   ["2.3.22", "sparse 9", "error", "a sparse vector needs Milvus 2.4.0"],
-  ["2.5.27", "index ivf_rabitq", "warning", "IVF_RABITQ needs Milvus 2.6.0"],
+  ["2.5.27", "index ivf_rabitq", "error", "IVF_RABITQ needs Milvus 2.6.0"],
 ])("Milvus %s lacks `%s`", (version, settings, severity, message) => {
   const text = program(`workload { vectors 1M; dim 768; ${settings} }`, version);
   const found = described(compileText(text, { rules: [unsupportedWorkload] }));

@@ -5,7 +5,8 @@
 import { expect, test } from "vitest";
 import { produceAll } from "../../../src/compiler/emit/produce.ts";
 import { rules } from "../../../src/compiler/rules/index.ts";
-import { check, compile, loadTargets } from "../../../src/index.ts";
+import { check } from "../../../src/index.ts";
+import { compile, loadTargets } from "../../../src/review/programs.ts";
 import { targetEntries } from "../../../src/review/targets.ts";
 import { casesOf } from "./cases.ts";
 import { exceptions } from "./output-exceptions.ts";

@@ -1,7 +1,7 @@
 /** `defaults chart` defeats no statement, so the step must not raise a false alarm for any of them. */
 import { expect, test } from "vitest";
 import { uniqueBy } from "../../../src/base/text/lists.ts";
-import { createCompiler } from "../../../src/index.ts";
+import { createCompiler } from "../../../src/review/programs.ts";
 import { editsFor, withChartDefaults } from "../../targets/own-values/edits.ts";
 import { files } from "../../targets/vocabulary/samples.ts";
 

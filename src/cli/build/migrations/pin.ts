@@ -2,13 +2,13 @@
 
 import { hasErrors, invariant } from "../../../base/diagnostics/diagnostic.ts";
 import type { Checked } from "../../../compiler/compile.ts";
-import { createCompiler } from "../../../index.ts";
 import { originalsIn } from "../../../review/changes/files/folder.ts";
 import { migrate, readEarlierClusters } from "../../../review/changes/migrations/migrate.ts";
 import type { EarlierCluster } from "../../../review/changes/migrations/pin.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
 import { type BuildRequest, folderBuildsOf } from "../../../review/guard/request.ts";
 import { phaseOf } from "../../../review/program-codes.ts";
+import { createCompiler } from "../../../review/programs.ts";
 import type { Call } from "../../command.ts";
 import { optionsOf, report } from "../../compiler.ts";
 import { writeAll } from "../../write.ts";

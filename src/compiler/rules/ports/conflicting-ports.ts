@@ -6,7 +6,7 @@ import { currentText } from "../../read/value.ts";
 import { settingOf } from "../../read/view.ts";
 import { keyPath } from "../configuration/conflicting-config-keys.ts";
 import { writeWithin } from "../fixes.ts";
-import { accessRole, componentsByName, readSettings } from "../queries.ts";
+import { accessRole, componentsByName } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const restKey = "proxy.http.port";
@@ -42,16 +42,11 @@ export const conflictingPorts = defineRule({
     // Left to `unavailable-config-key`.
     if (known && !isReadBy(deployment.milvusVersion, known)) return;
 
-    const isPlainSetting = readSettings(deployment).some(
-      ({ key, value }) => key === restKey && value === restPort,
-    );
     report("rest", {
       at: keyPath(context, restKey),
       fixes: [writeWithin("use port 8080 for REST", String(restPort), "8080")],
       component: serving.name,
       params: { port: restPort, component: nameOf(serving.name), endpoint: taken.name },
-      // Released programs that set the port in another way must still build.
-      ...(!isPlainSetting && { severity: "warning", harm: "start" }),
     });
   },
   yaml: {

@@ -1,4 +1,3 @@
-import { isKnownToTool } from "../../catalog/sizing/estimate.ts";
 import { sumOf } from "../../catalog/sizing/footprint.ts";
 import { indexKindOf, indexKinds, vectorTypes } from "../../catalog/sizing/indexes.ts";
 import { isAtLeast } from "../../catalog/version.ts";
@@ -60,8 +59,6 @@ function checkRelease({ deployment, report }: Context, workload: Workload): void
       report("release", {
         at: workloadPath(workload, setting),
         params: { what, since, version },
-        // Released programs have such workloads, and must still build.
-        ...(isKnownToTool(workload) && { severity: "warning" }),
         help: `Change \`${setting}\`, or upgrade Milvus: see \`milvusc explain upgrades\`.`,
       });
 }

@@ -107,7 +107,7 @@ function totalOf(deployment: Deployment, bytesOfNode: (component: Component) => 
   );
 }
 
-/** Only a size that Milvus' sizing tool also rejects is an error, because released programs must still build. */
+/** Our estimate is an upper bound, so a size is only an error if Milvus' sizing tool rejects it too. */
 function checkMemory(context: Context, needs: Needs): void {
   const { deployment } = context;
   const { load, copies } = needs;

@@ -12,7 +12,7 @@ export interface Loss {
   readonly group: string;
   readonly what: string;
   /** How a finding differs if the cause is a volume of the type tmpfs. */
-  readonly inMemory: Pick<RulePlace, "at" | "severity" | "help" | "fixes"> | undefined;
+  readonly inMemory: Pick<RulePlace, "at" | "help" | "fixes"> | undefined;
 }
 
 const contents: Readonly<Record<DependencyKind, string>> = {
@@ -49,7 +49,6 @@ export function lossesOf(deployment: Deployment): readonly Loss[] {
   return [...losses.values()];
 }
 
-/** It is never an error, because milvusc 0.13 built such programs. */
 function findTmpfs(deployment: Deployment, name: string): Loss["inMemory"] {
   const at = backedPlacesOf(deployment).find(
     ({ component, backing }) => component.name === name && backing?.kind === "memory",
@@ -57,7 +56,7 @@ function findTmpfs(deployment: Deployment, name: string): Loss["inMemory"] {
 
   const help =
     "A tmpfs is emptied when its container stops. Use a volume with another `key`, without these options.";
-  return at && { at, severity: "warning", help, fixes: [] };
+  return at && { at, help, fixes: [] };
 }
 
 /** Components that store data, with or without a disk. */

@@ -17,7 +17,7 @@ interface DataLocation {
   readonly shown: string;
   /** The IR path of the setting. */
   readonly path: IrPath;
-  /** It comes from `volume-options`. milvusc 0.13 built such programs, so they only get a warning. */
+  /** Set if `volume-options` names the place. */
   readonly isDevice?: true;
   readonly written: string;
   readonly place: string;
@@ -67,11 +67,13 @@ export const sharedDataFolder = defineWorkspaceRule({
           isOwn ? shown : `${shown} of cluster "${deployment.name}"`;
         // Different products use different file names, and an existing deployment may have its data that way.
         const mayShare =
-          isOwn &&
           earlier.product !== stored.product &&
-          one.deployment.allowances.some(({ code }) => code === "shared-data-folder");
+          isOwn &&
+          (stored.isDevice ||
+            earlier.isDevice ||
+            one.deployment.allowances.some(({ code }) => code === "shared-data-folder"));
         report("same", {
-          ...((mayShare || stored.isDevice || earlier.isDevice) && { severity: "warning" }),
+          ...(mayShare && { severity: "warning" }),
           ...(certain === undefined && { severity: "warning", help: uncertainHelp }),
           at: stored.path,
           in: one,

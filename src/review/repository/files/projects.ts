@@ -5,7 +5,7 @@
 
 import { createReport, diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { coversCode, isFormerCode } from "../../../base/diagnostics/former-codes.ts";
+import { coversCode, isFormerCode } from "../../../base/diagnostics/migrations/former-codes.ts";
 import type { Files } from "../../../base/host/host.ts";
 import { type SourceFile, spanOf } from "../../../base/text/source.ts";
 import { ruleCodes } from "../../../compiler/rules/run.ts";

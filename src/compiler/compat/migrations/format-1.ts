@@ -1,10 +1,10 @@
 /** Migrates a deployment in the IR of format 1. Both formats say `irVersion: 1`, so their fields tell them apart. */
 
-import { normalizeKey } from "../catalog/configuration.ts";
-import { dataNamesOf, valuesByKey } from "../catalog/data-names.ts";
-import { clientLogins } from "../catalog/variables.ts";
-import { isMilvus, loginIn } from "../model/queries.ts";
-import type { Deployment, LoginVariables } from "../model/schema.ts";
+import { normalizeKey } from "../../catalog/configuration.ts";
+import { dataNamesOf, valuesByKey } from "../../catalog/data-names.ts";
+import { clientLogins } from "../../catalog/variables.ts";
+import { isMilvus, loginIn } from "../../model/queries.ts";
+import type { Deployment, LoginVariables } from "../../model/schema.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
