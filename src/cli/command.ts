@@ -23,7 +23,11 @@ export interface Option {
 }
 
 /** The letter that stands for an option, in each command that has it. */
-export const shortOptions: Readonly<Record<string, string>> = { out: "o", target: "t" };
+export const shortOptions: Readonly<Record<string, string>> = {
+  follow: "f",
+  out: "o",
+  target: "t",
+};
 
 export interface Command {
   readonly name: string;

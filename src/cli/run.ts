@@ -71,7 +71,7 @@ function confined({ name, options }: Command, call: Call): Call {
 
   // A commit has no folder above its repository.
   const takesRoot = options.some((option) => option.name === "root") && !call.has("against");
-  const isStrict = name === "apply" || name === "destroy";
+  const isStrict = ["apply", "stop", "destroy"].includes(name);
   return { ...call, host: confine(call.host, { named, takesRoot, isStrict }) };
 }
 
@@ -99,10 +99,22 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   fmt: ["format"],
 };
 
+/** Commands that people know from other tools, and how to do the same here. */
+const pointers: Readonly<Record<string, string>> = {
+  down: "To stop the cluster and keep its data, run `milvusc stop`. To remove it, run `milvusc destroy`.",
+  plan: "To see what would change in the running cluster, run `milvusc apply --dry-run`.",
+  restart:
+    "`milvusc apply` restarts whatever a change affects. To force a restart, see `milvusc explain stopping`.",
+  backup:
+    "Backups are set up in the cluster file. To make or restore one, see `milvusc explain backups`.",
+};
+
 async function findCommand(name: string): Promise<Command> {
   if (Object.hasOwn(commands, name)) return await commands[name as keyof typeof commands]();
   if (name.startsWith("-"))
     throw new UsageError(`unknown option ${name}`, "Run `milvusc --help` for a list of commands.");
+  if (Object.hasOwn(pointers, name))
+    throw new UsageError(`unknown command "${name}"`, pointers[name]);
   const meant = Object.entries(otherNames).find(([, words]) => words.includes(name))?.[0];
   if (meant !== undefined)
     throw new UsageError(`unknown command "${name}"`, `Did you mean "${meant}"?`);

@@ -34,7 +34,14 @@ test("version", async () => {
 describe("a wrong command line exits with 2 and suggests a correction", () => {
   const wrong: readonly (readonly [words: readonly string[], text: string])[] = [
     [["biuld"], 'unknown command "biuld"\nDid you mean "build"?'],
-    [["frobnicate"], 'unknown command "frobnicate"\nUse one of: build, apply, destroy, check'],
+    [["frobnicate"], 'unknown command "frobnicate"\nUse one of: build, apply, status, logs'],
+    [["down"], "run `milvusc stop`"],
+    [["plan"], "run `milvusc apply --dry-run`"],
+    [["restart"], "see `milvusc explain stopping`"],
+    [["backup"], "see `milvusc explain backups`"],
+    [["logs", "--tail", "many"], "--tail expects a number of lines"],
+    [["logs", "--since", "2027-01-05"], "--since expects a duration or a time"],
+    [["logs", "proxy", "etcd"], "expected one component"],
     [["--verison"], "unknown option --verison"],
     [["toString"], 'unknown command "toString"'],
     [["compare"], "missing FILE\nUse `milvusc compare FILE[#CLUSTER] FILE[#CLUSTER]`."],

@@ -23,6 +23,8 @@ export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** The program gets our standard input and standard error, so that it can ask the user. */
   readonly isInteractive?: boolean;
+  /** The program writes straight to our standard output and standard error, and has no time limit. */
+  readonly isAttached?: boolean;
 }
 
 /** Each tool and script gets these. Preferences in kuberc would make `delete` ask, and `apply` merge in another way. */
@@ -191,14 +193,18 @@ function run(
   program: string,
   words: readonly string[],
   searched: string,
-  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive }: Limits,
+  { seconds, bytes, onLine, input, variables, cwd, signal, isInteractive, isAttached }: Limits,
 ): Promise<Ended> {
   return new Promise((resolve) => {
     const env = { ...process.env, ...variables, ...toolVariables, PATH: searched };
     const child = startProgram(program, words, {
       env,
       cwd,
-      stdio: isInteractive ? ["inherit", "pipe", "inherit"] : "pipe",
+      stdio: [
+        isInteractive ? "inherit" : "pipe",
+        isAttached ? "inherit" : "pipe",
+        isInteractive || isAttached ? "inherit" : "pipe",
+      ],
       windowsHide: true,
     });
     if (child === undefined) return resolve({ status: "missing", output: "", errors: "" });
@@ -218,7 +224,7 @@ function run(
       child.stderr?.destroy();
       resolve({ status, output: texts.stdout, errors: texts.stderr });
     };
-    const timer = setTimeout(() => end("late"), seconds * 1000);
+    const timer = isAttached ? undefined : setTimeout(() => end("late"), seconds * 1000);
     for (const name of ["stdout", "stderr"] as const) {
       let rest = "";
       child[name]?.setEncoding("utf8").on("data", (chunk: string) => {

@@ -1,8 +1,10 @@
-/** The options of `apply` and `destroy`. */
+/** The options of the commands that work on one running cluster. */
+import { pathWord } from "../../base/text/shell.ts";
 import { parseDuration } from "../../compiler/model/quantity.ts";
 import { type Call, type Option, targetOption, UsageError } from "../command.ts";
 
-export const clusterOptions: readonly Option[] = [
+/** These choose the cluster. */
+export const selectionOptions: readonly Option[] = [
   { name: "cluster", value: "NAME", summary: "choose this cluster of the program" },
   targetOption("choose this target of the cluster"),
   { name: "out", value: "DIR", choices: "folders", summary: "the folder of the emitted files" },
@@ -17,6 +19,10 @@ export const clusterOptions: readonly Option[] = [
     choices: ["docker", "podman"],
     summary: "docker or podman (default: the one that has the containers)",
   },
+];
+
+export const clusterOptions: readonly Option[] = [
+  ...selectionOptions,
   {
     name: "timeout",
     value: "TIME",
@@ -35,6 +41,16 @@ export const procedureOptions: readonly Option[] = [
   { name: "move", summary: "copy the data to where the edited program has it" },
   { name: "delete-copy", summary: "delete the copies that upgrades and moves have left" },
 ];
+
+/** Returns the operands and options that have chosen the cluster, quoted for a shell. */
+export function repeatSelection(call: Call): readonly string[] {
+  const options = repeatOptions(call, ["cluster", "target", "out", "context", "root", "engine"]);
+  return [...call.operands.map(pathWord), ...options];
+}
+
+export function repeatOptions(call: Call, names: readonly string[]): readonly string[] {
+  return names.flatMap((name) => call.values(name).map((value) => `--${name} ${pathWord(value)}`));
+}
 
 const weekSeconds = 7 * 24 * 3600;
 

@@ -19,11 +19,9 @@ import { type Call, retyped, UsageError } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { observe } from "../doctor/observe.ts";
-import { procedureOptions } from "./options.ts";
+import { procedureOptions, repeatOptions, repeatSelection } from "./options.ts";
 
 export function readRequest(call: Call): Request {
-  const options = repeatOptions(call, ["cluster", "target", "out", "context", "root", "engine"]);
-
   return {
     procedure: chooseProcedure(call),
     isDryRun: call.has("dry-run"),
@@ -32,12 +30,8 @@ export function readRequest(call: Call): Request {
     setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),
-    selection: [...call.operands.map(pathWord), ...options],
+    selection: repeatSelection(call),
   };
-}
-
-function repeatOptions(call: Call, names: readonly string[]): readonly string[] {
-  return names.flatMap((name) => call.values(name).map((value) => `--${name} ${pathWord(value)}`));
 }
 
 /** Returns the procedure that was asked for, as in `--upgrade copy`. Throws a `UsageError` for several. */

@@ -1,9 +1,9 @@
-/** Opens the cluster of `apply` or `destroy`, hands it to src/operate/apply/flow/, and reports how the run ended. */
+/** Hands the cluster of `apply`, `stop` or `destroy` to src/operate/apply/flow/, and reports how the run ended. */
 import type { Machine } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { applyCluster } from "../../operate/apply/flow/apply.ts";
 import { readEarlierCluster } from "../../operate/apply/flow/changed-meaning.ts";
-import { destroyCluster } from "../../operate/apply/flow/destroy.ts";
+import { stopCluster } from "../../operate/apply/flow/destroy.ts";
 import type { Session } from "../../operate/apply/flow/session.ts";
 import {
   type Outcome,
@@ -11,14 +11,11 @@ import {
   renderJsonReport,
   renderMarkdownReport,
 } from "../../operate/apply/report.ts";
-import { type Environment, Failure, Interruption } from "../../operate/running/tools.ts";
-import { planFolders } from "../build/folders.ts";
-import { printErrors } from "../build/report.ts";
+import { Failure, Interruption } from "../../operate/running/tools.ts";
 import { type Call, exitCodes, retyped } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
-import { onlyOutput, openInstaller, subjectOf } from "./built.ts";
-import { checkOptions } from "./options.ts";
+import { type Computer, interruptedCode, openCluster } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, createDoctor, readRequest } from "./request.ts";
 
@@ -29,8 +26,7 @@ const exitCodeByOutcome: Readonly<Record<Outcome, number>> = {
   refused: exitCodes.errors,
   declined: exitCodes.errors,
   failed: exitCodes.errors,
-  // As a shell reports a program that Ctrl-C has ended.
-  interrupted: 130,
+  interrupted: interruptedCode,
 };
 
 /** Returns the exit code of `milvusc apply`. */
@@ -43,13 +39,18 @@ export async function applyProgram(call: Call, machine: Machine, user: User): Pr
 
 /** Returns the exit code of `milvusc destroy`. */
 export function destroyProgram(call: Call, machine: Machine, user: User): Promise<number> {
-  return runSession(call, { machine, user }, destroyCluster);
+  return runSession(call, { machine, user }, (session) => stopCluster(session, "destroy"));
+}
+
+/** Returns the exit code of `milvusc stop`. */
+export function stopProgram(call: Call, machine: Machine, user: User): Promise<number> {
+  return runSession(call, { machine, user }, (session) => stopCluster(session, "stop"));
 }
 
 /** Returns the exit code of `work`, which gets the one cluster of the program. */
 async function runSession(
   typed: Call,
-  computer: { readonly machine: Machine; readonly user: User },
+  computer: Computer,
   work: (session: Session) => Promise<Outcome>,
 ): Promise<number> {
   const call = await withPrograms(typed, { isLive: true });
@@ -65,8 +66,17 @@ async function runSession(
     else {
       report.subject = cluster.installer.subject;
       report.folder = cluster.installer.folder ?? cluster.built.folder;
+      output.print(`Looking at ${cluster.installer.subject}\n\n`);
 
-      const session = { request: readRequest(typed), output, report, ...cluster };
+      const session = {
+        ...cluster,
+        request: readRequest(typed),
+        host: call.host,
+        builder: createBuilder(call, cluster.planned.plan),
+        doctor: createDoctor(call, computer.machine, cluster.installer),
+        output,
+        report,
+      };
       if (call.has("fix") && (await pinInstalledCluster(call, session)))
         return await runSession(retyped(typed, { omitted: ["fix"] }), computer, work);
       report.outcome = await work(session);
@@ -94,46 +104,4 @@ async function pinInstalledCluster(call: Call, session: Session): Promise<boolea
 
   const { pinClusters } = await import("../build/migrations/pin.ts");
   return (await pinClusters(call, session.planned.request, [earlier])) === "written";
-}
-
-/** Undefined after an error of the program, which has been printed. */
-async function openCluster(
-  call: Call,
-  computer: Pick<Environment, "machine" | "user">,
-  output: Output,
-  checksPins: boolean,
-): Promise<Omit<Session, "request" | "output" | "report"> | undefined> {
-  const seconds = checkOptions(call);
-  const planned = await planFolders(call, checksPins);
-  if (planned === undefined) return undefined;
-  if (planned.plan.errors.length > 0) {
-    printErrors(call.host, planned.plan.errors);
-    return undefined;
-  }
-
-  const newFiles = onlyOutput(planned);
-  const subject = await subjectOf(call, newFiles);
-  output.hideSecretsOf(subject.sources);
-  const environment: Environment = {
-    ...computer,
-    seconds,
-    context: call.value("context") ?? subject.built.view.context,
-    prunes: !call.has("no-prune"),
-    takeOver: call.host.variable("TAKE_OVER"),
-    onOutput: (line) => output.activity(line),
-    onWarning: (text) => output.error(`warning: ${text}\n`),
-  };
-
-  const { built, sources, installer } = await openInstaller(call, newFiles, subject, environment);
-  if (built !== subject.built) output.hideSecretsOf(sources);
-  output.print(`Looking at ${installer.subject}\n\n`);
-  return {
-    host: call.host,
-    builder: createBuilder(call, planned.plan),
-    doctor: createDoctor(call, computer.machine, installer),
-    environment,
-    planned,
-    built,
-    installer,
-  };
 }

@@ -4,6 +4,9 @@ import type { Command } from "../command.ts";
 export const commands = {
   build: async () => (await import("./build.ts")).build,
   apply: async () => (await import("./apply.ts")).apply,
+  status: async () => (await import("./status.ts")).status,
+  logs: async () => (await import("./logs.ts")).logs,
+  stop: async () => (await import("./stop.ts")).stop,
   destroy: async () => (await import("./destroy.ts")).destroy,
   check: async () => (await import("./check.ts")).check,
 
@@ -25,7 +28,7 @@ export const commands = {
 export const commandGroups: Readonly<Record<string, readonly (keyof typeof commands)[]>> = {
   "Compile a program": ["init", "check", "build", "fmt", "graph", "compare", "images"],
   "Review existing files": ["diff", "import"],
-  "Operate a cluster": ["apply", "doctor", "destroy", "upgrade"],
+  "Operate a cluster": ["apply", "status", "logs", "doctor", "stop", "destroy", "upgrade"],
   "Help and editors": ["explain", "lsp", "completion"],
 };
 

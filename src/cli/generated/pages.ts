@@ -45,6 +45,7 @@ import scripts_md from "../../../docs/operate/scripts.md?raw";
 import security_md from "../../../docs/configure/security.md?raw";
 import sizes_md from "../../../docs/configure/sizes.md?raw";
 import standby_md from "../../../docs/operate/standby.md?raw";
+import status_md from "../../../docs/operate/status.md?raw";
 import stopping_md from "../../../docs/operate/stopping.md?raw";
 import targets_md from "../../../docs/deploy/targets.md?raw";
 import troubleshooting_md from "../../../docs/troubleshoot/troubleshooting.md?raw";
@@ -102,6 +103,7 @@ export const pages: Readonly<Record<string, string>> = {
   "security": security_md,
   "sizes": sizes_md,
   "standby": standby_md,
+  "status": status_md,
   "stopping": stopping_md,
   "targets": targets_md,
   "troubleshooting": troubleshooting_md,
@@ -115,7 +117,7 @@ export const parts: Readonly<Record<string, string>> = {
   "Start": "install tutorial glossary",
   "Configure": "language passes configuration object-stores sizes groups security environments production high-availability own-settings other-tools",
   "Deploy": "targets compose application kubernetes dictionary helm operator gitops offline",
-  "Operate": "how-to apply stopping connecting passwords disks power-cuts moving-data upgrades scripts backups standby monitoring",
+  "Operate": "how-to apply status stopping connecting passwords disks power-cuts moving-data upgrades scripts backups standby monitoring",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check troubleshooting",
   "Reference": "commands reference rules refusals requirements api compatibility verification",

@@ -121,7 +121,11 @@ export function stopTimeOf({ log, state, startedAt = 0 }: Container): number | u
 /** For so long after its start, a program may be too busy to answer. */
 const busySeconds = 30;
 
-function conditionOf(container: Container, role: Member["role"], now: number): Member["condition"] {
+export function conditionOf(
+  container: Container,
+  role: Member["role"],
+  now: number,
+): Member["condition"] {
   const { state, health, answer, error, exitCode, startedAt = now } = container;
   if (state === "created") return error === undefined ? "waiting" : "down";
   if (role === "task" && state === "exited" && exitCode === 0) return "ready";
@@ -141,7 +145,7 @@ export function isLooping({ restarts, startedAt = 0, state }: Container, now: nu
   return restarts >= 2 && (state === "restarting" || now - startedAt < startSeconds);
 }
 
-export function isStore({ role }: Member): boolean {
+export function isStore({ role }: Pick<Member, "role">): boolean {
   return role === "metadata" || role === "objects" || role === "queue";
 }
 

@@ -116,6 +116,16 @@ export class Tools {
     if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
   }
 
+  /** Lets a command print straight to the user until it ends. Returns whether it has succeeded. */
+  async passThrough(command: Command, cwd?: string): Promise<boolean> {
+    const signal = this.environment.user.interruption;
+    const ended = await this.#run(command, { cwd, signal, seconds: Infinity, isAttached: true });
+
+    this.stopIfInterrupted();
+    if (ended.status === "missing") throw failureOf(command, ended);
+    return ended.status === 0;
+  }
+
   stopIfInterrupted(): void {
     if (this.environment.user.interruption.aborted) throw new Interruption();
   }

@@ -111,6 +111,7 @@ export class Docker {
     if (verb === "exec") throw "permission denied";
     if (verb !== "compose") return "";
     if (words.includes("version")) return "2.40.0";
+    if (words.includes("logs")) return "";
 
     const { services } = this.#load(input ?? this.world.read(cwd, "compose.yaml"), variables);
     const started = Object.entries(services).filter(([, { profiles }]) => !profiles);
@@ -260,7 +261,10 @@ export class Docker {
           })),
         NetworkSettings: {
           Networks: Object.fromEntries(
-            networks.map((network) => [`${this.project}_${network}`, { Aliases: [name] }]),
+            (Array.isArray(networks) ? networks : Object.keys(networks)).map((network) => [
+              `${this.project}_${network}`,
+              { Aliases: [name] },
+            ]),
           ),
         },
       },

@@ -242,6 +242,8 @@ export class Kubernetes {
     if (verb === "delete" && first === "-f") return this.#delete(JSON.parse(input).items, words);
     if (verb === "logs") return "";
     if (verb === "exec") throw 'cannot create resource "pods/exec"';
+    if (verb === "get" && first.startsWith("configmap/"))
+      return this.#find([{ kind: "ConfigMap", metadata: { name: first.split("/")[1] } }]);
     if (verb === "get")
       return first === "-f" ? this.#find(JSON.parse(input).items) : this.#list(first, rest);
     if (verb === "create" && JSON.parse(input).kind === "Namespace") {

@@ -1,9 +1,14 @@
 /** A computer with a program, on which `apply` runs against tools in memory. Time passes only while it waits. */
 import { posix } from "node:path";
-import { applyProgram, destroyProgram } from "../../../src/cli/apply/run.ts";
+import { showLogs } from "../../../src/cli/apply/logs.ts";
+import { applyProgram, destroyProgram, stopProgram } from "../../../src/cli/apply/run.ts";
+import { showStatus } from "../../../src/cli/apply/status.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
+import { logs } from "../../../src/cli/commands/logs.ts";
+import { status } from "../../../src/cli/commands/status.ts";
+import { stop } from "../../../src/cli/commands/stop.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { Docker } from "./docker.ts";
 import { Helm } from "./helm.ts";
@@ -81,6 +86,18 @@ export class World {
 
   destroy(words, answer = undefined) {
     return this.#run(destroy, destroyProgram, words, answer);
+  }
+
+  stop(words = ["--yes"]) {
+    return this.#run(stop, stopProgram, words);
+  }
+
+  status(words = []) {
+    return this.#run(status, showStatus, words);
+  }
+
+  logs(words = []) {
+    return this.#run(logs, showLogs, words);
   }
 
   async #run(command, carryOut, words, answer) {

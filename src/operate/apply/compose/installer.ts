@@ -21,6 +21,8 @@ import { ProjectRecords } from "../record/docker.ts";
 import { EnvFile } from "../secrets/env-file.ts";
 import { refuseUnproven } from "../secrets/recovery.ts";
 import { describeShadows, refuseTwoValues } from "../secrets/shadows.ts";
+import type { Running } from "../status/components.ts";
+import { readProjectComponents } from "../status/compose.ts";
 import { refuseDataInUse, refuseOtherProject, refuseUnfinishedRename } from "./checkouts.ts";
 import { checkHost } from "./checks.ts";
 import { type Comparison, compareProject } from "./comparison.ts";
@@ -158,6 +160,10 @@ export class Compose implements Installer {
       .filter((raw) => !isOneOff(raw))
       .map((raw) => ({ ...containerOf(raw), raw }));
     return this.#watch.assess(containers, engine.tools.environment.machine.now());
+  }
+
+  readComponents(): Promise<Running> {
+    return readProjectComponents(this.#project);
   }
 
   readDestruction(recorded: OwnData = {}): Promise<Destruction> {

@@ -1,4 +1,4 @@
-/** The procedure of `milvusc destroy`: read, show, ask, lock, remove, and look again. */
+/** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
@@ -20,7 +20,11 @@ import {
 } from "./session.ts";
 import { nameGaps } from "./verdict.ts";
 
-export async function destroyCluster(session: Session): Promise<Outcome> {
+/** Both commands run the same steps. Only `destroy` goes on to say how to delete the data. */
+export type StopCommand = "stop" | "destroy";
+
+export async function stopCluster(session: Session, command: StopCommand): Promise<Outcome> {
+  const isStop = command === "stop";
   const { request, output, installer, built } = session;
   const { cluster, target } = built.snapshot;
   const obstacle = (await refuseDeletion(session)) ?? (await installer.lock.refusal());
@@ -29,28 +33,42 @@ export async function destroyCluster(session: Session): Promise<Outcome> {
   const plan = await withKeptCopies(session, await readDestruction(session));
   if (plan.refusals.length > 0) return refuse(session, plan.refusals);
 
-  const heading = plan.steps.length > 0 ? "Milvus stops, and its data stays" : "nothing to remove";
+  const heading =
+    plan.steps.length > 0
+      ? "Milvus stops, and its data stays"
+      : `nothing to ${isStop ? "stop" : "remove"}`;
   output.print(`${cluster}, ${target}: ${heading}\n`);
   const warnings = [...plan.warnings, ...(plan.steps.length > 0 ? warnBeforeStop(built) : [])];
   output.print(renderDestruction({ ...plan, warnings }, output.style));
   if (request.isDryRun || plan.steps.length === 0) {
-    printDataDeletions(session, plan);
+    if (!isStop) printDataDeletions(session, plan);
     const hasData = plan.dataDeletions.length > 0;
-    printLastLine(session, plan, undefined, hasData ? "To start it again instead" : undefined);
+    const restart = isStop ? "To start it again" : "To start it again instead";
+    printLastLine(session, plan, undefined, hasData ? restart : undefined);
     return request.isDryRun ? "planned" : "unchanged";
   }
 
-  if (!(await isAgreed(session, `Remove ${cluster} from ${installer.subject}?`))) return "declined";
+  const question = isStop ? `Stop ${cluster} in` : `Remove ${cluster} from`;
+  if (!(await isAgreed(session, `${question} ${installer.subject}?`))) return "declined";
   output.print("\n");
-  const dataDeletions = await withLock(session, () => remove(session, plan));
+  const dataDeletions = await withLock(session, () => remove(session, plan, command));
 
-  printDataDeletions(session, { ...plan, dataDeletions });
-  printLastLine(session, plan, `${cluster} is removed.`, "To start it again");
+  if (!isStop) printDataDeletions(session, { ...plan, dataDeletions });
+  printLastLine(
+    session,
+    plan,
+    `${cluster} is ${isStop ? "stopped" : "removed"}.`,
+    "To start it again",
+  );
   return "applied";
 }
 
 /** Returns the commands that delete the data, and the record as it is named now. */
-async function remove(session: Session, shown: Destruction): Promise<Destruction["dataDeletions"]> {
+async function remove(
+  session: Session,
+  shown: Destruction,
+  command: StopCommand,
+): Promise<Destruction["dataDeletions"]> {
   const plan = await readDestruction(session);
   requireSamePlan([shown.removed, shown.refusals], [plan.removed, plan.refusals]);
 
@@ -69,7 +87,7 @@ async function remove(session: Session, shown: Destruction): Promise<Destruction
   if (remaining.length > 0)
     throw new Failure("a part of the cluster is still there", [
       ...remaining,
-      "Run `milvusc destroy` again.",
+      `Run \`milvusc ${command}\` again.`,
     ]);
   return dataDeletions;
 }

@@ -11,9 +11,10 @@ import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses, findUse } from "../record/allows.ts";
-import type { DataRecord, Summary } from "../record/format.ts";
+import type { DataRecord, Revision, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
+import { readRevision } from "../record/revision.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
@@ -80,7 +81,15 @@ export async function recordStart(session: Session, plan: Plan): Promise<void> {
     ...record,
     owned: joinOwned(data, record.owned),
     orphanedCopies,
+    applied: readCheckout(session),
   });
+}
+
+/** Returns the present time, and the commit of the checkout that has the cluster file. */
+export function readCheckout({ host, built, planned, environment }: Session): Revision {
+  const main = built.resolved.origins.placeOf([]).source;
+  const others = planned.request.sources.listClusterFiles().filter((file) => file !== main);
+  return readRevision(host, [main, ...others], environment.machine.now());
 }
 
 /** Returns the times of the upgrades' copies that a first installation finds, if there are any. */
@@ -107,8 +116,10 @@ export async function recordEnd({ installer: { records } }: Session): Promise<vo
 
 /** Updates the record of a cluster that needs no step. Plain commands or an earlier milvusc may have installed it. */
 export async function refreshRecord(session: Session, plan: Plan, isReady: boolean): Promise<void> {
-  const describe = (current: Plan): DataRecord =>
-    isReady ? markReady(describeStart(session, current)) : describeStart(session, current);
+  const describe = (current: Plan): DataRecord => {
+    const record = withCommittedChanges(session, describeStart(session, current));
+    return isReady ? markReady(record) : record;
+  };
   if (isCurrent(plan.history?.record, describe(plan))) return;
 
   const write = async (): Promise<void> => {
@@ -119,6 +130,15 @@ export async function refreshRecord(session: Session, plan: Plan, isReady: boole
   // Whoever may only read the cluster can still ask whether it matches the program.
   const failure = await catchFailure(withLock(session, write));
   if (failure) session.output.error(`warning: the record was not updated: ${failure.message}\n`);
+}
+
+/** People often apply a change first and commit it afterwards. A run without steps shows which commit has it. */
+function withCommittedChanges(session: Session, record: DataRecord): DataRecord {
+  if (!record.applied?.hasUncommittedChanges) return record;
+
+  const checkout = readCheckout(session);
+  const isCommitted = checkout.commit !== undefined && !checkout.hasUncommittedChanges;
+  return isCommitted ? { ...record, applied: { ...checkout, time: record.applied.time } } : record;
 }
 
 /** Returns the plan of `destroy`, with the data that only the record knows, and the record itself. */
@@ -232,6 +252,7 @@ function markReady(record: DataRecord): DataRecord {
   return {
     ...record,
     ready: record.cluster.milvus,
+    succeeded: record.applied,
     allows: closeUses(record.allows),
     mayHaveDefaultPassword: undefined,
   };
@@ -240,7 +261,13 @@ function markReady(record: DataRecord): DataRecord {
 /** A new commit alone is no reason to write. Another path is, because the program may have moved. */
 function isCurrent(stored: DataRecord | undefined, next: DataRecord): boolean {
   const [old, now] = [stored, next].map((record) =>
-    JSON.parse(JSON.stringify({ ...record, checkout: { ...record?.checkout, marks: undefined } })),
+    JSON.parse(
+      JSON.stringify({
+        ...record,
+        writtenBy: undefined,
+        checkout: { ...record?.checkout, marks: undefined },
+      }),
+    ),
   );
   return isSame(old, now);
 }

@@ -124,6 +124,11 @@ export class ProjectRecords implements Records {
     };
   }
 
+  async read(): Promise<DataRecord | undefined> {
+    const { records } = await this.#readVolumes();
+    return parseRecord(records.findLast((volume) => this.#isOwn(volume))?.Labels?.[contentLabel]);
+  }
+
   async write(record: DataRecord, outdated: readonly string[] = []): Promise<void> {
     const { engine, name, built } = this.#project;
     const { tools, program } = engine;

@@ -1,5 +1,6 @@
 /** Defines the record that `apply` and `destroy` leave beside the data. Later releases must read it: only add. */
 import * as z from "zod/mini";
+import { isNewerRelease, toolVersion } from "../../../base/version.ts";
 import { storeKinds } from "../../../compiler/read/view.ts";
 import { parsed } from "../../running/output.ts";
 import { type Command, Failure } from "../../running/tools.ts";
@@ -80,6 +81,16 @@ const checkout = z.object({
   origins: z.optional(texts),
 });
 
+const revision = z.object({
+  /** When the run began, in ISO 8601. */
+  time: z.string(),
+  /** The Git commit that was checked out, and its date. Git gets this value, so it must be a plain hash. */
+  commit: z.optional(z.string().check(z.regex(/^[\da-f]+$/))),
+  commitTime: optionalText,
+  /** Set if the cluster file, or a file that it imports, differed from that commit. */
+  hasUncommittedChanges: z.optional(z.boolean()),
+});
+
 const record = z.object({
   format: z.literal(recordFormat),
   /** Set by a script that has moved the data without `apply`. Only `allows` still holds. */
@@ -105,6 +116,11 @@ const record = z.object({
   orphanedCopies: z.optional(texts),
   /** On Compose: where it was started from. */
   checkout: z.optional(checkout),
+  /** The last `apply` that began to change the cluster, and the last one whose workloads became ready. */
+  applied: z.optional(revision),
+  succeeded: z.optional(revision),
+  /** The release of milvusc that wrote the record. An older one would drop the fields that it does not know. */
+  writtenBy: optionalText,
 });
 
 export type DataRecord = z.infer<typeof record>;
@@ -114,11 +130,12 @@ export type DiskSummary = z.infer<typeof disk>;
 export type ClaimSummary = z.infer<typeof claim>;
 export type WorkloadSummary = z.infer<typeof workload>;
 export type UsedAllow = z.infer<typeof usedAllow>;
+export type Revision = z.infer<typeof revision>;
 export type Checkout = z.infer<typeof checkout>;
 
 /** Returns the text that is stored. The schema orders the fields, so equal records have equal texts. */
 export function printRecord(data: DataRecord): string {
-  return JSON.stringify(record.parse(data));
+  return JSON.stringify(record.parse({ ...data, writtenBy: toolVersion }));
 }
 
 /** Returns the record in this text. Undefined if it is damaged, or has another format. */
@@ -126,16 +143,22 @@ export function parseRecord(text: string | undefined): DataRecord | undefined {
   return text === undefined ? undefined : record.safeParse(parsed(text)).data;
 }
 
+/** The fields that the record of any release has in this form. */
+const origin = z.object({ format: z.number(), writtenBy: optionalText });
+
 /** Returns the record in this text, or throws: one that cannot be read must not pass for none. */
 export function requireRecord(text: string | undefined, holder: Holder): DataRecord {
   const result = parseRecord(text);
+  const { format = recordFormat, writtenBy } = origin.safeParse(text && parsed(text)).data ?? {};
+  if (format > recordFormat || isNewerRelease(writtenBy)) {
+    const writer = writtenBy === undefined ? "a newer milvusc" : `milvusc ${writtenBy}`;
+    throw new Failure(`the saved state in ${holder.title} was written by ${writer}`, [
+      `This is milvusc ${toolVersion}, which could undo what the newer release has set up.`,
+      "Update milvusc, and run the command again.",
+    ]);
+  }
   if (result !== undefined) return result;
 
-  const format = z.object({ format: z.number() }).safeParse(text && parsed(text)).data?.format;
-  if (format !== undefined && format > recordFormat)
-    throw new Failure(`a newer milvusc has written the record in ${holder.title}`, [
-      "Update milvusc.",
-    ]);
   throw new Failure(`the record in ${holder.title} is damaged`, [
     "Make sure that the program is the one that ran last. Then delete the record, which holds no data:",
     `  ${holder.deletion}`,

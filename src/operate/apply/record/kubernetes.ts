@@ -5,7 +5,7 @@ import { instanceOf } from "../../doctor/collect/pods.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import { hasEnded, isReady } from "../kubernetes/checks/pods.ts";
 import { instanceLabel, milvusIn, type Namespace } from "../kubernetes/namespace.ts";
-import { type DataRecord, printRecord, requireRecord } from "./format.ts";
+import { type DataRecord, parseRecord, printRecord, requireRecord } from "./format.ts";
 import {
   type ImageTag,
   type Location,
@@ -63,6 +63,14 @@ export class NamespaceRecords implements Records {
           : undefined,
       resolveFolder: (path) => path,
     };
+  }
+
+  async read(): Promise<DataRecord | undefined> {
+    const { objects } = await this.#namespace.tryList(
+      `configmap/${this.#object.metadata.name}`,
+      "--ignore-not-found",
+    );
+    return parseRecord(objects[0]?.data?.record);
   }
 
   async write(record: DataRecord): Promise<void> {

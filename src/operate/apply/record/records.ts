@@ -4,6 +4,8 @@ import type { Checkout, DataRecord, DiskSummary, Holder, Summary, UsedAllow } fr
 
 export interface Records {
   survey(): Promise<Survey>;
+  /** Returns the stored record alone, which is quicker. Undefined if there is none, or if it cannot be parsed. */
+  read(): Promise<DataRecord | undefined>;
   /**
    * Replaces the record in one step. Its disks no longer count as moved away from, except for those in `outdated`.
    * The caller holds the lock.

@@ -36,6 +36,8 @@ export function advanceRecord(
     allows: previous?.allows ?? [...(survey.formerAllows ?? [])],
     orphanedCopies: survey.record?.orphanedCopies,
     checkout: checkout && { ...checkout, marks: [...marks].slice(0, mostMarks) },
+    applied: survey.record?.applied,
+    succeeded: survey.record?.succeeded,
   };
 }
 

@@ -84,6 +84,11 @@ export class Sources {
     return this.#keep(name, path, root, reading.text);
   };
 
+  /** Returns the cluster files that were opened or imported so far. */
+  listClusterFiles(): readonly SourceFile[] {
+    return [...this.#sourceByPath.values()].filter(({ name }) => name.endsWith(".mvs"));
+  }
+
   /** Returns the path of a source on disk, or undefined for standard input. */
   pathOf({ name }: SourceFile): string | undefined {
     return name === standardInput ? undefined : this.#placeByName.get(name)?.path;

@@ -1,0 +1,20 @@
+/** Runs `milvusc status`. */
+import type { Machine } from "../../base/host/machine.ts";
+import type { User } from "../../base/host/user.ts";
+import { renderJsonStatus, renderStatus } from "../../operate/apply/status/render.ts";
+import { readStatus } from "../../operate/apply/status/status.ts";
+import { type Call, exitCodes } from "../command.ts";
+import { inspectCluster } from "./open.ts";
+import { repeatSelection } from "./options.ts";
+
+/** Returns the exit code of `milvusc status`. */
+export function showStatus(call: Call, machine: Machine, user: User): Promise<number> {
+  return inspectCluster(call, { machine, user }, async ({ built, installer }, output) => {
+    const status = await readStatus(built, installer);
+    const isJson = call.value("format") === "json";
+    output.print(
+      isJson ? renderJsonStatus(status) : renderStatus(status, repeatSelection(call), output.style),
+    );
+    return exitCodes.success;
+  });
+}

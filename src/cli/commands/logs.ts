@@ -1,0 +1,38 @@
+/** `milvusc logs`: passes the logs of a cluster's containers through. */
+import { createMachine } from "../../base/host/machine.ts";
+import { selectionOptions } from "../apply/options.ts";
+import { type Command, rootOption } from "../command.ts";
+
+export const logs: Command = {
+  name: "logs",
+  summary: "print the logs of Milvus, or of one component",
+  usage: ["[COMPONENT] [FILE…]", "[COMPONENT] [FILE…] --follow"],
+  about: [
+    "Prints the logs that Docker, Podman or kubectl has for the cluster. Without COMPONENT, it shows all roles of " +
+      "Milvus, but not etcd, the object store or the message queue. COMPONENT is a name from `milvusc status`, " +
+      "or the name of one service, container or pod.",
+    "The logs are passed through unchanged, so milvusc does not hide passwords in them.",
+  ],
+  operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "COMPONENT" },
+  options: [
+    { name: "follow", summary: "keep printing new lines until you press Ctrl-C" },
+    { name: "tail", value: "LINES", summary: "print only the last LINES lines of each container" },
+    {
+      name: "since",
+      value: "TIME",
+      summary: "print only lines newer than this, such as 10m or 2027-01-05T08:00:00Z",
+    },
+    ...selectionOptions,
+    rootOption,
+  ],
+  examples: {
+    "print the last 100 lines of each Milvus role": "milvusc logs --tail 100",
+    "watch the query nodes": "milvusc logs querynode --follow",
+    "see what etcd logged in the last ten minutes": "milvusc logs etcd --since 10m",
+  },
+  run: async (call) => {
+    const { showLogs } = await import("../apply/logs.ts");
+    const { createUser } = await import("../../base/host/user.ts");
+    return await showLogs(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
+  },
+};

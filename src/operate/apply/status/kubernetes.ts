@@ -1,0 +1,97 @@
+/** Reads the pods of a cluster for `status` and `logs`. It needs no more than the `view` role of the namespace. */
+
+import type { View } from "../../../compiler/read/view.ts";
+import { containersOf, instanceOf, ownerOf } from "../../doctor/collect/pods.ts";
+import { routesOf, writtenFirst } from "../../doctor/collect/services.ts";
+import type { Container } from "../../doctor/observations.ts";
+import { identityOf } from "../../doctor/system.ts";
+import { type Workload as Controller, kinds, type Pod } from "../../running/kubernetes/kinds.ts";
+import { isWorkload } from "../../running/kubernetes/objects.ts";
+import type { Namespace } from "../kubernetes/namespace.ts";
+import { managerLabel } from "../kubernetes/pruning/ownership.ts";
+import {
+  type LogCommand,
+  type LogOptions,
+  listComponents,
+  type Running,
+  type Workload,
+} from "./components.ts";
+
+/** Returns the cluster's workloads with their pods, after a single call of kubectl. */
+export async function readNamespaceComponents(namespace: Namespace, view: View): Promise<Running> {
+  const objects = await namespace.list("deployments,statefulsets,pods,services");
+  const ofKind = (name: string) => objects.filter(({ kind }) => kind === name);
+  const allPods = ofKind("Pod")
+    .map((object) => kinds.pod.parse(object))
+    .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.phase !== "Failed");
+  const services = ofKind("Service").map((object) => kinds.service.parse(object));
+
+  const isOurs = (pod: Pod): boolean => belongsTo(namespace.instance, pod);
+  const pods = allPods.filter(isOurs);
+  const controllers = objects
+    .filter(isWorkload)
+    .map((object) => kinds.workload.parse(object))
+    .filter((controller) => isOurs(templateOf(controller)));
+
+  const now = namespace.tools.environment.machine.now();
+  const workloads = controllers.flatMap((controller) => toWorkload(controller, pods, now));
+  const routes = routesOf(writtenFirst(services, view), pods, allPods, namespace.name);
+  return {
+    components: listComponents(workloads, now),
+    address: routes.find((route) => route.pods > 0)?.address,
+    listLogCommands: (containers, options) =>
+      containers.map((container) => createLogCommand(namespace, container, options)),
+  };
+}
+
+/** The operator installs each store as a release of its own. A parent chart's release also has the application. */
+function belongsTo(instance: string, pod: Pod): boolean {
+  const releases = ["", "-etcd", "-minio", "-kafka", "-pulsar"].map((end) => instance + end);
+  if (!releases.some((release) => release === instanceOf(pod))) return false;
+
+  const isGenerated = pod.metadata.labels?.[managerLabel] === "milvusc";
+  return isGenerated || containersOf(pod, 0).some((container) => identityOf(container).product);
+}
+
+function templateOf({ metadata, spec }: Controller): Pod {
+  return { metadata, spec: spec?.template?.spec };
+}
+
+function toWorkload(controller: Controller, all: readonly Pod[], now: number): readonly Workload[] {
+  const main = findMainContainer(templateOf(controller), now);
+  if (main === undefined) return [];
+
+  const pods = all.filter(({ metadata }) => {
+    const owner = ownerOf(metadata);
+    return owner.kind === controller.kind && owner.name === controller.metadata.name;
+  });
+  const containers = pods.flatMap((pod) => {
+    const init = containersOf(pod, now).find((container) => container.pod?.isInit);
+    return init ?? findMainContainer(pod, now) ?? [];
+  });
+
+  // The operator keeps a second, empty Deployment of query nodes, whose image is not in use.
+  const images = pods.flatMap((pod) => findMainContainer(pod, now)?.image ?? []);
+  return [{ ...identityOf(main), replicas: controller.spec?.replicas ?? 1, containers, images }];
+}
+
+/** A service mesh may put its own container first. */
+function findMainContainer(pod: Pod, now: number): Container | undefined {
+  const containers = containersOf(pod, now).filter((container) => !container.pod?.isInit);
+  return containers.find((container) => identityOf(container).product) ?? containers[0];
+}
+
+function createLogCommand(
+  namespace: Namespace,
+  { name, pod }: Container,
+  { follows, tail, since }: LogOptions,
+): LogCommand {
+  const start = typeof since === "number" ? `--since=${since}s` : `--since-time=${since}`;
+  const options = [
+    ...(pod ? [`--container=${pod.container}`] : []),
+    ...(follows ? ["--follow"] : []),
+    ...(tail === undefined ? [] : [`--tail=${tail}`]),
+    ...(since === undefined ? [] : [start]),
+  ];
+  return { command: namespace.kubectl("logs", name, "--prefix", ...options) };
+}

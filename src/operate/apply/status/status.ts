@@ -1,0 +1,97 @@
+/** Decides the state that `milvusc status` reports. It asks only Docker or Kubernetes, and never Milvus itself. */
+
+import { isStore } from "../../doctor/system.ts";
+import type { Built, Installer } from "../installer.ts";
+import type { DataRecord, Revision } from "../record/format.ts";
+import { findValidRecord, listDisks } from "../record/records.ts";
+import { summarizeView } from "../record/summary.ts";
+import type { Component } from "./components.ts";
+
+export type State = "running" | "starting" | "unhealthy" | "stopped" | "not-installed";
+
+export interface Status {
+  readonly cluster: string;
+  readonly target: string;
+  /** The project or the namespace, and the context, as a phrase. */
+  readonly subject: string;
+  readonly state: State;
+  readonly components: readonly Component[];
+  /** The components that were applied, and have neither a container nor a workload now. */
+  readonly missing: readonly string[];
+  readonly address: string | undefined;
+  readonly otherFolder: string | undefined;
+  readonly lastApply: (Revision & { readonly isFinished: boolean }) | undefined;
+}
+
+/** Returns the state of the cluster, and changes nothing. */
+export async function readStatus(built: Built, installer: Installer): Promise<Status> {
+  const [running, saved] = await Promise.all([
+    installer.readComponents(),
+    installer.records.read(),
+  ]);
+  const components = running.components.filter(
+    ({ role, state }) => role !== "task" || state === "failing" || state === "stopped",
+  );
+
+  const essential = components.filter((part) => part.role === "milvus" || isStore(part));
+  const isDown = essential.every(({ state }) => state === "stopped");
+  const missing = isDown ? [] : listMissing(built, saved, components);
+  const state = isDown
+    ? await chooseIdleState(built, installer, essential)
+    : chooseActiveState(components, missing);
+
+  const applied = state === "not-installed" ? undefined : saved?.applied;
+  return {
+    cluster: built.snapshot.cluster,
+    target: built.snapshot.target,
+    subject: installer.subject,
+    state,
+    components,
+    missing,
+    address: running.address,
+    otherFolder: running.otherFolder,
+    lastApply: applied && { ...applied, isFinished: applied.time === saved?.succeeded?.time },
+  };
+}
+
+function chooseActiveState(components: readonly Component[], missing: readonly string[]): State {
+  // A role may be scaled to zero on purpose, but a cluster needs at least one.
+  const wanted = components.filter(({ replicas }) => replicas > 0);
+  const isBroken = ({ state }: Component): boolean => state === "failing" || state === "stopped";
+  const hasMilvus = wanted.some(({ role }) => role === "milvus");
+  if (!hasMilvus || missing.length > 0 || wanted.some(isBroken)) return "unhealthy";
+
+  return wanted.every(({ state }) => state === "ready") ? "running" : "starting";
+}
+
+/** `docker compose down` and `helm uninstall` leave no saved state, so the disks count too. */
+async function chooseIdleState(
+  { view }: Built,
+  { records }: Installer,
+  stopped: readonly Component[],
+): Promise<State> {
+  if (stopped.some(({ role }) => role === "milvus")) return "stopped";
+
+  const survey = await records.survey();
+  const disks = listDisks(summarizeView(view, survey.resolveFolder));
+  const hasData =
+    findValidRecord(survey) !== undefined || disks.some((disk) => survey.find(disk)?.length);
+  return hasData ? "stopped" : "not-installed";
+}
+
+/** A component that only the cluster file has is a change that was not applied yet, and no problem. */
+function listMissing(
+  { view }: Built,
+  saved: DataRecord | undefined,
+  present: readonly Component[],
+): readonly string[] {
+  const holders = view.stores.flatMap(({ workloads }) => workloads);
+  const wasApplied = (name: string): boolean =>
+    saved?.cluster.workloads.some((workload) => workload.name === name) ?? true;
+
+  const names = view.workloads
+    .filter(({ name, count, isTask }) => count > 0 && !isTask && wasApplied(name))
+    .filter(({ name, product }) => product === "milvus" || holders.includes(name))
+    .map(({ component }) => component);
+  return [...new Set(names)].filter((name) => !present.some((part) => part.name === name));
+}

@@ -1,0 +1,168 @@
+/** Whole runs of `status`, `logs` and `stop`. */
+import { describe, expect, test } from "vitest";
+import { onKubernetes, program, targets, World } from "./world.ts";
+
+async function install(target, statements = "", options = {}) {
+  const world = new World(program(target, statements, options));
+  expect((await world.apply()).exit).toBe(0);
+  return world;
+}
+
+async function readStatus(world) {
+  const [files, state] = [world.host.files(), world.state()];
+  const { exit, output, errors } = await world.status(["--format", "json"]);
+
+  expect({ exit, errors }).toEqual({ exit: 0, errors: "" });
+  expect([world.changed, world.host.files(), world.state()]).toEqual([[], files, state]);
+  return JSON.parse(output);
+}
+
+/** The chart and the operator in memory do not install every store. */
+function addStore(world, store, release) {
+  const labels = { "app.kubernetes.io/instance": release };
+  const spec = { containers: [{ name: store, image: `example/${store}:1` }] };
+  world.kubernetes.put({
+    kind: "StatefulSet",
+    metadata: { name: `shop-${store}`, labels },
+    spec: { template: { metadata: { labels }, spec } },
+  });
+  world.pass(1);
+}
+
+const logCalls = (world) => world.calls.filter((call) => / logs /.test(call));
+
+describe.each(targets)("on %s", (target) => {
+  test("status reports a cluster before and after its first start", async () => {
+    const world = new World(program(target));
+    expect(await readStatus(world)).toMatchObject({ state: "not-installed", lastApply: null });
+
+    const time = world.now();
+    await world.apply();
+    for (const store of { helm: ["minio"], operator: ["etcd", "minio"] }[target] ?? [])
+      addStore(world, store, target === "helm" ? "shop" : `shop-${store}`);
+    const running = await readStatus(world);
+    expect(running).toMatchObject({
+      state: "running",
+      missing: [],
+      lastApply: { time, commit: null, isFinished: true },
+    });
+    expect(running.components[0]).toEqual({
+      name: "standalone",
+      state: "ready",
+      ready: 1,
+      replicas: 1,
+      versions: ["2.6.27"],
+      restarts: 0,
+    });
+  });
+
+  test("logs refuses a cluster without containers", async () => {
+    const world = new World(program(target));
+    expect((await world.logs()).exit).toBe(1);
+    expect(logCalls(world)).toEqual([]);
+  });
+
+  test("a failed request is not reported as a state", async () => {
+    const world = await install(target);
+    world.fault = (call) => (/ ps | get /.test(call) ? "refused" : undefined);
+    expect(await world.status()).toMatchObject({ exit: 1, output: "" });
+  });
+});
+
+test.each(["compose", "k8s"])("stop runs the steps of destroy on %s", async (target) => {
+  const world = await install(target);
+  world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-etcd-0" } });
+  const { steps } = await world.copy().destroy(["--yes"]);
+
+  const stopped = await world.stop();
+  expect(stopped).toMatchObject({ exit: 0, steps });
+  expect(stopped.output).not.toMatch(/volume rm|delete persistentvolumeclaim/);
+  expect(await readStatus(world)).toMatchObject({ state: "stopped", components: [] });
+
+  expect((await world.apply()).exit).toBe(0);
+  expect((await readStatus(world)).state).toBe("running");
+});
+
+describe("the state on Compose", () => {
+  const change = (name, State) => (docker) => Object.assign(docker.named(name), { State });
+  const stopAll = ({ containers }) => {
+    for (const container of containers) container.State = { Status: "exited", ExitCode: 0 };
+  };
+
+  test.each([
+    [
+      "starting",
+      change("shop-standalone-1", { Status: "running", Health: { Status: "starting" } }),
+    ],
+    ["unhealthy", change("shop-standalone-1", { Status: "restarting", ExitCode: 1 })],
+    ["unhealthy", change("shop-etcd-1", { Status: "exited", ExitCode: 0 })],
+    ["unhealthy", (docker) => docker.remove(docker.named("shop-etcd-1"))],
+    ["stopped", stopAll],
+    ["stopped", (docker) => Object.assign(docker, { containers: [] })],
+    ["not-installed", (docker) => Object.assign(docker, { containers: [], volumes: new Map() })],
+  ])("%s (%#)", async (state, disturb) => {
+    const world = await install("compose", "storage etcd, minio");
+    disturb(world.docker);
+    expect((await readStatus(world)).state).toBe(state);
+  });
+
+  test("neither an application nor a change that was not applied counts", async () => {
+    const world = await install("compose", "", { mode: "distributed" });
+    const labels = { "com.docker.compose.project": "shop", "com.docker.compose.service": "web" };
+    world.docker.add("shop-web-1", labels, { State: { Status: "exited", ExitCode: 1 } });
+    world.edit(program("compose", "querynode x3; attu", { mode: "distributed" }));
+
+    const { state, components } = await readStatus(world);
+    expect(state).toBe("running");
+    expect(components.map(({ name }) => name)).not.toContain("web");
+  });
+});
+
+test.each(onKubernetes)("on %s, status needs three calls", async (target) => {
+  const world = await install(target);
+  await world.status();
+  expect(world.calls).toHaveLength(3);
+});
+
+test("a pod that cannot be scheduled makes the cluster unhealthy", async () => {
+  const world = await install("k8s");
+  const nodeSelector = { pool: "search" };
+  const [{ kind }] = world.kubernetes
+    .ofKind("StatefulSet", "Deployment")
+    .filter(({ metadata }) => metadata.name === "standalone");
+  world.kubernetes.patch(`${kind} standalone`, { spec: { template: { spec: { nodeSelector } } } });
+  world.pass(1);
+
+  expect((await readStatus(world)).state).toBe("unhealthy");
+});
+
+describe("logs", () => {
+  test("asks Compose for the roles of Milvus, or for one component", async () => {
+    const world = await install("compose", "storage etcd(3)", { mode: "distributed" });
+    await world.logs();
+    expect(logCalls(world)).toHaveLength(1);
+    expect(logCalls(world)[0]).toMatch(/^docker compose --project-name=shop logs .*querynode/);
+    expect(logCalls(world)[0]).not.toMatch(/etcd|minio/);
+
+    await world.logs(["etcd", "cluster.mvs", "-f", "--tail", "5", "--since", "10m"]);
+    expect(logCalls(world)).toEqual([
+      "docker compose --project-name=shop logs --follow --tail=5 --since=600s etcd-0 etcd-1 etcd-2",
+    ]);
+  });
+
+  test.each(onKubernetes)("asks kubectl for each pod on %s", async (target) => {
+    const world = await install(target);
+    expect((await world.logs(["--since", "2026-03-01T12:00:00Z"])).exit).toBe(0);
+    expect(logCalls(world)).toEqual([
+      expect.stringMatching(/ logs \S*standalone-0 --prefix --container=\S+ --since-time=2026-/),
+    ]);
+  });
+
+  test("rejects an unknown component, and passes on a failure", async () => {
+    const world = await install("compose");
+    await expect(world.logs(["standalon"])).rejects.toThrow('unknown component "standalon"');
+
+    world.fault = (call) => (/ logs /.test(call) ? "refused" : undefined);
+    expect((await world.logs()).exit).toBe(1);
+  });
+});
