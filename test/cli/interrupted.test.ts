@@ -26,6 +26,23 @@ function ended(child: ChildProcess): Promise<number | NodeJS.Signals | null> {
 const loose = (name: string) => `cluster  ${name.replace(".mvs", "")} standalone<attu>\n`;
 const laid = (name: string) => loose(name).replace("  ", " ").replace("<attu>", " < attu >");
 
+test.each(["SIGINT", "SIGTERM"])("%s during a write leaves no temporary file", async (signal) => {
+  const cwd = mkdtempSync(join(tmpdir(), "milvusc-signal-"));
+  const sender = `const fs = require("node:fs"), { renameSync } = fs;
+    fs.renameSync = (from, to) => {
+      if (to.endsWith("a.mvs")) process.kill(process.pid, "${signal}");
+      renameSync(from, to);
+    };`;
+  writeFileSync(join(cwd, "sender.cjs"), sender);
+  for (const name of ["a.mvs", "b.mvs"]) writeFileSync(join(cwd, name), loose(name));
+
+  const words = ["--require", "./sender.cjs", program, "fmt", "a.mvs", "b.mvs"];
+  expect(await ended(spawn(process.execPath, words, { cwd, stdio: "ignore" }))).toBe(signal);
+  expect(readdirSync(cwd).sort()).toEqual(["a.mvs", "b.mvs", "sender.cjs"]);
+  expect(readFileSync(join(cwd, "b.mvs"), "utf8")).toBe(laid("b.mvs"));
+  rmSync(cwd, { recursive: true });
+});
+
 test("no file is damaged, even if processes are killed", async () => {
   for (let round = 0; round < rounds; round += 1) {
     for (const name of names) writeFileSync(join(folder, name), loose(name));

@@ -11,6 +11,7 @@ import {
 } from "./host.ts";
 import { harmless } from "./output.ts";
 import { runProgram } from "./programs.ts";
+import { deferSignals } from "./signals.ts";
 
 // With `import *`, the bundle would copy all members of these modules at each start.
 const fs = process.getBuiltinModule("node:fs");
@@ -283,6 +284,8 @@ function writeTemporary(file: string, text: string, isPrivate = false): string {
   // The PID alone is not unique: processes in two containers can share both a folder and a PID.
   const unique = `${process.pid}-${process.hrtime.bigint().toString(36)}`;
   const temporary = path.join(folder, `.milvusc-${unique}.tmp`);
+  // The file may hold passwords, and Git does not ignore it, so Ctrl-C must not leave it behind.
+  deferSignals();
   const isScript = text.startsWith("#!");
   const mode = isPrivate ? 0o600 : (old?.mode ?? (isScript ? 0o777 : 0o666));
   try {
