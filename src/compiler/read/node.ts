@@ -30,6 +30,8 @@ export type Entry = readonly [key: string, node: YamlNode];
 export function mapNode(entries: Iterable<Entry>, at: Span, keyAt?: Span): YamlNode {
   const fields = new Map(entries);
   const value = Object.fromEntries([...fields].map(([key, node]) => [key, node.value]));
+  // A key called `toString` would make JavaScript throw wherever a reader turns this map into text.
+  if (fields.has("toString")) Object.assign(value, { [Symbol.toPrimitive]: () => String({}) });
   return { value, at, keyAt, fields };
 }
 

@@ -159,7 +159,9 @@ export function withoutOptional(document: unknown): unknown {
 }
 
 function nameOf({ kind, metadata }: Fields): string {
-  return `${kind} ${fieldsOf(metadata).name}`;
+  const { name } = fieldsOf(metadata);
+  const isNamed = name !== undefined && typeof name !== "object";
+  return `${kind} ${isNamed ? name : "without a name"}`;
 }
 
 /** Fields of a workload that can change without new pods. */
