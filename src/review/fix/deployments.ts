@@ -4,6 +4,7 @@ import { trackedBelow } from "../../base/host/git.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { once } from "../../base/text/once.ts";
 import type { Load, SourceFile } from "../../base/text/source.ts";
+import { isSame } from "../../compiler/read/fields.ts";
 import { releasesIn } from "../../compiler/read/find/charts.ts";
 import { findDeployments } from "../../compiler/read/find/deployments.ts";
 import type { Reading } from "../../compiler/read/find/found.ts";
@@ -55,6 +56,38 @@ export function createStateReader(deployment: Deployment): (texts: Texts) => Sta
     states.set(key, state);
     return state;
   });
+}
+
+/**
+ * Returns whether a deployment reads anything different from `after` than from `before`. One file can hold many
+ * releases of Argo CD or Flux, and an edit of one release's values does not concern the others.
+ */
+export function isAffected(original: State, before: Texts, after: Texts): boolean {
+  const { reading, run, paths } = original;
+  return [...after].some(([path, text]) => {
+    if (!paths.has(path) || before.get(path) === text) return false;
+
+    const files = reading.files.filter(({ source }) => run.sources.pathOf(source) === path);
+    const hasSameValues = (file: YamlFile): boolean => {
+      const [old, now] = [before.get(path), text].map((one) =>
+        parseAgain(
+          file,
+          one === undefined ? file.source : withText(file.source, one),
+          run.sources.load,
+        ),
+      );
+      return now !== undefined && isSame(valuesOf(old), valuesOf(now));
+    };
+    return files.length === 0 || !files.every((file) => isEmbedded(file) && hasSameValues(file));
+  });
+}
+
+function isEmbedded(file: YamlFile): boolean {
+  return loadYaml(file.source).value !== file;
+}
+
+function valuesOf(file: YamlFile | undefined): unknown {
+  return file?.documents.map(({ value }) => value);
 }
 
 function readState(deployment: Deployment, texts: Texts): State {

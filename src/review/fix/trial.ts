@@ -10,6 +10,7 @@ import {
   createStateReader,
   type Deployment,
   findSurroundings,
+  isAffected,
   type State,
   type Texts,
 } from "./deployments.ts";
@@ -77,7 +78,10 @@ export function findObjection(
   const edited = editedTexts(owner.deployment, candidates);
   const newTexts = new Map([...texts, ...edited]);
   const trials: Trial[] = [];
-  for (const subject of subjects.filter(({ original }) => usesAny(original, edited))) {
+  const affected = subjects.filter(
+    (subject) => subject === owner || isAffected(subject.original, texts, newTexts),
+  );
+  for (const subject of affected) {
     const { deployment, stateWith, platform } = subject;
     const trial = { before: stateWith(texts), after: stateWith(newTexts), platform };
     trials.push(trial);
