@@ -3,6 +3,7 @@
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
 import type { Host } from "../../base/host/host.ts";
+import { once } from "../../base/text/once.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { deploysMilvus } from "../../compiler/read/find/signs.ts";
 import { readFiles } from "../../compiler/read/read.ts";
@@ -17,6 +18,7 @@ import {
 import type { Fault } from "../../compiler/rules/applications/faults.ts";
 import type { Client } from "../../compiler/rules/applications/from-files.ts";
 import { createSpanReport } from "../../compiler/rules/rule.ts";
+import type { LintContext } from "../../compiler/rules/yaml.ts";
 import { knownCodes } from "../codes.ts";
 import { applyAllows } from "../lint/allow.ts";
 import { contextOf } from "../lint/context.ts";
@@ -108,16 +110,15 @@ function checkClients(
   const rule = { ...unreachableMilvus, harm: unreachableMilvus.yaml.harm };
   const report = createSpanReport(rule, "development", log.add);
 
+  // The folder may have another name on the server. It only names the network in the help.
+  const folder = host.paths.resolve(host.cwd, host.paths.dirname(nearest.sources[0].name));
   for (const client of clients) {
-    const withEach = [nearest, ...others].map((deployment) => faultsWith(client, deployment));
-    const occursWithEach = ({ kind }: Fault): boolean =>
-      withEach.every((faults) => faults.some((fault) => fault.kind === kind));
+    const kinds = findCommonFaultKinds(client, nearest, others);
+    if (kinds.length === 0) continue;
 
-    // The folder may have another name on the server. It only names the network in the help.
-    const folder = host.paths.resolve(host.cwd, host.paths.dirname(nearest.sources[0].name));
-    const isFaulty = withEach.every((faults) => faults.length > 0);
-    const faults = isFaulty ? faultsWith(client, nearest, host.paths.basename(folder)) : [];
-    for (const fault of faults.filter(occursWithEach)) reportFault(report, client, fault);
+    const faults = faultsWith(client, contextInFolder(nearest, host.paths.basename(folder)));
+    for (const fault of faults.filter(({ kind }) => kinds.includes(kind)))
+      reportFault(report, client, fault);
   }
 
   const sources = view.files.map(({ source }) => source);
@@ -126,16 +127,39 @@ function checkClients(
     .map((finding) => withSafeWords(finding, sources));
 }
 
-function faultsWith(
+/** Returns the kinds of fault that the client has with every deployment. It stops at the first one that clears it. */
+function findCommonFaultKinds(
   client: Client,
-  { view, found }: LintResult,
-  folderName?: string,
-): readonly Fault[] {
-  const reading = found?.reading;
-  if (view === undefined || reading === undefined) return [];
+  nearest: LintResult,
+  others: readonly LintResult[],
+): readonly Fault["kind"][] {
+  const kindsWith = (deployment: LintResult): readonly Fault["kind"][] =>
+    faultsWith(client, contextOfResult(deployment)).map(({ kind }) => kind);
 
-  const { reader, files, given } = reading;
-  const isReadAgain = folderName !== undefined && view.target === "compose";
-  const named = isReadAgain ? readFiles(reader, files, { ...given, folderName }).value : undefined;
-  return faultsOf(client, contextOf(named ?? view, reader, "development", given.load));
+  let common = kindsWith(nearest);
+  for (const deployment of others) {
+    if (common.length === 0) break;
+    common = kindsWith(deployment).filter((kind) => common.includes(kind));
+  }
+  return common;
+}
+
+function faultsWith(client: Client, context: LintContext | undefined): readonly Fault[] {
+  return context ? faultsOf(client, context) : [];
+}
+
+const contextOfResult = once(({ view, found }: LintResult): LintContext | undefined => {
+  const reading = found?.reading;
+  return view && reading && contextOf(view, reading.reader, "development", reading.given.load);
+});
+
+/** Reads a Compose project again with the name of its folder, from which its network gets its name. */
+function contextInFolder(deployment: LintResult, folderName: string): LintContext | undefined {
+  const { view, found } = deployment;
+  if (view?.target !== "compose" || found?.reading === undefined)
+    return contextOfResult(deployment);
+
+  const { reader, files, given } = found.reading;
+  const named = readFiles(reader, files, { ...given, folderName }).value;
+  return contextOf(named ?? view, reader, "development", given.load);
 }
