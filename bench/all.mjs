@@ -13,6 +13,7 @@ const benchmarks = [
   ["growth.mjs", "--runs", "3"],
   ["folder.mjs", "--runs", "3"],
   ["fixes.mjs", "--runs", "3"],
+  ["many-deployments.mjs", "--runs", "3"],
   ["hook.mjs", ...(other ? [other] : []), "--runs", "3"],
   ["own-values.mjs", other, "--runs", "9"],
   ["diff.mjs", other, "--runs", "3"],

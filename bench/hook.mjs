@@ -2,12 +2,11 @@
  * Measures the hooks against `check`, and against another release: `node bench/hook.mjs [OTHER/dist/milvusc.js]`.
  * A figure is the median CPU time, with that of Git, and without pre-commit's.
  */
-import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, cpSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse } from "yaml";
-import { composeOf, count, describeMachine, median, program, verdict } from "./lib.mjs";
-import { repository, root, write } from "./repositories.mjs";
+import { composeOf, count, describeMachine, median, verdict } from "./lib.mjs";
+import { cpuTime, git, repository, root, write } from "./repositories.mjs";
 
 const other = process.argv.slice(2).find((word) => word.endsWith(".js"));
 const hooks = parse(readFileSync(new URL("../.pre-commit-hooks.yaml", import.meta.url), "utf8"));
@@ -17,34 +16,12 @@ const wordsOf = (id) =>
     .entry.split(" ")
     .slice(1);
 
-function git(folder, ...words) {
-  const identity = ["-c", "user.name=a", "-c", "user.email=a@example.com"];
-  execFileSync("git", [...identity, ...words], { cwd: join(root, folder) });
-}
-
 function commitAndEdit(folder, file) {
   git(folder, "init", "--quiet");
   git(folder, "add", "--all");
   git(folder, "commit", "--quiet", "--message", "more");
   appendFileSync(join(root, folder, file), "\n");
   git(folder, "add", "--all");
-}
-
-/** Node cannot tell the CPU time of its children, but a shell can. */
-function cpuTime(folder, words, release = program) {
-  const script = 'TIMEFORMAT="%U %S"; time "$@"';
-  const { status, stderr } = spawnSync(
-    "bash",
-    ["-c", script, "-", process.execPath, release, ...words],
-    {
-      cwd: join(root, folder),
-      encoding: "utf8",
-      env: { ...process.env, LC_ALL: "C", PRE_COMMIT: "1" },
-    },
-  );
-  if (status > 1 || /^milvusc:/m.test(stderr)) throw new Error(`${words.join(" ")}: ${stderr}`);
-  const [user, system] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
-  return (user + system) * 1000;
 }
 
 function compare(title, folder, file, limit) {

@@ -1,9 +1,9 @@
 /** Large repositories in a temporary folder, and what a command costs in them. A figure is the least of its runs. */
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { composeOf, count, repeat } from "./lib.mjs";
+import { composeOf, count, program, repeat } from "./lib.mjs";
 
 export const root = mkdtempSync(join(tmpdir(), "milvusc-bench-"));
 
@@ -99,4 +99,26 @@ export function row(title, { time, megabytes }, ...limits) {
   process.stdout.write(
     `${title.padEnd(34)} ${[`CPU ${time} ms, ${megabytes} MB`, ...limits].join("; ")}\n`,
   );
+}
+
+export function git(folder, ...words) {
+  const identity = ["-c", "user.name=a", "-c", "user.email=a@example.com"];
+  execFileSync("git", [...identity, ...words], { cwd: join(root, folder) });
+}
+
+/** Node cannot tell the CPU time of its children, but a shell can. */
+export function cpuTime(folder, words, release = program) {
+  const script = 'TIMEFORMAT="%U %S"; time "$@"';
+  const { status, stderr } = spawnSync(
+    "bash",
+    ["-c", script, "-", process.execPath, release, ...words],
+    {
+      cwd: join(root, folder),
+      encoding: "utf8",
+      env: { ...process.env, LC_ALL: "C", PRE_COMMIT: "1" },
+    },
+  );
+  if (status > 1 || /^milvusc:/m.test(stderr)) throw new Error(`${words.join(" ")}: ${stderr}`);
+  const [user, system] = stderr.trim().split("\n").at(-1).split(" ").map(Number);
+  return (user + system) * 1000;
 }

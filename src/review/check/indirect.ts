@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { pathWord } from "../../base/text/shell.ts";
 import { type SourceFile, spanOf } from "../../base/text/source.ts";
-import type { LintResult } from "../lint/lint.ts";
+import { type LintResult, withFindings } from "../lint/lint.ts";
 import { uncheckedNote } from "../lint/unread.ts";
 import {
   type IndirectDeployments,
@@ -71,7 +71,9 @@ async function withTemplate(
     const note = failure ? chartNote(source, { ...failure, why }, tree) : templateNote(source);
 
     // The rules that hold for any values have already run on a template that is valid YAML.
-    const earlier = results.filter(isPart).flatMap(({ diagnostics }) => diagnostics.slice(1));
+    const earlier = results
+      .filter(isPart)
+      .flatMap((result) => withFindings(result).diagnostics.slice(1));
     const own = {
       state: "unchecked",
       sources: [source],
@@ -129,7 +131,7 @@ async function withOverlays(
     // A mistake of the base is shown at its line there, and not again for each overlay.
     const earlier = results
       .filter((result) => rendered.loaded.has(pathOf(result)))
-      .flatMap(({ diagnostics }) => diagnostics);
+      .flatMap((result) => withFindings(result).diagnostics);
     const isNew = ({ code, component }: Diagnostic) =>
       code === "partly-checked" ||
       !earlier.some((other) => other.code === code && other.component === component);
@@ -142,9 +144,11 @@ async function withOverlays(
     for (const path of rendered.loaded) covered.set(path, renderInputs);
   }
 
-  const withoutNotes = results.flatMap((result) => {
-    const renderInputs = covered.get(pathOf(result));
-    if (renderInputs === undefined) return result;
+  const withoutNotes = results.flatMap((original) => {
+    const renderInputs = covered.get(pathOf(original));
+    if (renderInputs === undefined) return original;
+
+    const result = withFindings(original);
     if (result.release) return { ...result, renderInputs };
 
     const diagnostics = result.diagnostics.filter(({ code }) => code !== "partly-checked");

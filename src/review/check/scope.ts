@@ -6,6 +6,7 @@ import type { Files } from "../../base/host/host.ts";
 import type { Load } from "../../base/text/source.ts";
 import { isProjectFile } from "../lint/diagnostics.ts";
 import type { LintResult } from "../lint/lint.ts";
+import { isInside } from "../repository/files/sources.ts";
 
 export class Scope {
   /** The changed files. A folder stands for all files below it. */
@@ -29,6 +30,15 @@ export class Scope {
     const path = this.#absolute(name);
     const folder = this.#files.paths.dirname(path);
     return this.#covered.has(path) || (folder !== path && this.covers(folder));
+  }
+
+  /** Whether the path, as it is written in the file `from`, is a changed file or a folder that holds one. */
+  overlaps(from: string, written: string): boolean {
+    const path = this.#files.paths.resolve(this.#absolute(from), "..", written);
+    return [path, this.#files.realPath(path) ?? path].some(
+      (place) =>
+        this.covers(place) || [...this.#covered].some((one) => isInside(this.#files, one, place)),
+    );
   }
 
   /** Whether the deployment with this main file and these other files counts. */

@@ -14,11 +14,18 @@ import { isFor } from "../../compiler/read/allow.ts";
 import { deploysMilvus, mentionsMilvus } from "../../compiler/read/find/signs.ts";
 import { knownCodes } from "../codes.ts";
 import { mergeRepeats } from "../lint/clusters.ts";
-import { type LintResult, lintGroups, noMilvus } from "../lint/lint.ts";
+import {
+  type LintPlan,
+  type LintResult,
+  lintGroups,
+  noMilvus,
+  withFindings,
+} from "../lint/lint.ts";
 import type { SearchedFolder } from "../repository/deployments/indirect.ts";
 import { fileOptionsOf } from "../repository/deployments/options.ts";
 import type { FileListing } from "../repository/files/walk.ts";
 import { targetEntries } from "../targets.ts";
+import { mayBeAffected } from "./affected.ts";
 import { asCheckedDeployment, type CheckedDeployment } from "./checked.ts";
 import { needsExcerpt, withPortsTogether } from "./minor.ts";
 import { findMissed } from "./missed.ts";
@@ -64,18 +71,24 @@ export interface YamlOutcome
 export async function checkYaml(input: YamlInput, run: YamlRun): Promise<YamlOutcome> {
   const { projects, chosenBy, scope } = run;
   const load = loaderOf(input.groups.flat(), run.sources.load);
-  const inScope = (results: readonly LintResult[]) => scope?.select(results) ?? results;
+  const inScope = (results: readonly LintResult[]) =>
+    scope?.select(results).map(withFindings) ?? results;
   // In a hook, `--chart` says that the changed files are values of that chart.
   const choiceOf = ({ name }: SourceFile): YamlRun =>
     run.isInHook && scope?.covers(name) ? { ...run, chosenBy: "hook" } : run;
 
-  const linted = await lintGroups(input.groups, {
+  const plan: LintPlan = {
     entries: targetEntries,
     knownCodes: knownCodes(),
     merge: run.flags.merge && chosenBy !== "search",
     load: scope?.recording(load) ?? load,
     optionsOf: (source) => fileOptionsOf(source, choiceOf(source)),
     templatesOf: (source) => templatesOf(source, run),
+  };
+  const sources = [...new Set(input.groups.flat())];
+  const linted = await lintGroups(input.groups, {
+    ...plan,
+    isDeferred: scope && ((found) => !mayBeAffected(found, scope, plan, sources)),
   });
   const evaluated = input.folder
     ? await (await import("./indirect.ts")).withIndirect(linted, input.folder, run)

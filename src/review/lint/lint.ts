@@ -7,6 +7,7 @@ import {
   withoutRepeats,
 } from "../../base/diagnostics/diagnostic.ts";
 import { withSafeWords } from "../../base/diagnostics/secrets/diagnostic.ts";
+import { groupBy } from "../../base/text/lists.ts";
 import { type SourceFile, type Span, spanOf } from "../../base/text/source.ts";
 import { findDeployments } from "../../compiler/read/find/deployments.ts";
 import type { FileFacts, FindPlan, FoundDeployment } from "../../compiler/read/find/found.ts";
@@ -27,7 +28,7 @@ import { fileCodes } from "./diagnostics.ts";
 import { checkInstalledOutput } from "./installed-output.ts";
 import { withoutOwnKeys } from "./own-keys.ts";
 import { isLocal } from "./program.ts";
-import { acrossEnvironments } from "./shared-values.ts";
+import { acrossEnvironments, sharedFileOf } from "./shared-values.ts";
 import { noteOf, uncheckedNote } from "./unread.ts";
 
 /** What the command line and the project file say about one file. */
@@ -37,6 +38,8 @@ export interface LintPlan extends FindPlan, Pick<ClusterPlan, "knownCodes"> {
   readonly optionsOf: (source: SourceFile) => FileOptions;
   /** The texts of the templates of the chart beside a file. */
   readonly templatesOf?: (source: SourceFile) => readonly string[];
+  /** Whether the caller probably needs no findings of this deployment. Its rules then wait for `withFindings`. */
+  readonly isDeferred?: ((found: FoundDeployment) => boolean) | undefined;
 }
 
 export interface LintResult {
@@ -62,6 +65,13 @@ export interface LintResult {
   readonly release?: Installation | undefined;
   /** The files that Helm or Kustomize gets for this deployment, if the caller needs to know. */
   readonly renderInputs?: readonly string[];
+  /** Set if the rules have not run yet. It runs them, and returns their findings. */
+  readonly deferred?: (() => readonly Diagnostic[]) | undefined;
+}
+
+/** Returns the result with all its findings, also those of rules that were deferred. */
+export function withFindings({ deferred, ...result }: LintResult): LintResult {
+  return { ...result, diagnostics: [...(deferred?.() ?? []), ...result.diagnostics] };
 }
 
 /** All diagnostics, also those about files without Milvus. */
@@ -86,15 +96,51 @@ export async function lintGroups(
     ({ state, release }) => state === "read" && release?.installation?.copy,
   );
   const installed = deployments.filter((found) => !copies.some((copy) => isCoveredBy(copy, found)));
-  const results = installed.map((found) => {
-    const result = lintDeployment(found, run);
-    return {
-      ...result,
-      diagnostics: [...result.diagnostics, ...checkInstalledOutput(found, plan.load)],
-      found,
-    };
-  });
-  return acrossEnvironments(results);
+
+  // The environments of one parent chart are judged together.
+  const families = groupBy(installed, (found) =>
+    found.view?.hasParent ? sharedFileOf(found) : found,
+  );
+  const results = new Map(
+    [...families.values()]
+      .flatMap((family) => lintFamily(family, run))
+      .map((result) => [result.found, result]),
+  );
+  return installed.flatMap((found) => results.get(found) ?? []);
+}
+
+function lintFamily(family: readonly FoundDeployment[], plan: Run): readonly LintResult[] {
+  const lintNow = (): readonly LintResult[] =>
+    acrossEnvironments(
+      family.map((found) => {
+        const result = lintDeployment(found, plan);
+        const diagnostics = [...result.diagnostics, ...checkInstalledOutput(found, plan.load)];
+        return { ...result, diagnostics, found };
+      }),
+    );
+  if (!family.every((found) => found.state === "read" && plan.isDeferred?.(found)))
+    return lintNow();
+
+  let linted: readonly LintResult[] | undefined;
+  return family.map((found, index) => ({
+    state: found.release || showsRole(found) ? "checked" : "unchecked",
+    sources: found.sources,
+    view: found.view,
+    base: found.base,
+    found,
+    diagnostics: [],
+    deferred() {
+      linted ??= lintNow();
+      return linted[index]?.diagnostics ?? [];
+    },
+  }));
+}
+
+/** Of a patch or a fragment, the rules see no role. */
+function showsRole({ view, reading }: FoundDeployment): boolean {
+  return Boolean(
+    view && reading && contextOf(view, reading.reader, "development").roles.length > 0,
+  );
 }
 
 /** Whether `found` is only a layer of a release that installs a copy of the chart, or a file for its CI. */
@@ -163,7 +209,7 @@ function findingsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {
 }
 
 function lintFiles(found: FoundDeployment & { readonly view: View }, plan: Run): LintResult {
-  const { sources, view, base, amended, reading } = found;
+  const { sources, view, base, amended } = found;
   // An `allow` in a shared file may be meant for another deployment.
   const isShared = ({ primary }: Diagnostic) =>
     base !== undefined || (amended !== undefined && primary.source.name !== sources[0].name);
@@ -171,13 +217,11 @@ function lintFiles(found: FoundDeployment & { readonly view: View }, plan: Run):
     (finding) => finding.code !== "unused-allow" || !isShared(finding),
   );
   const templates = () => plan.templatesOf?.(base ?? sources[0]) ?? [];
-  // Of a patch or a fragment, the rules see no role.
-  const isSeen = reading && contextOf(view, reading.reader, "development").roles.length > 0;
   const diagnostics = [
     ...withoutOwnKeys(findings, view, templates),
     ...(plan.merge ? [] : checkMainApplication(found, clusterPlanOf(found, plan))),
   ];
-  return { state: isSeen ? "checked" : "unchecked", sources, diagnostics, view, base };
+  return { state: showsRole(found) ? "checked" : "unchecked", sources, diagnostics, view, base };
 }
 
 function lintRelease(found: FoundDeployment, plan: Run): LintResult {

@@ -33,7 +33,8 @@ export function acrossEnvironments<T extends CheckedValues>(results: readonly T[
   });
 }
 
-function sharedFileOf({ base, sources }: CheckedValues): string {
+/** Returns the name of the file over which the environments lay their values. */
+export function sharedFileOf({ base, sources }: CheckedValues): string {
   return (base ?? sources[0]).name;
 }
 

@@ -1,0 +1,41 @@
+/** Tells, before any rule has run, whether a changed file may concern a deployment. */
+import type { SourceFile } from "../../base/text/source.ts";
+import type { FoundDeployment } from "../../compiler/read/find/found.ts";
+import { projectsAround } from "../../compiler/read/other-projects.ts";
+import { resolvedOf } from "../../compiler/read/value.ts";
+import { objectsBeside } from "../lint/beside.ts";
+import type { LintPlan } from "../lint/lint.ts";
+import type { Scope } from "./scope.ts";
+
+/**
+ * Returns whether the deployment's reader has used a changed file, or its rules might. A change of an application or of
+ * an overlay is found later, by `Scope.select`.
+ */
+export function mayBeAffected(
+  found: FoundDeployment,
+  scope: Scope,
+  { load, templatesOf }: LintPlan,
+  allSources: readonly SourceFile[],
+): boolean {
+  const { sources, base, view, reading, whole } = found;
+  const [main] = sources;
+  // A release that installs generated values is checked against further files.
+  if (view === undefined || reading === undefined || whole?.emitted) return true;
+
+  // The scope records which files these calls look for.
+  templatesOf?.(base ?? main);
+  const isCompose = view.target === "compose";
+  if (isCompose && load) projectsAround(view, { reader: reading.reader, load });
+
+  const mounted = (isCompose ? view.workloads : [])
+    .flatMap(({ mounts }) => mounts.filter(({ kind }) => kind === "folder"))
+    .flatMap(({ source }) => resolvedOf(source) ?? []);
+  const beside = isCompose ? [] : objectsBeside(main, allSources).map(({ at }) => at.source);
+  const read = [...sources, ...view.files.map(({ source }) => source), ...beside];
+  return (
+    scope.includes(
+      main.name,
+      [...read, ...(view.included ?? [])].map(({ name }) => name),
+    ) || mounted.some((path) => scope.overlaps(view.root.at.source.name, path))
+  );
+}
