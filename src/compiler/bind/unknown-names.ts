@@ -5,7 +5,7 @@ import { statements } from "../../../grammar/vocabulary.ts";
 import { nearestFix, safeFix, tentative, writeFix } from "../../base/diagnostics/define.ts";
 import { suggest } from "../../base/diagnostics/suggest.ts";
 import { once } from "../../base/text/once.ts";
-import { type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
+import { joinSpans, type Span, spanOf, textOfSpan } from "../../base/text/source.ts";
 import { productNames, roleNames } from "../catalog/products.ts";
 import { lineName, stableVersion } from "../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
@@ -21,6 +21,12 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   const { text, span } = written.name;
   if (scope.owner !== undefined && text === "replicas" && roleNames.includes(scope.owner)) {
     reportReplicas(report, written, scope);
+    return;
+  }
+  const next = written.items[0]?.values[0]?.text;
+  if (scope.owner === undefined && next !== undefined && roleNames.includes(text + next.text)) {
+    const fixes = [writeFix(joinSpans(span, next.span), text + next.text, true)];
+    report("unknown-statement", "statement", { at: span, params: { name: text }, fixes });
     return;
   }
   const hasBlock = written.items.some(({ block }) => block !== undefined);
