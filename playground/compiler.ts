@@ -11,6 +11,7 @@ interface Waiting {
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
 const waiting = new Map<number, Waiting>();
 let last = 0;
+let failure: Error | undefined;
 
 worker.onmessage = ({ data: { id, answer, error } }) => {
   const { resolve, reject } = waiting.get(id) as Waiting;
@@ -20,14 +21,22 @@ worker.onmessage = ({ data: { id, answer, error } }) => {
 };
 
 worker.onerror = ({ message }) => {
-  for (const { reject } of waiting.values()) reject(new Error(message || "worker.js did not load"));
+  // The event has no message if the script could not be downloaded.
+  failure = new Error(message || "failed to fetch the module worker.js");
+  for (const { reject } of waiting.values()) reject(failure);
   waiting.clear();
 };
+
+/** Whether an error says that a script could not be downloaded, in the words of Chrome, Firefox or Safari. */
+export function isFailedDownload(error: unknown): boolean {
+  return /(?:failed to fetch|error loading|importing) .*module/i.test(String(error));
+}
 
 export function ask<Q extends keyof Answers>(
   question: Q,
   ...words: Parameters<Answers[Q]>
 ): Promise<Answer<Q>> {
+  if (failure !== undefined) return Promise.reject(failure);
   last += 1;
   worker.postMessage({ id: last, question, words });
   return new Promise((resolve, reject) => {

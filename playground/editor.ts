@@ -19,7 +19,8 @@ import {
 } from "@codemirror/view";
 import { ask } from "./compiler.ts";
 import { element, inline, markdown } from "./elements.ts";
-import { isPastedYaml } from "./text-kind.ts";
+import { keepOwnText } from "./menu.ts";
+import { isPastedYaml, isYamlFile } from "./text-kind.ts";
 import type { Answers, Problem } from "./worker.ts";
 
 type Checked = Awaited<ReturnType<Answers["check"]>>;
@@ -59,7 +60,7 @@ export function createEditor(
     EditorView.domEventHandlers({ paste: pasteYaml }),
     hoverTooltip(explanation, { hideOnChange: true }),
     EditorView.lineWrapping,
-    EditorView.contentAttributes.of({ "aria-label": "Program", spellcheck: "false" }),
+    EditorView.contentAttributes.of({ "aria-label": "Cluster file", spellcheck: "false" }),
     EditorView.updateListener.of(({ docChanged }) => {
       if (docChanged) onChange();
     }),
@@ -83,23 +84,24 @@ function addTyping(view: EditorView): Promise<void> {
   return typing;
 }
 
+/** Replaces the whole text. If the old one is the visitor's own, it stays in the menu. */
 export async function replaceText(view: EditorView, text: string): Promise<void> {
   await addTyping(view);
+  keepOwnText(String(view.state.doc));
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });
 }
 
 /** A YAML file makes no sense inside a program, so it replaces the program. Undo brings that back. */
 function pasteYaml({ clipboardData }: ClipboardEvent, view: EditorView): boolean {
   const text = clipboardData?.getData("text/plain") ?? "";
-  const isFile = isPastedYaml(text) && /^[\w.-]+:\s*\n /m.test(text);
-  if (!isFile || isPastedYaml(String(view.state.doc))) return false;
+  if (!isYamlFile(text) || isPastedYaml(String(view.state.doc))) return false;
   void replaceText(view, text);
   return true;
 }
 
 export function showChecked(
   view: EditorView,
-  { problems, words }: Omit<Checked, "clusters">,
+  { problems, words }: Pick<Checked, "problems" | "words">,
 ): void {
   const { doc } = view.state;
   const marks = problems.map(({ from, to, severity, message, fixes }) => ({

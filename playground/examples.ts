@@ -1,6 +1,6 @@
 /** The examples that the page offers. The editor starts with the first one. */
 
-interface Example {
+export interface Example {
   readonly title: string;
   /** A program, or YAML to import. */
   readonly text: string;

@@ -1,13 +1,16 @@
 /** The page: asks the compiler after each change, and shows its answers. */
-import { ask } from "./compiler.ts";
+import { ask, isFailedDownload } from "./compiler.ts";
+import { loadDraft, saveDraft } from "./draft.ts";
 import { applyFix, createEditor, replaceText, select, showChecked } from "./editor.ts";
-import { afterPause, element, find, latest } from "./elements.ts";
+import { afterPause, element, find, inline, latest } from "./elements.ts";
 import { examples } from "./examples.ts";
 import { decodeLink, encodeLink, type Shared } from "./link.ts";
+import { keepOwnText, listOwnTexts, onMenuChoice, showInMenu } from "./menu.ts";
 import { copy, copyFile, offerFiles, type ShownFile, showFiles } from "./output.ts";
 import { showPicture } from "./picture.ts";
 import { countsOf, problemItems } from "./problems.ts";
 import { isLinkable, isPastedYaml } from "./text-kind.ts";
+import { applyChosenTheme } from "./theme.ts";
 import type { Problem } from "./worker.ts";
 
 const status = find("#status");
@@ -16,16 +19,29 @@ const facts = find<HTMLFormElement>("#facts");
 const clusters = find<HTMLSelectElement>("#clusters");
 const output = find("#output");
 const hint = find("#hint");
-const choice = find<HTMLSelectElement>("#examples");
+const unlinked = find("#unlinked");
 const damage = find("#damage");
 
+// The page's scripts have arrived, so any further failure is reported by the listener below.
+find("#stalled").remove();
+addEventListener("unhandledrejection", ({ reason }) => {
+  status.textContent = isFailedDownload(reason)
+    ? "A part of the playground could not be downloaded. Check your connection, and reload the page."
+    : `This is a bug in the playground: ${reason}`;
+});
+applyChosenTheme();
+
 const decoded = await decodeLink(location.hash);
-const shared = decoded === "damaged" ? undefined : decoded;
+const draft = loadDraft();
+const shared = draft ?? (decoded === "damaged" ? undefined : decoded);
+for (const text of draft?.ownTexts ?? []) keepOwnText(text);
+let chosenCluster = shared?.cluster;
 damage.hidden = decoded !== "damaged";
 const view = createEditor(find("#editor"), {
   text: shared?.text ?? (examples[0]?.text as string),
   onChange: () => {
     damage.hidden = true;
+    keepDraft();
     void update();
   },
 });
@@ -52,17 +68,21 @@ const update = latest(async () => {
 async function showResults(): Promise<void> {
   await targetsShown;
   const { doc } = view.state;
-  const [text, target] = [String(doc), new FormData(targets).get("target") as string];
-  void keepLink({ text, target });
+  const { text, target } = currentContent();
   const isYaml = isPastedYaml(text);
   [targets.hidden, facts.hidden] = [isYaml, !isYaml];
-  if (isYaml) return await showYaml();
+  if (isYaml) {
+    void keepLink("There is no link to pasted YAML, because YAML may contain passwords.");
+    return await showYaml();
+  }
+
   const checked = await ask("check", text, target);
   // The text has changed in the meantime, so `latest` will run this function again.
   if (view.state.doc !== doc) return;
   showChecked(view, checked);
   showProblems(checked.problems);
   const cluster = showClusters(checked.clusters);
+  void keepLink(findObstacleToLink(text, checked.hasSecret));
   const { picture, files } = await ask("preview", text, cluster, target);
   showPicture(picture, async (component) => {
     const found = await ask("statement", String(view.state.doc), cluster, component);
@@ -104,19 +124,45 @@ async function showYaml(): Promise<void> {
   showClusters([]);
   showPicture(shown.picture);
   showFiles(shown.files, "imported");
-  choice.selectedIndex = examples.findIndex(({ text }) => text === String(doc));
   hint.hidden = false;
   hint.textContent =
     "This page sees only the pasted text. For a real import, run milvusc import with all files of the deployment.";
 }
 
-/** Saves the program in the address, so that a reload keeps it, even if it has errors. */
-async function keepLink(content: Shared): Promise<void> {
-  const isShared = isLinkable(content.text);
-  find<HTMLButtonElement>("#link").disabled = !isShared;
-  link = new URL(isShared ? await encodeLink(content) : "", location.href).href;
+function currentContent(): Shared {
+  const target = (new FormData(targets).get("target") as string | null) ?? shared?.target ?? "";
+  return { text: String(view.state.doc), target, cluster: chosenCluster };
+}
+
+function keepDraft(): void {
+  const content = currentContent();
+  showInMenu(content.text);
   // A damaged address stays until the first edit, so that the user can compare it with the link that was sent.
-  if (damage.hidden) save(() => history.replaceState(null, "", link));
+  if (damage.hidden) saveDraft({ ...content, ownTexts: listOwnTexts() });
+}
+
+/** Returns why a text must stay out of the address, or undefined if it may be shared. */
+function findObstacleToLink(text: string, hasSecret: boolean): string | undefined {
+  if (hasSecret)
+    return "There is no link to this text, because it contains a password or another secret. Use `env NAME` or `secret NAME` instead.";
+  return isLinkable(text)
+    ? undefined
+    : "There is no link to this text, because a part of it looks like YAML, which may contain passwords, or it does not start with a cluster.";
+}
+
+/** Puts the text into the address, even if it has errors, or else says why the page has no link to it. */
+async function keepLink(obstacle: string | undefined): Promise<void> {
+  find<HTMLButtonElement>("#link").disabled = obstacle !== undefined;
+  unlinked.hidden = obstacle === undefined;
+  unlinked.replaceChildren(...inline(obstacle ?? ""));
+  link = new URL(obstacle ? "" : await encodeLink(currentContent()), location.href).href;
+
+  keepDraft();
+  if (!damage.hidden) return;
+  save(() => {
+    history.replaceState(null, "", link);
+    keepDraft();
+  });
 }
 
 function showTargets(found: readonly { name: string; summary: string }[]): void {
@@ -147,7 +193,10 @@ function showProblems(problems: readonly Problem[]): void {
 
 /** Lists the clusters in the selection box. Returns the name of the selected one. */
 function showClusters(found: readonly string[]): string {
-  const index = Math.max(0, Math.min(clusters.selectedIndex, found.length - 1));
+  // While a cluster is being renamed, the selection keeps its position.
+  const position = Math.max(0, Math.min(clusters.selectedIndex, found.length - 1));
+  const index = found.includes(chosenCluster ?? "") ? found.indexOf(chosenCluster ?? "") : position;
+  if (found.length > 0) chosenCluster = found.length > 1 ? found[index] : undefined;
   clusters.replaceChildren(...found.map((name) => element("option", {}, name)));
   clusters.selectedIndex = index;
   clusters.parentElement?.toggleAttribute("hidden", found.length < 2);
@@ -171,24 +220,21 @@ onCopy("#copy", copyFile);
 onCopy("#link", () => copy(link));
 targets.onchange = update;
 facts.oninput = update;
-clusters.onchange = update;
+clusters.onchange = () => {
+  chosenCluster = clusters.value;
+  void update();
+};
 
-choice.append(...examples.map(({ title }) => element("option", {}, title)));
-choice.selectedIndex = shared === undefined ? 0 : -1;
-choice.onchange = () => {
+showInMenu(String(view.state.doc));
+onMenuChoice(({ text, target }) => {
   clusters.selectedIndex = 0;
+  chosenCluster = undefined;
   output.ariaBusy = "true";
   offerFiles(false);
-  const { text = "", target } = examples[choice.selectedIndex] ?? {};
   if (target !== undefined) (targets.elements.namedItem("target") as RadioNodeList).value = target;
   void replaceText(view, text);
-};
+});
 
 // The user pasted a link with another program into the address bar.
 addEventListener("hashchange", () => location.reload());
-addEventListener("unhandledrejection", ({ reason }) => {
-  say(() => {
-    status.textContent = `This is a bug of the playground: ${reason}`;
-  });
-});
 void update();

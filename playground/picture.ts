@@ -1,5 +1,6 @@
 /** The picture of the cluster. A click on a box, or the Enter key, selects its statement in the program. */
 import { find } from "./elements.ts";
+import { applyChosenTheme } from "./theme.ts";
 
 const area = find("#picture");
 
@@ -10,6 +11,7 @@ export function showPicture(
   area.classList.toggle("outdated", svg === undefined);
   if (svg === undefined) return;
   area.innerHTML = svg;
+  applyChosenTheme();
   if (choose === undefined) return;
   const boxes = [...area.querySelectorAll<SVGElement>("[data-component]")];
   for (const [index, box] of boxes.entries()) {

@@ -2,6 +2,8 @@
 import { element, inline } from "./elements.ts";
 import type { Problem } from "./worker.ts";
 
+const severities = ["error", "warning", "note"] as const;
+
 export interface ProblemActions {
   select(problem: Problem): void;
   apply(fix: Problem["fixes"][number]): void;
@@ -11,8 +13,11 @@ export function problemItems(
   problems: readonly Problem[],
   { select, apply }: ProblemActions,
 ): HTMLElement[] {
-  return problems.map((problem) => {
-    const { severity, message, why, help, line, fixes } = problem;
+  const worstFirst = severities.flatMap((severity) =>
+    problems.filter((problem) => problem.severity === severity),
+  );
+  return worstFirst.map((problem) => {
+    const { severity, code, message, why, help, line, fixes } = problem;
     const place = element("button", { type: "button", className: "place" }, `line ${line}`);
     place.onclick = () => select(problem);
     const buttons = fixes.map((fix) => {
@@ -30,14 +35,15 @@ export function problemItems(
       ...inline(message),
       " ",
     );
-    title.append(place);
+    const page = { href: `../rules/${code}.html`, target: "_blank", className: "code" };
+    title.append(place, " ", element("a", page, code));
     return element("li", { className: severity }, title, ...more, ...buttons);
   });
 }
 
 /** `1 error, 2 warnings`. */
 export function countsOf(problems: readonly Problem[]): string {
-  const counts = (["error", "warning", "note"] as const).flatMap((severity) => {
+  const counts = severities.flatMap((severity) => {
     const count = problems.filter((one) => one.severity === severity).length;
     return count === 0 ? [] : [`${count} ${severity}${count === 1 ? "" : "s"}`];
   });

@@ -6,12 +6,13 @@ import {
   type CompletionResult,
   closeBrackets,
   closeBracketsKeymap,
+  moveCompletionSelection,
   snippet,
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentService } from "@codemirror/language";
 import { EditorState, type Extension } from "@codemirror/state";
-import { keymap } from "@codemirror/view";
+import { type EditorView, keymap } from "@codemirror/view";
 import { ask } from "./compiler.ts";
 import { markdown } from "./elements.ts";
 import { isPastedYaml } from "./text-kind.ts";
@@ -28,15 +29,20 @@ export const extensions: Extension = [
     { commentTokens: { line: "//" }, closeBrackets: { brackets: ["<", "{", "(", '"'] } },
   ]),
   closeBrackets(),
-  autocompletion({ override: [completions], icons: false }),
+  // Enter accepts a suggestion only after an arrow key has selected it. Otherwise it starts a new line.
+  autocompletion({ override: [completions], icons: false, selectOnOpen: false }),
   // If no completion is open, Tab leaves the editor, so that the keyboard reaches the rest of the page.
   keymap.of([
-    { key: "Tab", run: acceptCompletion },
+    { key: "Tab", run: acceptSelectedOrFirst },
     ...closeBracketsKeymap,
     ...defaultKeymap,
     ...historyKeymap,
   ]),
 ];
+
+function acceptSelectedOrFirst(view: EditorView): boolean {
+  return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
+}
 
 async function completions({
   state,

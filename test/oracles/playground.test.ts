@@ -155,6 +155,98 @@ cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of ea
     await page.getByRole("alert").waitFor({ state: "hidden" });
   }, 120_000);
 
+  const textOf = async (page: Page) =>
+    (await page.locator(".cm-line").allTextContents()).join("\n");
+
+  async function enter(page: Page, text: string): Promise<void> {
+    await page.locator(".cm-content").press("Control+a");
+    await page.keyboard.insertText(text);
+  }
+
+  test.each([
+    "cluster a distributed < querynode x2 { memory: 8Gi } >",
+    "# a comment\ncluster a distributed < >",
+    "services:\n  a: { image: b }",
+  ])("a reload keeps %j", { timeout: 120_000 }, async (text) => {
+    const page = await open();
+    await enter(page, text);
+    await page.reload();
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
+  });
+
+  test("Enter starts a new line while suggestions are shown, and Tab accepts one", async () => {
+    const page = await open();
+    await enter(page, "cluster a distributed <\nstorage pulsar, minio, ");
+    await page.keyboard.type("etcd");
+    await page.getByRole("listbox").waitFor();
+    await page.keyboard.press("Enter");
+    await page.keyboard.type("querynod");
+    await page.getByRole("option", { name: "querynode" }).waitFor();
+    // For a moment after it opens, the list ignores keys.
+    await page.waitForTimeout(500);
+    await page.keyboard.press("Tab");
+    expect(await textOf(page)).toMatch(/, etcd\nquerynode/);
+  }, 120_000);
+
+  test("a password stays out of the address, the page says why, and a reload keeps it", async () => {
+    const page = await open();
+    const text = 'cluster a standalone < authorization on { root "made-up-password" } >';
+    await enter(page, text);
+    await page.waitForURL(address);
+    expect(await page.getByRole("button", { name: "Copy link" }).isDisabled()).toBe(true);
+    expect(await page.locator("#unlinked").innerText()).toContain("password");
+    await page.reload();
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
+  }, 120_000);
+
+  test("an error is in view above the warnings, and links to its page", async () => {
+    const page = await open();
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await enter(
+      page,
+      "cluster a distributed < storage pulsar,minio(4),etcd(2); attu; expose attu 127.0.0.1:3000; expose minio.console 127.0.0.1:3000 >",
+    );
+    const first = page.locator("#problems li:first-child.error");
+    expect((await first.boundingBox()).y).toBeLessThan(600);
+    expect(await first.getByRole("link").getAttribute("href")).toBe(
+      "../rules/duplicate-host-port.html",
+    );
+    expect(await page.locator("#problems .warning").count()).toBeGreaterThan(0);
+  }, 120_000);
+
+  test("the menu names the visitor's own text, and brings it back after an example", async () => {
+    const page = await open();
+    const [menu, text] = [page.getByLabel("Example"), "cluster mine standalone < >"];
+    await enter(page, text);
+    expect(await menu.inputValue()).toBe("Your text");
+    await menu.press("ArrowUp");
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(examples.at(-1).text);
+    await page.reload();
+    await menu.selectOption("Your text");
+    await expect.poll(() => textOf(page), { timeout: 60_000 }).toBe(text);
+  }, 120_000);
+
+  test("a link opens the cluster that the sender had selected", async () => {
+    const text =
+      "cluster dev standalone < milvus 2.6.27 >\ncluster prod distributed < milvus 2.6.27 >";
+    const page = await open(address + (await encodeLink({ text, target: "compose" })));
+    await page.locator("#clusters").selectOption("prod");
+    await page.waitForURL(/cluster=prod/);
+    expect(await (await open(page.url())).locator("#clusters").inputValue()).toBe("prod");
+  }, 120_000);
+
+  test.each(["worker.js", "main.js"])(
+    "the page says so if %s does not arrive",
+    { timeout: 120_000 },
+    async (name) => {
+      const page = await browser.newPage();
+      await page.route(`**/${name}`, (route) => route.abort());
+      await page.goto(address);
+      await page.getByText("Check your connection").waitFor({ timeout: 60_000 });
+      expect(await page.locator("#status").innerText()).not.toContain("bug");
+    },
+  );
+
   test("the picture follows the target", async () => {
     const page = await open();
     const picture = () => page.locator("#picture").textContent();

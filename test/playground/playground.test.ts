@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { archiveOf } from "../../playground/archive.ts";
 import { examples } from "../../playground/examples.ts";
 import { decodeLink, encodeLink } from "../../playground/link.ts";
-import { isLinkable, isPastedYaml } from "../../playground/text-kind.ts";
+import { isLinkable, isPastedYaml, isYamlFile } from "../../playground/text-kind.ts";
 import { check, format } from "../../src/index.ts";
 
 test("a link holds the program and the target", async () => {
@@ -33,6 +33,29 @@ test.each([
 ])("%j stays out of links, also inside a program", (text) => {
   expect([isPastedYaml(text), isLinkable(text)]).toEqual([true, false]);
   expect(isLinkable(`cluster a standalone <\n${text}>`)).toBe(false);
+});
+
+test("a link holds the selected cluster", async () => {
+  const shared = { text: "cluster a standalone < >", target: "helm", cluster: "a" };
+  expect(await decodeLink(await encodeLink(shared))).toEqual(shared);
+});
+
+test.each([
+  "# a comment\ncluster a standalone < >",
+  "cluster a distributed < proxy x2;// note: a\n>",
+])("%j is a cluster file that can be linked", (text) => {
+  expect([isPastedYaml(text), isLinkable(text)]).toEqual([false, true]);
+});
+
+test.each([
+  ['{ "cluster": { "enabled": false } }', true],
+  ["  cluster:\n    enabled: false\n", true],
+  ["cluster: # one process\n  enabled: false\n", true],
+  ["etcd: { replicaCount: 1 }\n", true],
+  ["memory: 8Gi", false],
+  ["cpu: 2\nmemory: 8Gi\n", false],
+])("pasting %j replaces the cluster file: %s", (text, isFile) => {
+  expect(isYamlFile(text)).toBe(isFile);
 });
 
 const programs = examples.filter(({ title }) => !title.startsWith("Import"));
