@@ -1,5 +1,5 @@
 /** The pages are written for GitHub and the terminal. These rules make VitePress read them the same way. */
-import type { MarkdownRenderer } from "vitepress";
+import type { MarkdownOptions, MarkdownRenderer } from "vitepress";
 
 export function followGitHub(markdown: MarkdownRenderer): void {
   markdown.core.ruler.push("follow-github", ({ tokens }) => {
@@ -12,6 +12,28 @@ export function followGitHub(markdown: MarkdownRenderer): void {
     }
   });
 }
+
+type Transformer = NonNullable<MarkdownOptions["codeTransformers"]>[number];
+
+/** Makes the copy button of a diff copy the text after the change, without the signs in its first column. */
+export const copyResultOfDiff: Transformer = {
+  name: "copy-result-of-diff",
+  line(line) {
+    const [first] = line.children;
+    const [word] = first?.type === "element" ? first.children : [];
+    if (this.options.lang !== "diff" || first?.type !== "element" || word?.type !== "text") return;
+
+    const sign = word.value.charAt(0);
+    if (sign === "-") this.addClassToHast(line, "vp-copy-ignore");
+    word.value = word.value.slice(1);
+    first.children.unshift({
+      type: "element",
+      tagName: "span",
+      properties: { class: "vp-copy-ignore" },
+      children: [{ type: "text", value: sign }],
+    });
+  },
+};
 
 /** Gives each cell what style.css needs: the heading of its column, and whether it has a long word. */
 export function labelCells(markdown: MarkdownRenderer): void {

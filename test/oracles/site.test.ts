@@ -106,6 +106,41 @@ withOracle("site", findBrowser, (command) => {
     },
   );
 
+  test("the copy button of a diff copies the text after the change", async ({ onTestFinished }) => {
+    const page = await browser.newPage({ permissions: ["clipboard-read", "clipboard-write"] });
+    onTestFinished(() => page.close());
+    await page.goto(`${address}configure/sizes.html`, { waitUntil: "networkidle" });
+
+    const block = page.locator(".language-diff", { hasText: "- querynode x2" }).first();
+    await block.hover();
+    await block.locator("button.copy").click();
+    await expect
+      .poll(async () => (await page.evaluate("navigator.clipboard.readText()")).trim())
+      .toBe("querynode x4");
+  });
+
+  test("no tablet scrolls sideways", async ({ onTestFinished }) => {
+    const page = await browser.newPage();
+    onTestFinished(() => page.close());
+    await page.goto(`${address}operate/backups.html`, { waitUntil: "networkidle" });
+    for (const width of [768, 820, 960, 1024]) {
+      await page.setViewportSize({ width, height: 1000 });
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
+    }
+  });
+
+  test("the playground has the theme that was chosen in the manual", async ({ onTestFinished }) => {
+    const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+    onTestFinished(() => page.close());
+    await page.goto(address, { waitUntil: "networkidle" });
+    await page.getByRole("switch").first().click();
+    await page.goto(`${address}playground/index.html`);
+    await page.locator("#picture svg").first().waitFor();
+    expect(await page.evaluate("getComputedStyle(document.body).backgroundColor")).toBe(
+      "rgb(9, 12, 18)",
+    );
+  });
+
   describe.each(screens)("on $name", ({ width, height }) => {
     async function open(onTestFinished) {
       const page = await browser.newPage({ viewport: { width, height } });
@@ -139,6 +174,7 @@ withOracle("site", findBrowser, (command) => {
       ["PVC", "operate/disks"],
       ["argocd", "deploy/gitops"],
       ["backup", "operate/backups"],
+      ["back up", "operate/backups"],
       ["restart", "operate/stopping"],
       ["scale", "configure/sizes"],
       ["increase memory", "configure/sizes"],

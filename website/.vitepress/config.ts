@@ -3,7 +3,7 @@ import { slug } from "github-slugger";
 import { defineConfig } from "vitepress";
 import mvs from "../../grammar/generated/mvs.tmLanguage.json" with { type: "json" };
 import milvusc from "../../package.json" with { type: "json" };
-import { followGitHub, labelCells } from "../markdown.ts";
+import { copyResultOfDiff, followGitHub, labelCells } from "../markdown.ts";
 import { writeRedirects } from "../redirects.ts";
 import { searchSections, splitIntoTerms, weighResult } from "../search.ts";
 import { sidebar } from "../sidebar.ts";
@@ -28,6 +28,7 @@ export default defineConfig({
     attrs: { disable: true },
     languageAlias: { ebnf: "ini" },
     languages: [{ ...mvs, name: "mvs" }],
+    codeTransformers: [copyResultOfDiff],
     config: (markdown) => markdown.use(followGitHub).use(labelCells),
   },
   themeConfig: {
