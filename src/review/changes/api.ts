@@ -3,7 +3,7 @@ import { type Diagnostic, isError, type Result } from "../../base/diagnostics/di
 import type { Load, SourceFile } from "../../base/text/source.ts";
 import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { withDisposals } from "./disposal.ts";
+import { acceptUnmountedDataLoss } from "./disposal.ts";
 import { baseName } from "./files/snapshot.ts";
 import { compareVersions, type DiffSide } from "./files/versions.ts";
 import type { LoadPlatform, TargetEntry } from "./platform.ts";
@@ -48,7 +48,9 @@ export async function diffInputs(
   };
   const { value, diagnostics } = await compareVersions(old.value, now.value, request);
   const unread = value.flatMap((one) => one.diagnostics);
-  const accepted = await Promise.all(value.map((difference) => withDisposals(difference, [])));
+  const accepted = await Promise.all(
+    value.map((difference) => acceptUnmountedDataLoss(difference, [])),
+  );
   const differences = (await Promise.all(accepted.map(withRefusals))).map(reportOf);
   return { differences, diagnostics: [...diagnostics, ...unread] };
 }

@@ -5,8 +5,8 @@ import { sideOf } from "./files/snapshot.ts";
 import type { Change } from "./kind.ts";
 import { recreatedStore } from "./kinds/data.ts";
 
-/** Returns the difference with these losses accepted. `ofProject` are the entries of the project file. */
-export async function withDisposals(
+/** Marks the changes that `allow unmounted-data` covers. `ofProject` are the entries of the project file. */
+export async function acceptUnmountedDataLoss(
   difference: Difference,
   ofProject: readonly Allow[],
 ): Promise<Difference> {
@@ -18,7 +18,7 @@ export async function withDisposals(
   const [old, now] = [(await sideOf(before)).value, (await sideOf(after)).value];
   if (old === undefined || now === undefined) return difference;
 
-  const withDisposal = (change: Change): Change => {
+  const acceptIfAllowed = (change: Change): Change => {
     const kind = now.stores.find(({ product }) => product === change.store)?.kind;
     const disks = old.stores.find((store) => store.kind === kind)?.disks ?? [];
     const allows = [...old.workloads, ...old.neighbours]
@@ -28,6 +28,6 @@ export async function withDisposals(
   };
   return {
     ...difference,
-    changes: changes.map((change) => (isOpenLoss(change) ? withDisposal(change) : change)),
+    changes: changes.map((change) => (isOpenLoss(change) ? acceptIfAllowed(change) : change)),
   };
 }

@@ -18,7 +18,7 @@ import {
 import { checkOutFolders, countOpenClusters } from "./programs.ts";
 import { type CheckRequest, emptyTally, type Tally } from "./run.ts";
 import { checkFolder, checkNamed } from "./search.ts";
-import { isHandWritten, select } from "./select.ts";
+import { findFilesToCheck, isHandWritten } from "./select.ts";
 
 export interface CompiledPrograms {
   readonly diagnostics: readonly Diagnostic[];
@@ -50,7 +50,7 @@ export async function checkPaths(request: CheckRequest, compile: Compile): Promi
   const run = { ...request, sources, projects };
   const tally = emptyTally();
 
-  const { names, folders, projectFolders, excluded } = await select(run);
+  const { names, folders, projectFolders, excluded } = await findFilesToCheck(run);
   if (projects.diagnostics.length > 0)
     return { diagnostics: projects.diagnostics, short: [], units: [], tally };
 

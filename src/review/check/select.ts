@@ -28,8 +28,8 @@ export interface Selection {
   excluded: number;
 }
 
-/** This also reads the project files. */
-export async function select(run: CheckRun): Promise<Selection> {
+/** Expands the given paths into the files to check. It also reads the project files, which can exclude some. */
+export async function findFilesToCheck(run: CheckRun): Promise<Selection> {
   const { host, projects, flags } = run;
   const tracking = (folder: string) => trackedBelow(host, folder);
   const selection: Selection = { names: [], folders: [], projectFolders: [], excluded: 0 };

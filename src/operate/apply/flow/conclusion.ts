@@ -99,7 +99,7 @@ async function lookAfterFailure(session: Session, failure: Failure): Promise<End
   return { diagnosis, awaited: waitsForOldPod ? listAwaited(diagnosis, []) : [] };
 }
 
-/** A copy that is being loaded again is an error while searches fail, and passes by itself all the same. */
+/** Advises waiting if the only errors are in-memory replicas that are still loading, because those clear up. */
 function adviseOnDelay(diagnosis: Diagnosis): readonly string[] {
   const isOnlySlow = listErrorCodes(diagnosis).every((code) => code === "incomplete-copy");
   if (isOnlySlow) return [waitAdvice];

@@ -26,7 +26,7 @@ export function placements(view: View, shared: YamlNode | undefined): Maybe[] {
         .find(isFilled);
     return [
       ...pairs("node-label", field("nodeSelector")),
-      ...tolerations(field("tolerations")),
+      ...importTolerations(field("tolerations")),
       ...podSettings.map((setting) => settingAt(setting.keyword, get(own, setting.field))),
     ];
   };
@@ -43,8 +43,8 @@ export function isFilled(node: YamlNode | undefined): boolean {
   return (node?.items?.length ?? node?.fields?.size ?? 0) > 0;
 }
 
-/** Nothing unless `tolerate` can say each item, because the order of the list must stay. */
-export function tolerations(list: YamlNode | undefined): Statement[] {
+/** Converts all tolerations to `tolerate` statements, or none of them, to preserve their order. */
+export function importTolerations(list: YamlNode | undefined): Statement[] {
   const settings = itemsAt(list).map((item) => {
     const words = ["key", "value"].flatMap((name) => textAt(item, name) || []);
     const operator = [undefined, "Exists", "Equal"][words.length];

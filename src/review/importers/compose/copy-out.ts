@@ -37,7 +37,7 @@ export function copyOf(view: View, service: Workload, compose: string): Copy | u
     return mount?.kind === "none" && !isAnonymous(service, mount);
   };
   if (service.count !== 1 || get(service.node, "user") || disks.some(inMemory)) return undefined;
-  if (service.product === "milvus") return ofMilvus(view, service, disks, compose);
+  if (service.product === "milvus") return planMilvusDataCopy(view, service, disks, compose);
   const store = view.stores.find(({ workloads }) => workloads.includes(service.name));
   const [disk, second] = disks;
   // The commands of Kafka and Pulsar do not show their folders.
@@ -77,8 +77,11 @@ function ofStore(service: Workload, { path }: Disk, compose: string): Copy | und
   };
 }
 
-/** A program mounts one folder for all that Milvus keeps, so an embedded etcd elsewhere moves into that folder. */
-function ofMilvus(
+/**
+ * Returns the commands that copy data out of the old container. milvusc mounts a single folder for all of Milvus'
+ * data, so the data of an embedded etcd is copied into that folder too.
+ */
+function planMilvusDataCopy(
   view: View,
   service: Workload,
   disks: readonly Disk[],

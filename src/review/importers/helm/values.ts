@@ -8,7 +8,7 @@ import { entriesAt, flagAt, get, mapNode, type YamlNode } from "../../../compile
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { LeafTest } from "../../import/adopt/compare.ts";
-import { isFilled, takesShared, tolerations } from "../../import/adopt/placement.ts";
+import { importTolerations, isFilled, takesShared } from "../../import/adopt/placement.ts";
 
 function chartOf({ chart }: View): Chart {
   return chartNamed(currentText(chart));
@@ -47,7 +47,7 @@ export function sharedPlacement(view: View): YamlNode {
   const hasAttu = workloads.some(({ product }) => product === "attu");
   const fields = entriesAt(root).filter(([key, node]) =>
     key === "tolerations"
-      ? tolerations(node).length > 0
+      ? importTolerations(node).length > 0
       : key === "nodeSelector" && isFilled(node) && !hasAttu,
   );
   return mapNode(hasOtherPods || hasParent || !isKnownChart(chartOf(view)) ? [] : fields, root.at);

@@ -7,7 +7,7 @@ import type { Files } from "../../../base/host/host.ts";
 import { disposalCode, isFor } from "../../../compiler/read/allow.ts";
 import { type Acceptance, allowCodeOf } from "../../changes/allow.ts";
 import type { Difference } from "../../changes/difference.ts";
-import { withDisposals } from "../../changes/disposal.ts";
+import { acceptUnmountedDataLoss } from "../../changes/disposal.ts";
 import { type Snapshot, sideOf, sourcesOf } from "../../changes/files/snapshot.ts";
 import type { Change } from "../../changes/kind.ts";
 import { takesAllow } from "../../changes/refusal.ts";
@@ -110,7 +110,7 @@ export class ProjectFiles {
     // In production, data without a volume is an error, which no `allow` accepts.
     const [accepted, path] = [{ ...difference, changes }, pathOf(latest)];
     if (this.current.defaultsOf(path).environment === "production") return accepted;
-    return await withDisposals(accepted, this.current.allowsFor(path, disposalCode));
+    return await acceptUnmountedDataLoss(accepted, this.current.allowsFor(path, disposalCode));
   }
 
   /**
