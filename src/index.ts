@@ -15,7 +15,14 @@ import {
 import type { Fixed } from "./base/diagnostics/fix.ts";
 import { mergeSimilar } from "./base/diagnostics/merge.ts";
 import type { PrettyStyle } from "./base/diagnostics/render/style.ts";
-import type { Load, LoadProblem, SourceFile, Span } from "./base/text/source.ts";
+import { stripByteOrderMark } from "./base/text/decode.ts";
+import {
+  type Load,
+  type LoadProblem,
+  normalizeSource,
+  type SourceFile,
+  type Span,
+} from "./base/text/source.ts";
 import { toolVersion } from "./base/version.ts";
 import { loaderOf } from "./compiler/bind/loader.ts";
 import { isIr } from "./compiler/compat/diagnostics.ts";
@@ -129,7 +136,7 @@ export function parse(source: SourceFile): {
   readonly document: Document;
   readonly diagnostics: readonly Diagnostic[];
 } {
-  const { value: document, diagnostics } = parseSource(source);
+  const { value: document, diagnostics } = parseSource(normalizeSource(source));
   return { document, diagnostics: mergeSimilar(inFiles(diagnostics)) };
 }
 
@@ -150,9 +157,10 @@ export function format(source: SourceFile): {
  *     const diagnostics = await check([source], { files: { "base.mvs": "…" } });
  */
 export async function check(
-  sources: readonly SourceFile[],
+  inputs: readonly SourceFile[],
   options: CheckOptions = {},
 ): Promise<readonly Diagnostic[]> {
+  const sources = inputs.map(normalizeSource);
   const irs = await readIrs(sources);
   const { diagnostics } = await compile(sources.filter(isProgram), {
     ...options,
@@ -194,13 +202,14 @@ async function checkYaml(
 
 /** Applies all safe fixes to programs. Returns the changed sources and the diagnostics that are left. */
 export async function fix(
-  sources: readonly SourceFile[],
+  inputs: readonly SourceFile[],
   options: CheckOptions & {
     readonly unsafeFixes?: boolean | undefined;
     /** @internal */
     readonly guard?: FixGuard | undefined;
   } = {},
 ): Promise<Fixed> {
+  const sources = inputs.map(normalizeSource);
   const plan = { ...options, withBlocks: true, irs: await readIrs(sources) };
   const programs = sources.filter(isProgram);
   const { fixPrograms } = await import("./review/fix/programs.ts");
@@ -217,7 +226,8 @@ export async function fix(
 }
 
 /** Checks programs for the given targets, and generates the files of their clusters. */
-export async function build(sources: readonly SourceFile[], options: BuildOptions): Promise<Built> {
+export async function build(inputs: readonly SourceFile[], options: BuildOptions): Promise<Built> {
+  const sources = inputs.map(normalizeSource);
   const { resolved, diagnostics } = await compile(sources, options);
   const { cluster, form, sourceOf } = options;
   const entries = targetEntries.filter(({ name }) => options.targets.includes(name));
@@ -235,10 +245,11 @@ export async function build(sources: readonly SourceFile[], options: BuildOption
  * files of a deployment: hand-written ones, or those of `build` with their paths as names.
  */
 export async function diff(
-  before: readonly SourceFile[],
-  after: readonly SourceFile[],
+  oldInputs: readonly SourceFile[],
+  newInputs: readonly SourceFile[],
   options: DiffOptions = {},
 ): Promise<Diffed> {
+  const [before, after] = [oldInputs.map(normalizeSource), newInputs.map(normalizeSource)];
   const { files = {}, oldFiles = files, targets = [] } = options;
   requireTargets(targets);
   const { diffInputs } = await import("./review/changes/api.ts");
@@ -267,7 +278,9 @@ export async function diff(
  * Throws a RangeError for any other text.
  */
 export async function doctor(saved: string): Promise<Diagnosis> {
-  const seen = (await import("./operate/doctor/observations.ts")).parseObservations(saved);
+  const seen = (await import("./operate/doctor/observations.ts")).parseObservations(
+    stripByteOrderMark(saved),
+  );
   if (typeof seen === "string") throw new RangeError(`cannot read the observations: ${seen}`);
   return await (await import("./operate/doctor/analyse.ts")).analyse(seen);
 }
@@ -276,9 +289,10 @@ export type ImportOptions = Omit<DiffOptions, "oldFiles" | "targets" | "cluster"
 
 /** Writes the program for the YAML files of a deployment, as `milvusc import` does. */
 export async function importDeployment(
-  sources: readonly SourceFile[],
+  inputs: readonly SourceFile[],
   options: ImportOptions = {},
 ): Promise<Imported> {
+  const sources = inputs.map(normalizeSource);
   const { files, milvus, chart, external, scriptSets = {}, ...place } = options;
   const scripts = new Map(Object.entries(scriptSets));
   const { importFiles } = await import("./review/import/import.ts");

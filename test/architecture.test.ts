@@ -120,6 +120,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/review/changes": {
     modules: [
+      "src/base/version.ts",
       ...finding,
       "src/compiler/catalog/charts/store-policies.ts",
       "src/compiler/syntax",

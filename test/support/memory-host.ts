@@ -111,6 +111,8 @@ function runGit(
 /** In test texts, lone surrogates represent bytes that are not UTF-8. */
 function readingOf(text: string): Reading {
   const offset = text.search(/\p{Surrogate}/u);
+  if (offset === -1 && text.startsWith("\ufeff"))
+    return { kind: "text", text: text.slice(1), byteOrderMark: "utf-8" };
   if (offset === -1) return { kind: "text", text };
   return { kind: "binary", text: text.replace(/\p{Surrogate}/gu, "\ufffd"), offset };
 }

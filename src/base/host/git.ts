@@ -1,4 +1,5 @@
 /** Reads the files of a Git commit, and finds the commit to compare with. */
+import { stripByteOrderMark } from "../text/decode.ts";
 import { changesSince } from "./git-changes.ts";
 import { askGit, askGitIfPresent, literally, recordsIn, withoutMonitor } from "./git-command.ts";
 import type { Commit, EntryKind, Host, ListedCommit, Reading } from "./host.ts";
@@ -301,7 +302,7 @@ function readObject(host: Host, commit: string, name: string): GitObject {
   // The host decodes UTF-16 only if the output starts with its byte order mark, which is no valid UTF-8.
   if (type === "blob" && text.startsWith("\ufffd\ufffd"))
     return { kind: "file", id, text: askGit(host, ["cat-file", "blob", id]) };
-  return { kind: type === "blob" ? "file" : "directory", id, text };
+  return { kind: type === "blob" ? "file" : "directory", id, text: stripByteOrderMark(text) };
 }
 
 function lostObject(name: string): GitError {

@@ -2,7 +2,7 @@
 
 /** The result of reading a file. Failures are returned, not thrown, because a misspelled name is to be expected. */
 export type Reading =
-  | { readonly kind: "text"; readonly text: string; readonly isUtf16?: true }
+  | { readonly kind: "text"; readonly text: string; readonly byteOrderMark?: "utf-8" | "utf-16" }
   /** Not UTF-8. `text` has replacement characters, and `offset` is the position of the first invalid byte in it. */
   | { readonly kind: "binary"; readonly text: string; readonly offset: number }
   /** Larger than the limit. The file has at least `bytes` bytes. */

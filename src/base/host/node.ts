@@ -1,5 +1,6 @@
 /** The `Host` for Node. I/O is synchronous: milvusc must wait for its files anyway, and async I/O delays startup. */
 import type { Dirent, Stats } from "node:fs";
+import { decodeText } from "../text/decode.ts";
 import {
   type EntryKind,
   type GitResult,
@@ -127,7 +128,7 @@ function runGit(
   // After a signal there is no status. It must not become 1, with which some commands say "nothing found".
   return {
     status: status ?? 128,
-    output: utf16Of(stdout) ?? String(stdout),
+    output: decodeText(stdout).text,
     errors: String(stderr),
   };
 }
@@ -218,34 +219,12 @@ function reading(read: () => Bytes, mostBytes = readLimit): Reading {
   try {
     const { bytes, total } = read();
     if (total > mostBytes) return { kind: "large", bytes: total };
-    const wide = utf16Of(bytes);
-    if (wide !== undefined) return { kind: "text", text: wide, isUtf16: true };
-    const text = bytes.toString("utf8");
-    // U+FFFD marks invalid UTF-8, unless the file really contains that character. Re-encode the text to find out.
-    if (!text.includes("\ufffd") || Buffer.from(text, "utf8").equals(bytes))
-      return { kind: "text", text };
-    return { kind: "binary", text, offset: firstDifference(text, bytes) };
+    const { invalidAt, ...decoded } = decodeText(bytes);
+    if (invalidAt === undefined) return { kind: "text", ...decoded };
+    return { kind: "binary", text: decoded.text, offset: invalidAt };
   } catch (error) {
     return { kind: "failed", reason: reasonOf(error) };
   }
-}
-
-/** Windows PowerShell's `>` writes UTF-16 with a byte order mark. Undefined for any other bytes. */
-function utf16Of(bytes: Buffer): string | undefined {
-  const mark = bytes.toString("hex", 0, 2);
-  if ((mark !== "fffe" && mark !== "feff") || bytes.length % 2 !== 0) return undefined;
-  const text = (mark === "fffe" ? bytes : Buffer.from(bytes).swap16()).toString("utf16le", 2);
-  // Half a surrogate pair is damage, and NUL means UTF-32.
-  return /\p{Surrogate}/u.test(text) || text.includes("\0") ? undefined : text;
-}
-
-function firstDifference(text: string, bytes: Buffer): number {
-  for (let at = text.indexOf("\ufffd"); at !== -1; at = text.indexOf("\ufffd", at + 1)) {
-    const before = Buffer.byteLength(text.slice(0, at), "utf8");
-    const isWritten = bytes.subarray(before, before + 3).equals(Buffer.from("\ufffd", "utf8"));
-    if (!isWritten) return at;
-  }
-  return 0;
 }
 
 /** Makes `stat` return undefined for a missing file. Creating an error would take longer than the lookup itself. */

@@ -2,7 +2,7 @@
 import { once } from "./once.ts";
 import type { SourceFile, Span } from "./source.ts";
 
-/** Line and column are 1-based. Columns count code points and ignore the byte order mark. */
+/** Line and column are 1-based. Columns count code points. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -44,22 +44,17 @@ export function positionAt(source: SourceFile, offset: number): Position {
 export function placeAt(source: SourceFile, offset: number): { line: number; unit: number } {
   const starts = lineStarts(source);
   const line = countBelow(starts, offset + 1);
-  const start = textStart(source, line);
+  const start = starts[line - 1] as number;
   return { line, unit: Math.max(0, offset - start) };
 }
 
-/** The text of a line (from 1), without its line break and the byte order mark. */
+/** The text of a line (from 1), without its line break. */
 export function lineText(source: SourceFile, line: number): string {
   const { text } = source;
-  const start = textStart(source, line);
+  const start = lineStarts(source)[line - 1] as number;
   let end = lineStarts(source)[line] ?? text.length;
   while (end > start && /[\r\n]/.test(text[end - 1] as string)) end -= 1;
   return text.slice(start, end);
-}
-
-function textStart(source: SourceFile, line: number): number {
-  const start = lineStarts(source)[line - 1] as number;
-  return source.text[start] === "\uFEFF" ? start + 1 : start;
 }
 
 /** Counts the numbers below `limit`. They must be sorted. */

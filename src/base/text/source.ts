@@ -1,5 +1,7 @@
 /** Source texts and ranges in them. All positions in the compiler use these types. */
 
+import { stripByteOrderMark } from "./decode.ts";
+
 export interface SourceFile {
   /** The name as written by the user. It is only printed, never used as a path. */
   readonly name: string;
@@ -9,6 +11,12 @@ export interface SourceFile {
    * change `file` and `start`, so the slice need not be parsed again.
    */
   readonly within?: { readonly file: SourceFile; readonly start: number } | undefined;
+}
+
+/** Returns a caller's file as milvusc would have read it. It is the same object unless it has a byte order mark. */
+export function normalizeSource(source: SourceFile): SourceFile {
+  const text = stripByteOrderMark(source.text);
+  return text === source.text ? source : { ...source, text };
 }
 
 /** Reads a file that another names. The implementation resolves the path and rejects files outside the root folder. */

@@ -1,6 +1,6 @@
 /** Finds the files that a source names, among those that a caller of the API gives. */
 import { own } from "../../../grammar/entry.ts";
-import type { Load, SourceFile } from "../../base/text/source.ts";
+import { type Load, normalizeSource, type SourceFile } from "../../base/text/source.ts";
 
 export function loaderOf(
   sources: readonly SourceFile[],
@@ -15,7 +15,7 @@ export function loaderOf(
   };
   return (file, from) => {
     const found = find(file, from);
-    return "problem" in found ? found : (given.get(found.name) ?? found);
+    return "problem" in found ? found : (given.get(found.name) ?? normalizeSource(found));
   };
 }
 

@@ -44,9 +44,9 @@ export function readStamp(text: string): Stamp | undefined {
   return { toolVersion, source, target, cluster, milvusVersion, hash, path: found[7] };
 }
 
-/** A Git checkout on Windows changes line ends, and editors there add a byte order mark. */
+/** A Git checkout on Windows changes line ends. */
 function withPlainLines(text: string): string {
-  return text.replaceAll("\r\n", "\n").replace(/^\ufeff/, "");
+  return text.replaceAll("\r\n", "\n");
 }
 
 export function isFormat1(stamp: Stamp | undefined): boolean {

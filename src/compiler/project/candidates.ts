@@ -17,7 +17,7 @@ export function listMainFilesAbove(exists: (path: string) => boolean): readonly 
 export function includersIn(host: Files, folder: string): readonly string[] {
   const hasInclude = (name: string): boolean => {
     const reading = host.read(host.paths.join(folder, name));
-    return reading.kind === "text" && /^\ufeff?include:/m.test(reading.text);
+    return reading.kind === "text" && /^include:/m.test(reading.text);
   };
   const isYamlFile = (name: string): boolean =>
     /\.ya?ml$/.test(name) && host.kindFollowingLinks(host.paths.join(folder, name)) === "file";

@@ -74,7 +74,7 @@ function variableValue(
 
 /** Also matches a comment. As in Compose, a carriage return ends neither that nor a value without quotes. */
 const assignment =
-  /#[^\n]*|^([ \t\ufeff]*(?:export[ \t]+)?)([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\n]*)))/gm;
+  /#[^\n]*|^([ \t]*(?:export[ \t]+)?)([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\n]*)))/gm;
 
 /** Reads `.env` or an `env_file` (compose-spec/compose-go dotenv/parser.go). Values can use earlier lines. */
 export function readVariables(source: SourceFile, outer: Environment = new Map()): Environment {

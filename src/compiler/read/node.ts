@@ -115,6 +115,6 @@ export function leavesOf(
 
 /** Returns the context that the header of an emitted main file records. */
 export function readContext(files: readonly YamlFile[]): string | undefined {
-  const line = /^\ufeff?(?:#.*\r?\n)*?# ?milvusc:context (\S.*)/;
+  const line = /^(?:#.*\r?\n)*?# ?milvusc:context (\S.*)/;
   return files.flatMap(({ source }) => line.exec(source.text)?.[1]?.trimEnd() ?? [])[0];
 }

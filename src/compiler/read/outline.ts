@@ -33,7 +33,7 @@ export function outlineOf(
   begin = 0,
   end = source.text.length,
 ): readonly YamlNode[] {
-  const text = source.text.replace(/^\ufeff/, " ").replace(/\r(?!\n)/g, "\n");
+  const text = source.text.replace(/\r(?!\n)/g, "\n");
   const code = blankCodeComments(source.name, text);
   const masked = (code ?? text.replace(templateComments, blank)).replace(templateMarks, (mark) =>
     hidden.repeat(mark.length),

@@ -130,7 +130,7 @@ function* tokensOf(source: SourceFile, lexer: Lexer): Generator<CST.Token> {
   // The library takes no lone CR as a line end. `helm get values` prints a title, which becomes a comment.
   const text = source.text
     .replace(/\r(?!\n)/g, "\n")
-    .replace(/(?<=^\ufeff?)(?:USER-SUPPLIED|COMPUTED) VALUES:/, (title) => `#${title.slice(1)}`);
+    .replace(/^(?:USER-SUPPLIED|COMPUTED) VALUES:/, (title) => `#${title.slice(1)}`);
   for (const lexeme of lexer.lex(text)) {
     if (parser.stack.length > 2 * limits.depth) throw tooDeep(here());
     if (++count > limits.tokens) throw tooLarge(`more than ${limits.tokens} tokens`, here());

@@ -97,7 +97,7 @@ function commentFix(hash: Span, comment: string): Fix {
   const { text } = hash.source;
   let before = hash.start - 1;
   while (text[before] === " " || text[before] === "\t") before -= 1;
-  if (/[\r\n\uFEFF]/.test(text[before] ?? "\n")) return writeFix(hash, "//");
+  if (/[\r\n]/.test(text[before] ?? "\n")) return writeFix(hash, "//");
   const isProse = /^#+(?:\s|$)/.test(comment) && !/^#\s+[";{]|[>{},]\s*$/.test(comment);
   return tentative(writeFix(hash, "//", isProse));
 }

@@ -10,11 +10,10 @@ import { keepApart } from "./wrapped.ts";
 
 const width = 100;
 
-/** Formats a document, keeping its line endings (LF or CRLF) and byte order mark. The result ends with a newline. */
+/** Formats a document, keeping its line endings (LF or CRLF). The result ends with a newline. */
 export function print(document: ast.Document): string {
   const printed = keepApart(document, new Printer(document).document());
-  const text = document.source.text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed;
-  return document.source.text.startsWith("\uFEFF") ? `\uFEFF${text}` : text;
+  return document.source.text.includes("\r\n") ? printed.replaceAll("\n", "\r\n") : printed;
 }
 
 /** A value in source form, quoted only if necessary. */

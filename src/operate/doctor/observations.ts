@@ -388,7 +388,7 @@ export type { Write, WriteStep } from "./tried-write.ts";
 export function parseObservations(saved: string): Observations | string {
   let value: { readonly observationsVersion?: unknown } | null;
   try {
-    value = JSON.parse(saved.replace(/^\ufeff/, ""));
+    value = JSON.parse(saved);
   } catch {
     return "it is not JSON";
   }

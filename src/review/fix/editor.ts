@@ -218,7 +218,7 @@ function columnOf(source: SourceFile, offset: number): number {
 
 function lineStart({ text }: SourceFile, offset: number): number {
   let start = offset;
-  while (start > 0 && !"\r\n\ufeff".includes(text.charAt(start - 1))) start -= 1;
+  while (start > 0 && !"\r\n".includes(text.charAt(start - 1))) start -= 1;
   return start;
 }
 

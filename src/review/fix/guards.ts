@@ -16,7 +16,7 @@ import type { CheckedDeployment } from "../check/checked.ts";
 import { noCaution, Unfixable } from "./editor.ts";
 import { type FieldEdit, type IsDisposable, isSameSpan } from "./fixer.ts";
 
-const header = /^\ufeff?(?:(?:#.*|---| *)\r?\n)*/;
+const header = /^(?:(?:#.*|---| *)\r?\n)*/;
 const generatorsMark =
   /do not (?:edit|modify)|@generated|auto\w*[- ]?generated|(?:#|code|file|is|was) generated/i;
 const templateName = /[._-](?:j2|jinja2?|gotmpl|tm?pl|template|erb)(?:\.ya?ml)?$/;
@@ -38,7 +38,7 @@ const obstaclesOf = once(
 
       const reading = run.host.read(path);
       if (reading.kind !== "text" || reading.text !== text) return "has the values inside a string";
-      return reading.isUtf16 ? "is UTF-16: save it as UTF-8" : undefined;
+      return reading.byteOrderMark === "utf-16" ? "is UTF-16: save it as UTF-8" : undefined;
     };
 
     const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];

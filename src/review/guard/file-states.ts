@@ -98,7 +98,7 @@ export async function compareWithDisk(
     const kind = host.kindOf(full);
     if (kind === "nothing") return { path, state: "new", before: undefined, after };
     const before = contentOf(host, full);
-    if (kind === "file" && (await isUpToDate(before, file)))
+    if (kind === "file" && !isBrokenScript(host, full, after) && (await isUpToDate(before, file)))
       return { path, state: "unchanged", before, after };
     const found = stampIn(host, folder, { path, text: before ?? "" }, output);
     const reason = await reasonToRefuse(kind, { before, found }, force ? undefined : file, output);
@@ -107,14 +107,19 @@ export async function compareWithDisk(
   return [...(await Promise.all(emitted)), ...(await obsoleteFiles(host, folder, output))];
 }
 
+/** Returns whether a script on disk can't run, because it has CRLF line ends or a byte order mark before `#!`. */
+function isBrokenScript(host: Host, path: string, wanted: string): boolean {
+  if (!wanted.startsWith("#!")) return false;
+  const reading = host.read(path);
+  return "byteOrderMark" in reading || ("text" in reading && reading.text.includes("\r"));
+}
+
 /** Other line ends, the changes of a formatter and the version of milvusc in the header do not make a file out of date. */
 async function isUpToDate(
   before: string | undefined,
   { path, text }: OutputFile,
 ): Promise<boolean> {
   if (before === undefined || before === text) return before === text;
-  // A script does not run with CRLF, or with a byte order mark before `#!`.
-  if (text.startsWith("#!") && /^\ufeff|\r/.test(before)) return false;
   const found = readStamp(before);
   if (found?.path !== path || !(await hasSameContent({ path, text }, found))) return false;
   return !(await isEdited({ path, text: before }, found));

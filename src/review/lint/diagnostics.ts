@@ -14,7 +14,7 @@ export function isYaml({ name, text }: SourceFile): boolean {
   return (
     /\.ya?ml$/i.test(name) ||
     /^ +(?:image|services):\s/m.test(text) ||
-    /^\ufeff?(?:---|null$|[\w.-]+:)(?:\s|$)|"(?:services|apiVersion|cluster)" *:/m.test(text)
+    /^(?:---|null$|[\w.-]+:)(?:\s|$)|"(?:services|apiVersion|cluster)" *:/m.test(text)
   );
 }
 

@@ -7,7 +7,7 @@ import { renderSarif } from "../../../src/base/diagnostics/render/sarif.ts";
 import { spanOf } from "../../../src/base/text/source.ts";
 import { marked } from "../../support/marked.ts";
 
-const { spans } = marked("\ufeff🙂 «ab»\r\n  «cd\r\ne»f", "a dir/x,y.mvs");
+const { spans } = marked("🙂 «ab»\r\n  «cd\r\ne»f", "a dir/x,y.mvs");
 const [first, second] = spans as [(typeof spans)[0], (typeof spans)[0]];
 const diagnostic: Diagnostic = {
   code: "some-rule",

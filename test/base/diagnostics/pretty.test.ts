@@ -118,7 +118,7 @@ error[some-rule]: \\u{e9}
   });
 
   test("a byte order mark has no column, and all kinds of line ends are recognized", () => {
-    const text = rendered("\ufeffone\r\ntwo\rthree\n«four»\r\n");
+    const text = rendered("one\r\ntwo\rthree\n«four»\r\n");
     expect(text).toContain("demo.mvs:4:1\n4 │ four\n");
   });
 

@@ -41,7 +41,7 @@ describe("the stamp", () => {
 
   test.each([
     ["nothing", written],
-    ["Windows", `\ufeff${written.replaceAll("\n", "\r\n")}`],
+    ["Windows", written.replaceAll("\n", "\r\n")],
     ["a formatter", `---\n${written.replace("name: a", "{ 'name':   \"a\" }")}\n`],
   ])("is read and holds after %s has changed the file", async (_, text) => {
     expect(readStamp(text)).toMatchObject({

@@ -11,7 +11,7 @@ function edited(text, edit, value) {
 
 test.each([
   ["a:\n    b: 1 # c\n", "a:\n    b: 1 # c\n    k:\n        l: v\n"],
-  ["\ufeffa:\r\n  b: 1", "\ufeffa:\r\n  b: 1\r\n  k:\r\n    l: v"],
+  ["a:\r\n  b: 1", "a:\r\n  b: 1\r\n  k:\r\n    l: v"],
   ["a:\n  b: |+\n    t\n\n", "a:\n  k:\n    l: v\n  b: |+\n    t\n\n"],
   ["x: &x {b: 1}\na:\n  <<: *x\n", "x: &x {b: 1}\na:\n  k:\n    l: v\n  <<: *x\n"],
   ["a: {b: 1, # c\n  }", "a: {b: 1, k: { l: v }, # c\n  }"],

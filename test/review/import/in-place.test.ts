@@ -46,7 +46,7 @@ test("the report fits one screen, and a build changes nothing", async () => {
 
 test.each([
   ["as it is", (text) => text],
-  ["with CRLF and a byte order mark", (text) => `\ufeff${text.replaceAll("\n", "\r\n")}`],
+  ["with CRLF", (text) => text.replaceAll("\n", "\r\n")],
   ["with four spaces", (text) => text.replace(/^ +/gm, "$&$&")],
   ["without a last line end", (text) => text.trimEnd()],
 ])("all other lines stay: %s", async (_, saved) => {

@@ -68,7 +68,7 @@ function changedLines(
   const last = Math.max(...edits.map((edit) => linesOf(edit).last));
   const from = lineStarts(source)[first - 1] as number;
   const to = lineStarts(source)[last] ?? source.text.length;
-  const text = applyEdits(source.text.slice(from, to), edits, from).replace(/^\uFEFF/, "");
+  const text = applyEdits(source.text.slice(from, to), edits, from);
   const lines = text.split(/\r\n|\n|\r/);
   if (lines.at(-1) === "") lines.pop();
   const line = (number: number, sign: string, content: string, at: number) =>

@@ -9,17 +9,17 @@ const image =
   /^[^#\n]{0,200}?\b(?:image|repository)["']?: .{0,200}?\bmilvus(?:-standalone|[_.]image\w*|_version)?(?![\w/-])/im;
 const command = /\bmilvus["',\s-]+run["',\s-]+(?:standalone|mix|proxy|\w+(?:node|coord)|\{\{)/;
 /** Not further in, where the definition of this kind has it. */
-const resource = /(?:^\ufeff?(?:- | {2})?|[{,] *|")kind"?: *["']?Milvus(?:Cluster)?\b/m;
+const resource = /(?:^(?:- | {2})?|[{,] *|")kind"?: *["']?Milvus(?:Cluster)?\b/m;
 const chartKey = /\b(?:pulsarv3|(?:mix|root|query|data)Coordinator|(?:query|streaming)Node)["']?:/;
 const valuesName = /(?:milvus[^\\/]*values|values[^\\/]*milvus|milvus[\\/]values)[^\\/]*$/i;
 
 const sections =
   "cluster|standalone|etcd|minio|pulsar|kafka|woodpecker|attu|proxy|dataNode|indexNode|extraConfigFiles|" +
   "external(?:S3|Etcd|Pulsar|Kafka)";
-const topSection = new RegExp(`^\\ufeff?["']?(?:${sections})["']?:`, "gm");
+const topSection = new RegExp(`^["']?(?:${sections})["']?:`, "gm");
 const innerSection = new RegExp(`^ +(?:${sections}):`, "gm");
 /** `image.all.tag` of the chart. */
-const chartImage = /^\ufeff?image:[\s{]*all:/m;
+const chartImage = /^image:[\s{]*all:/m;
 
 /** The chart, in YAML or in Terraform. */
 export const chartOfMilvus = /\bchart\w*["']?\s*[:=]\s*["']?(?:[^\s"']{0,200}\/)?milvus(?![\w./-])/;
@@ -50,11 +50,7 @@ const borrowed = /^include:|^ +extends:/m;
 /** A file that has none of these keys and does not say "milvus" needs no further look. Most files are such. */
 const anyKey = `["']?(?:${sections}|image|include|pulsarv3|\\w+(?:Node|Coordinator))["']?:`;
 // A search for a line break is several times as fast as `^` with the flag `m`.
-const anyKeyPatterns = [
-  new RegExp(`^\\ufeff?${anyKey}`),
-  new RegExp(`[\\n\\r]${anyKey}`),
-  /extends:/,
-];
+const anyKeyPatterns = [new RegExp(`^${anyKey}`), new RegExp(`[\\n\\r]${anyKey}`), /extends:/];
 
 /** Whether a file is worth parsing. Values of the chart need not have the word "milvus". */
 export function mayDeployMilvus(source: SourceFile): boolean {
@@ -78,12 +74,12 @@ export function hasNameOfMilvus(text: string): boolean {
 
 /** Whether a file may be a Compose file. One that amends another need not name Milvus, or have any service. */
 export function mayBeCompose({ name, text }: SourceFile): boolean {
-  return /(?:^\ufeff?|\n)services:/.test(text) || /compose[^\\/]*$/.test(name);
+  return /(?:^|\n)services:/.test(text) || /compose[^\\/]*$/.test(name);
 }
 
 /** Whether a file has an object of the operator's API, however its kind is spelt. */
 export function isForOperator(text: string): boolean {
-  return /^\ufeff?apiVersion: *["']?milvus\.io\//m.test(text);
+  return /^apiVersion: *["']?milvus\.io\//m.test(text);
 }
 
 /** Whether milvusc wrote the file. */

@@ -24,7 +24,7 @@ export function readRevision(host: Host, files: ClusterFiles, now: number): Revi
 
 /** A checkout on Windows has other line ends than its commit. */
 function normalize(text: string): string {
-  return text.replace(/^\ufeff|\r/g, "");
+  return text.replaceAll("\r", "");
 }
 
 function readHead(

@@ -45,7 +45,7 @@ export function readVariableFiles(items: readonly YamlNode[], project: Project):
 
 /** In this format, quotes and dollar signs belong to the value. */
 function readRaw(source: SourceFile, project: Project): Environment {
-  const lines = source.text.matchAll(/^([ \t\ufeff]*)([^\s#=]+)(?:=(.*))?$/gm);
+  const lines = source.text.matchAll(/^([ \t]*)([^\s#=]+)(?:=(.*))?$/gm);
   return new Map(
     Array.from(lines, ({ 1: indent = "", 2: name = "", 3: text, index }) => {
       const at = spanOf(source, index + indent.length, index + indent.length + name.length);

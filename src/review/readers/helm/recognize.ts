@@ -194,7 +194,7 @@ export function fromComments(
   flag: string,
 ): Value | undefined {
   const patterns = [
-    `^\\ufeff?# ?milvusc:place .*\\b${name}=(\\S+)`,
+    `^# ?milvusc:place .*\\b${name}=(\\S+)`,
     `^# ?Start: +helm upgrade .*${flag} (\\S+)`,
   ];
   for (const pattern of patterns)

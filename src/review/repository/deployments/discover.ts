@@ -85,7 +85,7 @@ export function discover(
       onRead?.(source);
       if (listing.hasPrograms && readStamp(source.text)) continue;
       if (usersOf(name).length > 0) continue;
-      const hasObjects = /^\ufeff?kind:/m.test(source.text) || kustomization.test(name);
+      const hasObjects = /^kind:/m.test(source.text) || kustomization.test(name);
       if (hasObjects) objects.push(name);
       if (hasObjects && /\battu\b/.test(source.text)) attuFiles.push(name);
       if (mayBeCompose(source)) composeFiles.push(name);

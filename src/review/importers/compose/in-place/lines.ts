@@ -9,7 +9,6 @@ const indentOf = (line: string): string => /^ */.exec(line)?.[0] ?? "";
 
 export class LineEditor {
   readonly #document: YamlNode;
-  readonly #byteOrderMark: string;
   /** Each has its line end. */
   readonly #lines: string[];
   readonly #lineEnd: string;
@@ -20,8 +19,7 @@ export class LineEditor {
   constructor(document: YamlNode) {
     const { text } = document.at.source;
     this.#document = document;
-    this.#byteOrderMark = text.startsWith("\ufeff") ? "\ufeff" : "";
-    this.#lines = text.slice(this.#byteOrderMark.length).split(/(?<=\n|\r(?!\n))/);
+    this.#lines = text.split(/(?<=\n|\r(?!\n))/);
     this.#lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
   }
 
@@ -91,7 +89,7 @@ export class LineEditor {
     const lines = this.#lines.map(
       (line, index) => (this.#added.get(index) ?? "") + (this.#removed.has(index) ? "" : line),
     );
-    return this.#byteOrderMark + lines.join("");
+    return lines.join("");
   }
 
   #addLine(before: number, text: string): void {
@@ -121,7 +119,7 @@ export class LineEditor {
   }
 
   #locate({ start }: Span): { readonly line: number; readonly column: number } {
-    let column = start - this.#byteOrderMark.length;
+    let column = start;
     for (const [line, { length }] of this.#lines.entries()) {
       if (column < length) return { line, column };
       column -= length;

@@ -32,7 +32,7 @@ function listComposeFiles({ checkout, old }: OldFiles, tree: ProjectTree): reado
 function mayUse(text: string | undefined, names: readonly string[]): boolean {
   if (text === undefined) return false;
   return (
-    /^\ufeff?include:/m.test(text) ||
+    /^include:/m.test(text) ||
     (text.includes("extends") && names.some((name) => text.includes(name)))
   );
 }
