@@ -91,7 +91,7 @@ withOracle("site", findBrowser, (command) => {
     ["deploy/podman.html#selinux", "deploy/compose.html#selinux"],
     ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux"],
     ["existing/changes.html#ranks", "existing/changes.html#the-impact-of-a-change"],
-    ["reference/compatibility.html#from-09", "changelog.html#updating-from-09"],
+    ["reference/compatibility.html#from-09", "changelog.html#updating-from-an-older-release"],
     ["reference/verification-reference.html#speed", "bench/index.html#speed"],
   ])(
     "the former address %s leads to %s",
