@@ -40,15 +40,29 @@ export const compiledTemplates = {
   },
 };
 
+/** Returns a package's licence files. If it has none, returns the copyright comments of its bundled files. */
+function readLicence(path, bundled) {
+  const names = readdirSync(path).filter((file) => /^(?:licen[cs]e|notice)/i.test(file));
+  if (names.length > 0)
+    return names.map((file) => readFileSync(`${path}/${file}`, "utf8").trim()).join("\n\n");
+
+  const comments = bundled
+    .filter((file) => file.startsWith(`${path}/`))
+    .flatMap((file) => readFileSync(file, "utf8").match(/^\/\/ Copyright .*\n(?:\/\/.*\n)*/) ?? []);
+  return [...new Set(comments)]
+    .join("\n")
+    .replace(/^\/\/ ?/gm, "")
+    .trim();
+}
+
 /** The licences of all bundled packages. Packages with the same text are listed together. */
 export function notices(files) {
   const packages = files.flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
   const namesByText = new Map();
   for (const path of [...new Set(packages)].sort()) {
     const { name, version } = JSON.parse(readFileSync(`${path}/package.json`, "utf8"));
-    const texts = readdirSync(path).filter((file) => /^(?:licen[cs]e|notice)/i.test(file));
-    if (texts.length === 0) throw new Error(`${name} has no licence to ship`);
-    const text = texts.map((file) => readFileSync(`${path}/${file}`, "utf8").trim()).join("\n\n");
+    const text = readLicence(path, files);
+    if (text === "") throw new Error(`${name} has no licence to ship`);
     namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version}`]);
   }
   return [...namesByText]

@@ -395,7 +395,7 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/host",
       "src/base/host/host.ts",
     ],
-    packages: ["zod/mini"],
+    packages: ["@bufbuild/protobuf/wire", "zod/mini"],
   },
   "src/base/host/host.ts": { modules: [] },
   "src/base/host": { modules: ["src/base/text", "src/base/host/host.ts"], packages: ["node:"] },

@@ -1,4 +1,6 @@
-/** As much of the wire format of Protocol Buffers as the doctor's calls need. */
+/** Reads and writes Protocol Buffers by field number, so that the doctor needs no copy of Milvus' schema. */
+
+import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 
 /** By the number of the field. */
 export type Fields = Readonly<Record<number, string | number>>;
@@ -10,62 +12,48 @@ export interface Message {
   messages(field: number): readonly Message[];
 }
 
-const varintType = 0;
-const bytesType = 2;
-
-export function encodeMessage(fields: Fields): readonly number[] {
-  return Object.entries(fields).flatMap(([field, value]) => {
-    const key = Number(field) << 3;
-    if (typeof value === "number") return [key | varintType, value].flatMap(encodeVarint);
-    const bytes = Buffer.from(value);
-    return [...[key | bytesType, bytes.length].flatMap(encodeVarint), ...bytes];
-  });
+export function encodeMessage(fields: Fields): Uint8Array {
+  const writer = new BinaryWriter();
+  for (const [field, value] of Object.entries(fields))
+    if (typeof value === "number") writer.tag(Number(field), WireType.Varint).int64(value);
+    else writer.tag(Number(field), WireType.LengthDelimited).string(value);
+  return writer.finish();
 }
 
-function encodeVarint(value: number): number[] {
-  return value < 128 ? [value] : [128 | (value & 127), ...encodeVarint(value >> 7)];
-}
-
-/** Returns undefined for a field of fixed width, which none of the answers has. */
-export function decodeMessage(bytes: Buffer): Message | undefined {
-  const values: { field: number; value: bigint | Buffer }[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const [key, afterKey] = readVarint(bytes, at);
-    const [number, afterNumber] = readVarint(bytes, afterKey);
-    const type = Number(key & 7n);
-    if (type !== varintType && type !== bytesType) return undefined;
-
-    at = type === bytesType ? afterNumber + Number(number) : afterNumber;
-    const value = type === bytesType ? bytes.subarray(afterNumber, at) : number;
-    values.push({ field: Number(key >> 3n), value });
+/** Returns undefined if the bytes are not a complete message. */
+export function decodeMessage(bytes: Uint8Array): Message | undefined {
+  const values: { field: number; value: bigint | Uint8Array }[] = [];
+  try {
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
+      const [field, type] = reader.tag();
+      if (type === WireType.Varint) values.push({ field, value: BigInt(reader.uint64()) });
+      else if (type === WireType.LengthDelimited) values.push({ field, value: reader.bytes() });
+      else reader.skip(type, field);
+    }
+  } catch {
+    return undefined;
   }
 
-  const valuesOf = (field: number): (bigint | Buffer)[] =>
+  const valuesOf = (field: number): (bigint | Uint8Array)[] =>
     values.filter((entry) => entry.field === field).map(({ value }) => value);
+  const bytesOf = (field: number): Uint8Array[] =>
+    valuesOf(field).filter((value) => typeof value !== "bigint");
   return {
     numbers: (field) =>
       valuesOf(field).flatMap((value) => (typeof value === "bigint" ? value : unpack(value))),
-    texts: (field) => valuesOf(field).map(String),
-    messages: (field) =>
-      valuesOf(field).flatMap((value) => (typeof value !== "bigint" && decodeMessage(value)) || []),
+    texts: (field) => bytesOf(field).map((value) => new TextDecoder().decode(value)),
+    messages: (field) => bytesOf(field).flatMap((value) => decodeMessage(value) ?? []),
   };
 }
 
-function unpack(bytes: Buffer): bigint[] {
+/** Returns the numbers of a packed field, or none if the bytes are something else. */
+function unpack(bytes: Uint8Array): bigint[] {
   const numbers: bigint[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const [number, next] = readVarint(bytes, at);
-    numbers.push(number);
-    at = next;
+  try {
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; )
+      numbers.push(BigInt(reader.uint64()));
+  } catch {
+    return [];
   }
   return numbers;
-}
-
-function readVarint(bytes: Buffer, start: number): [number: bigint, next: number] {
-  let number = 0n;
-  for (let at = start; ; at += 1) {
-    const byte = bytes[at] ?? 0;
-    number |= BigInt(byte & 127) << BigInt(7 * (at - start));
-    if (byte < 128) return [number, at + 1];
-  }
 }
