@@ -53,7 +53,9 @@ test("the page on compatibility leads to the steps for an update", async () => {
   expect((await milvusc(["explain", "compatibility"])).output).toContain(
     "(milvusc explain changelog)",
   );
-  expect((await milvusc(["explain", "changelog"])).output).toContain("## Updating from an older release\n");
+  expect((await milvusc(["explain", "changelog"])).output).toContain(
+    "## Updating from an older release\n",
+  );
 });
 
 test("`explain drain`, which the warnings name, prints the procedure", async () => {
