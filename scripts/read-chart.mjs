@@ -4,6 +4,8 @@
  *     node scripts/read-chart.mjs FOLDER…
  *
  * A folder comes from `helm pull --untar`, or is charts/milvus of the chart's repository. Needs `tar` for the latter.
+ *
+ * With Helm's path in MILVUSC_HELM, it also renders the charts, and records what their keys and the steps between them change.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { loadSource } from "./load-generator.mjs";
@@ -12,6 +14,7 @@ const folders = process.argv.slice(2);
 const { readChartFolder } = await loadSource("chart/folder");
 const { parseTable, printEntry, printTable, tableFile, withChart } =
   await loadSource("chart/table");
+const { updateEffects } = await loadSource("chart/effects/update");
 
 try {
   if (folders.length === 0) throw new Error("usage: node scripts/read-chart.mjs FOLDER…");
@@ -22,6 +25,11 @@ try {
 
   for (const [index, chart] of charts.entries())
     if (added.includes(chart)) process.stdout.write(`${printEntry(chart, charts[index - 1])}\n\n`);
+
+  if (process.env.MILVUSC_HELM) {
+    const byVersion = new Map(added.map(({ version }, index) => [version, folders[index]]));
+    for (const line of updateEffects(charts, byVersion)) process.stdout.write(`${line}\n`);
+  } else process.stdout.write("MILVUSC_HELM is not set, so no effects were recorded.\n");
   process.stdout.write(`wrote ${tableFile}. Now run \`npm run generate\`.\n`);
 } catch (error) {
   process.stderr.write(`${error.message}\n`);

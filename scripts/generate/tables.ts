@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import { keyTypes, units } from "../../src/compiler/catalog/configuration.ts";
 import { lines } from "../../src/compiler/catalog/version.ts";
 import { readKeyTable } from "../key-table.mjs";
+import { retaggedCharts } from "./chart/by-hand.ts";
+import { effectsFile, listDifferences, parseEffectsTable } from "./chart/effects/table.ts";
 import { parseTable, tableFile } from "./chart/table.ts";
 import { buildTrees, withRetaggedCharts } from "./chart/tree.ts";
 
@@ -10,6 +12,7 @@ export function generate(): Record<string, string> {
   return {
     "src/compiler/catalog/generated/configuration-table.ts": configurationTable(),
     "src/compiler/catalog/generated/chart-table.ts": chartTable(),
+    "src/compiler/catalog/generated/effect-table.ts": effectTable(),
     "src/compiler/catalog/generated/field-tables.ts": fieldTables(),
   };
 }
@@ -65,6 +68,31 @@ export const chartTable = ${literal(JSON.stringify(versions))};
 // biome-ignore format: one line each, as it is generated
 export const valueTables: Readonly<Record<string, string>> = {
 ${trees.join("\n")}
+};
+`;
+}
+
+function effectTable(): string {
+  const { steps, charts } = parseEffectsTable(readFileSync(effectsFile, "utf8"));
+  const retagged = Object.keys(retaggedCharts).map((version) => [version, ""]);
+  const differences = listDifferences(charts);
+
+  const sectionOf = (key: string): string => key.replace(/^default |\..*/g, "");
+  const sections = new Set(differences.flatMap(([, rows]) => rows.map(([key]) => sectionOf(key))));
+  const tables = [...sections].sort().map((name) => {
+    const own = differences.map(([, rows]) => rows.filter(([key]) => sectionOf(key) === name));
+    return `  "${name}": ${literal(JSON.stringify(own.map(Object.fromEntries)))},`;
+  });
+  return `/** charts/effects.txt as texts, made by \`npm run generate\`. The newest chart comes first. */
+export const recordedCharts: readonly string[] = [${differences.map(([version]) => `"${version}"`).join(", ")}];
+
+// biome-ignore format: one line, as it is generated
+export const stepTable = ${literal(JSON.stringify(Object.fromEntries([...retagged, ...steps])))};
+
+/** The effects of the keys, by their first key. */
+// biome-ignore format: one line each, as it is generated
+export const effectTables: Readonly<Record<string, string>> = {
+${tables.join("\n")}
 };
 `;
 }

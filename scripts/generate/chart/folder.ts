@@ -1,7 +1,7 @@
 /** Reads the folder of a chart: which values its templates and subcharts use, and their defaults. */
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -9,8 +9,11 @@ import { libraryChart, skippedSubcharts } from "./by-hand.ts";
 import { type ChartValues, openMap, pathText } from "./table.ts";
 import { findCalledHelpers, findUses, type Use } from "./templates.ts";
 
+/** For unpacked subcharts and for renders. */
+export const cacheFolder = "node_modules/.cache/read-chart";
+
 const mapSchema = z.record(z.string(), z.unknown());
-type ValueMap = z.infer<typeof mapSchema>;
+export type ValueMap = z.infer<typeof mapSchema>;
 
 const dependencySchema = z.object({
   name: z.string(),
@@ -43,7 +46,7 @@ export function readChartFolder(folder: string): ChartValues {
   };
 }
 
-function readMap(file: string): ValueMap {
+export function readMap(file: string): ValueMap {
   try {
     // Helm reads YAML 1.1, and takes the last of two equal keys.
     return mapSchema.parse(
@@ -54,7 +57,16 @@ function readMap(file: string): ValueMap {
   }
 }
 
-function readContents(folder: string): Contents {
+/** Most versions of the chart have the subcharts of the one before. */
+const contentsByFolder = new Map<string, Contents>();
+
+export function readContents(folder: string): Contents {
+  const contents = contentsByFolder.get(folder) ?? parseContents(folder);
+  contentsByFolder.set(folder, contents);
+  return contents;
+}
+
+function parseContents(folder: string): Contents {
   const defaults = readMap(join(folder, "values.yaml"));
   const library = join(folder, "charts", libraryChart);
   const templates = readTemplates(folder);
@@ -62,7 +74,9 @@ function readContents(folder: string): Contents {
 
   const subcharts = readDependencies(folder)
     .filter(({ name }) => name !== libraryChart && !skippedSubcharts.includes(name))
-    .map((dependency) => asSection(readSubchart(folder, dependency), dependency, defaults));
+    .map((dependency) =>
+      asSection(readContents(unpackSubchart(folder, dependency)), dependency, defaults),
+    );
 
   const parts = [...subcharts, { defaults, uses: [...templates, ...helpers].flatMap(findUses) }];
   return {
@@ -77,27 +91,29 @@ function readTemplates(folder: string): readonly string[] {
     .map((entry) => readFileSync(join(entry.parentPath, entry.name), "utf8"));
 }
 
-function readDependencies(folder: string): readonly Dependency[] {
+export function readDependencies(folder: string): readonly Dependency[] {
   const requirements = join(folder, "requirements.yaml");
   const file = existsSync(requirements) ? requirements : join(folder, "Chart.yaml");
   return z.array(dependencySchema).parse(readMap(file).dependencies ?? []);
 }
 
-/** A subchart is a folder after `helm pull --untar`, and an archive in Git. */
-function readSubchart(parent: string, { name, version }: Dependency): Contents {
+/** Returns the folder of a subchart, which is a folder after `helm pull --untar`, and an archive in Git. */
+export function unpackSubchart(parent: string, { name, version }: Dependency): string {
   const folder = join(parent, "charts", name);
-  if (existsSync(folder)) return readContents(folder);
+  if (existsSync(folder)) return folder;
 
   const archive = `${folder}-${version}.tgz`;
   if (!existsSync(archive)) throw new Error(`${archive} is missing: run \`helm dependency build\``);
 
-  const unpacked = mkdtempSync(join(tmpdir(), "milvusc-chart-"));
-  try {
-    execFileSync("tar", ["-xzf", archive, "-C", unpacked], { stdio: "pipe" });
-    return readContents(join(unpacked, name));
-  } finally {
-    rmSync(unpacked, { recursive: true });
+  const hash = createHash("sha256").update(readFileSync(archive)).digest("hex");
+  const unpacked = join(cacheFolder, `${name}-${hash}`);
+  if (!existsSync(unpacked)) {
+    mkdirSync(cacheFolder, { recursive: true });
+    const partial = mkdtempSync(unpacked);
+    execFileSync("tar", ["-xzf", archive, "-C", partial], { stdio: "pipe" });
+    renameSync(partial, unpacked);
   }
+  return join(unpacked, name);
 }
 
 /** Returns a subchart's contents at their paths in the parent: below its section, and below `global`. */
@@ -163,6 +179,6 @@ function defaultText(value: unknown): string {
   return JSON.stringify(isLong ? null : (value ?? null));
 }
 
-function isMap(value: unknown): value is ValueMap {
+export function isMap(value: unknown): value is ValueMap {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

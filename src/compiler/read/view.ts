@@ -256,7 +256,7 @@ export interface Workload {
   readonly restart: Value;
   /** Missing if the format has no start order. */
   readonly waitsFor?: readonly Wait[] | undefined;
-  /** Any change to this value replaces the containers. */
+  /** Any change to this value replaces the containers. For the workload of a chart, the comparison works it out. */
   readonly definition: unknown;
   /** Whether containers are replaced one after the other, so that the others still serve. */
   readonly isRolling: boolean;
@@ -264,6 +264,10 @@ export interface Workload {
   readonly isInstalled?: boolean;
   /** The values of a store's subchart, with their defaults. */
   readonly values?: Section;
+  /** The key of those values in the Milvus chart, such as `pulsarv3`. */
+  readonly section?: string;
+  /** If it stands for one StatefulSet of Pulsar or Kafka: the name of the workload that has them all. */
+  readonly partOf?: string;
   /** The login that an installer gives to a store. */
   readonly login?: Store["login"];
   /** Runs once and ends. */

@@ -147,7 +147,7 @@ function isPlain(name: string, text: string): boolean {
 }
 
 /** Any other field with a single value. A text of Compose is left out, because `.env` may have filled it in. */
-function compareFields([old, now]: Pair<Workload>, { place }: View): readonly ChangedValue[] {
+function compareFields([old, now]: Pair<Workload>, { place, root }: View): readonly ChangedValue[] {
   const changes = compareValues(old.definition, now.definition);
   const labels = changes.map(({ path }) => labelOfPath(path));
   const isCompose = place.project !== undefined;
@@ -162,7 +162,12 @@ function compareFields([old, now]: Pair<Workload>, { place }: View): readonly Ch
     if (!isOnlyField || !isPrintable(before) || !isPrintable(after)) return [];
 
     const texts = mapPair([before, after], (value) => String(value ?? "unset") || '""');
-    return describe(nameField(label, path), texts, [label], get(now.node, ...path)?.at);
+    return describe(
+      nameField(label, path),
+      texts,
+      [label],
+      (get(now.node, ...path) ?? get(root, ...path))?.at,
+    );
   });
 }
 

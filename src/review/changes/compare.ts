@@ -7,6 +7,7 @@ import type { View } from "../../compiler/read/view.ts";
 import type { ValueReader } from "./components.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
 import { accessChanges } from "./kinds/access.ts";
+import { unknownEffect } from "./kinds/chart-effects.ts";
 import { grownClaim, refusedClaim } from "./kinds/claims.ts";
 import { costs } from "./kinds/costs.ts";
 import { dataChanges } from "./kinds/data.ts";
@@ -49,6 +50,7 @@ export const changeKinds: readonly ChangeKind[] = [
   ...accessChanges,
   ...restarts,
   ...costs,
+  unknownEffect,
   changedCopies,
   grownClaim,
   ...deletionChanges,

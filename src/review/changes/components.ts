@@ -10,10 +10,11 @@ import type { Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { isSameFamily, productOf } from "../../compiler/catalog/products.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
-import { changedPaths, compareValues, fieldsOf, isSame } from "../../compiler/read/fields.ts";
+import { changedPaths, compareValues, isSame } from "../../compiler/read/fields.ts";
 import { byResourceGroup, nameInProgram } from "../../compiler/read/groups.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
-import { chartVariables } from "../../compiler/rules/view-queries.ts";
+import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
+import { optionalParts, withChartPods } from "./chart/pods.ts";
 import { isSameImage, isSameResolved } from "./stores.ts";
 
 export interface ComponentChange {
@@ -47,9 +48,14 @@ export type ValueReader = (
   views: readonly [before: View, after: View],
 ) => readonly ChangedValue[];
 
-export function compareComponents(before: View, after: View): readonly ComponentChange[] {
-  const now = withGroupsAsComponents(after);
-  const old = withGroupsAsComponents(before, now);
+export function compareComponents(
+  before: View,
+  after: View,
+  edits: readonly ChartEdit[] = findChartEdits(before, after),
+): readonly ComponentChange[] {
+  const [earlier, later] = withChartPods(before, after, edits);
+  const now = withGroupsAsComponents(later);
+  const old = withGroupsAsComponents(earlier, now);
   const names = [...old.workloads, ...now.workloads].map(({ component }) => component);
   return [...new Set(names)].flatMap((name) => compareComponent(name, old, now));
 }
@@ -109,6 +115,7 @@ function compareComponent(name: string, before: View, after: View): readonly Com
       what: [...new Set([...defaultsTurnedOff(old, before, after), ...what])],
       isOptional:
         name === "cdc" ||
+        optionalParts.includes(name) ||
         productOf(name)?.kind === "console" ||
         [...old, ...now].every(({ isTask }) => isTask),
     },
@@ -117,18 +124,9 @@ function compareComponent(name: string, before: View, after: View): readonly Com
 
 /** An empty section, such as `deploy: {}`, is named only if nothing else changes. */
 function findChangedPaths(before: Workload, after: Workload): readonly (readonly string[])[] {
-  const [old, now] = [before, after].map(withDefaultVariables);
+  const [old, now] = [before.definition, after.definition];
   const paths = changedPaths(old, now);
   return paths.length > 0 ? paths : compareValues(old, now).map(({ path }) => path);
-}
-
-/** A written list replaces the chart's own variables, so a list that repeats them does not change them. */
-function withDefaultVariables(workload: Workload): unknown {
-  const extraEnvVars = Object.entries(chartVariables(workload)).map(([name, value]) => ({
-    name,
-    value,
-  }));
-  return { extraEnvVars, ...fieldsOf(workload.definition) };
 }
 
 /** The replicas of each service, or of each group of an installer's workload. */
@@ -223,7 +221,8 @@ const mountKeys = ["volumes", "devices", "configs", "secrets"];
 const environmentKeys = ["environment", "env", "extraEnv", "extraEnvVars"];
 
 /** These keys say nothing without the one above them: `hpa.enabled`, `persistence.name`. */
-const vagueKey = /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target)$/;
+const vagueKey =
+  /^(?:enabled|name|type|value|key|path|mode|port|seconds|create|source|target|replicaCount)$/;
 
 /** Returns a short label for a changed path, such as `LOG_LEVEL`, `memory` or `image`. */
 export function labelOfPath(path: readonly string[]): string {

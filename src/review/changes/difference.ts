@@ -58,12 +58,12 @@ import type { Step } from "./step.ts";
 import { patchedGraceIn } from "./stop-times.ts";
 import { compareTotals, findStatedSize } from "./totals.ts";
 import {
-  chartWarnings,
   isUntouched,
   risksOfRelease,
   unknownChange,
   unreadValuesOf,
   unseenChartChange,
+  withStandInChart,
 } from "./unread.ts";
 import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
 import { needOfWorkload } from "./workload-needs.ts";
@@ -178,11 +178,11 @@ async function compareCluster(
     return isHandWritten(before)
       ? asDeleted(plain)
       : { ...plain, note: "no longer built. The running cluster is not changed" };
-  const now = await sideOf(after);
+  const now = await sideOf(before ? withStandInChart(after, before) : after);
   const missing = `no Milvus found${now.whyUnreadable ? `: ${now.whyUnreadable}` : ""}`;
   if (before === undefined)
     return { ...plain, note: now.value ? "new" : missing, diagnostics: now.diagnostics };
-  const old = await sideOf(before);
+  const old = await sideOf(withStandInChart(before, after));
   if (old.value === undefined || now.value === undefined) {
     const [problem] = [...old.diagnostics, ...now.diagnostics];
     const file = problem?.primary.source ?? sourcesOf(old.value ? after : before)[0];
@@ -263,7 +263,6 @@ async function compareCluster(
       ...applied.warnings,
       ...uniqueNotices(changes.flatMap(({ caveats }) => caveats ?? [])),
       ...passwordWarnings(old.value, now.value),
-      ...chartWarnings([before, old.value], [after, now.value]),
       ...unread,
     ],
     unread,

@@ -5,6 +5,7 @@
 import { textAt } from "../../compiler/read/node.ts";
 import { currentText } from "../../compiler/read/value.ts";
 import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
+import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
 import { isGrown, isSameResolved, isSameStore } from "./stores.ts";
 
@@ -38,6 +39,8 @@ export interface Comparison {
   readonly after: ClusterView;
   /** Whether the target, project, namespace or release changed. The new files then leave the running cluster alone. */
   readonly isOtherInstallation: boolean;
+  /** The values of a chart that change, with what Helm renders differently for each. */
+  readonly chartEdits: readonly ChartEdit[];
   /** The components whose containers change. */
   readonly components: readonly ComponentChange[];
   /** The stores that get another product, address, number of members or name. */
@@ -79,11 +82,13 @@ export function comparisonOf(
       isSameStore(one.before, one.after, before, after) ||
       isGrown(one.before, one.after, before, after),
   );
-  const components = isOtherInstallation ? [] : compareComponents(before, after);
+  const chartEdits = isOtherInstallation ? [] : findChartEdits(before, after);
+  const components = isOtherInstallation ? [] : compareComponents(before, after, chartEdits);
   return {
     before,
     after,
     isOtherInstallation,
+    chartEdits,
     components: components.map((one) => ({ ...one, values: readValues(one, [before, after]) })),
     changedStores: read.filter((one) => !kept.includes(one)),
     kept,

@@ -8,6 +8,7 @@ import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
 import { parseQuantity } from "../../compiler/model/quantity.ts";
 import { withRegistry } from "../../compiler/model/registry.ts";
+import { textAt } from "../../compiler/read/node.ts";
 import { placeOf } from "../../compiler/read/paths.ts";
 import { currentText, joined, known, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import {
@@ -61,8 +62,15 @@ function isForkInPlace(before: Store, after: Store): boolean {
   );
 }
 
+/** In Helm's output, a label names the chart that has made a workload. */
 function isInstalled({ workloads }: View, store: Store): boolean {
-  return workloads.some(({ name, isInstalled }) => isInstalled && store.workloads.includes(name));
+  const isRendered = ({ node }: Workload): boolean =>
+    ["helm.sh/chart", "chart"].some((label) =>
+      /^(?:etcd|kafka|pulsar(?:v\d)?)-\d/.test(textAt(node, "metadata", "labels", label) ?? ""),
+    );
+  return workloads
+    .filter(({ name }) => store.workloads.includes(name))
+    .some((workload) => workload.isInstalled || isRendered(workload));
 }
 
 /** Whether a store that a chart installs changes only its number of members. */

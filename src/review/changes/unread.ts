@@ -3,7 +3,6 @@
  * that Argo CD, Flux, Helmfile or the like installs.
  */
 
-import { defineNotices, message, type Notice } from "../../base/diagnostics/notice.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { isSame } from "../../compiler/read/fields.ts";
 import type { FoundDeployment } from "../../compiler/read/find/found.ts";
@@ -15,13 +14,6 @@ import { keyWeight } from "./harmless.ts";
 import type { Change } from "./kind.ts";
 import { changedChart, chartChange } from "./kinds/costs.ts";
 import { unknownData } from "./kinds/data.ts";
-
-const notice = defineNotices({
-  "changed-chart": {
-    effect: "none",
-    text: message`chart ${"from"} becomes ${"to"}: its templates are not compared${"images"}`,
-  },
-});
 
 export function unknownChange(message: string): Change {
   return changeOf(unknownData, { object: "all data", message, causes: [] });
@@ -139,17 +131,18 @@ function writtenChartVersion([{ found }, view]: readonly [Snapshot, View]): stri
   return written || (view.isChartAssumed ? undefined : view.chart?.text);
 }
 
-/** Warns if the version of the chart changes, because other templates may replace pods although all values stay. */
-export function chartWarnings(...sides: readonly (readonly [Snapshot, View])[]): readonly Notice[] {
-  const [from, to] = sides.map(writtenChartVersion);
-  const isHandWritten = sides.every(([{ found }]) => found !== undefined);
-  if (!isHandWritten || !from || !to || from === to) return [];
-  const unknown = sides.flatMap((side) =>
-    side[1].nearestChart || side[1].isChartAssumed ? (writtenChartVersion(side) ?? []) : [],
-  );
-  const images =
-    unknown.length > 0 ? `, and the images of ${unknown.join(" and ")} are not known` : "";
-  return [notice("changed-chart", { from, to, images })];
+/**
+ * Returns the snapshot with the other side's chart, if its own version is a variable. Any other guess would show
+ * differences between two charts that may not be there.
+ */
+export function withStandInChart(snapshot: Snapshot, other: Snapshot): Snapshot {
+  const { found } = snapshot;
+  const version = other.found?.whole?.given.chart;
+  const isVariable = /\$|\{\{/.test(found?.release?.installation?.version ?? "");
+  if (!isVariable || !version || found?.whole === undefined) return snapshot;
+
+  const given = { ...found.whole.given, chartLimit: { version, isArchived: false } };
+  return { ...snapshot, found: { ...found, whole: { ...found.whole, given } } };
 }
 
 /** If a tool's file names a range of versions, the views do not show that the chart changes. */
@@ -160,7 +153,7 @@ export function unseenChartChange(
   const [old, now] = sides.map(([, view]) => (view.isChartAssumed ? undefined : view.chart?.text));
   const isSeen = old !== undefined && now !== undefined && old !== now;
   if (isSeen || !from || !to || from === to) return [];
-  return [changeOf(changedChart, { ...chartChange(from, to), object: "all pods" })];
+  return [changeOf(changedChart, { ...chartChange(from, to), object: "chart" })];
 }
 
 function hasImageTag({ root }: View): boolean {

@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { parseBytes } from "../../../src/compiler/model/quantity.ts";
 import { diff } from "../../../src/index.ts";
 import { targets } from "../../../targets/all.ts";
 import { compileProgram, emitted } from "../../generator/compiled.ts";
@@ -10,17 +9,9 @@ import { rankedEdits, rankOn } from "../../review/changes/ranked-edits.ts";
 import type { Tree } from "../../targets/k8s/manifests.ts";
 import { withOracle } from "../support.ts";
 import { findHelms, merged, renderRelease, skipWithoutChart } from "./render.ts";
+import { interrupts, isRefused } from "./restarts.ts";
 
 const helm = targets.find(({ name }) => name === "helm");
-
-/** A StatefulSet replaces one pod at a time. Brokers and proxies of Pulsar need no quorum, and its other tools no pod. */
-function interrupts({ kind, metadata, spec }: Tree): boolean {
-  // A single MinIO has the strategy RollingUpdate, but its new pod needs the claim of the old one.
-  const hasClaim = spec.template.spec.volumes?.some((one: Tree) => one.persistentVolumeClaim);
-  if (kind === "Deployment") return spec.strategy?.type === "Recreate" || hasClaim === true;
-  if (/-(?:recovery|toolset)$/.test(metadata.name)) return false;
-  return spec.replicas < (/-(?:broker|proxy)$/.test(metadata.name) ? 2 : 3);
-}
 
 const written = `# milvusc:place release=shop namespace=a chart=5.0.19
 image: { all: { tag: v2.6.27 } }
@@ -81,15 +72,6 @@ const edits = [
     ],
   })),
 ];
-
-/** Whether Kubernetes rejects the update of this object. */
-function isRefused(old: Tree, now: Tree): boolean {
-  if (now.kind === "StatefulSet")
-    return !isDeepStrictEqual(old.spec.volumeClaimTemplates, now.spec.volumeClaimTemplates);
-  if (now.kind !== "PersistentVolumeClaim") return false;
-  const [from, to] = [old, now].map(({ spec }) => parseBytes(spec.resources.requests.storage));
-  return to < from || old.spec.storageClassName !== now.spec.storageClassName;
-}
 
 withOracle("helm", findHelms, ([tool]) => {
   const rendered = new Map<string, Tree[] | undefined>();

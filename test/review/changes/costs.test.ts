@@ -32,17 +32,6 @@ test.each([
   expect((await diff(program("chart"), program("milvusc"), "helm")).output).toMatch(line);
 });
 
-test("another chart is never `nothing changes`", async () => {
-  const program = (chart) =>
-    `distributed < milvus 2.5.27; proxy x2; target helm { chart ${chart} } >`;
-  const ran = await diff(program("4.2.57"), program("4.2.58"), "helm", "--fail-on", "restart");
-  expect(ran.exit).toBe(1);
-  expect(ran.output).toMatch(
-    /outage\n {2}mixCoordinator.*chart 4.2.57 becomes 4.2.58 {2}\(new.mvs/,
-  );
-  expect(ran.output).toMatch(/rolling restart\n {2}proxy, /);
-});
-
 test("a message names a field as a program or its section does", async () => {
   const program = (rest) => `standalone < milvus 2.6.27; attu ${rest} >`;
   const { output } = await diff(

@@ -105,10 +105,11 @@ describe("in hand-written files", () => {
   });
 
   test("a value of a chart is shown at its own line", async () => {
-    const values = (tag) => `image: { all: { tag: v2.6.27 } }\nproxy:\n  replicas: 2\n  ${tag}\n`;
+    const values = (tag) =>
+      `image: { all: { tag: v2.6.27 } }\nqueryNode:\n  replicas: 2\n  ${tag}\n`;
     const [old, now] = ["low", "high"].map((name) => values(`runtimeClassName: ${name}`));
     expect(await diff(old, now, [], "yaml")).toMatch(
-      /proxy: runtime class low -> high {2}\(new\.yaml:4:/,
+      /queryNode: runtime class low -> high {2}\(new\.yaml:4:/,
     );
   });
 

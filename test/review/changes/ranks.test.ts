@@ -65,8 +65,8 @@ test.each([
 
 test.each([
   "metrics: { serviceMonitor: { enabled: true } }",
-  "mixCoordinator: { strategy: { type: Recreate } }",
-  "serviceAccount: { annotations: { a: b } }",
+  "proxy: { strategy: { type: Recreate } }",
+  "service: { annotations: { a: b } }",
 ])("the Helm value %s replaces no pod", async (value) => {
   const before = "image: { all: { tag: v2.6.27 } }\n";
   expect(await ranksOf(before, before + value, "values.yaml")).toEqual({ helm: "restart" });

@@ -120,6 +120,19 @@ export function leavesReplicas({ version }: Chart): boolean {
   return compareVersions(version, "4.1.5") >= 0;
 }
 
+/** Subcharts that the catalog does not list, a parent's condition, and unused keys of the chart's own values.yaml. */
+const unlisted = [
+  /^(?:global$|tags|tei|enabled|pulsarv3\.kube-prometheus-stack)(?:\.|$)/,
+  /^(?:mysql|externalMysql|attu\.name|proxy\.http|pulsar(?:v3)?\.(?:monitoring|extra))(?:\.|$)/,
+  /^(?:standalone\.replicas|externalGcs|image\.tools)(?:\.|$)/,
+  /^(?:indexNode\.hpa|\w+Coordinator\.service)(?:\.|$)/,
+];
+
+/** Returns whether a key has a place in the values, although the table does not list it. */
+export function isUnlisted(path: readonly string[]): boolean {
+  return unlisted.some((pattern) => pattern.test(path.join(".")));
+}
+
 /** Returns undefined for a path that no template of this chart uses. */
 function walk(root: Branch, path: readonly string[], chart: string): Node | undefined {
   let at: Node | undefined = root;

@@ -1,8 +1,8 @@
 /** The charts of etcd, MinIO, Pulsar and Kafka, which both Milvus' chart and the operator install. */
 import { parseQuantity } from "../../model/quantity.ts";
 import { plainWorkload } from "../cluster/cluster.ts";
-import { type Fields, fieldsOf, without, withoutPaths } from "../fields.ts";
-import { entriesAt, leavesOf, nodeOf, textAt } from "../node.ts";
+import type { Fields } from "../fields.ts";
+import { entriesAt, nodeOf, textAt } from "../node.ts";
 import { joined, known, symbolic, type Value } from "../value.ts";
 import type { Mount, Setting, Variable, Workload } from "../view.ts";
 import type { Manifests } from "./manifests.ts";
@@ -15,6 +15,8 @@ import { variablesOf } from "./variables.ts";
 export interface Subchart {
   /** The key of its values. */
   readonly name: string;
+  /** The key of the same values in the Milvus chart. */
+  readonly section: string;
   readonly product: string;
   readonly values: Section;
   readonly release: Value;
@@ -69,40 +71,14 @@ export function persistence(
   };
 }
 
-/** Values of a store that change other objects than its pods. */
-export const besideStorePods: readonly string[] = [
-  ...["type", "annotations", "nodePort", "nodePorts", "loadBalancerIP"].map(
-    (key) => `service.${key}`,
-  ),
-  "DeploymentUpdate",
-  "deploymentUpdate",
-  "ingress",
-  "pdb",
-  "podDisruptionBudget",
-];
-
-/** The sizes and classes of PVCs change no pod. They are compared as mounts. */
-const ofDisks: readonly string[] = [
-  ...["persistence", "zookeeper.persistence"].flatMap((disk) => [
-    `${disk}.size`,
-    `${disk}.storageClass`,
-  ]),
-  ...["zookeeper.volumes.data", "bookkeeper.volumes.journal", "bookkeeper.volumes.ledgers"].flatMap(
-    (disk) => [`${disk}.size`, `${disk}.storageClassName`],
-  ),
-];
-
 /** The first of `hosts` is the one that Milvus dials. */
 export function subchartWorkload(chart: Subchart, manifests: Manifests): Workload {
-  const { name, product, values, release, namespace } = chart;
+  const { name, section, product, values, release, namespace } = chart;
   const full = product === "woodpecker" ? release : fullName(values, release, product);
   const own = product === "pulsar" ? pulsar(values, full) : server(chart, full, manifests);
 
   // A single MinIO is a Deployment with a claim of its own, which can grow and does not touch the pod.
   const hasOwnClaim = product === "minio" && values.value("mode")?.text !== "distributed";
-  const ofClaim = hasOwnClaim ? ["persistence.annotations"] : [];
-  const written = product === "minio" ? withOwnPullSecrets(values.overrides()) : values.overrides();
-  const section = withoutPaths(written, [...besideStorePods, ...ofDisks, ...ofClaim]);
   const services =
     product === "pulsar" ? ["-proxy", "-broker"] : ["", "-headless", `-0.${full.text}-headless`];
   return {
@@ -114,26 +90,13 @@ export function subchartWorkload(chart: Subchart, manifests: Manifests): Workloa
     at: values.at,
     node: values.node,
     values,
+    section,
     hosts: services.flatMap((end) => [full.text + end, `${full.text}${end}.${namespace.text}`]),
     ...own,
-    // Another version of the chart can have another image, which no written value shows.
-    definition: { ...without(section, "replicaCount", "replicas"), ...imageIn(section, own.image) },
+    definition: values.overrides(),
     isRolling: own.count > 2,
-    fixed: fixedOf(chart, hasOwnClaim || chart.growsClaims ? [] : (own.mounts ?? [])),
+    fixed: fixedOf(hasOwnClaim || chart.growsClaims ? [] : (own.mounts ?? [])),
   };
-}
-
-/** MinIO's chart has two keys for pull secrets, which give the same pods. */
-function withOwnPullSecrets(section: Fields): Fields {
-  const names = fieldsOf(section.global).imagePullSecrets;
-  if (!Array.isArray(names) || names.length === 0) return section;
-
-  const imagePullSecrets = names.map((name) => ({ name }));
-  return { ...withoutPaths(section, ["global.imagePullSecrets"]), imagePullSecrets };
-}
-
-function imageIn(section: Fields, image: Value | undefined): Fields {
-  return image === undefined ? {} : { image: { ...fieldsOf(section.image), tag: image.text } };
 }
 
 type Own = Partial<Workload> & Pick<Workload, "count">;
@@ -271,7 +234,7 @@ export function subchartFolders({ mounts, variables }: Workload): readonly Value
 }
 
 /** Helm merges the chart's requests into the written ones. */
-function withDefaultRequests(values: Section): Pick<Workload, "limits" | "requests"> {
+export function withDefaultRequests(values: Section): Pick<Workload, "limits" | "requests"> {
   const { limits, requests } = resourcesOf(values.take("resources"));
   const standard = (name: "memory" | "cpu"): Value | undefined => {
     const text = values.value("resources", "requests", name)?.text;
@@ -281,30 +244,13 @@ function withDefaultRequests(values: Section): Pick<Workload, "limits" | "reques
   return { limits, requests: { ...requests, memory: standard("memory"), cpu: standard("cpu") } };
 }
 
-const immutable = new RegExp(
-  String.raw`(?:^|\.)(?:persistence\.(?:accessModes?|annotations|labels|selector)|podManagementPolicy|` +
-    String.raw`global\.storageClass|useSingleCommonVolume|useMultiVolumes|volumes\.\w+\.(?:selector|storageClass))\b`,
-);
-
-/** MinIO's chart gives these to no StatefulSet. It annotates only the claim of a single server. */
-const changeableInMinio = /^(?:persistence\.(?:annotations|labels|selector)|podManagementPolicy)\b/;
-
-/** What ends up in the immutable fields of StatefulSets. Writing a default changes nothing. */
-function fixedOf({ product, values }: Subchart, mounts: readonly Mount[]): Fields {
+/** Returns the claim templates of a StatefulSet. The table of effects knows its other immutable fields. */
+function fixedOf(mounts: readonly Mount[]): Fields {
   const claims = mounts
     .filter(({ kind, isExternal }) => kind === "claim" && !isExternal)
     .map(({ path, size, storageClass }) => [
       path,
       { size: parseQuantity(size?.text) ?? size?.text, storageClass: storageClass?.text },
     ]);
-  const rare = leavesOf(values.node)
-    .map(([path, { value }]) => [path.join("."), value] as const)
-    .filter(
-      ([key, value]) =>
-        immutable.test(key) &&
-        !(product === "minio" && changeableInMinio.test(key)) &&
-        !/^(?:|null|false|ReadWriteOnce|Parallel)$/.test(String(value)),
-    );
-
-  return { persistence: Object.fromEntries(claims), ...Object.fromEntries(rare) };
+  return { persistence: Object.fromEntries(claims) };
 }

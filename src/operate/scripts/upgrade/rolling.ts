@@ -77,7 +77,7 @@ function findRestartedStore(
   const stores = before.view.stores.filter(({ placement }) => placement === "deployed");
   const replaced = compareComponents(before.view, after.view).flatMap((one) => one.replaced);
   const store = stores.find(({ workloads }) =>
-    replaced.some(({ name }) => workloads.includes(name)),
+    replaced.some(({ name, partOf = name }) => workloads.includes(partOf)),
   );
   if (store === undefined) return undefined;
   const { components } = before.resolved.deployment;

@@ -4,7 +4,7 @@ import { formatBytes, formatCpu, parseQuantity } from "../../../compiler/model/q
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
-import { namesOf } from "../components.ts";
+import { splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import { causesOf } from "./causes.ts";
@@ -54,21 +54,11 @@ function amountsOfSection(section: Section, usualOptions: string | undefined): A
   }, options?.text ?? usualOptions);
 }
 
-const pulsarParts = ["zookeeper", "bookkeeper", "broker", "proxy", "autorecovery"];
-
-/** By the name in messages. One section of Pulsar's chart has several kinds of pods. */
-function amountsOf(workload: Workload): ReadonlyMap<string, Amounts> {
-  const { name, product, values } = workload;
-  if (values === undefined || product !== "pulsar")
-    return new Map([[name, amountsOfWorkload(workload)]]);
-
-  const parts = pulsarParts.filter((part) => values.value("components", part)?.text !== "false");
-  return new Map(
-    parts.map((part) => {
-      const usualOptions = longDefaultOf(name, part, "configData", "PULSAR_MEM");
-      return [`${name}.${part}`, amountsOfSection(values.part(part), usualOptions)];
-    }),
-  );
+function amountsOf(workload: Workload): Amounts {
+  const { product, section = "", values, partOf } = workload;
+  if (values === undefined || partOf === undefined || product !== "pulsar")
+    return amountsOfWorkload(workload);
+  return amountsOfSection(values, longDefaultOf(section, "configData", "PULSAR_MEM"));
 }
 
 function shown(amount: number, resource: Resource): string {
@@ -111,35 +101,35 @@ const reducedResources = defineChange({
   },
   find: (comparison) =>
     comparison.components.flatMap((change) =>
-      change.replaced.flatMap((old) => {
+      change.replaced.flatMap((old): FoundChange | FoundChange[] => {
         const now = change.after.find(({ name }) => name === old.name);
         if (now === undefined || now.isTask) return [];
 
-        const earlier = amountsOf(old);
-        return [...amountsOf(now)].flatMap(([object, amounts]): FoundChange[] => {
-          const clauses = reductions(earlier.get(object) ?? amounts, amounts);
-          if (clauses.length === 0) return [];
+        const clauses = reductions(amountsOf(old), amountsOf(now));
+        if (clauses.length === 0) return [];
 
-          const resource = clauses[0]?.startsWith("CPU") ? "cpu" : "memory";
-          const rank = isInterrupted(change, comparison) ? "outage" : "restart";
-          const causes = causesOf(change.name, [resource]);
-          const consequence = "fewer resources than before";
-          const isOfContainer = object === now.name && !clauses.join().includes("heap");
-          const restates = (change.values ?? [])
+        const resource = clauses[0]?.startsWith("CPU") ? "cpu" : "memory";
+        const isOfContainer = !clauses.join().includes("heap");
+        return {
+          object: now.name,
+          message: clauses.join(", "),
+          consequence: "fewer resources than before",
+          rank: isInterrupted(change, comparison) ? "outage" : "restart",
+          causes: causesOf(change.name, [resource]),
+          restates: (change.values ?? [])
             .filter(
               ({ labels: [label] }) => isOfContainer && ["cpu", "memory"].includes(label ?? ""),
             )
-            .map(({ text }) => text);
-          const at = now.limits[resource]?.at ?? now.at;
-          return [{ object, message: clauses.join(", "), consequence, rank, causes, restates, at }];
-        });
+            .map(({ text }) => text),
+          at: now.limits[resource]?.at ?? now.at,
+        };
       }),
     ),
 });
 
 export function chartChange(from: string, to: string): Pick<FoundChange, "message" | "causes"> {
   return {
-    message: `may be replaced, because chart ${from} becomes ${to}`,
+    message: `the effect of changing the chart from ${from} to ${to} is unknown`,
     causes: [["targets", "helm", "chart"], ["milvusVersion"]],
   };
 }
@@ -147,46 +137,40 @@ export function chartChange(from: string, to: string): Pick<FoundChange, "messag
 export const changedChart = defineChange({
   code: "changed-chart",
   rank: "outage",
-  summary: "a release gets another version of the chart",
-  why: "The templates of the two charts are not compared. Most new versions change those of some pods.",
-  help: "To see which, compare the output of `helm template` for both versions.",
+  summary: "the chart's version changes, and milvusc has no record of that step",
+  why: "milvusc has no record of this step between charts, so any pod might restart.",
+  help: "To see what changes, compare the output of `helm template` for both versions.",
   source: "zilliztech/milvus-helm charts/milvus/templates, from 4.2.2 to 5.0.19",
   example: {
     target: "helm",
-    before: "standalone < milvus 2.5.27; target helm { chart 4.2.57 } >",
-    after: "standalone < milvus 2.5.27; target helm { chart 4.2.58 } >",
+    before: "standalone < milvus 2.6.27; target helm { chart 5.0.22 } >",
+    after: "standalone < milvus 2.6.27; target helm { chart 5.0.33 } >",
   },
   find(comparison) {
-    const { before, after, isOtherInstallation } = comparison;
-    const [from, to] = [before, after].map(({ chart, isChartAssumed }) =>
-      isChartAssumed ? undefined : chart?.text,
-    );
-    if (isOtherInstallation || !from || !to || from === to) return [];
+    const step = comparison.chartEdits.find(({ isStep, targets }) => isStep && !targets);
+    const kept = step ? keptWorkloads(comparison) : [];
+    if (step === undefined || kept.length === 0) return [];
 
-    const kept = keptWorkloads(comparison);
-    const stops = ({ isRolling, product }: Workload): boolean => !isRolling && product !== "attu";
-    const byRank = [
-      ["outage", kept.filter(stops)],
-      ["restart", kept.filter((workload) => !stops(workload))],
-    ] as const;
-    return byRank
-      .filter(([, workloads]) => workloads.length > 0)
-      .map(([rank, workloads]) => ({
-        ...chartChange(from, to),
-        object: namesOf(workloads),
-        objects: workloads.map(({ name }) => name),
-        rank,
+    const mayStop = ({ isRolling, component }: Workload): boolean =>
+      !isRolling && component !== "attu" && component !== "cdc";
+    return [
+      {
+        ...chartChange(String(step.before), String(step.after)),
+        object: "chart",
+        objects: kept.map(({ name }) => name),
+        rank: kept.some(mayStop) ? "outage" : "restart",
         replacesContainers: true,
-        at: after.chart?.at,
-      }));
+        at: step.at,
+      },
+    ];
   },
 });
 
 /** The workloads that no value replaces. The others are reported anyway. */
 function keptWorkloads({ before, after, components }: Comparison): readonly Workload[] {
   const replaced = components.flatMap((change) => change.replaced);
-  return after.workloads.filter(({ name, count }) => {
-    const old = before.workloads.find((workload) => workload.name === name);
+  return after.workloads.flatMap(splitIntoParts).filter(({ name, partOf = name, count }) => {
+    const old = before.workloads.find((workload) => workload.name === partOf);
     return count > 0 && old !== undefined && replaced.every((workload) => workload.name !== name);
   });
 }

@@ -6,7 +6,13 @@
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
-import { type Disk, type Store, unreadClausesOf, type View } from "../../../compiler/read/view.ts";
+import {
+  type Disk,
+  type Store,
+  unreadClausesOf,
+  type View,
+  type Workload,
+} from "../../../compiler/read/view.ts";
 import { upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
@@ -261,12 +267,14 @@ export const recreatedStore = defineChange({
   },
   find: ({ kept, components }) =>
     kept.flatMap(({ kind, before, after }) => {
-      const withoutDisk = before.disks.flatMap((disk) =>
-        disk.kind === "none" ? disk.workload : [],
-      );
-      const change = components.find(({ replaced }) =>
-        replaced.some(({ name }) => withoutDisk.includes(name)),
-      );
+      const temporary = before.disks.filter((disk) => disk.kind === "none");
+      const losesData = ({ name, partOf, mounts }: Workload): boolean =>
+        temporary.some(({ workload, path }) =>
+          partOf === undefined
+            ? workload === name
+            : workload === partOf && mounts.some((mount) => path.startsWith(mount.path)),
+        );
+      const change = components.find(({ replaced }) => replaced.some(losesData));
       if (change === undefined) return [];
       const { object, message, causes } = describeReplacement(change);
       return {

@@ -13,6 +13,7 @@ import type { IrPath } from "../../../compiler/model/origins.ts";
 import { catalogVersion } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import { optionalParts } from "../chart/pods.ts";
 import { type ComponentChange, changedReplicaCounts, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
@@ -30,7 +31,8 @@ export function isInterrupted(change: ComponentChange, comparison: Comparison): 
   // Kubernetes replaces the pods with the update strategy of the new files, not of the old ones.
   return replaced.some((old) => {
     const now = after.find(({ name }) => name === old.name) ?? old;
-    return !now.isRolling || !canOverlap(old, now, comparison.after);
+    const wasTooSmall = old.partOf !== undefined && !old.isRolling;
+    return wasTooSmall || !now.isRolling || !canOverlap(old, now, comparison.after);
   });
 }
 
@@ -325,10 +327,21 @@ export function losesQueryNodes({ role, from, to }: Scaling): boolean {
 
 /** Whether a role stops that requests need. `losesQueryNodes` covers query nodes, and indexes can be built later. */
 export function stopsRole({ role, isStopped }: Scaling): boolean {
-  return isStopped && !["querynode", "indexnode", "indexcoord", "cdc"].includes(role);
+  return (
+    isStopped && !["querynode", "indexnode", "indexcoord", "cdc", ...optionalParts].includes(role)
+  );
 }
 
-/** Finds Milvus roles whose replica count changes. Member counts of stores are compared in data.ts. */
+/** The parts of Pulsar and Kafka that hold no messages, so that their number is not that of the store's members. */
+const scalableParts = [
+  "pulsar-broker",
+  "pulsar-proxy",
+  "pulsar-zookeeper",
+  "kafka-zookeeper",
+  ...optionalParts,
+];
+
+/** Finds Milvus roles and parts of a queue whose replica count changes. data.ts compares the members of stores. */
 export function findScaledRoles(
   { components }: Comparison,
   shouldReport: (scaling: Scaling) => boolean,
@@ -336,7 +349,7 @@ export function findScaledRoles(
   return components.flatMap((change) => {
     const role = withoutGroup(change.name);
     const isStopped = change.after.every(({ count }) => count === 0);
-    return (roleNames.includes(role) ? changedReplicaCounts(change) : [])
+    return ([...roleNames, ...scalableParts].includes(role) ? changedReplicaCounts(change) : [])
       .filter(({ from, to }) => shouldReport({ role, isStopped, from, to }))
       .map(({ object, from, to }) => ({
         object,

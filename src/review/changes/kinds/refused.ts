@@ -6,6 +6,8 @@ import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts
 import { listRequiredSecrets, withoutOptional } from "../../../compiler/read/kubernetes/objects.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import { settingOf, storeKinds, type View, type Workload } from "../../../compiler/read/view.ts";
+import type { ChartEdit } from "../chart/edits.ts";
+import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
@@ -71,14 +73,19 @@ function changedImmutableObjects({ before, after }: Comparison): readonly FoundC
 }
 
 function changedImmutableFields(
-  { before, after, changedStores }: Comparison,
+  { before, after, changedStores, chartEdits }: Comparison,
   platform: Platform,
 ): readonly FoundChange[] {
   return before.workloads.flatMap((old): FoundChange[] => {
     const { name, component, fixed } = old;
     const now = after.workloads.find((one) => one.name === name);
-    if (now === undefined || isSame(fixed, now.fixed)) return [];
-    const fields = changedPaths(fixed, now.fixed);
+    if (now === undefined) return [];
+    const fields = [
+      ...changedPaths(fixed, now.fixed),
+      ...listRefusedKeys(old, now, chartEdits, after),
+    ];
+    if (fields.length === 0) return [];
+
     const claimFields = fields.flatMap((path) => claimFieldsByKey.get(path.at(-1)) ?? []);
     const changesOnlyClaims = claimFields.length === fields.length;
     const changesOnlySize = changesOnlyClaims && !claimFields.includes("class");
@@ -97,7 +104,9 @@ function changedImmutableFields(
         message: changesOnlySize
           ? "the size of its PVCs cannot change in place"
           : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
-        help: isStoreReplaced ? mixedDataHelp : helpForImmutableField(old, now, after, platform),
+        help: isStoreReplaced
+          ? mixedDataHelp
+          : helpForImmutableField(old, now, fields, after, platform),
         at: now.at,
         ...(now.product !== undefined && { store: now.product }),
         causes: [
@@ -111,6 +120,35 @@ function changedImmutableFields(
   });
 }
 
+/** Returns the keys that a chart renders into immutable fields of a store, as paths within the store's section. */
+function listRefusedKeys(
+  old: Workload,
+  now: Workload,
+  edits: readonly ChartEdit[],
+  view: View,
+): readonly (readonly string[])[] {
+  if (now.section === undefined) return [];
+
+  const fixedFields = splitIntoParts(now).map((part) => `fixed:${podOf(part, view)}`);
+  // The reader has already compared the sizes and classes that it knows, in any spelling.
+  const isOfMount = ({ path, before, after }: ChartEdit): boolean => {
+    const field = claimFieldsByKey.get(path.at(-1));
+    const has = ({ mounts }: Workload, value: unknown): boolean =>
+      mounts.some(
+        (mount) =>
+          ((field === "size" ? mount.size : mount.storageClass)?.text ?? "") ===
+          String(value ?? ""),
+      );
+    return field !== undefined && has(old, before) && has(now, after);
+  };
+  return edits
+    .filter(
+      (edit) => edit.targets?.some((target) => fixedFields.includes(target)) && !isOfMount(edit),
+    )
+    .map(({ path }) => (path[0] === now.section ? path.slice(1) : path))
+    .map((path) => (path[0] === "global" ? [path.join("."), ...path.slice(1)] : path));
+}
+
 /** A chart has one section for all of Pulsar. In a program, the disks belong to its bookies, or stand in `claims`. */
 function listSizeCauses(component: string, target: string): readonly IrPath[] {
   const own: IrPath = ["components", component, "volumes"];
@@ -121,6 +159,7 @@ function listSizeCauses(component: string, target: string): readonly IrPath[] {
 function helpForImmutableField(
   old: Workload,
   now: Workload,
+  fields: readonly (readonly string[])[],
   view: View,
   platform: Platform,
 ): string {
@@ -128,8 +167,7 @@ function helpForImmutableField(
   const recipe = growth === 0 ? "" : " See `milvusc explain disks`.";
   if (growth < 0)
     return `A PVC cannot shrink. Undo the change, or copy the data into a new PVC.${recipe}`;
-  const fields = changedPaths(old.fixed, now.fixed).flat();
-  if (fields.some((name) => /^(?:selector$|storageClass|accessMode)/.test(name)))
+  if (fields.flat().some((name) => /^(?:selector$|storageClass|accessMode)/.test(name)))
     return "Undo the change.";
   const whyNotRecreated = platform.whyNotRecreated?.(view, old);
   if (whyNotRecreated !== undefined) return `Undo the change. ${whyNotRecreated}`;

@@ -15,6 +15,7 @@ import type { Workload } from "../../../compiler/read/view.ts";
 import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Platform } from "../platform.ts";
+import { findUpdatedObjects } from "./chart-effects.ts";
 import { findRedeclared } from "./compose-volumes.ts";
 import { unusedDisks } from "./data.ts";
 import { goneObjects } from "./deletions.ts";
@@ -202,7 +203,7 @@ const updatedInPlace = defineChange({
       rebound.some((message) =>
         message.includes(`${name.replace("PersistentVolumeClaim", "PVC")} `),
       );
-    return [...names]
+    const objects = [...names]
       .filter((name) => !isSame(before.others[name], after.others[name]))
       .filter(
         (name) =>
@@ -226,6 +227,7 @@ const updatedInPlace = defineChange({
             : `created anew in the namespace ${namespace}`;
         return { object: name, message, causes: [] };
       });
+    return [...objects, ...findUpdatedObjects(comparison)];
   },
 });
 

@@ -8,6 +8,7 @@ import {
   chartNamed,
   chartRepository,
   isKnownChart,
+  isUnlisted,
 } from "../../../compiler/catalog/charts/index.ts";
 import { compareVersions, findLine, lineNamed, lines } from "../../../compiler/catalog/version.ts";
 import { gitOpsToolIn, wrapperFiles } from "../../../compiler/model/gitops.ts";
@@ -52,13 +53,7 @@ import {
   valuesIn,
 } from "./recognize.ts";
 import { chartLayers } from "./settings.ts";
-import {
-  type Release,
-  readWorkloads,
-  roleSections,
-  valuesBesidePods,
-  workloadSections,
-} from "./workloads.ts";
+import { type Release, readWorkloads, roleSections, workloadSections } from "./workloads.ts";
 
 export const reader: Reader = { recognizes, read, spell };
 
@@ -104,9 +99,6 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
     ...place,
     values,
     reads: chart.reads,
-    ignored: entriesAt(root).flatMap(([key]) =>
-      isExact && surelyIgnores(chart, [key]) ? key : [],
-    ),
     objects: objectsIn(files),
     unread: [],
   };
@@ -142,7 +134,7 @@ function read(all: readonly YamlFile[], given: Given): Result<View | undefined> 
         values.at,
       ),
     }),
-    ...surroundings(release, workloads, mirrorIn(wrapper)),
+    ...surroundings(release, mirrorIn(wrapper)),
     ignored: [
       ...ignoredIn(
         root,
@@ -167,28 +159,19 @@ function mirrorIn(wrapper: readonly YamlFile[]): string | undefined {
     .find((url) => url !== undefined && url !== chartRepository);
 }
 
-function idleSections(workloads: readonly Workload[]): readonly string[] {
-  return workloadSections.filter((name) => !workloads.some((one) => one.name === name));
-}
-
 function surroundings(
   { values, objects }: Release,
-  workloads: readonly Workload[],
   repository: string | undefined,
 ): Pick<View, "addresses" | "required" | "others"> {
   const { addresses, required, others } = objectsView(objects, values.node);
   const [type, port, nodePort] = ["type", "port", "nodePort"].map(
     (key) => values.value("service", key)?.text,
   );
-  const plain = (name: string) => get(values.node, name)?.value;
-  const switches = idleSections(workloads).map((name) => [name, plain(name)]);
   return {
     addresses: [...addresses, ...listServiceAddresses(type, port, nodePort)],
     required,
     others: {
       ...others,
-      ...valuesBesidePods({ values }),
-      switches,
       ...(repository && { repository }),
     },
   };
@@ -225,18 +208,9 @@ function possibleCharts(version: Value): readonly Chart[] {
     .map(chartNamed);
 }
 
-/** Subcharts that the catalog does not list, a parent's condition, and unused keys of the chart's own values.yaml. */
-const unlisted = [
-  /^(?:global$|tags|tei|enabled|pulsarv3\.kube-prometheus-stack)(?:\.|$)/,
-  /^(?:mysql|externalMysql|attu\.name|proxy\.http|pulsar(?:v3)?\.(?:monitoring|extra))(?:\.|$)/,
-  /^(?:standalone\.replicas|externalGcs|image\.tools)(?:\.|$)/,
-  /^(?:indexNode\.hpa|\w+Coordinator\.service)(?:\.|$)/,
-];
-
 /** Whether the catalog shows that the chart does not read a key. */
 export function surelyIgnores(chart: Chart, path: readonly string[]): boolean {
-  const isUnlisted = unlisted.some((pattern) => pattern.test(path.join(".")));
-  return isKnownChart(chart) && !isUnlisted && !chart.reads(...path);
+  return isKnownChart(chart) && !isUnlisted(path) && !chart.reads(...path);
 }
 
 /** The catalog starts at chart 4.0.0. Earlier ones had many keys of milvus.yaml, in these sections. */
@@ -249,9 +223,10 @@ const earlier = [
 function ignoredIn(root: YamlNode, charts: readonly Chart[]): readonly Ignored[] {
   const isEarlier = ({ version, keysOf }: Chart) => compareVersions(version, keysOf) < 0;
   const isOld = isBefore4(root) || charts.some(isEarlier);
-  const open = isOld ? [...unlisted, ...earlier] : unlisted;
+  const open = isOld ? earlier : [];
   return unreadKeys(root, {
     reads: (...path) =>
+      isUnlisted(path) ||
       open.some((pattern) => pattern.test(path.join("."))) ||
       charts.some(({ reads }) => reads(...path)),
     keysAt: (...path) => charts.at(-1)?.keysAt(...path) ?? [],

@@ -1,7 +1,6 @@
 /** What the Milvus chart deploys for a set of values (zilliztech/milvus-helm charts/milvus/templates). */
 import { groupVariable } from "../../../compiler/model/groups.ts";
 import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
-import { type Fields, without, withoutPaths } from "../../../compiler/read/fields.ts";
 import type { Manifests } from "../../../compiler/read/kubernetes/manifests.ts";
 import { mountsOf, temporary } from "../../../compiler/read/kubernetes/mounts.ts";
 import {
@@ -14,7 +13,6 @@ import { resourcesOf } from "../../../compiler/read/kubernetes/resources.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
 import { isRollingStrategy } from "../../../compiler/read/kubernetes/strategy.ts";
 import {
-  besideStorePods,
   fullName,
   imageOf,
   persistence,
@@ -32,8 +30,6 @@ export interface Release extends Manifests {
   readonly namespace: Value;
   /** Whether this version of the chart knows a key. */
   readonly reads: (...path: readonly string[]) => boolean;
-  /** The keys at the top of the values that the chart is known not to read. */
-  readonly ignored: readonly string[];
 }
 
 const coordinators = ["root", "data", "query", "index", "mix"].map((name) => `${name}Coordinator`);
@@ -41,30 +37,6 @@ const nodes = ["query", "data", "index", "streaming"].map((name) => `${name}Node
 export const roleSections: readonly string[] = ["standalone", "proxy", ...coordinators, ...nodes];
 const storeSections = ["etcd", "minio", "pulsar", "pulsarv3", "kafka", "woodpecker"];
 export const workloadSections: readonly string[] = [...roleSections, ...storeSections, "attu"];
-
-/** Values that change other objects, and replace no pod of Milvus. */
-const besidePods = {
-  sections: ["service", "ingress", "serviceAccount", "metrics", "tei"],
-  ofRole: ["hpa", "strategy"],
-};
-
-/** The claim of a standalone is an object of its own. */
-const ofClaim = [
-  "persistence.persistentVolumeClaim.size",
-  "persistence.persistentVolumeClaim.storageClass",
-  "persistence.annotations",
-];
-
-export function valuesBesidePods({ values }: Pick<Release, "values">): Fields {
-  const paths = [
-    ...besidePods.sections.map((name) => [name]),
-    ["cdc", "strategy"],
-    ...roleSections.flatMap((name) => besidePods.ofRole.map((key) => [name, key])),
-    ...storeSections.flatMap((name) => besideStorePods.map((path) => [name, ...path.split(".")])),
-    ...["standalone", "minio", "log"].map((name) => [name, "persistence", "annotations"]),
-  ];
-  return Object.fromEntries(paths.map((path) => [path.join("."), values.take(...path)?.value]));
-}
 
 export function isEnabled({ values, reads }: Release, section: string): boolean {
   return reads(section, "enabled") && values.isOn(section, "enabled");
@@ -91,6 +63,7 @@ export function readWorkloads(release: Release): readonly Workload[] {
       const owner = name === "woodpecker" ? joined([full, "-woodpecker"]) : release.release;
       const chart = {
         name,
+        section: name,
         product: name.replace(/v\d$/, ""),
         values: values.part(name),
         release: owner,
@@ -113,7 +86,7 @@ function pods(name: string, release: Release): Omit<Workload, "component"> {
     count: 1,
     variables: variablesOf(name, { env: own.items("extraEnv") }, release),
     ...resourcesOf(own.take("resources")),
-    definition: own.node?.value,
+    definition: own.overrides(),
     isRolling: false,
   };
 }
@@ -130,21 +103,6 @@ function role(name: string, full: Value, release: Release): Workload {
   ];
   const scaled = own.isOn("hpa", "enabled") ? own.value("hpa", "minReplicas") : undefined;
   const count = countOf(own.value("replicas"), scaled, leastReplicas(objects, component));
-  const shared = {
-    ...withoutPaths(
-      without(
-        values.overrides(),
-        ...workloadSections,
-        "cdc",
-        ...besidePods.sections,
-        ...release.ignored,
-      ),
-      ["log.persistence.annotations"],
-    ),
-    // Another version of the chart can have another tag, which no written value shows.
-    image: { ...values.part("image").overrides(), all: imageValues(values.part("image", "all")) },
-    serviceAccount: ["create", "name"].map((key) => values.value("serviceAccount", key)?.text),
-  };
   return {
     ...pods(name, release),
     component,
@@ -167,11 +125,6 @@ function role(name: string, full: Value, release: Release): Workload {
     ports: servesClients ? clientPorts(values) : [],
     hosts: servesClients ? [full.text] : [],
     hasHealthCheck: values.value("readinessProbe", "enabled")?.text !== "false",
-    definition: {
-      ...withoutPaths(own.overrides(), ["replicas", ...besidePods.ofRole, ...ofClaim]),
-      shared,
-      configuration: configurationOf(release),
-    },
     // The chart gives the strategy Recreate to a standalone, and to a coordinator without standby.
     isRolling:
       !isStandalone &&
@@ -187,41 +140,8 @@ function role(name: string, full: Value, release: Release): Workload {
 
 /** cdc restarts with the roles. It is not read as one, because the chart gives it none of their variables. */
 function replicator(full: Value, release: Release): Workload {
-  const { component, count, definition, isRolling } = role("cdc", full, release);
-  return { ...pods("cdc", release), component, count, definition, isRolling };
-}
-
-function imageValues(image: Section): Fields {
-  return { ...image.overrides(), tag: image.value("tag")?.text };
-}
-
-/** Values of other sections that the chart writes into the configuration of all roles (templates/config.tpl). */
-const inConfiguration: Readonly<Record<string, readonly string[]>> = {
-  ...Object.fromEntries(coordinators.map((name) => [name, ["activeStandby.enabled"]])),
-  standalone: ["messageQueue", "disk.enabled"],
-  queryNode: ["disk.enabled"],
-  indexNode: ["disk.enabled"],
-  etcd: ["replicaCount", "service.port"],
-  minio: [
-    "accessKey",
-    "secretKey",
-    "existingSecret",
-    "region",
-    "useIAM",
-    "useVirtualHost",
-    "tls.enabled",
-  ],
-};
-
-/** Each pod of Milvus has a checksum of the configuration, so all of them are replaced if it changes. */
-function configurationOf(release: Release): Fields {
-  const entries = Object.entries(inConfiguration).flatMap(([section, keys]) =>
-    keys.map((key) => [
-      `${section}.${key}`,
-      release.values.value(section, ...key.split("."))?.text,
-    ]),
-  );
-  return Object.fromEntries(entries);
+  const { component, count, isRolling } = role("cdc", full, release);
+  return { ...pods("cdc", release), component, count, isRolling };
 }
 
 /** The chart runs all replicas of these roles once for each resource group. */

@@ -47,10 +47,14 @@ export function readWorkloads(object: YamlNode, manifests: Manifests): readonly 
   );
   const all = containers.map((container, index) => {
     const name = titleOf(object) + (index === 0 ? "" : `/${textAt(container, "name")}`);
-    return {
+    const workload = {
       ...podOf(object, template, container, manifests),
       ...containerOf(name, object, template, container, manifests),
     };
+    // Pulsar's brokers and proxies need no quorum, so two of them can take turns.
+    const isPair = workload.count === 2 && textAt(object, "kind") === "StatefulSet";
+    const takesTurns = isPair && /^pulsar-(?:broker|proxy)$/.test(workload.component);
+    return takesTurns ? { ...workload, isRolling: true } : workload;
   });
   const recognized = all.filter(({ product }) => product !== undefined);
   return recognized.length > 0 ? recognized : all.slice(0, 1);

@@ -39,11 +39,15 @@ export function queueOf({ spec, isCluster, hasStreaming }: Resource): Value {
   );
 }
 
+function sectionOf(name: string, chartVersion: unknown): string {
+  if (name === "pulsar") return chartVersion === "pulsar-v2" ? "pulsar" : "pulsarv3";
+  return name === "storage" ? "minio" : name;
+}
+
 /** `name` is the store's field in `spec.dependencies`. */
 export function storeDefaults(name: string, isCluster: boolean, chartVersion: unknown): Defaults {
   const chart = chartNamed(defaultsChart);
-  const isV3 = name === "pulsar" && chartVersion !== "pulsar-v2";
-  const section = isV3 ? "pulsarv3" : name === "storage" ? "minio" : name;
+  const section = sectionOf(name, chartVersion);
   return (...path) => {
     if (!isCluster && name === "etcd" && path[0] === "replicaCount") return 1;
     if (!isCluster && name === "storage" && path[0] === "mode") return "standalone";
@@ -75,13 +79,18 @@ export function storeWorkloads(resource: Resource): readonly Workload[] {
     const own = spec.part("dependencies").part(name);
     if (own.isOn("external")) return [];
     const product = name === "storage" ? "minio" : name;
-    const defaults = storeDefaults(name, isCluster, own.value("inCluster", "chartVersion")?.text);
+    const chartVersion = own.value("inCluster", "chartVersion")?.text;
+    const section = sectionOf(name, chartVersion);
+    const defaults = storeDefaults(name, isCluster, chartVersion);
     const values = own.part("inCluster", "values").withDefaults(defaults);
     const release = joined([resource.release, `-${product}`]);
     // Since 1.3.3: reconcilePVCs in pkg/controllers/dependencies.go.
     const growsClaims = name === "etcd";
     return {
-      ...subchartWorkload({ name, product, values, release, namespace, growsClaims }, resource),
+      ...subchartWorkload(
+        { name, section, product, values, release, namespace, growsClaims },
+        resource,
+      ),
       at: own.at,
     };
   });

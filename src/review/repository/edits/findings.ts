@@ -17,7 +17,7 @@ import type { Session } from "../session.ts";
 import { withAcceptance } from "./acceptance.ts";
 import type { EditedDeployment } from "./deployments.ts";
 import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
-import type { Renders } from "./rendering.ts";
+import { isRestart, type Renders } from "./rendering.ts";
 import { changedFilesOf, hasUnknownData, mainFileOf } from "./settled.ts";
 
 /** Limits the findings for one file, because an added or deleted file can have hundreds of edited keys. */
@@ -32,7 +32,11 @@ export function findingsOf(
   return all.map((deployment) => {
     const { difference, edits } = deployment;
     const accepted = (change: Change) => withAcceptance(session, trees, deployment, change);
-    const hinted = withHint(deployment, all, renders);
+    const compared = withHint(deployment, all, renders);
+    const restarts = renders.restartsOf(deployment);
+    // The table of effects only stands in for a render. It still knows better which line is the cause.
+    const hinted = restarts ? compared.filter((change) => !isRestart(change)) : compared;
+    const cause = compared.find(isRestart)?.at;
     // A deleted template has not gone through the comparison that applies `allow`, so that is done here.
     const earlier = (difference.before ?? difference.after) ? hinted : hinted.map(accepted);
     const rendered = edits
@@ -41,6 +45,7 @@ export function findingsOf(
     const found = [
       ...unexplainedOf(deployment, all, renders),
       ...deployment.changes,
+      ...(restarts ?? []).map((change) => ({ ...change, at: cause ?? change.at })),
       ...renders.unforeseenChangesOf(deployment),
       ...rendered.flatMap(({ changes, at }) => changes.map((change) => ({ ...change, at }))),
     ];
@@ -57,7 +62,7 @@ export function findingsOf(
       ...renders.failuresOf(deployment),
       ...rendered.flatMap(warningsBesidesUnread),
     ];
-    const isRevised = added.length > 0 || changes.length < earlier.length;
+    const isRevised = added.length > 0 || changes.length < compared.length;
     const heading = isRevised && { note: undefined, rank: worstRank(changes) };
     return { ...difference, ...heading, changes, warnings: uniqueNotices(warnings) };
   });

@@ -8,7 +8,7 @@ import { defineNotices, message, type Notice } from "../../../base/diagnostics/n
 import { spanOf } from "../../../base/text/source.ts";
 import { templateMarks } from "../../../compiler/read/outline.ts";
 import type { Difference } from "../../changes/difference.ts";
-import { type Change, isAtLeastRank } from "../../changes/kind.ts";
+import { type Change, isAtLeastRank, type Rank } from "../../changes/kind.ts";
 import type { InputEntry } from "../inputs/input.ts";
 import type { DiffPlan, Rendered, RenderRoot } from "../session.ts";
 import type { EditedDeployment } from "./deployments.ts";
@@ -26,6 +26,8 @@ export interface Renders {
   hintFor(edit: InputEdit): string | undefined;
   /** Returns the outages and risks to data that only the renders of unforeseen roots have shown. */
   unforeseenChangesOf(deployment: EditedDeployment): readonly Change[];
+  /** Returns the restarts that Helm's output shows for values under a parent chart. Undefined without a render. */
+  restartsOf(deployment: EditedDeployment): readonly Change[] | undefined;
   /** A warning for each render of the deployment that has failed. */
   failuresOf(deployment: EditedDeployment): readonly Notice[];
 }
@@ -59,6 +61,12 @@ export async function renderAll(
   const obstacleOf = (edit: InputEdit) =>
     edit.roots.map((root) => obstacleIn(resultOf(root))).find(Boolean) ??
     whyRenderProvesNothing(edit, edit.roots.map(resultOf));
+  // Several deployments can lead to one root, such as a parent chart and its unpacked dependency.
+  const isReported = (root: RenderRoot, rank: Rank): boolean =>
+    deployments.some(
+      ({ roots, difference }) =>
+        isAtLeastRank(difference.rank, rank) && roots.some((own) => keyOf(own) === keyOf(root)),
+    );
   return {
     isRendered: (edit) =>
       edit.roots.length > 0 &&
@@ -73,16 +81,25 @@ export async function renderAll(
       const why = obstacleOf(edit);
       return why && `\`${edit.roots[0]?.tool}\` would give an exact answer, but ${why}.`;
     },
-    unforeseenChangesOf: ({ roots, difference }) =>
+    unforeseenChangesOf: ({ roots }) =>
       roots
         .filter((root) => !foreseen.has(keyOf(root)))
-        .flatMap((root) => changesIn(trees, resultOf(root)))
-        .filter(
-          ({ rank, code }) =>
-            isAtLeastRank(rank, "outage") &&
-            !isAtLeastRank(difference.rank, rank) &&
-            !aboutAnyObject.includes(code),
+        .flatMap((root) =>
+          changesIn(trees, resultOf(root)).filter(
+            ({ rank, code }) =>
+              isAtLeastRank(rank, "outage") &&
+              !isReported(root, rank) &&
+              !aboutAnyObject.includes(code),
+          ),
         ),
+    restartsOf(deployment) {
+      const own = listOwnRoots(deployment).map(resultOf);
+      if (own.length === 0 || own.some((result) => "unavailable" in result)) return undefined;
+
+      const changes = own.flatMap((result) => changesIn(trees, result));
+      const isUnreadable = changes.some(({ code }) => code === "unknown-data");
+      return isUnreadable ? undefined : changes.filter(isRestart);
+    },
     failuresOf: ({ roots, edits: own }) =>
       [...roots, ...own.flatMap((edit) => edit.roots)].flatMap((root) => {
         const result = resultOf(root);
@@ -91,6 +108,33 @@ export async function renderAll(
           : [];
       }),
   };
+}
+
+const restartCodes = [
+  "replaced-together",
+  "rolling-restart",
+  "short-handover",
+  "stalled-searches",
+  "unknown-effect",
+  "changed-chart",
+];
+
+/** Returns whether a change says that pods are replaced, or that it is unknown which. */
+export function isRestart({ code }: Change): boolean {
+  return restartCodes.includes(code);
+}
+
+/** Returns the renders of a parent chart whose last file of values is the deployment's. */
+function listOwnRoots({ roots, sides: [, now] }: EditedDeployment): readonly RenderRoot[] {
+  const [subject] = now.subjects;
+  if (!subject?.view?.hasParent) return [];
+
+  const { tree, main } = subject;
+  return roots.filter(
+    ({ tool, newFolder, valueFiles }) =>
+      tool === "helm" &&
+      tree.absolute(tree.paths.join(newFolder, valueFiles?.at(-1) ?? "values.yaml")) === main,
+  );
 }
 
 async function renderIfComplete(render: DiffPlan["render"], root: RenderRoot): Promise<Rendered> {

@@ -33,7 +33,7 @@ export function isRoutineUpdate(path: readonly string[], written: string, edited
     /(?:^|\.)(?:images?|tag|newTag|newName|from)$|image(?:[_.]?tag|(?:\.all)?\.repository)$/i.test(
       key,
     );
-  const isChart = /chart\.spec\.version$|^helm_release\.[\w-]+\.version$/.test(key);
+  const isChart = /(?:chart\.spec|^dependencies|^helm_release\.[\w-]+)\.version$/.test(key);
   if (!isImage && !isChart) return false;
   const [from, to] = [plainImage(written), plainImage(edited)];
   if (from === to) return true;

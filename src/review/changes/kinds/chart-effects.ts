@@ -1,0 +1,76 @@
+/** Finds the edits of Helm values that replace no pod, and those whose effect is unknown. */
+import { groupBy, listed } from "../../../base/text/lists.ts";
+import type { ChartEdit } from "../chart/edits.ts";
+import { podOf, splitIntoParts } from "../chart/pods.ts";
+import { defineChange, type FoundChange } from "../kind.ts";
+import type { Comparison } from "../pair.ts";
+
+const mostKeys = 3;
+
+function listKeys(edits: readonly ChartEdit[]): string {
+  const keys = edits.map(({ path }) => path.join("."));
+  const more = keys.length - mostKeys;
+  return more > 0 ? `${keys.slice(0, mostKeys).join(", ")} and ${more} more` : keys.join(", ");
+}
+
+export const unknownEffect = defineChange({
+  code: "unknown-effect",
+  rank: "outage",
+  summary: "a Helm value changes, and milvusc doesn't know what the chart does with it",
+  why: "milvusc has no record of this key for your version of the chart, so any pod might restart.",
+  help: "To see what changes, compare the output of `helm template` for the old and the new values.",
+  source: "zilliztech/milvus-helm charts/milvus/templates",
+  example: {
+    target: "helm",
+    before: "{ image: { all: { tag: v3.0.6 } }, queryNode: { newFeature: false } }",
+    after: "{ image: { all: { tag: v3.0.6 } }, queryNode: { newFeature: true } }",
+  },
+  find({ chartEdits }) {
+    const unknown = chartEdits.filter(({ targets }) => targets === undefined);
+    // An unknown chart is reported by itself, and nothing is known about any of its keys.
+    if (unknown.length === 0 || unknown.some(({ isStep }) => isStep)) return [];
+
+    const message = "the effect of this change is unknown";
+    return [{ object: listKeys(unknown), message, causes: [], at: unknown[0]?.at }];
+  },
+});
+
+/** Returns a change for each set of objects that Helm updates without touching a workload of the cluster. */
+export function findUpdatedObjects({
+  after,
+  chartEdits,
+  components,
+}: Comparison): readonly FoundChange[] {
+  // The operator's whole resource is reported as updated.
+  if (after.chart === undefined) return [];
+
+  const pods = after.workloads.flatMap(splitIntoParts).map((workload) => podOf(workload, after));
+  // claims.ts reports the size and the class of a workload's own PVC.
+  const isOfClaim = ({ path }: ChartEdit): boolean =>
+    pods.includes(path[0]) &&
+    /\.persistence\.(?:\w+\.)?(?:size|storageClass)$/.test(path.join("."));
+  const updates = chartEdits
+    .filter(
+      ({ targets = [] }) => !targets.some((target) => pods.includes(target.split(":")[1] ?? "")),
+    )
+    .filter((edit) => !isOfClaim(edit))
+    .map((edit) => ({
+      edit,
+      kinds: [...new Set(edit.targets?.filter((target) => !target.includes(":")))].sort(),
+    }))
+    // The Service and the budget of a component change with it. A setting that only waits for a restart is news.
+    .filter(({ kinds }) =>
+      components.length > 0 ? kinds.join() === "ConfigMap" : kinds.length > 0,
+    );
+
+  return [...groupBy(updates, ({ kinds }) => listed(kinds))].map(([kinds, group]) => ({
+    object: listKeys(group.map(({ edit }) => edit)),
+    message: `Helm will update the ${kinds}`,
+    why:
+      kinds === "ConfigMap"
+        ? "No pod is replaced, so the new setting only takes effect when the pods next restart."
+        : "No pod is replaced.",
+    causes: [],
+    at: group[0]?.edit.at,
+  }));
+}
