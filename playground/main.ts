@@ -144,10 +144,10 @@ function keepDraft(): void {
 /** Returns why a text must stay out of the address, or undefined if it may be shared. */
 function findObstacleToLink(text: string, hasSecret: boolean): string | undefined {
   if (hasSecret)
-    return "There is no link to this text, because it contains a password or another secret. Use `env NAME` or `secret NAME` instead.";
+    return "There is no link to this text, because it contains a password. Use `env NAME` or `secret NAME` instead.";
   return isLinkable(text)
     ? undefined
-    : "There is no link to this text, because a part of it looks like YAML, which may contain passwords, or it does not start with a cluster.";
+    : "There is no link to this text, because it is not a cluster file or contains YAML, which may hold passwords.";
 }
 
 /** Puts the text into the address, even if it has errors, or else says why the page has no link to it. */

@@ -3,13 +3,17 @@
  * offsets.
  */
 import type { Diagnostic, Edit } from "../src/base/diagnostics/diagnostic.ts";
-import { secretsOf } from "../src/base/diagnostics/secrets/known.ts";
 import { positionAt } from "../src/base/text/lines.ts";
 import type { SourceFile, Span } from "../src/base/text/source.ts";
-import { asProgram } from "../src/compiler/syntax/secrets.ts";
 import { highlights } from "../src/editor/highlight.ts";
 import type { Facts } from "../src/editor/pasted.ts";
-import { clusterSummaries, filesFor, pictureFor, statementOf } from "../src/editor/preview.ts";
+import {
+  clusterSummaries,
+  filesFor,
+  hasSecret,
+  pictureFor,
+  statementOf,
+} from "../src/editor/preview.ts";
 import { type Analysis, Program } from "../src/editor/program.ts";
 import { targetEntries } from "../src/review/targets.ts";
 import type { ShownFile } from "./output.ts";
@@ -63,7 +67,7 @@ const answers = {
     target = checkedFor;
     return ask(text, (analysis) => ({
       problems: analysis.diagnostics.map(problemOf),
-      hasSecret: secretsOf(asProgram({ ...file, text })).ranges.length > 0,
+      hasSecret: hasSecret(analysis),
       clusters: clusterSummaries(analysis).map(({ cluster }) => cluster),
       words: highlights(analysis).map(({ span, meaning }) => ({ ...rangeOf(span), meaning })),
     }));

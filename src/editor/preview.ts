@@ -1,6 +1,7 @@
 /** What is shown beside a program: a summary and a picture of each cluster, and its files for one target. */
 
 import type { Diagnostic } from "../base/diagnostics/diagnostic.ts";
+import { secretsOf } from "../base/diagnostics/secrets/known.ts";
 import { counted } from "../base/text/lists.ts";
 import { type Span, spanInFile } from "../base/text/source.ts";
 import type { Theme } from "../compiler/graph/picture/colours.ts";
@@ -8,6 +9,7 @@ import { pictureOf } from "../compiler/graph/picture/picture.ts";
 import { pictureSvg } from "../compiler/graph/picture/svg.ts";
 import type { Resolved } from "../compiler/model/origins.ts";
 import { deployedBy, isLoopback } from "../compiler/model/queries.ts";
+import { asProgram } from "../compiler/syntax/secrets.ts";
 import { build, type OutputFile } from "../index.ts";
 import { targetEntries } from "../review/targets.ts";
 import type { Analysis } from "./program.ts";
@@ -18,6 +20,11 @@ export interface ClusterSummary {
   readonly span: Span;
   /** For example, "12 components, 1 port open". */
   readonly text: string;
+}
+
+/** Returns whether the text contains a password or another secret, even in a comment or an invalid statement. */
+export function hasSecret({ file }: Analysis): boolean {
+  return secretsOf(asProgram(file)).ranges.length > 0;
 }
 
 /** All clusters that can be shown, in the order of the program. */
