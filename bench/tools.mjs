@@ -18,7 +18,7 @@ const {
 const text = `cluster prod distributed <
   milvus 2.6.27
   querynode x2 { memory 8Gi }
-  storage woodpecker, minio(4), etcd(3)
+  storage woodpecker, minio(4) { sync on; heal on }, etcd(3)
 >
 `;
 /** The same cluster in the chart, whose default has Pulsar. */

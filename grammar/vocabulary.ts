@@ -99,12 +99,18 @@ export const statements = {
           "write to disk before answering, so that a power cut loses no acknowledged row. " +
             "`off` leaves the store as its image has it",
           "on | off",
-          { default: "on for Kafka, Pulsar, RocksMQ and SeaweedFS, and off for the other stores" },
+          {
+            default:
+              "on. You must set it for a replicated object store that holds Woodpecker's log",
+          },
         ),
         heal: entry(
           "MinIO and Silo with several replicas: each catches up on what was written while it was away",
           "on | off",
-          { default: "`off`" },
+          {
+            default:
+              "on, if the store's image and layout support it. You must set it if the store holds Woodpecker's log",
+          },
         ),
         "journal-disk": entry(
           "Pulsar with several replicas: disk that each bookie has for its journal, in addition to `disk`",

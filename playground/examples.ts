@@ -92,7 +92,7 @@ cluster prod distributed extends base <
   workload { vectors 10M; dim 768 }
   storage kafka(3) { disk 96Gi },
           etcd(3),
-          minio(4) { credentials secret "milvus-minio"; sync on; heal on }
+          minio(4) { credentials secret "milvus-minio" }
   mixcoord x2
   proxy x2
   streamingnode x2

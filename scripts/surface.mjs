@@ -10,7 +10,7 @@ const cluster = (body) => `cluster a distributed < milvus 2.5.27; proxy x2; ${bo
 /** The files in the current folder of `run`. */
 export const files = {
   "good.mvs": cluster("storage pulsar"),
-  "warned.mvs": cluster("storage pulsar, etcd(2)"),
+  "warned.mvs": cluster("storage pulsar, etcd(2), minio { sync off }"),
   "wrong.mvs": cluster("storage  pulsar; attu; expose attu 19530; querynod x2"),
 };
 

@@ -37,11 +37,11 @@ test("the examples have no finding, also beside each other", async () => {
   expect(findings.map(({ message }) => message)).toEqual([]);
 });
 
-/** These are true, and ask for a step before a drain or a long stop. No program can change what the charts' stores do. */
+/** These are true, and no cluster file can change what the charts' stores do. */
 const notesOnCharts = [
   'note: the chart cannot delay a drain until minio has healed, and "survive" assumes that you wait',
   'note: the chart only prefers to spread minio, and "survive" assumes that the scheduler does',
-  "note: pulsar deletes messages by age, so a long stop can lose the last rows",
+  "note: etcd 3.5.25-r1 can answer with outdated values after a member has paused, or the leader has changed",
 ];
 
 /** The chart has no value for it either, so Helm alone needs a patch. */

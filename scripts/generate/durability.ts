@@ -8,9 +8,8 @@ export const powerCutsPath = "docs/operate/power-cuts.md";
 
 const head = [
   "store",
-  "without `sync on`, a write reaches the disk",
-  "`sync on` adds",
-  "default",
+  "with `sync off`, a write reaches the disk",
+  "milvusc adds by default",
   "mount option instead",
 ];
 
@@ -27,10 +26,10 @@ export function powerCutsPage(): string {
   return page.replace(/^\| store \|.*(?:\n\|.*)*/m, () => table(head, rows));
 }
 
-function listCells({ onDisk, switches = [], folder, sync, mountOption }: Durability): string[] {
+function listCells({ onDisk, switches = [], folder, mountOption }: Durability): string[] {
   const variables = switches
     .filter(({ neededBy }) => neededBy !== "none")
     .map(({ names: [name], value }) => `\`${name}=${value}\``);
   const addition = folder ? "`chattr +S` on its folder" : variables.join(", ");
-  return [onDisk, addition, sync ? `\`${sync}\`` : "", mountOption ? `\`${mountOption}\`` : ""];
+  return [onDisk, addition, mountOption ? `\`${mountOption}\`` : ""];
 }

@@ -78,7 +78,10 @@ export function clusterValues(deployment: Deployment): NamedValue[] {
       return [`storage.${kind}`, ["dependencies", kind], product + count];
     }),
     ...deployment.dependencies
-      .filter(({ product, placement }) => placement !== "external" && durabilityOf(product)?.sync)
+      .filter(
+        ({ product, placement }) =>
+          placement !== "external" && durabilityOf(product)?.hasSyncSetting,
+      )
       .map(
         ({ kind, product, syncs }): Row => [
           `${product}.sync`,

@@ -80,7 +80,7 @@ describe("vectors that fit", () => {
     ],
     [
       "the disk of the object store",
-      "querynode x2 { memory 64Gi }; storage minio(4) { disk 20Gi }",
+      "querynode x2 { memory 64Gi }; storage woodpecker, minio(4) { sync on; heal on; disk 20Gi }",
       "workload-exceeds-disk",
     ],
     [
@@ -106,7 +106,8 @@ describe("vectors that fit", () => {
 });
 
 describe("failures", () => {
-  const stores = "storage woodpecker, etcd(3) { spread zone }, minio(4) { spread zone }";
+  const stores =
+    "storage woodpecker, etcd(3) { spread zone }, minio(4) { sync on; heal on; spread zone }";
   const roles = ["mixcoord", "proxy", "streamingnode", "querynode", "datanode"];
   const all = (spread: string) => roles.map((role) => `${role} x2 { ${spread} }`).join("; ");
 

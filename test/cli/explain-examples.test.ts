@@ -113,9 +113,6 @@ describe.each(allCodes().map((code) => [code.code, code] as const))("%s", (code,
 
   test("wrong", async () => {
     const notes = withNoteOfCompose.includes(code) ? ["unsupported-by-compose"] : [];
-    // These need several members of the default etcd in production.
-    if (["ineffective-redundancy", "short-stop-timeout", "single-replica"].includes(code))
-      notes.push("known-data-loss");
     expect(new Set(await codesOf(code, about.wrong))).toEqual(new Set([code, ...notes]));
   });
 

@@ -32,13 +32,17 @@ async function build(files) {
   return ran;
 }
 
-test("the unedited program keeps its volumes, and its stores only get the hardening", async () => {
+test("the unedited program keeps its volumes, and its stores only get the hardening and syncing", async () => {
   const { files, errors } = await build(frozen);
 
   expect(mountsOf(files, "shop")).toEqual(expectedIn("shop"));
   for (const store of ["etcd", "minio"])
     expect(emittedOf(files).services[store]).toEqual({
       ...emittedOf(frozen).services[store],
+      environment: {
+        ...emittedOf(frozen).services[store].environment,
+        ...(store === "minio" && { MINIO_FS_OSYNC: "on" }),
+      },
       cap_drop: ["ALL"],
       cap_add: ["DAC_OVERRIDE", "FOWNER"],
       security_opt: ["no-new-privileges:true"],

@@ -20,8 +20,8 @@ test.each(programs.filter(({ release }) => release === "6148f940"))(
     const { exit, errors } = await milvusc(["check", "-"], { input });
     expect(exit).toBe(0);
 
-    // That program's MinIO does not sync, and two of Pulsar's pods have no limit in either chart.
-    const risks = ["unsynced-store", "missing-memory-limit", "missing-memory-limit"];
+    // Two of Pulsar's pods have no limit in either chart.
+    const risks = ["missing-memory-limit", "missing-memory-limit"];
     expect(errors.match(/(?<=^warning\[)[\w-]+/gm) ?? []).toEqual(
       name === "production" ? risks : [],
     );

@@ -232,8 +232,34 @@ export const dependencies = (
         ) as Dependencies,
         head,
       );
-      return legal.objects === undefined ? { ...legal, ...neededObjects(head) } : legal;
+      return legal.objects === undefined
+        ? { ...legal, ...neededObjects(head) }
+        : withNeededChoices(legal, legal.objects, head);
     });
+
+/** Woodpecker on a replicated object store has no defaults, so the queue, `sync` and `heal` must be written. */
+function withNeededChoices(chosen: Dependencies, objects: Dependency, head: Head): Dependencies {
+  const queueName = chosen.queue?.product.name ?? head.line.defaultQueue[head.mode];
+  if (queueName !== "woodpecker" || objects.count < 2) return chosen;
+
+  const settings = ["sync", ...(objects.product.ownSettings?.(objects.count) ?? [])];
+  const items = objects.entry.items.map(({ block = [], ...item }) => ({
+    ...item,
+    block: [
+      ...block,
+      ...settings
+        .filter((setting) => block.every(({ name }) => name !== setting))
+        .map((setting) => entry(setting, setting === "sync" ? "on" : "off")),
+    ],
+  }));
+  const queue: Dependency = chosen.queue ?? {
+    product: products.find(({ name }) => name === queueName) as Product,
+    count: 0,
+    place: "inside",
+    entry: entry("storage", queueName),
+  };
+  return { ...chosen, queue, objects: { ...objects, entry: { ...objects.entry, items } } };
+}
 
 /** In production, adds a statement for the default object store, because its login must be written. */
 function neededObjects(head: Head): Dependencies {

@@ -44,7 +44,7 @@ withOracle("kube-score", findKubeScore, (kubeScore) => {
     test("a program with sizes", () => {
       const sized = `cluster a distributed < milvus 2.6.27; environment production;
         proxy x2; workload { vectors 1M; dim 768 };
-        storage woodpecker, etcd(3), minio(4) { credentials secret "m" } >`;
+        storage woodpecker, etcd(3), minio(4) { sync on; heal on; credentials secret "m" } >`;
       check(resolveText(sized), pulls);
     });
   });

@@ -207,7 +207,7 @@ const defaults = [
   [
     "sync",
     ({ product }) =>
-      ({ minio: "sync off", seaweedfs: "sync on", kafka: "sync on", pulsar: "sync on" })[product],
+      ({ minio: "sync on", seaweedfs: "sync on", kafka: "sync on", pulsar: "sync on" })[product],
     targets,
   ],
   ["image", ({ image }) => `image "${image}"`, ["compose", "k8s"]],

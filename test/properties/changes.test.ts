@@ -32,7 +32,7 @@ const subjects = [
   ["", "storage etcd(3)", "storage etcd { disk off }", 'external etcd "e.example.com:2379"'],
   [
     "",
-    "storage minio(4)",
+    "storage woodpecker, minio(4) { sync on; heal on }",
     "storage minio { disk 50Gi }",
     'storage minio { credentials secret "keys" }',
   ],

@@ -125,7 +125,7 @@ describe.each([helm, operator])("$name", (target) => {
   test("has budgets, and leaves a range of replicas to an autoscaler", () => {
     const { names, sections } = built(
       target,
-      "proxy x2; querynode x2..8 { cpu 1; memory 8Gi }; storage etcd(3), minio(4)",
+      "proxy x2; querynode x2..8 { cpu 1; memory 8Gi }; storage etcd(3), woodpecker, minio(4) { sync on; heal on }",
     );
     expect(names("PodDisruptionBudget")).toEqual(["p-proxy", "p-querynode", "p-etcd", "p-minio"]);
     expect(sections.queryNode.replicas).toBe(-1);

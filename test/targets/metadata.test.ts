@@ -15,7 +15,7 @@ interface Labelled {
 }
 
 function changedBy(setting: string): readonly string[] {
-  const text = `cluster a distributed < milvus 2.6.27; storage woodpecker, minio(4), etcd(3)
+  const text = `cluster a distributed < milvus 2.6.27; storage woodpecker, minio(4) { sync on; heal on }, etcd(3)
     target k8s { service load-balancer; ${setting} "example.com/x" "y" } >`;
   const [resolved] = compileProgram(text).resolved;
   const objects = emitted(resolved as Resolved, k8s).flatMap((file) => readYaml(file.text));

@@ -185,6 +185,8 @@ export interface Disk {
   readonly source: Value;
   /** The path below that source, such as `rdb_data`, or empty. */
   readonly below: string;
+  /** An init container moves the data from `below` into a subfolder, so the pod finds it in either place. */
+  readonly isInSubfolder?: true;
   /** Driver and device of a volume that the files create. If both sides have one and it differs, so does the place. */
   readonly backing?: string | undefined;
   /** The data is on that device: it outlives the volume, and a volume of another name can have it too. */

@@ -25,6 +25,7 @@ import type {
 } from "../catalog/catalog.ts";
 import { componentNames, productOf, products } from "../catalog/products.ts";
 import { helpForOtherStore } from "../catalog/stores/other-stores.ts";
+import { findUnsafeLogStore } from "../catalog/stores/woodpecker-log.ts";
 import { clientLogins } from "../catalog/variables.ts";
 import type { Dependency } from "../model/schema.ts";
 import { removal } from "../syntax/remove.ts";
@@ -35,7 +36,7 @@ import { explainMissingSync, readSync } from "./sync.ts";
 
 export function selectDependencies(context: DeployContext): readonly BoundDependency[] {
   reportUnknownProducts(context);
-  const all = (["metadata", "objects", "queue"] as const).map((kind) => {
+  const stores = (["metadata", "objects", "queue"] as const).map((kind) => {
     const found = context.cluster.body.get(`dependency:${kind}`);
     const read = found?.keyword === "storage" ? deployedDependency : externalDependency;
     const written = found && read(context, kind, found);
@@ -43,9 +44,15 @@ export function selectDependencies(context: DeployContext): readonly BoundDepend
     if (written && bound) reportUnusedSettings(context, written.product, bound);
     const selected = written ?? byDefault(context, kind, found);
     const credentials = credentialsOf(context, kind, selected, bound);
-    const syncs = readSync(context, { kind, bound, selected });
-    return { kind, bound, selected: { ...selected, credentials, syncs } };
+    return { kind, bound, selected: { ...selected, credentials } };
   });
+
+  const logStore = findUnsafeLogStore(stores.map(toDependency));
+  const all = stores.map((store) => {
+    const syncs = readSync(context, store, store.kind === logStore?.kind);
+    return { ...store, selected: { ...store.selected, syncs } };
+  });
+
   const [, objects, queue] = all.map(({ selected }) => selected);
   const limit = queue?.count ? queue.product.passwordLimit : undefined;
   if (limit && objects?.credentials) addHint(context, objects.credentials.password, limit);

@@ -4,6 +4,7 @@ import { checkWithCurlOrClient } from "../catalog/components/minio.ts";
 import { isLikeMinio } from "../catalog/products.ts";
 import currentScript from "../catalog/stores/heal.sh?raw";
 import frozenScript from "../catalog/stores/heal-0.15.sh?raw";
+import { findHealObstacle } from "../catalog/stores/heal-obstacles.ts";
 import { healEntrypoint, healFiles, healVariables } from "../catalog/stores/healing.ts";
 import { objectPort } from "../catalog/stores/object-stores.ts";
 import { host, text, variable } from "../catalog/variables.ts";
@@ -17,11 +18,13 @@ export function withHealing(
   settings: Body | undefined,
 ): Component {
   const { name, product, count, variables, health } = component;
-  const setting = settings?.get("heal");
-  if (setting === undefined || !isLikeMinio(product)) return component;
+  if (!isLikeMinio(product)) return component;
 
-  record.written(["components", name, "heals"], setting.words);
-  if (!hasWord(setting, "on") || count === 1) return component;
+  const setting = settings?.get("heal");
+  if (setting !== undefined || count > 1)
+    record.writtenOr(["components", name, "heals"], setting?.words, "see `milvusc explain drain`");
+  const isOn = setting === undefined ? healsByDefault(component) : hasWord(setting, "on");
+  if (!isOn || count === 1) return component;
 
   // Another script would restart the members, which loses rows of Woodpecker's log. So never edit the frozen one.
   const script = holdsWoodpeckerLog(health) ? frozenScript : currentScript;
@@ -29,6 +32,12 @@ export function withHealing(
     variable(healVariables.service, text(host(name))),
     variable(healVariables.script, script.replaceAll("\r\n", "\n")),
   ].filter((ours) => variables.every((written) => written.name !== ours.name));
+  if (added.some((ours) => ours.name === healVariables.script))
+    record.writtenOr(
+      ["components", name, "variables", healVariables.script],
+      setting?.words,
+      "each replica heals the objects that it missed",
+    );
   return {
     ...component,
     heals: true,
@@ -36,6 +45,11 @@ export function withHealing(
     variables: [...variables, ...added],
     health: withHealedReadiness(health),
   };
+}
+
+/** A store with Woodpecker's log has no default, because adding the script restarts it. `missing-store-choice` asks. */
+function healsByDefault(store: Component): boolean {
+  return !holdsWoodpeckerLog(store.health) && findHealObstacle(store, {}, []) === undefined;
 }
 
 /** The catalog gives all other stores with several members a readiness check of their own. */

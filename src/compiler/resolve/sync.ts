@@ -13,13 +13,17 @@ import { variable } from "../catalog/variables.ts";
 import type { Component } from "../model/schema.ts";
 import type { BoundDependency, DeployContext } from "./context.ts";
 
-/** Returns whether the store has `sync on`, as written or by default. */
+/**
+ * Returns whether the store has `sync on`, as written or by default. A store with `holdsUnsafeLog` has no default,
+ * because turning it on would restart the store's replicas under Woodpecker. `missing-store-choice` asks for the setting.
+ */
 export function readSync(
   { record }: DeployContext,
   { kind, selected, bound }: BoundDependency,
+  holdsUnsafeLog: boolean,
 ): boolean {
-  const usual = durabilityOf(selected.product.name)?.sync;
-  if (usual === undefined || selected.external !== undefined) return false;
+  if (!durabilityOf(selected.product.name)?.hasSyncSetting || selected.external !== undefined)
+    return false;
 
   const setting = bound?.settings.get("sync");
   record.writtenOr(
@@ -27,13 +31,13 @@ export function readSync(
     setting?.words,
     "see `milvusc explain power-cuts`",
   );
-  return (wordOf(setting) ?? usual) === "on";
+  return setting === undefined ? !holdsUnsafeLog : wordOf(setting) === "on";
 }
 
 /** Returns why a store does not have the setting `sync`, if it does not. */
 export function explainMissingSync(product: string): string | undefined {
   const durability = durabilityOf(product);
-  if (durability === undefined || durability.sync !== undefined) return undefined;
+  if (durability === undefined || durability.hasSyncSetting) return undefined;
   return `Remove it: ${product} has a write on disk ${durability.onDisk}.`;
 }
 

@@ -1,7 +1,7 @@
 /** Shorthands for rule examples. Each constant is the opening part of an otherwise valid production cluster. */
 
 const stores =
-  'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio"; sync on }';
+  'storage woodpecker, etcd { cpu 1 }, minio { cpu 1; memory 4Gi; credentials secret "minio" }';
 const login = 'authorization on { root secret "root"; management closed }';
 
 /** The start of a production cluster, without `authorization` or a memory limit for Milvus. */
@@ -22,7 +22,7 @@ export const distributed =
   "workload { vectors 1M; dim 768 }";
 
 /** The settings with which a MinIO of several members has no finding. */
-export const safeMinio = 'sync on; heal on; credentials secret "minio"';
+export const safeMinio = 'credentials secret "minio"';
 
 /**
  * Expands an example into a full program, adding the cluster name, mode and version where missing.

@@ -33,6 +33,7 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["even-quorum", newStores],
   ["single-member", newStores],
   ["unmet-survival", newStores],
+  ["missing-store-choice", newStores],
   ["unsafe-woodpecker-store", newStores],
   ["ephemeral-data", newStores],
   ["known-data-loss", "The patch upgrades a store. If the cluster has data, make a backup first."],

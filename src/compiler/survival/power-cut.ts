@@ -7,6 +7,7 @@ import {
   findWrongSwitch,
   type WrongSwitch,
 } from "../catalog/stores/durability.ts";
+import { hasChartDefaults } from "../model/own-values.ts";
 import { literalOf } from "../model/queries.ts";
 import type { Component, Dependency, Deployment } from "../model/schema.ts";
 
@@ -23,7 +24,10 @@ export interface UnsyncedStore {
 export function listUnsyncedStores(deployment: Deployment, target: string): UnsyncedStore[] {
   return deployment.dependencies.flatMap((store) =>
     listServersWithDisk(store, deployment)
-      .flatMap((server) => judgeServer(store, server, target) ?? [])
+      .flatMap(
+        (server) =>
+          judgeServer(store, withDeployedVariables(server, deployment, target), target) ?? [],
+      )
       .slice(0, 1),
   );
 }
@@ -43,6 +47,18 @@ function listServersWithDisk(store: Dependency, { components }: Deployment): rea
     (component) =>
       component.group === group && component.volumes.some(({ persistent }) => persistent),
   );
+}
+
+/** With `defaults chart`, a store only has the variables that the cluster file asks for. */
+function withDeployedVariables(
+  server: Component,
+  deployment: Deployment,
+  target: string,
+): Component {
+  if (!hasChartDefaults(deployment, target)) return server;
+
+  const stated = deployment.stated?.components[server.name]?.variables ?? [];
+  return { ...server, variables: server.variables.filter(({ name }) => stated.includes(name)) };
 }
 
 function judgeServer(
@@ -71,9 +87,9 @@ function judgeServer(
 }
 
 function findObstacle({ placement }: Dependency, target: string): string | undefined {
-  if (placement === "inside")
-    return hasChart(target) ? "the installer decides the command of Milvus" : undefined;
-  return target === "compose" ? undefined : "only root may change the top folder of a PVC";
+  return placement === "inside" && hasChart(target)
+    ? "the installer decides the command of Milvus"
+    : undefined;
 }
 
 function hasChart(target: string): boolean {

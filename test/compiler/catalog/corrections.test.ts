@@ -35,7 +35,7 @@ test.each([
   ["2.6.12", "", [interval, metadata]],
   ["2.5.27", "", [metadata]],
   ["3.0.6", "storage woodpecker, seaweedfs", [interval, metadata]],
-  ["2.6.27", "storage woodpecker, minio(4)", [metadata]],
+  ["2.6.27", "storage woodpecker, minio(4) { sync on; heal on }", [metadata]],
   ["2.6.27", "storage kafka", [metadata]],
   ["2.6.27", "storage woodpecker, local", []],
   ["2.6.27", `config { ${key} 200ms }`, [metadata]],
@@ -69,7 +69,7 @@ test.each([
   ["3.0.1", "", false],
   ["2.2.16", "", false],
   ["2.5.27", "storage natsmq", false],
-  ["2.6.11", "storage woodpecker, minio(4)", false],
+  ["2.6.11", "storage woodpecker, minio(4) { sync on; heal on }", false],
   ["2.6.11", "config { common.gracefulStopTimeout 20 }", false],
   ["2.6.11", 'config { profile.pprof.path "/var/lib/milvus" }', false],
 ])("a standalone %s with `%s` gives up its handover: %s", async (version, statements, givesUp) => {

@@ -68,8 +68,10 @@ test.each([
   const cookie = `./${folder}/current/VERSION`;
 
   // The file appears only after the start.
-  const setup = `sleep() { [ -f ${cookie} ] && exit; create ${cookie}; }`;
-  expect(listSyncedFiles(command[2], "/pulsar/data", setup)).toEqual([cookie]);
+  const setup = `EXTEND_RETENTION=off; sleep() { [ -f ${cookie} ] && exit; create ${cookie}; }`;
+  expect(listSyncedFiles(command[2].replaceAll("$$", "$"), "/pulsar/data", setup)).toEqual([
+    cookie,
+  ]);
   expect((await build(program("compose", `${queue} { sync off }`))).text).not.toContain(
     "VERSION -exec",
   );
@@ -88,8 +90,6 @@ test.each([
   expect((await build(program(target, "kafka { sync off }"))).text).not.toContain(".checkpoint");
 });
 
-const synced = "minio { sync on }";
-
 describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
   const hasChart = ["helm", "operator"].includes(target);
   const kafkaSetting = /flush_?interval_?messages(?:\s+value)?: ["_]*1\b/i;
@@ -101,19 +101,24 @@ describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
   });
 
   test.each([
-    ["kafka, minio", ["minio"]],
-    [`pulsar, ${synced}`, []],
-    [`kafka { sync off }, ${synced}`, ["kafka"]],
-    [`pulsar { sync off }, ${synced}`, hasChart ? [] : ["pulsar"]],
-    [`pulsar { variables { journalSyncData "false" } }, ${synced}`, ["pulsar"]],
-    [`rocksmq { sync off }, ${synced}`, ["rocksmq"]],
-    [`rocksmq, ${synced}`, hasChart ? ["rocksmq"] : []],
+    ["kafka, minio", []],
+    ["kafka, minio { sync off }", ["minio"]],
+    [`pulsar, minio`, []],
+    [`kafka { sync off }, minio`, ["kafka"]],
+    [`pulsar { sync off }, minio`, hasChart ? [] : ["pulsar"]],
+    [`pulsar { variables { journalSyncData "false" } }, minio`, ["pulsar"]],
+    [`rocksmq { sync off }, minio`, ["rocksmq"]],
+    [`rocksmq, minio`, hasChart ? ["rocksmq"] : []],
     ...(hasChart
       ? []
       : [
-          ["kafka, seaweedfs", target === "k8s" ? ["seaweedfs"] : []],
-          ["kafka, rustfs", ["rustfs"]],
-          ["rocksmq { sync on }, local { sync on }", []],
+          ["kafka, seaweedfs", []],
+          ["kafka, seaweedfs { sync off }", ["seaweedfs"]],
+          ["kafka, rustfs", []],
+          ["kafka, rustfs { sync off }", ["rustfs"]],
+          ["rocksmq, local", []],
+          ["natsmq, silo", []],
+          ["rocksmq, local { sync off }", ["local"]],
         ]),
   ])("`storage %s` and its output have findings for %j", async (stores, expected) => {
     const text = program(target, stores);
@@ -131,9 +136,13 @@ describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
 
   test("`defaults chart` wins over the default, and gets the finding", async () => {
     const options = { block: "defaults chart" };
-    const plain = program(target, `kafka, ${synced}`, options);
+    const plain = program(target, `kafka, minio`, options);
     expect((await build(plain)).text).not.toMatch(kafkaSetting);
-    expect(await listUnsynced({ "a.mvs": plain })).toEqual(["kafka"]);
+    expect((await build(plain)).text).not.toContain("MINIO_FS_OSYNC");
+    expect((await listUnsynced({ "a.mvs": plain })).sort()).toEqual(["kafka", "minio"]);
+    expect((await build(program(target, "minio { sync on }", options))).text).toContain(
+      "MINIO_FS_OSYNC",
+    );
     expect((await build(program(target, "kafka { sync on }", options))).text).toMatch(kafkaSetting);
   });
 

@@ -20,10 +20,10 @@ async function emitted(target, statements) {
 
 /** All emitted ages, and all emitted sizes. */
 async function retention(target, statements) {
-  const output = await emitted(target, statements);
+  const settings = (await emitted(target, statements)).replace(/^ *extend .*/gm, "");
   return ["Retention_?Hours|RetentionTimeInMinutes", "Retention_?Bytes|RetentionSizeInMB"].map(
     (key) => {
-      const matches = output.matchAll(new RegExp(`(?:${key})[^\\d-]{1,30}(-?\\d+)`, "gi"));
+      const matches = settings.matchAll(new RegExp(`(?:${key})[^\\d-]{1,30}(-?\\d+)`, "gi"));
       return [...new Set([...matches].map((match) => match[1]))].join();
     },
   );
@@ -66,12 +66,13 @@ describe("the retention", () => {
       true,
       true,
     ],
-    ["helm", "storage kafka", true, true],
-    ["compose", "storage pulsar", true, true],
+    ["helm", "storage kafka", false, false],
+    ["compose", "storage pulsar", false, false],
+    ["compose", 'storage pulsar { variables { EXTEND_RETENTION "off" } }', true, true],
     ["k8s", 'storage pulsar { variables { defaultRetentionTimeInMinutes "-1" } }', false, false],
     [
       "compose",
-      'storage pulsar { variables { defaultRetentionTimeInMinutes env AGE "-1" } }',
+      'storage pulsar { variables { defaultRetentionTimeInMinutes env AGE "-1"; EXTEND_RETENTION "off" } }',
       true,
       true,
     ],
@@ -106,8 +107,12 @@ test.each([
 
 test.each([
   ["k8s", "kafka", false],
-  ["helm", "kafka", true],
-  ["compose", "pulsar", true],
+  ["helm", "kafka", false],
+  ["helm", "kafka; target helm { defaults chart }", true],
+  ["helm", 'kafka; target helm { set kafka.command "[/own.sh]" }', true],
+  ["compose", "pulsar", false],
+  ["operator", "pulsar(3)", false],
+  ["helm", 'pulsar { image "apachepulsar/pulsar:2.9.5" }', true],
 ])("in production on %s, %s gets a note about long stops: %s", async (target, queue, hasNote) => {
   const words = ["check", "--as", "production", "--target", target];
   const { errors } = await run(words, cluster(`storage ${queue}`));

@@ -18,7 +18,7 @@ const unrelated = /^(?:network-?polic|serviceaccount|poddisruption)/;
 
 /** Stores that the generator seldom makes. */
 const rare = [
-  "cluster a distributed < milvus 3.0.6; storage woodpecker(4), rustfs(4) >",
+  "cluster a distributed < milvus 3.0.6; storage woodpecker(4), rustfs(4) { sync on } >",
   "cluster a standalone < milvus 2.6.27; storage seaweedfs; monitor >",
   "cluster a distributed < milvus 3.0.6; storage woodpecker(4) >",
   "cluster a standalone < milvus 2.2.16; storage kafka(3); config { common.chanNamePrefix.cluster c } >",

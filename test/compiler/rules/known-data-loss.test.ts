@@ -67,11 +67,15 @@ test.each([
 });
 
 test.each([
-  ["storage etcd(3)", "production", ["note"]],
-  ["milvus 2.4.24; storage etcd(3); target k8s { }", "production", ["note"]],
-  ['storage etcd(3); registry "registry.example.com"', "production", ["note"]],
+  ["storage etcd(3)", "production", []],
+  ["milvus 2.4.24; storage etcd(3); target k8s { }", "production", []],
+  ['storage etcd(3); registry "registry.example.com"', "production", []],
+  ['storage etcd(3) { version 3.5.25 }; registry "registry.example.com"', "production", ["note"]],
   ['storage etcd(3) { image "quay.io/coreos/etcd:v3.5.35" }', "production", []],
-  ["storage etcd(3); target helm { }", "production", []],
+  ["storage etcd(3); target helm { }", "production", ["note"]],
+  ["storage etcd(3); target operator { }", "production", ["note"]],
+  ["storage etcd(3); target helm { }", "development", []],
+  ["storage etcd; target helm { }", "production", []],
   ["storage etcd", "production", []],
   ["storage etcd(3)", "development", []],
 ])("`%s` as %s gets %j", async (statements, environment, severities) => {

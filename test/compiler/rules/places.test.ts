@@ -145,7 +145,7 @@ test("the texts in the documentation have one warning each", () => {
   const expected = [
     "unpinned-version",
     "unpinned-version",
-    "unsynced-store,manual-healing,known-vulnerability,missing-cpu-request,missing-memory-limit,missing-memory-limit,single-replica,short-stop-timeout,ineffective-redundancy,expiring-queue",
+    "known-vulnerability,missing-cpu-request,missing-memory-limit,missing-memory-limit,single-replica,short-stop-timeout,ineffective-redundancy,expiring-queue,known-data-loss",
   ];
   const codes = texts.map((text) =>
     compileSources([{ name: "main.mvs", text }])

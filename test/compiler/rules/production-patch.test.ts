@@ -149,7 +149,7 @@ cluster staging distributed extends base < ${statement} >
     const { files } = await patch(`${others}cluster prod distributed extends base < >`, ...words);
 
     expect(files["a.mvs"].slice(0, others.length)).toBe(others);
-    for (const added of ["environment production", "etcd(3)", "proxy x2", "heal on"])
+    for (const added of ["environment production", "etcd(3)", "proxy x2"])
       expect(files["a.mvs"]).toContain(added);
     expect((await milvusc(["check"], { files })).exit).toBe(0);
   },

@@ -65,7 +65,7 @@ const patched = (text) => fix([{ name: "a.mvs", text }], { unsafeFixes: true });
 test.each([
   `survive host; ${readme}`,
   "survive process",
-  "survive host; storage etcd(3) { spread host }, minio(6); target k8s { }",
+  "survive host; storage woodpecker, etcd(3) { spread host }, minio(6) { sync on; heal on }; target k8s { }",
   "survive zone; roles { spread host }; proxy { spread host }; proxy x1; querynode x6",
   "survive zone; workload { vectors 50M; dim 768 }; querynode { memory 32Gi }; storage seaweedfs",
   `survive host of 5\n  querynode x3; streamingnode x2\n  ${twice}\n`,
@@ -110,7 +110,7 @@ test("the `storage` line keeps the user's settings, but shows no password", asyn
     cluster(`survive zone; storage minio { disk 1Ti }; storage minio { ${login} }`),
   );
   expect(diagnostics.find(({ code }) => code === "unmet-survival").help).toContain(
-    "`storage minio(6) { disk 1Ti; credentials { access-key env U; secret-key … }; spread zone; heal on }, kafka(3) { spread zone }, etcd(3)",
+    "`storage minio(6) { disk 1Ti; credentials { access-key env U; secret-key … }; spread zone }, kafka(3) { spread zone }, etcd(3)",
   );
 });
 

@@ -4,7 +4,11 @@ import { starter } from "../../../src/cli/starters.ts";
 import { frozenText } from "../../compat/releases.ts";
 import { milvusc } from "../../support/command-line.ts";
 
-const production = (target) => starter("distributed", target, "shop", "production");
+/** Returns the production starter with only this `heal` setting in MinIO's block. */
+const production = (target, setting) =>
+  starter("distributed", target, "shop", "production")
+    .replace("heal on", "")
+    .replace(/credentials generated secret \w+-minio/, `$&; ${setting}`);
 
 async function findings(text) {
   const files = { "a.mvs": text };
@@ -16,12 +20,14 @@ async function findings(text) {
 
 test.each([
   ["k8s", "heal on", []],
-  ["k8s", "", ["warning manual-healing"]],
+  ["k8s", "", []],
   ["k8s", "heal off", ["warning manual-healing"]],
-  ["helm", "", ["warning manual-healing"]],
+  ["helm", "", ["note assumed-survival"]],
+  ["helm", "heal off", ["warning manual-healing"]],
   ["helm", "heal on", ["note assumed-survival"]],
   ["operator", "heal on", ["note assumed-survival"]],
-  ["compose", "", ["note manual-healing"]],
+  ["compose", "", []],
+  ["k8s", 'image "example.com/store:1.0"', ["warning manual-healing"]],
   ["compose", "heal off", []],
   [
     "k8s",
@@ -35,19 +41,22 @@ test.each([
     ["error unsupported-healing"],
   ],
 ])("the starter for %s with %j", async (target, setting, expected) => {
-  expect(await findings(production(target).replace("heal on", setting))).toEqual(expected);
+  expect(await findings(production(target, setting))).toEqual(expected);
 });
 
-test.each(["compose", "k8s", "helm", "operator"])("%s starts the script", async (target) => {
-  const files = {
-    "a.mvs": "cluster a distributed < milvus 2.6.27; storage kafka, minio(4) { heal on } >",
-  };
-  const { output } = await milvusc(["build", "a.mvs", "--target", target], { files });
+test.each(["compose", "k8s", "helm", "operator"])(
+  "%s starts the script by default",
+  async (target) => {
+    const files = {
+      "a.mvs": "cluster a distributed < milvus 2.6.27; storage kafka, minio(4) >",
+    };
+    const { output } = await milvusc(["build", "a.mvs", "--target", target], { files });
 
-  expect(output).toContain("printenv HEAL_SCRIPT | bash");
-  expect(output.match(/admin heal --json/g)).toHaveLength(1);
-  expect(output.includes("test -e /tmp/heal/ready")).toBe(target === "k8s");
-});
+    expect(output).toContain("printenv HEAL_SCRIPT | bash");
+    expect(output.match(/admin heal --json/g)).toHaveLength(1);
+    expect(output.includes("test -e /tmp/heal/ready")).toBe(target === "k8s");
+  },
+);
 
 const withOwnValue = (setting, target, value) =>
   `cluster a distributed < milvus 2.6.27; environment production; storage kafka, minio(4) { ${setting} }
@@ -64,14 +73,31 @@ test.each([
 ])("on %s with %s, the script works: %s", async (target, value, works) => {
   const withHealing = await findings(withOwnValue("heal on", target, value));
   const without = await findings(withOwnValue("", target, value));
-  expect([withHealing, without]).toEqual(
-    works ? [[], ["note manual-healing"]] : [["warning unsupported-healing"], []],
-  );
+  expect([withHealing, without]).toEqual(works ? [[], []] : [["warning unsupported-healing"], []]);
+});
+
+test.each([
+  ["minio(4)", "set minio.zones 1", true],
+  ["minio(4)", "set minio.tls.enabled true", false],
+  ["minio(4)", 'set minio.extraArgs "[--quiet]"', false],
+  ["minio(4)", "defaults chart", false],
+  ["minio(4) { heal on }", "defaults chart", true],
+  ["minio(4) { heal off }", "", false],
+  ["minio(18)", "", false],
+])("with `%s` and `%s`, the chart gets the script: %s", async (store, block, heals) => {
+  const files = {
+    "a.mvs": `cluster a distributed < milvus 2.6.27; storage kafka, ${store}; target helm { ${block} } >`,
+  };
+  const { output, errors, exit } = await milvusc(["build", "a.mvs", "--target", "helm"], { files });
+
+  expect(exit, errors).toBe(0);
+  expect(output.match(/HEAL_SCRIPT(?::| \|)/g) ?? []).toHaveLength(heals ? 2 : 0);
 });
 
 test("a store with Woodpecker's log keeps the script of 0.15, so that no update restarts it", async () => {
   const files = {
-    "a.mvs": "cluster a distributed < milvus 2.6.27; storage woodpecker, minio(4) { heal on } >",
+    "a.mvs":
+      "cluster a distributed < milvus 2.6.27; storage woodpecker, minio(4) { sync off; heal on } >",
   };
   const { output } = await milvusc(["build", "a.mvs", "--target", "k8s"], { files });
   const released = frozenText("544f9404", "production/k8s/statefulset-minio.yaml");

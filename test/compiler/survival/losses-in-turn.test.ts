@@ -28,7 +28,7 @@ function compared(before, after, target) {
 
 describe("Woodpecker's log", () => {
   test.each([
-    ["storage minio(4)", "2.6.27", true],
+    ["storage woodpecker, minio(4)", "2.6.27", true],
     ["storage woodpecker, silo(6)", "2.6.27", true],
     ["storage woodpecker, rustfs(4)", "2.6.27", true],
     ["storage woodpecker(4), minio(4)", "3.0.0", true],
@@ -39,6 +39,24 @@ describe("Woodpecker's log", () => {
   ])("`%s` on %s is a risk to data: %s", (body, version, isRisk) => {
     expect(findings(cluster(body, version), code)).toMatchObject(
       isRisk ? [{ severity: "warning", harm: "data" }] : [],
+    );
+  });
+
+  test.each([
+    ["storage minio(4)", true],
+    ["storage rustfs(4) { sync on }", true],
+    ["storage woodpecker, minio(4)", true],
+    ["storage woodpecker, silo(4) { sync on }", true],
+    ["storage woodpecker(4), minio(4) { heal off }", true],
+    ["storage woodpecker, minio(4) { sync off; heal off }", false],
+    ["storage woodpecker, rustfs(4) { sync on }", false],
+    ["storage woodpecker, minio(18) { sync on }", false],
+    ["storage woodpecker, minio(4); target helm { defaults chart }", false],
+    ["storage kafka, minio(4)", false],
+    ["storage minio", false],
+  ])("`%s` leaves a choice open: %s", (body, isOpen) => {
+    expect(findings(cluster(body), "missing-store-choice")).toMatchObject(
+      isOpen ? [{ severity: "error" }] : [],
     );
   });
 
@@ -70,8 +88,8 @@ describe("Woodpecker's log", () => {
     async (target) => {
       const edit = (queue, more = "") =>
         compared(
-          `storage ${queue}, minio(4)`,
-          `storage ${queue}, minio(4) { memory 8Gi }${more}`,
+          `storage ${queue}, minio(4) { sync on; heal on }`,
+          `storage ${queue}, minio(4) { sync on; heal on; memory 8Gi }${more}`,
           target,
         );
       expect(await edit("woodpecker")).toMatchObject({
@@ -152,7 +170,7 @@ describe("the output", () => {
     ["kafka, minio(4)", "httpGet"],
     ["kafka, silo(4)", "httpGet"],
     ["kafka, minio", "tcpSocket"],
-    ["woodpecker, minio(4)", "tcpSocket"],
+    ["woodpecker, minio(4) { sync off; heal off }", "tcpSocket"],
   ])("probes the object store of `%s` with %s", async (stores, handler) => {
     const store = parseAllDocuments(await emitted(`storage ${stores}`, "k8s"))
       .map((document) => document.toJS())

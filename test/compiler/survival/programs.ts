@@ -38,7 +38,7 @@ export function programOf(cluster, target = "k8s") {
   config { queryCoord.clusterLevelLoadReplicaNumber ${copies} }
   ${["mixcoord", "proxy", "streamingnode"].map((name) => role(name)).join("; ")}
   ${role("querynode", "memory 16Gi; ")}
-  ${store("etcd")}; ${store("minio")}
+  ${store("etcd")}; ${store("minio")}; storage minio { sync on; heal on }
   ${queue === "woodpecker" ? "storage woodpecker" : store(queue, cluster.brokers)}
   target ${target} { }
 >

@@ -78,7 +78,9 @@ test("the operator's pod is tried with the labels that the edit adds", async () 
 });
 
 test("a quota must hold the growth of all the operator's PVCs", async () => {
-  const world = new World(program("operator", "storage minio(4) { disk 10Gi }"));
+  const world = new World(
+    program("operator", "storage woodpecker, minio(4) { sync on; heal on; disk 10Gi }"),
+  );
   await world.apply();
   for (const member of [0, 1, 2, 3])
     world.kubernetes.put({
@@ -93,7 +95,7 @@ test("a quota must hold the growth of all the operator's PVCs", async () => {
     status: { used: { "requests.storage": "40Gi" } },
   });
 
-  world.edit(program("operator", "storage minio(4) { disk 20Gi }"));
+  world.edit(program("operator", "storage woodpecker, minio(4) { sync on; heal on; disk 20Gi }"));
   const { errors, changed } = await world.apply();
   expect([errors, changed]).toEqual([expect.stringContaining("then needs 80Gi"), []]);
 });

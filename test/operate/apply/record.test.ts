@@ -93,7 +93,7 @@ describe.each(targets)("%s", (target) => {
 
   const edits = [
     ["", "standalone { memory 6Gi }"],
-    ["data-left-behind", "storage minio(4)"],
+    ["data-left-behind", "storage woodpecker, minio(4) { sync on; heal on }"],
     ["data-left-behind", "config { etcd.rootPath other }"],
     ["first-start-setting", password("a-long-k3y")],
     ["older-milvus", "", "2.6.26"],
@@ -322,8 +322,8 @@ test("a hook that empties the bucket is refused where data exists", async () => 
 
 test.each([
   ["", 0, "storage etcd(3)"],
-  ["storage etcd(3), minio(4)", 0, "storage etcd(3)"],
-  ["storage etcd(3), minio(4)", 1, "storage minio(4)"],
+  ["storage etcd(3), woodpecker, minio(4) { sync on; heal on }", 0, "storage etcd(3)"],
+  ["storage etcd(3), woodpecker, minio(4) { sync on; heal on }", 1, "storage minio(4)"],
 ])(
   "the stores of %j, scaled to %d, start again with all their members",
   async (stores, replicas, other) => {
@@ -395,7 +395,12 @@ test("containers win over the record, and destroy records them, not its program"
   const upgraded = program("compose", "", { version: "3.0.6" });
   expect(await verdict(world, upgraded)).toBe("");
 
-  world.clone(program("compose", "storage minio(4); config { etcd.rootPath other }"));
+  world.clone(
+    program(
+      "compose",
+      "storage woodpecker, minio(4) { sync on; heal on }; config { etcd.rootPath other }",
+    ),
+  );
   expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await verdict(stop(world), upgraded)).toBe("");
   expect(await verdict(world, program("compose"))).toBe("older-milvus");

@@ -19,7 +19,7 @@ export const statementsOf = ({ unit = "host", queue = `kafka(3) { spread ${unit}
   survive ${unit}; roles { spread ${unit} }
   mixcoord x2; proxy x2; streamingnode x3; querynode x3
   config { queryCoord.clusterLevelLoadReplicaNumber 2 }
-  storage ${queue}, etcd(3) { spread ${unit} }, minio(6) { spread ${unit} }`;
+  storage ${queue}, etcd(3) { spread ${unit} }, minio(6) { spread ${unit}; sync off; heal off }`;
 
 export const createNode = (number, spec = {}, zone = `zone${number}`) => ({
   kind: "Node",

@@ -127,7 +127,12 @@ const fast = "storage-class fast";
 
 test.each([
   ["etcd of a chart", on("helm"), on("helm", "", "storage etcd(3)"), "no safe way"],
-  ["MinIO of the operator", on("operator"), on("operator", "", "storage minio(4)"), "no safe way"],
+  [
+    "MinIO of the operator",
+    on("operator"),
+    on("operator", "", "storage woodpecker, minio(4) { sync on; heal on }"),
+    "no safe way",
+  ],
   ["no class any more with Helm", on("helm", fast), on("helm"), "name of the default class"],
   ["a class and a version", on("k8s"), on("k8s", fast).replace("2.6.27", "2.6.26"), "two steps"],
   [
@@ -152,7 +157,7 @@ test.each([
 test("the opening plan names what is copied and deleted", async () => {
   const { files } = await scriptedPlainly(
     on("k8s"),
-    on("k8s", "storage-class minio fast", "storage minio(4)"),
+    on("k8s", "storage-class minio fast", "storage woodpecker, minio(4) { sync on; heal on }"),
   );
   const [plan] = files["move.sh"].split("set -e");
   expect(plan).toMatch(/DELETES.*\n# {3}statefulset\/minio with its PVCs/);

@@ -5,7 +5,7 @@ export const on = (target, settings = "", statements = "", mode = "standalone") 
   `cluster a ${mode} < milvus 2.6.27; ${statements}; target ${target} { out "."; ${settings} } >\n`;
 
 const all = "storage rocksmq, etcd, minio";
-const several = "storage etcd(3), minio(4)";
+const several = "storage etcd(3), woodpecker, minio(4) { sync on; heal on }";
 const resized = (target) => [on(target, "", all), on(target, "storage-class fast", all)];
 
 export const kubernetesMoves = {
@@ -13,7 +13,10 @@ export const kubernetesMoves = {
   "another class with Helm": resized("helm"),
   "another class with the operator": resized("operator"),
   "more replicas": [on("k8s"), on("k8s", "", several)],
-  "more replicas with Helm": [on("helm"), on("helm", "", "storage minio(4)")],
+  "more replicas with Helm": [
+    on("helm"),
+    on("helm", "", "storage woodpecker, minio(4) { sync on; heal on }"),
+  ],
   "no change": [on("k8s"), on("k8s")],
   "from Compose": [on("compose", "", several), on("k8s", "", several)],
 };

@@ -9,7 +9,7 @@ import { codeOf, freeVariablesOf, functionsIn, jobOf, librariesIn } from "./shel
 
 const large = (target, settings = "", stores = "pulsar(3), minio(16), etcd(5)") =>
   on(target, settings, `querynode x8; proxy x2; storage ${stores}`, "distributed");
-const withoutQueue = "woodpecker, minio(16), etcd(5)";
+const withoutQueue = "woodpecker, minio(16) { sync on; heal on }, etcd(5)";
 
 const largeMoves = {
   "a large cluster to folders": [large("compose"), large("compose", 'data all "./disk"')],

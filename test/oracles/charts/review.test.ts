@@ -63,7 +63,7 @@ withOracle("helm", findHelms, ([tool]) => {
       milvus 2.6.27; environment production; workload { vectors 1M; dim 768 }
       authorization on { root secret root }
       storage pulsar(3) { image "apachepulsar/pulsar:${version}" }
-      storage etcd(3), minio(4) { credentials secret minio }
+      storage etcd(3), woodpecker, minio(4) { sync on; heal on; credentials secret minio }
       target helm { pulsar-limits ${limits} }
     >`;
       const files = emitted(compileProgram(text).resolved[0], helm).filter(({ path }) =>

@@ -138,7 +138,8 @@ describe("no data is at risk", () => {
   test.each(["k8s", "helm", "operator"])(
     "with another size of a claim on %s, which a script can shrink",
     async (target) => {
-      const disk = (size: string) => S(`storage minio(4) { disk ${size} }`);
+      const disk = (size: string) =>
+        S(`storage woodpecker, minio(4) { sync on; heal on; disk ${size} }`);
       expect((await edited(disk("100Gi"), disk("50Gi"), target)).errors).toContain(
         "apply --move` copies the data into new PVCs",
       );
@@ -152,7 +153,8 @@ describe("no data is at risk", () => {
 test.each(["k8s", "helm", "operator"])(
   "on %s, the size and class of PVCs replace no pod",
   async (target) => {
-    const disks = (size) => `storage etcd { disk ${size} }, minio(4) { disk ${size} }`;
+    const disks = (size) =>
+      `storage etcd { disk ${size} }, woodpecker, minio(4) { sync on; heal on; disk ${size} }`;
     for (const queue of ["woodpecker", "pulsar", "kafka"]) {
       const after = `${disks("200Gi")}, ${queue}; target k8s { storage-class fast }`;
       const { codes } = await edited(S(`${disks("100Gi")}, ${queue}`), S(after), target);
@@ -222,7 +224,7 @@ describe("allow data-left-behind", () => {
     [1, S(bare), S(`${bare}; config { etcd.rootPath x }`)],
     [1, S(bare), S(bare, "b")],
     [1, D(`storage pulsar(3); ${pulsar}`), D(`storage pulsar; ${pulsar}`)],
-    [1, S(), S(`${allow}; storage etcd(3), minio(4)`)],
+    [1, S(), S(`${allow}; storage etcd(3), woodpecker, minio(4) { sync on; heal on }`)],
     [1, S(), S(allow, "b")],
     [0, S(), S(bare, "b")],
     [0, S(allow), S(`${allow.replace("March", "May")}; storage etcd(3)`)],

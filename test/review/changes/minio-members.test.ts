@@ -23,7 +23,7 @@ test.each([
 test.each([
   ["compose", "kafka, minio(4)", "outage replaced-together"],
   ["k8s", "kafka, minio", "outage replaced-together"],
-  ["k8s", "woodpecker, minio(4)", "refused unsafe-store-restart"],
+  ["k8s", "woodpecker, minio(4) { sync on; heal on }", "refused unsafe-store-restart"],
 ])("new credentials on %s with %s delete no pod", async (target, stores, code) => {
   const { errors, codes } = await edit(target, login, stores);
   expect(codes).toContain(code);
@@ -31,11 +31,11 @@ test.each([
 });
 
 test.each([
-  ["k8s", "sync on", true],
-  ["helm", "sync on", true],
+  ["k8s", "sync off", true],
+  ["helm", "sync off", true],
   ["operator", 'image "milvusdb/minio:RELEASE.2025-04-22T22-12-26Z"', true],
   ["k8s", 'image "example.com/minio/minio:RELEASE.2024-12-18T13-15-44Z"', false],
-  ["k8s", "heal on; memory 9Gi", false],
+  ["k8s", "heal off; memory 9Gi", false],
 ])("on %s, %s rolls, and the first members wait: %s", async (target, setting, waits) => {
   const { errors, codes } = await edit(target, setting);
   expect(codes).toContain("restart rolling-restart");

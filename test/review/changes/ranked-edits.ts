@@ -148,11 +148,16 @@ export const rankedEdits: readonly RankedEdit[] = [
     together,
   ),
   edit(D('storage etcd { «variables { ETCD_FORCE_NEW_CLUSTER "true" }» }'), "outage"),
-  edit(D('storage minio(8) { «variables { MINIO_ERASURE_SET_DRIVE_COUNT "4" }» }'), "data"),
+  edit(
+    D(
+      'storage woodpecker, minio(8) { sync on; heal on; «variables { MINIO_ERASURE_SET_DRIVE_COUNT "4" }» }',
+    ),
+    "data",
+  ),
   edit(D('storage pulsar(3) { «variables { zkLedgersRootPath "/other" }» }'), "data"),
   edit(S("storage minio { disk «50|100»Gi }"), "refused", noSize, ownClaim),
   edit(S("storage minio { disk «100|50»Gi }"), "refused", noSize),
-  edit(S("storage minio(4) { disk «50|100»Gi }"), "refused", noSize),
+  edit(S("storage woodpecker, minio(4) { sync on; heal on; disk «50|100»Gi }"), "refused", noSize),
   edit(S("storage rocksmq; standalone { disk «50|100»Gi }"), "refused", noSize, ownClaim),
   edit(S("storage rocksmq; standalone { disk «50|10»Gi }"), "refused", noSize),
   edit(S('storage etcd { image "milvusdb/etcd:3.«5.25|7.0»-r1" }'), "data"),

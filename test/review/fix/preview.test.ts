@@ -60,7 +60,7 @@ test("a reason that binds only the fixer is no caution", async () => {
 });
 
 test("a program's finding says without --fix why its fix is skipped", async () => {
-  const store = `storage woodpecker, minio(4) { ${withdrawn.replace(/: (.*)/, ' "$1"')} }`;
+  const store = `storage woodpecker, minio(4) { sync on; heal on; ${withdrawn.replace(/: (.*)/, ' "$1"')} }`;
   const report = await check({ "a.mvs": `cluster a distributed < milvus 2.6.27; ${store} >` });
   expect(report).toContain("stop Milvus before you deploy this edit");
 });

@@ -40,7 +40,11 @@ const application = `services:
 test.each([
   [`storage minio { image "${withdrawn}@sha256:${"a".repeat(64)}" }`, "digest", {}],
   [`storage minio { image "${withdrawn}"; disk off }`, "no volume", {}],
-  [`storage woodpecker, minio(4) { image "${withdrawn}" }`, "Woodpecker's log", {}],
+  [
+    `storage woodpecker, minio(4) { sync on; heal on; image "${withdrawn}" }`,
+    "Woodpecker's log",
+    {},
+  ],
   ["expose minio 192.168.1.5:9000", "on purpose", {}],
   ["expose minio 9000; target k8s { }", "inside Kubernetes", {}],
   [

@@ -95,7 +95,10 @@ test("a move of the objects does not ask the shared network for the old store", 
   const host = createMemoryHost({ files: { "cluster.mvs": program(joined) } });
   await milvuscOn(host, ["build"]);
 
-  host.writeFile("cluster.mvs", program(joined, "storage minio(4);"));
+  host.writeFile(
+    "cluster.mvs",
+    program(joined, "storage woodpecker, minio(4) { sync on; heal on };"),
+  );
   const { files } = await milvuscOn(host, ["build", "--script", "move.sh"]);
   expect(files["move.sh"]).toMatch(/^ +start_old_store minio 9000 .* shared$/m);
 });

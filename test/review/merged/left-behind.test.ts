@@ -62,7 +62,7 @@ describe("a backup", () => {
       settings: `annotate serviceaccount backup "eks.amazonaws.com/role-arn" "${role}"`,
       own: "serviceAccount: { create: true, name: shop }",
     },
-    { statements: "storage minio(4) { credentials secret objects }" },
+    { statements: "storage woodpecker, minio(4) { sync on; heal on; credentials secret objects }" },
   ])("lacks nothing with %j", async (parts) => {
     expect(await lacks(parts)).toBe("");
   });

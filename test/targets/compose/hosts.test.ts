@@ -33,7 +33,11 @@ describe.each([
   ["standalone", "storage etcd(3), minio(4), kafka(3)", "standalone"],
   ["standalone", "storage seaweedfs, pulsar; attu", "standalone, attu"],
   ["standalone", "monitor", "prometheus, grafana"],
-  ["distributed", "attu; storage minio(4); expose minio 127.0.0.1:9000", "proxy, attu"],
+  [
+    "distributed",
+    "attu; storage woodpecker, minio(4) { sync on; heal on }; expose minio 127.0.0.1:9000",
+    "proxy, attu",
+  ],
   ["distributed", "storage pulsar(3)", "mixcoord, proxy, streamingnode, querynode, datanode"],
 ])("%s with %s, and %s on a shared network", (mode, statements, members) => {
   test.each([`join "apps"`, "network apps"])("%s", (setting) => {

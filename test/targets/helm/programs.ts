@@ -81,7 +81,7 @@ export const programs: Readonly<Record<string, string>> = {
   "settings as variables":
     "cluster theta distributed < milvus 2.4.0; storage pulsar(3), minio, etcd(3) >",
   "the log as a service":
-    "cluster logs distributed < milvus 3.0.6; storage woodpecker(4), minio(4), etcd(3) >",
+    "cluster logs distributed < milvus 3.0.6; storage woodpecker(4), minio(4) { sync on; heal on }, etcd(3) >",
   "a log inside":
-    "cluster rag distributed < milvus 2.6.27; storage woodpecker, minio(4), etcd(3); querynode x2 >",
+    "cluster rag distributed < milvus 2.6.27; storage woodpecker, minio(4) { sync on; heal on }, etcd(3); querynode x2 >",
 };

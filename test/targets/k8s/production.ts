@@ -22,12 +22,12 @@ const programs: readonly (readonly [string, string])[] = [
   [
     "log servers",
     `cluster c distributed < milvus 3.0.6; environment production; proxy x2; attu;
-  storage woodpecker(4), minio(4) { credentials secret "m" }, etcd(3); target k8s { service node-port 30530 } >`,
+  storage woodpecker(4), minio(4) { sync on; heal on; credentials secret "m" }, etcd(3); target k8s { service node-port 30530 } >`,
   ],
   [
     "RustFS",
     `cluster d distributed < milvus 2.6.27; environment production;
-  storage woodpecker, rustfs(4) { credentials secret "m" }, etcd(3) >`,
+  storage woodpecker, rustfs(4) { sync on; credentials secret "m" }, etcd(3) >`,
   ],
   [
     "one process",

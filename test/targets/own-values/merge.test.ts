@@ -95,7 +95,11 @@ test("own values replace our defaults, and leave the rest", async () => {
 
 test("what follows from a replaced default goes with it", async () => {
   const own = "minio: { secretKey: longenough }\netcd: { pdb: { create: true } }";
-  const { output, files } = await built("storage etcd(3), minio(4)", own, "network-policies off");
+  const { output, files } = await built(
+    "storage etcd(3), woodpecker, minio(4) { sync on; heal on }",
+    own,
+    "network-policies off",
+  );
   expect(output).not.toContain("MINIO_SECRET_ACCESS_KEY");
   expect(files[1].text.match(/name: p-\w+/g)).toEqual(["name: p-minio"]);
 });
@@ -158,7 +162,7 @@ test.each(["helm", "operator"])(
 
 test("a newer chart gets no default of an older one, unless it locates the data", async () => {
   const { values } = await built(
-    "storage etcd(3), minio(4); proxy x1",
+    "storage etcd(3), woodpecker, minio(4) { sync on; heal on }; proxy x1",
     "",
     "defaults chart; chart 5.0.99",
   );

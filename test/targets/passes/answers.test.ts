@@ -42,7 +42,7 @@ describe("a limit of Compose", () => {
 
   test("also holds if the load balancer publishes the store", async () => {
     const text = torn(
-      'storage minio(4); allow unsafe-woodpecker-store "a test"; expose minio 127.0.0.1:9000',
+      'storage woodpecker, minio(4) { sync on; heal on }; allow unsafe-woodpecker-store "a test"; expose minio 127.0.0.1:9000',
     ).replace(" internal", "");
     expect(await problems(text, "compose")).toEqual(["error unsupported-by-compose"]);
   });

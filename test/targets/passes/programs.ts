@@ -37,7 +37,7 @@ const choices = fc.record({
   objects: fc.constantFrom(
     "storage minio",
     "storage minio",
-    "storage minio(4)",
+    "storage woodpecker, minio(4) { sync on; heal on }",
     'external s3 "s3.example.com:443" { bucket vectors; credentials secret s3 }',
   ),
   hasPulsar: sometimes,

@@ -21,6 +21,7 @@ export const tuningVariables: Readonly<Record<string, readonly string[]>> = {
     "ETCD_HEARTBEAT_INTERVAL",
     "ETCD_ELECTION_TIMEOUT",
   ],
+  objects: ["MINIO_FS_OSYNC"],
   brokers: [
     "KAFKA_CFG_MESSAGE_MAX_BYTES",
     "KAFKA_CFG_REPLICA_FETCH_MAX_BYTES",

@@ -127,7 +127,8 @@ const defaultSizes = (): DefaultSizes => ({
 });
 
 function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
-  const image = sizes.image ?? imageOf(name, context.line.name);
+  // The etcd that Milvus is released with has bugs that only affect several members.
+  const image = sizes.image ?? imageOf(count > 1 ? "replicated-etcd" : name, context.line.name);
   const component = plannedProcess({
     name,
     count,

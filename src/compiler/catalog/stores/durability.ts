@@ -24,8 +24,8 @@ export interface Durability {
   readonly folder?: string;
   /** The key of milvus.yaml that moves that folder. */
   readonly folderKey?: string;
-  /** The default of the setting `sync`. Missing if the store does not have that setting. */
-  readonly sync?: "on" | "off";
+  /** Whether the store has the setting `sync`, which is on by default. */
+  readonly hasSyncSetting?: true;
   /** What a user should know before `sync on`. */
   readonly caveat?: string;
   /** The option of ext4 and XFS that has the same effect. */
@@ -47,7 +47,7 @@ const minio: Durability = {
   onDisk: "up to 30 seconds later: it syncs the file, but not its name",
   loss: "the last object, and leave its collection unusable",
   switches: [{ names: ["MINIO_FS_OSYNC"], value: "on", harmless: /^on$/, neededBy: "all" }],
-  sync: "off",
+  hasSyncSetting: true,
   caveat:
     "Each upload then syncs all disks of the host, which is slow if other programs write much there.",
   mountOption: "dirsync",
@@ -61,7 +61,7 @@ const cloudStore: Durability = {
 
 const insideMilvus = {
   onDisk: whenKernelWrites,
-  sync: "off",
+  hasSyncSetting: true,
   caveat: "Writes then take longer.",
   mountOption: "sync",
 } as const satisfies Partial<Durability>;
@@ -105,7 +105,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
       },
       { names: ["RUSTFS_DRIVE_SYNC_ENABLE"], value: "true", harmless: /^true$/i, neededBy: "none" },
     ],
-    sync: "off",
+    hasSyncSetting: true,
     caveat: "A bucket that exists keeps its mode until you change it through RustFS' admin API.",
     source: "rustfs/rustfs docs/operations/durability-modes.md at 20d1266496ba",
   },
@@ -113,7 +113,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
     onDisk: whenKernelWrites,
     loss: recentFiles,
     folder: "/data",
-    sync: "on",
+    hasSyncSetting: true,
     mountOption: "sync",
     source: "seaweedfs/seaweedfs weed/s3api, weed/filer/leveldb2 @4.44",
   },
@@ -132,7 +132,6 @@ export const durabilities: Readonly<Record<string, Durability>> = {
     loss: recentRows,
     folder: "/var/lib/milvus/rdb_data",
     folderKey: "rocksmq.path",
-    sync: "on",
     source: "milvus-io/milvus pkg/mq/mqimpl/rocksmq/server/rocksmq_impl.go",
   },
   natsmq: {
@@ -150,7 +149,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
       pulsarSwitch("journalWriteData", "true", "none"),
       pulsarSwitch("forceSync", "yes", "none"),
     ],
-    sync: "on",
+    hasSyncSetting: true,
     source: "apache/pulsar conf/standalone.conf, conf/bookkeeper.conf, conf/zookeeper.conf",
   },
   kafka: {
@@ -164,7 +163,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
         neededBy: "all",
       },
     ],
-    sync: "on",
+    hasSyncSetting: true,
     source: "Kafka's broker setting log.flush.interval.messages",
   },
   woodpecker: {

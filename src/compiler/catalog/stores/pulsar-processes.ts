@@ -21,6 +21,7 @@ import {
   volume,
 } from "../processes.ts";
 import { each, ownHost, ownName, text, variable } from "../variables.ts";
+import { printStandalonePulsarExtension, pulsarBrokerExtension } from "./long-stop.ts";
 import { printReserve } from "./reserve.ts";
 import { pulsarRetention } from "./retention.ts";
 
@@ -180,7 +181,8 @@ export function standaloneOf(request: Request): PlannedComponent {
     command: startWith(
       "standalone.conf",
       "standalone -nss -nfw",
-      printReserve(dataPath) + printCookieSync(request),
+      // The extension comes first, because it may need the age of the newest file.
+      printStandalonePulsarExtension(dataPath) + printReserve(dataPath) + printCookieSync(request),
     ),
     variables: [
       // Without an advertised address, Pulsar redirects clients to localhost.
@@ -307,7 +309,7 @@ export function brokerOf(request: Request): PlannedComponent {
   const copies = String(Math.min(2, count));
   return processOf(request, "broker", {
     ...broker,
-    command: startWith("broker.conf", "broker"),
+    command: startWith("broker.conf", "broker", pulsarBrokerExtension),
     variables: [
       ...stores,
       variable("clusterName", context.queue.clusterName ?? context.cluster),

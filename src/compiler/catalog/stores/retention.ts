@@ -4,7 +4,6 @@
  */
 import { literalOf } from "../../model/queries.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
-import { isReleaseAtLeast, releaseOf } from "../images.ts";
 import { plainText } from "../variables.ts";
 
 /** These are Kafka's own defaults. Without them, the operator would fall back to the subchart's limit of 1Gi. */
@@ -15,7 +14,7 @@ export const kafkaRetention = {
 
 /**
  * Pulsar has no delay like Kafka's. A longer `retentionCheckIntervalInSeconds` does not help: Milvus 2.6 moves its
- * subscription to the end when it starts, and that makes Pulsar delete at once.
+ * subscription to the end when it starts, and that makes Pulsar delete at once. long-stop.ts has the remedy.
  */
 export const pulsarRetention = {
   defaultRetentionTimeInMinutes: "10080",
@@ -73,7 +72,7 @@ export function findBroker({ components }: Deployment): Component | undefined {
 }
 
 /** Returns the variables that take effect on one of the targets. The chart and the operator run Bitnami's Kafka. */
-function variablesInEffect({ variables, image }: Component, targets: readonly string[]) {
+export function variablesInEffect({ variables, image }: Component, targets: readonly string[]) {
   const hasChart = targets.includes("helm") || targets.includes("operator");
   return variables.filter(({ name }) => hasChart || !isOnlyForBitnami(name, image));
 }
@@ -114,24 +113,6 @@ export function findAge(product: string, settings: readonly QueueSetting[]): Age
     return { name: setting.name, seconds: seconds < 0 ? Number.POSITIVE_INFINITY : seconds };
   }
   return undefined;
-}
-
-/** Returns whether Milvus gets the time to read its last rows after a stop of any length. */
-export function outlastsStops(broker: Component, target: string): boolean {
-  // The default of a variable from `env` proves nothing, because the environment can set another value.
-  const settings = variablesInEffect(broker, [target]).map(({ name, value }) => ({
-    name,
-    text: plainText(value),
-  }));
-  if (findAge(broker.product, settings)?.seconds === Number.POSITIVE_INFINITY) return true;
-
-  // The charts run Kafka 3.1. Other makers number their images in other ways.
-  const readsDelay =
-    ["compose", "k8s"].includes(target) &&
-    /\bapache\/kafka/.test(broker.image) &&
-    isReleaseAtLeast(releaseOf(broker.image), "3.8");
-  const delay = settings.find(({ name }) => name === kafkaDelay.name);
-  return readsDelay && Number(delay?.text) >= Number(kafkaDelay.value);
 }
 
 /** Returns what keeps the last rows of a cluster that is stopped already. */

@@ -89,15 +89,22 @@ const etcdBugs: readonly EtcdBug[] = [
 /** The first release that has none of these bugs, in the series that Milvus is released with. */
 export const etcdWithoutBugs = etcdBugs.at(-1)?.fixedIn[0];
 
-/** etcd's own images. Those for Bitnami's chart have other start scripts, and no known tag with the fixes. */
+/** etcd's own images. */
 const officialEtcd = /(?:^|\/)(?:coreos|etcd-development)\/etcd:v\d+\.\d+\.\d/;
+
+/** The images for Bitnami's chart. They have other start scripts, and no tag with the fixes is known. */
+const chartEtcd = /(?:^|\/)(?:milvusdb|bitnami\w*)\/etcd:\d+\.\d+\.\d/;
+
+export function isChartEtcd(image: string): boolean {
+  return chartEtcd.test(image);
+}
 
 /** The worst bug of an etcd image, and the first release of its series that has none of the bugs. */
 export function etcdBugOf(
   image: string,
   members: number,
 ): (EtcdBug & { readonly firstGood: string }) | undefined {
-  if (members < 2 || !officialEtcd.test(image)) return undefined;
+  if (members < 2 || !(officialEtcd.test(image) || isChartEtcd(image))) return undefined;
 
   const release = releaseOf(image);
   const series = `${seriesOf(release).join(".")}.`;

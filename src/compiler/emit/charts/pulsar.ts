@@ -1,6 +1,7 @@
 /** Values for the Pulsar charts, which always run ZooKeeper, bookies, brokers and a proxy as separate pods. */
 
 import { zookeeperOptions } from "../../catalog/charts/long-defaults.ts";
+import { chartExtendsRetention, pulsarBrokerExtension } from "../../catalog/stores/long-stop.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { dependencyOf, totalBytes } from "../../model/queries.ts";
@@ -105,8 +106,22 @@ function process(name: PulsarProcess, placed: Pulsar, layout: Installation): Yam
     securityContext: layout.options.assignedIds ? false : undefined,
     volumes: pulsarVolumes(name, placed, layout),
     restartPodsOnConfigMapChange: true,
+    additionalCommand: extendsRetention(name, placed, layout)
+      ? `eval "$${retentionVariable}";`
+      : undefined,
     configData: pulsarSettings(name, placed, layout),
   };
+}
+
+/** The script is in a variable, because the chart can only add a single line to the broker's command. */
+const retentionVariable = "RETENTION_SCRIPT";
+
+function extendsRetention(part: PulsarPart, { component }: Pulsar, layout: Installation): boolean {
+  return (
+    part === "broker" &&
+    layout.pulsar === pulsarSections[1] &&
+    chartExtendsRetention(component, layout.deployment, layout.target)
+  );
 }
 
 /**
@@ -196,6 +211,7 @@ function pulsarSettings(part: PulsarPart, placed: Pulsar, layout: Installation):
   if (part === "broker")
     for (const key of quorums)
       if (!own.has(key)) own.set(key, String(Math.min(2, component.count)));
+  if (extendsRetention(part, placed, layout)) own.set(retentionVariable, pulsarBrokerExtension);
   return nonEmpty(own);
 }
 

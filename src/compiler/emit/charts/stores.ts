@@ -1,6 +1,8 @@
 /** Values of the subcharts for etcd, MinIO and Kafka. Each installer adds the images of etcd and Kafka. */
 
-import { healArgument } from "../../catalog/stores/healing.ts";
+import { healsOn } from "../../catalog/stores/heal-obstacles.ts";
+import { healArgument, healVariables } from "../../catalog/stores/healing.ts";
+import { chartExtendsRetention, chartKafkaScript } from "../../catalog/stores/long-stop.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { loginIn, publishedEndpoint } from "../../model/queries.ts";
 import type { Component, Template, Variable } from "../../model/schema.ts";
@@ -131,7 +133,10 @@ function minio(store: Store, layout: Installation): Values {
   const existingSecret = onlySecret(password?.value ?? "")?.secret ?? "";
   const plainCredential = (one: Variable | undefined): string =>
     existingSecret === "" ? (knownText(one?.value ?? "") ?? "") : "";
-  const others = passedVariables(store).filter((one) => one !== user && one !== password);
+  const heals = healsOn(component, layout.deployment, layout.target);
+  const others = passedVariables(store)
+    .filter((one) => one !== user && one !== password)
+    .filter(({ name }) => heals || name !== healVariables.script);
   return {
     mode: count > 1 ? "distributed" : "standalone",
     replicas: count > 1 ? count : undefined,
@@ -144,10 +149,7 @@ function minio(store: Store, layout: Installation): Values {
     environment: nonEmpty(
       new Map(others.map(({ name, value }) => [name, literal(knownText(value) ?? "")])),
     ),
-    extraArgs: nonEmpty([
-      ...consoleArguments(component, layout),
-      ...(component.heals ? [healArgument] : []),
-    ]),
+    extraArgs: nonEmpty([...consoleArguments(component, layout), ...(heals ? [healArgument] : [])]),
     ...storeValues(store, layout),
     ...probeKeys(component, layout),
     securityContext: layout.options.assignedIds ? { enabled: false } : undefined,
@@ -179,6 +181,9 @@ function kafka(store: Store, layout: Installation): Values {
   return {
     replicaCount: component.count,
     persistence: persistence(component, layout),
+    command: chartExtendsRetention(component, layout.deployment, layout.target)
+      ? ["bash", "-c", literal(chartKafkaScript)]
+      : undefined,
     ...bitnamiVariables(store, variables, layout),
     ...storeValues(store, layout),
     ...probeKeys(component, layout),

@@ -1,4 +1,5 @@
 /** Volumes of a pod: claims for persistent data, temporary disks and folders for everything else. */
+import { seaweedFolder } from "../../catalog/stores/seaweed-folder.ts";
 import { formatBytes } from "../../model/quantity.ts";
 import { isMilvus, totalBytes } from "../../model/queries.ts";
 import type { Component, Confinement, Deployment, Variable, Volume } from "../../model/schema.ts";
@@ -33,7 +34,8 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
   const volumes: Yaml[] = [];
   const mounts: Yaml[] = [];
   for (const volume of component.volumes) {
-    mounts.push({ name: volume.name, mountPath: volume.path });
+    const subPath = hasDataSubfolder(component, volume) ? seaweedFolder.subPath : undefined;
+    mounts.push({ name: volume.name, mountPath: volume.path, subPath });
     if (volume.persistent) claims.push(claim(volume, layout, component));
     else
       volumes.push(
@@ -66,6 +68,11 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
     );
   }
   return { claims, volumes, mounts, seeds, folders };
+}
+
+/** Returns whether the container mounts only a subfolder of the volume, which an init container must prepare. */
+export function hasDataSubfolder({ product }: Component, { persistent }: Volume): boolean {
+  return product === "seaweedfs" && persistent;
 }
 
 /** Folders that the process writes to outside its volumes. They need mounts, because the image is read-only. */

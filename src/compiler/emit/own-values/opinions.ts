@@ -102,7 +102,7 @@ export function storeLeaf(
 
   const own = workloadLeaf(leaf, subject);
   const variable =
-    /^(?:extraEnvVars|configData)\.(.*)/.exec(subject.key)?.[1] ??
+    /^(?:extraEnvVars|configData|environment)\.(.*)/.exec(subject.key)?.[1] ??
     [...variableKeys].find(([, key]) => key === subject.key)?.[0];
   if (variable !== undefined) return storeVariable(own, variable, subject);
   if (/(?:^|\.)images?\.(?:\w+\.)?(?:registry|repository|tag)$/.test(subject.key))

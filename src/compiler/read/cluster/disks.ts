@@ -1,6 +1,8 @@
 /** Where the server of a store keeps its data: the folders that it is told to use, and what is mounted there. */
 import { bitnamiMinioFolder } from "../../catalog/image-traits.ts";
 import { familyOf } from "../../catalog/products.ts";
+import { seaweedFolder } from "../../catalog/stores/seaweed-folder.ts";
+import { itemsAt, textAt, type YamlNode } from "../node.ts";
 import { isWithin, mountOf, normalPath } from "../paths.ts";
 import { currentText, known, resolvedOf, unknown, type Value } from "../value.ts";
 import type { Disk, Mount, Workload } from "../view.ts";
@@ -33,17 +35,25 @@ export function disksAt({ name, mounts, node }: Workload, folder: Value): readon
     if (found === undefined || !isLasting(found.mount))
       return { workload: name, path, kind: "none", source: known("", found?.mount.at), below: "" };
     const { kind, source, backing, hasDevice, folder: bound } = found.mount;
+    const isInSubfolder = found.below === seaweedFolder.subPath && preparesSubfolder(node);
     return {
       workload: name,
       path,
       kind,
       source,
-      below: found.below,
+      below: isInSubfolder ? "" : found.below,
+      ...(isInSubfolder && { isInSubfolder }),
       backing,
       hasDevice,
       folder: bound,
     };
   });
+}
+
+function preparesSubfolder(workload: YamlNode | undefined): boolean {
+  return itemsAt(workload, "spec", "template", "spec", "initContainers").some(
+    (container) => textAt(container, "name") === seaweedFolder.initContainer,
+  );
 }
 
 export function isLasting(mount: Mount): mount is Mount & { readonly kind: Disk["kind"] } {

@@ -42,7 +42,10 @@ export function findUnsyncedServer(
     if (folders.length === 0) continue;
 
     // Only root may change the top folder of a PVC.
-    const mayChangeFolders = view.target === "compose" || store.placement === "inside";
+    const mayChangeFolders =
+      view.target === "compose" ||
+      store.placement === "inside" ||
+      store.disks.every(({ isInSubfolder }) => isInSubfolder);
     if (durability.folder !== undefined) {
       if (mayChangeFolders && syncsFolders(store, server)) continue;
       return { server, durability, folders: folders.map(shellWord) };

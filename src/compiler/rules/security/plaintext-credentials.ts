@@ -22,7 +22,7 @@ export const plaintextCredentials = defineRule({
     known: message`${"component"} uses its well-known default user and password`,
   },
   examples: {
-    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi; sync on } >`,
+    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, nameOf, origins, place, written, report }) {

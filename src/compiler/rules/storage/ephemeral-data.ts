@@ -16,8 +16,8 @@ export const ephemeralData = defineRule({
     lost: message`${"component"} has no persistent disk: ${"what"} would be lost with the container`,
   },
   examples: {
-    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; sync on; disk off } >`,
-    right: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; sync on; disk 100Gi } >`,
+    wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk off } >`,
+    right: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk 100Gi } >`,
   },
   check({ deployment, report }) {
     for (const { group, component, what, inMemory } of lossesOf(deployment)) {

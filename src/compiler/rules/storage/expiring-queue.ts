@@ -1,9 +1,5 @@
-import {
-  findAge,
-  findBroker,
-  outlastsStops,
-  settingsOfBroker,
-} from "../../catalog/stores/retention.ts";
+import { outlastsStops } from "../../catalog/stores/long-stop.ts";
+import { findAge, findBroker, settingsOfBroker } from "../../catalog/stores/retention.ts";
 import { formatDuration } from "../../model/quantity.ts";
 import { atVariable } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
@@ -50,7 +46,7 @@ export const expiringQueue = defineRule({
     }
 
     const isSafe = (targets.length > 0 ? targets : ["compose"]).every((target) =>
-      outlastsStops(broker, target),
+      outlastsStops(broker, deployment, target),
     );
     if (!isSafe) report("stop", { at: ["dependencies", "queue"], component, params: { queue } });
   },

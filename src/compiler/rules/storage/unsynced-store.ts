@@ -27,8 +27,8 @@ export const unsyncedStore = defineRule({
   source: "measured with power cuts on ext4 and XFS; src/compiler/catalog/stores/durability.ts",
   messages,
   examples: {
-    wrong: `${withoutObjects}, minio { ${minioSettings} } >`,
-    right: `${withoutObjects}, minio { ${minioSettings}; sync on } >`,
+    wrong: `${withoutObjects}, minio { ${minioSettings}; sync off } >`,
+    right: `${withoutObjects}, minio { ${minioSettings} } >`,
   },
   check(context) {
     const { deployment, targets, written, report } = context;

@@ -3,6 +3,7 @@ import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
 import { productOf } from "../../catalog/products.ts";
 import { searchersOf } from "../../catalog/sizing/copies.ts";
 import { spansZones } from "../../catalog/stores/clouds.ts";
+import { healsOn } from "../../catalog/stores/heal-obstacles.ts";
 import { isAtLeast } from "../../catalog/version.ts";
 import { type Assumption, assumptions } from "../../model/assumptions.ts";
 import { hasOwnSettings } from "../../model/own-values.ts";
@@ -141,7 +142,9 @@ function assumptionsOf(
       .map(({ group }) => group),
     healing:
       unit !== "process" && (target === "helm" || target === "operator")
-        ? deployment.components.flatMap(({ name, heals }) => (heals ? name : []))
+        ? deployment.components.flatMap((store) =>
+            healsOn(store, deployment, target) ? store.name : [],
+          )
         : [],
     place: spread
       .filter((part) => nodeLabelsOf(deployment, target, part).size > 0)

@@ -1,6 +1,7 @@
 export { assumedSurvival } from "./assumed-survival.ts";
 export { ineffectiveRedundancy } from "./ineffective-redundancy.ts";
 export { manualHealing } from "./manual-healing.ts";
+export { missingStoreChoice } from "./missing-store-choice.ts";
 export { shortStopTimeout } from "./short-stop-timeout.ts";
 export { singleReplica } from "./single-replica.ts";
 export { unforcedCopies } from "./unforced-copies.ts";

@@ -1,10 +1,10 @@
 import { isLikeMinio } from "../../catalog/products.ts";
+import { findHealObstacle, healsOn } from "../../catalog/stores/heal-obstacles.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { edit, fixAt, withSettings } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
-import { findHealObstacle } from "./heal-obstacles.ts";
 import { judgedTargets } from "./wording.ts";
 
 const byHand =
@@ -23,16 +23,17 @@ export const manualHealing = defineRule({
   why:
     "A member of MinIO or Silo that returns does not catch up. After a node upgrade, many files lack parts, " +
     "and the loss of one node's disks destroys them.",
-  help: "Write `heal on` in the block of the store.",
+  help: "Set `heal on` in the store's block.",
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
     production: message`a member of ${"store"} that was away does not catch up until you heal it by hand`,
     goal: message`"survive" holds only if you heal ${"store"} by hand whenever a node was away`,
   },
-  examples: { wrong: example(""), right: example("; heal on") },
+  examples: { wrong: example("; heal off"), right: example("") },
   check({ deployment, targets, environment, written, report }) {
     const store = deployment.components.find(({ product }) => isLikeMinio(product));
-    if (store === undefined || store.count === 1 || store.heals) return;
+    if (store === undefined || store.count === 1) return;
+    if (judgedTargets(targets).every((target) => healsOn(store, deployment, target))) return;
 
     const { name, product, count } = store;
     const turnedOff = written(["components", name, "heals"]);

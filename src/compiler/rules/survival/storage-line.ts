@@ -4,12 +4,11 @@ import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { type Span, textOfSpan } from "../../../base/text/source.ts";
-import { isLikeMinio, productOf } from "../../catalog/products.ts";
+import { productOf } from "../../catalog/products.ts";
 import { hasLogInObjects } from "../../catalog/stores/woodpecker-log.ts";
 import { dependencyOf } from "../../model/queries.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { clusterAt } from "../../syntax/find.ts";
-import { findHealObstacle } from "./heal-obstacles.ts";
 import type { Problem, Remedy, StoreChange } from "./remedies.ts";
 import { leaveWoodpecker, productSettings } from "./store-patch.ts";
 
@@ -32,7 +31,6 @@ export function adviseStorage(
       store,
       itemsByStore.get(store) ?? [],
       changes.find(({ replaces }) => replaces === store),
-      problem,
     ),
   );
   const statement = `\`storage ${line.join(", ")}\``;
@@ -78,7 +76,6 @@ function printStore(
   store: string,
   items: readonly ast.Item[],
   change: StoreChange | undefined,
-  problem: Problem,
 ): string {
   const dropped = [
     ...(change?.spread ? ["spread"] : []),
@@ -90,24 +87,9 @@ function printStore(
     .map(printSetting);
   if (change?.spread) settings.push(`spread ${change.spread}`);
 
-  const isHealWritten = settings.some((setting) => setting.startsWith("heal "));
-  if (change && !isHealWritten && needsHealing(change, problem)) settings.push("heal on");
-
   const count = change?.count ?? items.map(({ values }) => values[0]?.members?.text).find(Boolean);
   const head = `${change?.product ?? store}${count ? `(${count})` : ""}`;
   return settings.length > 0 ? `${head} { ${settings.join("; ")} }` : head;
-}
-
-/** Returns whether `manual-healing` would ask for `heal on` after the change. */
-function needsHealing(
-  { product, count }: StoreChange,
-  { deployment, target, loss }: Problem,
-): boolean {
-  if (!isLikeMinio(product) || loss.unit === "process") return false;
-
-  // A store that replaces another product has its default image.
-  const store = deployment.components.find((component) => component.product === product);
-  return !store || (!store.heals && !findHealObstacle({ ...store, count }, deployment, [target]));
 }
 
 /** Prints a setting on one line. What may be a password is left out. */

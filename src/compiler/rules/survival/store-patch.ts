@@ -5,7 +5,6 @@ import { applyEdits } from "../../../base/diagnostics/fix.ts";
 import { listed } from "../../../base/text/lists.ts";
 import type { Span } from "../../../base/text/source.ts";
 import { componentNames } from "../../catalog/products.ts";
-import { durabilityOf } from "../../catalog/stores/durability.ts";
 import { replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { Deployment } from "../../model/schema.ts";
 import type * as ast from "../../syntax/ast.ts";
@@ -47,11 +46,9 @@ export function fixStores(
   const renamings = changes.flatMap((change) => renameStore(cluster, change));
   const renamed = applyEdits(source.text.slice(start, end), renamings, start);
 
-  const statements = changes.flatMap((change): Statement[] => {
-    const { product, count, spread } = change;
+  const statements = changes.map(({ product, count, spread }): Statement => {
     const store: Level = [`storage ${product}`, `(${count})`];
-    const statement: Statement = spread ? [store, ["spread", spread]] : [store];
-    return losesSync(deployment, change) ? [[store, ["sync", "on"]], statement] : [statement];
+    return spread ? [store, ["spread", spread]] : [store];
   });
   const { text } = setStatements({ name: source.name, text: renamed }, deployment.name, [
     ...further,
@@ -60,12 +57,6 @@ export function fixStores(
 
   const stores = listed(changes.map(({ product, count }) => `\`${product}(${count})\``));
   return [unsafeFix(`use ${stores}`, withoutEqualEnds(cluster.span, text))];
-}
-
-/** Whether a store that syncs gives way to a product that by default does not. */
-function losesSync({ dependencies }: Deployment, { replaces, product }: StoreChange): boolean {
-  const syncs = dependencies.some((store) => store.product === replaces && store.syncs);
-  return syncs && replaces !== product && durabilityOf(product)?.sync === "off";
 }
 
 function renameStore(

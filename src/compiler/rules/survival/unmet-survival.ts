@@ -53,7 +53,7 @@ const example = (members: number): string =>
   "distributed < survive zone; workload { vectors 1M; dim 768 }; roles { spread zone }; " +
   "mixcoord x2; proxy x2; streamingnode x2; querynode x2; " +
   "storage kafka(3) { spread zone }, etcd(3) { spread zone }, " +
-  `minio(${members}) { spread zone; heal on }; target k8s { } >`;
+  `minio(${members}) { spread zone }; target k8s { } >`;
 
 export const unmetSurvival = defineRule({
   code: "unmet-survival",

@@ -7,7 +7,7 @@ import {
   replicatedQueueFor,
 } from "../../catalog/stores/woodpecker-log.ts";
 import { hasFeature } from "../../catalog/version.ts";
-import type { Deployment } from "../../model/schema.ts";
+import type { Dependency, Deployment } from "../../model/schema.ts";
 import { dependencyOf } from "../queries.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
@@ -33,23 +33,22 @@ export const unsafeWoodpeckerStore = defineRule({
     members: message`if the ${"members"} members of ${"product"} go down in turn, Woodpecker loses rows`,
   },
   examples: {
-    wrong: "distributed < storage woodpecker, minio(4) >",
+    wrong: "distributed < storage woodpecker, minio(4) { sync on; heal on } >",
     right: "distributed < storage kafka(3), minio(4) >",
   },
-  check({ deployment, environment, targets, written, place, report }) {
-    const store = findUnsafeLogStore(deployment.dependencies);
+  check({ deployment, environment, targets, origins, written, place, report }) {
+    const store = findStartableLogStore(deployment);
     if (store === undefined) return;
 
-    // `invalid-erasure-set` and `unsupported-queue` report a cluster that cannot start.
-    const { product, members } = store;
-    const { milvusVersion: version, mode } = deployment;
-    if (!productOf(product)?.supports({ version, mode, count: members })) return;
-    if (!hasFeature(version, "woodpecker")) return;
+    // `missing-store-choice` has stopped the build, and explains the same risk.
+    const isAllowed = deployment.allowances.some(({ code }) => code === "missing-store-choice");
+    if (origins.get(["dependencies", "queue"])?.kind === "default" && !isAllowed) return;
 
     // If an `external` queue has an error, Woodpecker only stands in for it.
     const queueWords = written(["dependencies", "queue"]);
     if (queueWords && textOfSpan(queueWords).startsWith("external")) return;
 
+    const { product, members } = store;
     const queue = replicatedQueueFor(targets);
     const edit = queueWords ? `replace Woodpecker with \`${queue}\`` : `write \`storage ${queue}\``;
     report("members", {
@@ -85,6 +84,19 @@ export const unsafeWoodpeckerStore = defineRule({
     },
   },
 });
+
+/**
+ * Returns the replicated object store that holds Woodpecker's log, unless the cluster can't start at all.
+ * `invalid-erasure-set` and `unsupported-queue` report that.
+ */
+export function findStartableLogStore(deployment: Deployment): Dependency | undefined {
+  const { dependencies, milvusVersion: version, mode } = deployment;
+  const store = findUnsafeLogStore(dependencies);
+  if (store === undefined || !hasFeature(version, "woodpecker")) return undefined;
+
+  const canStart = productOf(store.product)?.supports({ version, mode, count: store.members });
+  return canStart ? store : undefined;
+}
 
 /**
  * Returns whether this rule, `single-member` or `unmet-survival` tells the user to replace Woodpecker. No other rule

@@ -1,6 +1,6 @@
+import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
 import { placeOfKey } from "../../model/own-values.ts";
 import { defineRule, message } from "../rule.ts";
-import { findHealObstacle } from "./heal-obstacles.ts";
 
 const byHand = "Remove `heal on`, and heal the store by hand: see `milvusc explain drain`.";
 
@@ -36,8 +36,11 @@ export const unsupportedHealing = defineRule({
     wrong: "distributed < storage kafka(3), minio(18) { heal on } >",
     right: "distributed < storage kafka(3), minio(18) >",
   },
-  check({ deployment, targets, ownPlaces, report }) {
-    const store = deployment.components.find(({ heals }) => heals);
+  check({ deployment, targets, origins, ownPlaces, report }) {
+    // The default gives way to an obstacle.
+    const store = deployment.components.find(
+      ({ name, heals }) => heals && origins.get(["components", name, "heals"])?.kind !== "default",
+    );
     const obstacle = store && findHealObstacle(store, deployment, targets);
     if (store === undefined || obstacle === undefined) return;
 

@@ -1,4 +1,5 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
+import { chartFor, chartNamed } from "../../catalog/charts/index.ts";
 import {
   imageOf,
   isCopyOfDefault,
@@ -8,11 +9,14 @@ import {
 } from "../../catalog/images.ts";
 import {
   etcdBugOf,
+  isChartEtcd,
   seaweedForSeparateServers,
   seaweedLossOf,
   seaweedReleaseOf,
 } from "../../catalog/stores/store-releases.ts";
 import { hasFeature, lineOf } from "../../catalog/version.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { writtenChartOf } from "../../model/target-settings.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
 import { edit, rebuildAdvice, storeHead, withSettings, write } from "../fixes.ts";
@@ -32,7 +36,8 @@ interface Advisory {
     readonly why?: string;
     readonly severity?: "note";
   };
-  readonly fixedImage: string;
+  /** Missing if no image with the fix is known. */
+  readonly fixedImage?: string | undefined;
 }
 
 function advisory(image: string, release: string, loss: string, fixedRelease: string): Advisory {
@@ -61,18 +66,36 @@ function etcdAdvisory(
   environment: Environment,
   isDefault = isDefaultImage(image),
 ): Advisory | undefined {
-  // Milvus is released with the default images, so they get only a note, and only in production.
-  if (isDefault && environment !== "production") return undefined;
+  // Milvus and its chart are released with these images, so they get only a note, and only in production.
+  if ((isDefault || isChartEtcd(image)) && environment !== "production") return undefined;
 
   const bug = etcdBugOf(image, members);
   if (bug === undefined) return undefined;
 
-  const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
-  if (bug.losesData)
-    return { finding: { ...finding, ...(isDefault && { severity: "note" }) }, fixedImage };
+  const rarity = bug.losesData
+    ? {}
+    : { why: "The bug is rare, and the other members keep the data." };
+  if (isChartEtcd(image)) {
+    const help =
+      "milvusc knows no image with the fix that the chart can run. " +
+      `To avoid the bug, run etcd ${bug.firstGood} or later yourself, and use it as an external etcd.`;
+    const params = { release: releaseOf(image), loss: bug.effect };
+    return { finding: { params, help, ...rarity, severity: "note" } };
+  }
 
-  const why = "The bug is rare, and the other members keep the data.";
-  return { finding: { ...finding, why, severity: "note" }, fixedImage };
+  const { finding, fixedImage } = advisory(image, releaseOf(image), bug.effect, bug.firstGood);
+  const isMinor = isDefault || !bug.losesData;
+  return { finding: { ...finding, ...rarity, ...(isMinor && { severity: "note" }) }, fixedImage };
+}
+
+/** Returns the etcd image that Helm or the operator runs unless the cluster file has one for their chart. */
+function etcdOfChart(deployment: Deployment, target: string): string {
+  const chart = chartNamed(
+    target === "helm"
+      ? (writtenChartOf(deployment) ?? chartFor(deployment.milvusVersion))
+      : chartFor(deployment.milvusVersion),
+  );
+  return ["repository", "tag"].map((key) => chart.defaultOf("etcd", "image", key)).join(":");
 }
 
 function milvusFinding(release: string, environment: Environment): Advisory["finding"] | undefined {
@@ -135,12 +158,18 @@ export const knownDataLoss = defineRule({
     for (const { name, product, image, count } of deployment.components) {
       if (product !== "seaweedfs" && product !== "etcd") continue;
 
-      // Helm and the operator replace the usual etcd by their own, for which no image with the fixes is known.
       const at = ["components", name, "image"] as const;
       const isWritten = written(at) !== undefined;
-      const runsOurImage = !targets.includes("helm") && !targets.includes("operator");
       const isUsual = !isWritten || written(["dependencies", "metadata", "version"]) !== undefined;
-      if (product === "etcd" && isUsual && !runsOurImage) continue;
+
+      // Helm and the operator replace the usual etcd with their chart's.
+      const installer = targets.find((target) => target === "helm" || target === "operator");
+      if (product === "etcd" && isUsual && installer !== undefined) {
+        const ofChart = etcdAdvisory(etcdOfChart(deployment, installer), count, environment);
+        if (ofChart)
+          report("etcd", { ...ofChart.finding, at: ["dependencies", "metadata"], component: name });
+        continue;
+      }
 
       const known =
         product === "etcd"
@@ -152,6 +181,10 @@ export const knownDataLoss = defineRule({
             )
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
+      if (known.fixedImage === undefined) {
+        report(product, { ...known.finding, at });
+        continue;
+      }
 
       const words = written(["components", name]);
       const statement = storeHead(deployment, product, words, place([]));

@@ -23,7 +23,7 @@ export const missingQueue = defineRule({
   examples: {
     wrong:
       `${withoutStores}; standalone { cpu 2; memory 8Gi }; storage etcd { cpu 1 }, minio { cpu 1; memory 4Gi; ` +
-      'credentials secret "minio"; sync on } >',
+      'credentials secret "minio" } >',
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
   check({ deployment, environment, origins, report }) {

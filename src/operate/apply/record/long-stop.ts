@@ -1,11 +1,11 @@
 /** Milvus does not flush when it stops, so its last rows wait in a queue that deletes by age. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import { outlastsStops } from "../../../compiler/catalog/stores/long-stop.ts";
 import {
   describeLongStop,
   findBroker,
   hasRetention,
-  outlastsStops,
 } from "../../../compiler/catalog/stores/retention.ts";
 import { dependencyOf } from "../../../compiler/model/queries.ts";
 import type { Built } from "../installer.ts";
@@ -21,7 +21,8 @@ const notice = defineNotices({
 export function warnBeforeStop({ resolved: { deployment }, snapshot }: Built): readonly Notice[] {
   const { product } = dependencyOf(deployment, "queue");
   const broker = findBroker(deployment);
-  if (!hasRetention(product) || (broker && outlastsStops(broker, snapshot.target))) return [];
+  if (!hasRetention(product) || (broker && outlastsStops(broker, deployment, snapshot.target)))
+    return [];
 
   return [notice("unflushed-rows", { product })];
 }
@@ -29,7 +30,7 @@ export function warnBeforeStop({ resolved: { deployment }, snapshot }: Built): r
 /** Returns the advice for a start on old data. Nothing tells how long ago `docker compose down` ran. */
 export function warnAfterStop({ resolved: { deployment }, snapshot }: Built): readonly string[] {
   const broker = findBroker(deployment);
-  return broker && !outlastsStops(broker, snapshot.target)
+  return broker && !outlastsStops(broker, deployment, snapshot.target)
     ? [describeLongStop(broker.product)]
     : [];
 }

@@ -125,7 +125,7 @@ const movedObjects = defineChange({
   example: {
     target: "compose",
     before: "standalone < milvus 2.6.27 >",
-    after: "standalone < milvus 2.6.27; storage minio(4) >",
+    after: "standalone < milvus 2.6.27; storage woodpecker, minio(4) { sync on; heal on } >",
   },
   find: (comparison) => findMovedStores(comparison, "objects"),
 });
@@ -248,9 +248,12 @@ function addedDataFolders(store: StoreChange): readonly FoundChange[] {
 
 /** The disks with data that the new files do not give to the store. */
 export function unusedDisks({ before, after }: StoreChange): readonly Disk[] {
-  return before.disks.filter(
-    (disk) => disk.kind !== "none" && !after.disks.some((other) => isSameDisk(disk, other)),
-  );
+  // Nothing moves data back out of its subfolder.
+  const isKept = (disk: Disk): boolean =>
+    after.disks.some(
+      (other) => isSameDisk(disk, other) && (other.isInSubfolder || !disk.isInSubfolder),
+    );
+  return before.disks.filter((disk) => disk.kind !== "none" && !isKept(disk));
 }
 
 export const recreatedStore = defineChange({

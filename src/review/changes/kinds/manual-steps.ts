@@ -76,8 +76,8 @@ const unsafeStoreRestart = defineChange({
   source: "milvusc explain unsafe-woodpecker-store",
   example: {
     target: "k8s",
-    before: "distributed < milvus 2.6.27; storage woodpecker, minio(4) >",
-    after: "distributed < milvus 2.6.27; storage woodpecker, minio(4) { memory 8Gi } >",
+    before: "distributed < milvus 2.6.27; storage woodpecker, minio(4) { sync off; heal off } >",
+    after: "distributed < milvus 2.6.27; storage woodpecker, minio(4) { sync on; heal on } >",
   },
   find(comparison) {
     const store = findUnsafeLogStore(comparison.before.stores);

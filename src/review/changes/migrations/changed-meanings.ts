@@ -8,6 +8,7 @@ import { printPath } from "../../../compiler/syntax/edit.ts";
 import { changeCodes } from "../diagnostics.ts";
 import { firstReleasePins } from "./first-release.ts";
 import { type EarlierCluster, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
+import { storePins } from "./stores.ts";
 
 interface ChangedMeaning {
   /** The release of milvusc that brought the new default. Clusters from earlier releases may need the pins. */
@@ -17,7 +18,10 @@ interface ChangedMeaning {
 }
 
 /** For a row of a new release, also raise `lastChangeOfMeaning` in releases.ts. */
-const changedMeanings: readonly ChangedMeaning[] = [{ since: "0.2.0", find: firstReleasePins }];
+const changedMeanings: readonly ChangedMeaning[] = [
+  { since: "0.2.0", find: firstReleasePins },
+  { since: "0.19.0", find: storePins },
+];
 
 /** Returns the pins that the cluster still needs. A pin can change other defaults, so ask again with them. */
 export function pinsFor(earlier: EarlierCluster, pinned: Resolved): readonly Pin[] {

@@ -1,11 +1,12 @@
 /** `storage` and `external`: which stores Milvus uses, and how it reaches them. */
 
-import { productOf } from "../../../compiler/catalog/products.ts";
-import { durabilityOf } from "../../../compiler/catalog/stores/durability.ts";
+import type { Span } from "../../../base/text/source.ts";
+import { isLikeMinio, productOf } from "../../../compiler/catalog/products.ts";
+import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import { healScriptOf } from "../../../compiler/read/cluster/healing.ts";
 import { serverCredential } from "../../../compiler/read/cluster/object-servers.ts";
-import { syncsFolders } from "../../../compiler/read/cluster/sync.ts";
+import { findUnsyncedServer } from "../../../compiler/read/cluster/sync.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
@@ -28,12 +29,10 @@ export function storeStatement(draft: Draft, store: Store): Statement {
     password: (server && serverCredential(server, "password")) ?? store.login?.password,
   };
   const hasLogin = productOf(store.product)?.wellKnownCredentials !== undefined;
-  const healScript = server && healScriptOf(server);
   const at = server?.countAt ?? server?.at ?? store.at;
   return statement(`storage ${store.product}${members}`, at, [
     hasLogin && credentials(draft, store, login),
-    healScript && statement("heal on", healScript.at),
-    hasSyncedFolders(draft.view, store) && statement("sync on", at),
+    ...durabilitySettings(draft, store, at),
     store.product === "pulsar" &&
       store.members > 1 &&
       draft.view.place.project !== undefined &&
@@ -41,12 +40,32 @@ export function storeStatement(draft: Draft, store: Store): Statement {
   ]);
 }
 
-/** The other stores sync by default, or by a variable that is carried over. */
-function hasSyncedFolders({ workloads }: View, store: Store): boolean {
-  if (store.placement !== "inside" || durabilityOf(store.product)?.sync !== "off") return false;
-  return workloads.some(
-    (server) => store.workloads.includes(server.name) && syncsFolders(store, server),
+/**
+ * Returns `sync` and `heal` for an object store, so that it keeps running as it does. An adoption has `defaults chart`,
+ * under which both are off unless they are written.
+ */
+function durabilitySettings(
+  { view, isAdoption }: Draft,
+  store: Store,
+  at: Span | undefined,
+): Maybe[] {
+  // SeaweedFS syncs in its health check, and an import replaces all health checks.
+  if (store.kind !== "objects" || store.product === "seaweedfs") return [];
+
+  const servers = view.workloads.filter(
+    ({ name, isTask }) => store.workloads.includes(name) && !isTask,
   );
+  const healScript = servers[0] && healScriptOf(servers[0]);
+  const healOn = healScript && statement("heal on", healScript.at);
+  if (isAdoption) return [healOn];
+
+  const isUnsynced = findUnsyncedServer(store, servers, view) !== undefined;
+  const mustBeWritten = findUnsafeLogStore(view.stores) === store;
+  const canHeal = store.members > 1 && isLikeMinio(store.product);
+  return [
+    isUnsynced ? statement("sync off", at) : mustBeWritten && statement("sync on", at),
+    healOn || (canHeal && statement("heal off", at)),
+  ];
 }
 
 function external(draft: Draft, store: Store): Statement {

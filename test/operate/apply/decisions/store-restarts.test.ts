@@ -78,16 +78,19 @@ test("the MinIO of a chart gets its pause before it restarts", async () => {
 });
 
 test("a store with Woodpecker's log restarts only after the cluster has stopped", async () => {
-  const world = new World(stores("k8s", "minio(4)", "4Gi", "woodpecker"));
+  const world = new World(stores("k8s", "minio(4)", "4Gi; sync off; heal off", "woodpecker"));
   await world.apply();
-  world.edit(stores("k8s", "minio(4)", "6Gi", "woodpecker"));
+  world.edit(stores("k8s", "minio(4)", "6Gi; sync off; heal off", "woodpecker"));
   expect(await world.apply()).toMatchObject({
     exit: 1,
     said: expect.stringContaining("unsafe-store-restart"),
   });
 
   world.edit(
-    stores("k8s", "minio(4)", "6Gi", "woodpecker").replace("<", '< allow manual-step "planned";'),
+    stores("k8s", "minio(4)", "6Gi; sync off; heal off", "woodpecker").replace(
+      "<",
+      '< allow manual-step "planned";',
+    ),
   );
   expect(await world.apply()).toMatchObject({
     exit: 1,
@@ -100,7 +103,7 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
 
 test.each([
   ["credentials generated secret minio", "all members restart together"],
-  ["sync on", "refuse requests until"],
+  ["sync off", "refuse requests until"],
 ])("the plan for %s says: %s", async (setting, text) => {
   const world = new World(stores("k8s", "minio(4)", "4Gi"));
   await world.apply();

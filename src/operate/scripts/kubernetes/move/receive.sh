@@ -31,6 +31,9 @@ create_receivers() (
       - {name: restore, image: '$own_image', env: [{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],
         command: [etcdutl, snapshot, restore, /to/snapshot.db, --data-dir=/to/restored$(printf ", '%s'" "$@")], $shared}
       - {name: finish-$run, $waiting}"
+  # SeaweedFS only finds the received files after its own init container has moved them into a subfolder.
+  preparing=$(kubectl patch --local -f "$file" -p '{}' \
+    -o jsonpath="{.spec.template.spec.initContainers[?(@.name=='prepare-data-folder')]}")
   manifest=$(kubectl patch --local -f "$file" -o json -p "
 metadata: {annotations: {milvusc/receiving: 'true'}}
 spec:
@@ -41,7 +44,8 @@ spec:
       volumes: [{name: receive, emptyDir: {}}]
       initContainers:
       - {\$patch: replace}
-      - {name: receive-$run, $waiting}${1:+"$restoring"}")
+      - {name: receive-$run, $waiting}${1:+"$restoring"}${preparing:+"
+      - $preparing"}")
   create_object "$manifest" >/dev/null
   for pod in $(pods_of "$name" "$replicas"); do until_container "$pod" receive; done
 )

@@ -1,9 +1,11 @@
-/** Why the script of `heal on` may not work in a store, as the program and its own values deploy that store. */
-import { hasMinioClient, originOf } from "../../catalog/image-traits.ts";
-import { releaseOf } from "../../catalog/images.ts";
-import { isOneErasureSet } from "../../catalog/stores/healing.ts";
+/** Why the script of `heal on` may not work in a store, as the cluster file and its overrides deploy that store. */
+
+import { hasChartDefaults } from "../../model/own-values.ts";
 import type { Component, Deployment } from "../../model/schema.ts";
 import { type KeyPath, valueAt } from "../../model/value-keys.ts";
+import { hasMinioClient, originOf } from "../image-traits.ts";
+import { releaseOf } from "../images.ts";
+import { healVariables, isOneErasureSet } from "./healing.ts";
 
 /** An `unknown` image can still have all that the script needs. */
 type Reason = "sets" | "drives" | "tls" | "shell" | "old" | "unknown";
@@ -23,7 +25,7 @@ const chartSections: Readonly<Record<string, KeyPath>> = {
 /** Returns the first obstacle on any of the targets. */
 export function findHealObstacle(
   store: Component,
-  { ownValues }: Deployment,
+  { ownValues }: Pick<Deployment, "ownValues">,
   targets: readonly string[],
 ): HealObstacle | undefined {
   const names = store.variables.map(({ name }) => name);
@@ -38,6 +40,25 @@ export function findHealObstacle(
       if (reason) return { reason, ownValue: { target, key: [...section, ...key.split(".")] } };
   }
   return undefined;
+}
+
+/**
+ * Returns whether the store runs the script on a target. Unless the cluster file says `heal on`, healing gives way to
+ * `defaults chart` and to the overrides with which it can't work.
+ */
+export function healsOn(store: Component, deployment: Deployment, target: string): boolean {
+  if (!store.heals) return false;
+
+  const section = chartSections[target];
+  const statedVariables = deployment.stated?.components[store.name]?.variables;
+  if (section === undefined || statedVariables?.includes(healVariables.script)) return true;
+
+  const ownArguments = valueAt(deployment.ownValues?.[target]?.values, [...section, "extraArgs"]);
+  return (
+    ownArguments === undefined &&
+    !hasChartDefaults(deployment, target) &&
+    findHealObstacle(store, deployment, [target]) === undefined
+  );
 }
 
 /** Returns the obstacle that each key causes, if any. */

@@ -1,0 +1,85 @@
+import { textOfSpan } from "../../../base/text/source.ts";
+import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
+import { replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import type { IrPath, Resolved } from "../../model/origins.ts";
+import { hasChartDefaults } from "../../model/own-values.ts";
+import type { Dependency } from "../../model/schema.ts";
+import { defineRule, message } from "../rule.ts";
+import { fixStores, leaveWoodpecker } from "./store-patch.ts";
+import { findStartableLogStore } from "./unsafe-woodpecker-store.ts";
+import { judgedTargets } from "./wording.ts";
+
+export const missingStoreChoice = defineRule({
+  code: "missing-store-choice",
+  severity: "error",
+  summary: "a replicated object store has no safe default for the message queue, `sync` or `heal`",
+  why:
+    "Woodpecker, the default queue in Milvus 2.6 and later, loses rows when the object store's replicas restart " +
+    "one at a time. milvusc can't choose for you, because the cluster may already be running with Woodpecker.",
+  help: "For a new cluster, use Kafka or Pulsar. For a running cluster, add the settings that it runs with.",
+  source: "milvusc explain unsafe-woodpecker-store",
+  messages: {
+    queue: message`${"store"} has several replicas, so you must choose a message queue`,
+    settings: message`${"store"} holds Woodpecker's log, so you must set ${"settings"}`,
+  },
+  examples: {
+    wrong: "distributed < storage minio(4) >",
+    right: "distributed < storage kafka(3), minio(4) >",
+  },
+  check(context) {
+    const { deployment, origins, targets, written, place, report } = context;
+    const logStore = findStartableLogStore(deployment);
+    if (logStore === undefined) return;
+
+    // If an `external` queue has an error, Woodpecker only stands in for it.
+    const queueWords = written(["dependencies", "queue"]);
+    if (queueWords && textOfSpan(queueWords).startsWith("external")) return;
+
+    const store = `${logStore.product}(${logStore.members})`;
+    const missing = listUnchosenSettings(context, logStore, judgedTargets(targets));
+    const blockWith = (value: string): string =>
+      `{ ${missing.map((setting) => `${setting} ${value}`).join("; ")} }`;
+    const at = ["dependencies", "objects"] as const;
+
+    if (origins.get(["dependencies", "queue"])?.kind === "default") {
+      const keptSettings = missing.length > 0 ? `, and give ${store} \`${blockWith("off")}\`` : "";
+      report("queue", {
+        at,
+        params: { store },
+        help:
+          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`. ` +
+          `If the cluster is already running, keep its queue: add \`storage woodpecker\`${keptSettings}.`,
+        fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
+      });
+    } else if (missing.length > 0) {
+      report("settings", {
+        at,
+        params: { store, settings: missing.map((setting) => `"${setting}"`).join(" and ") },
+        why:
+          "Other stores sync and heal by default. Turning that on restarts the replicas, " +
+          "and Woodpecker loses rows if they restart one at a time.",
+        help:
+          `For a new cluster, give ${store} \`${blockWith("on")}\`. If the cluster is already running, ` +
+          `use \`${blockWith("off")}\`, which restarts nothing. See \`milvusc explain drain\`.`,
+      });
+    }
+  },
+  yaml: { via: "never", reason: "It is about statements that a cluster file leaves out." },
+});
+
+/** Returns the settings that another store would get by default, and that the cluster file leaves out for this one. */
+export function listUnchosenSettings(
+  { deployment, origins }: Resolved,
+  { product }: Dependency,
+  targets: readonly string[],
+): readonly ("sync" | "heal")[] {
+  if (targets.every((target) => hasChartDefaults(deployment, target))) return [];
+
+  const isUnchosen = (path: IrPath): boolean => origins.get(path)?.kind === "default";
+  const server = deployment.components.find((component) => component.product === product);
+  const canHeal = server && findHealObstacle(server, deployment, targets) === undefined;
+  return [
+    ...(isUnchosen(["dependencies", "objects", "syncs"]) ? (["sync"] as const) : []),
+    ...(canHeal && isUnchosen(["components", product, "heals"]) ? (["heal"] as const) : []),
+  ];
+}

@@ -1,0 +1,65 @@
+/** Pins for the store defaults that changed in release 0.19. */
+import { imageOf, releaseOf } from "../../../compiler/catalog/images.ts";
+import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
+import { dependencyOf } from "../../../compiler/model/queries.ts";
+import { resolvedOf } from "../../../compiler/read/value.ts";
+import { storeOf } from "../../../compiler/read/view.ts";
+import { listUnchosenSettings } from "../../../compiler/rules/survival/missing-store-choice.ts";
+import { isDefault, type MigratedCluster, type Pin } from "./pin.ts";
+
+export function storePins(cluster: MigratedCluster): readonly Pin[] {
+  return [...woodpeckerPins(cluster), ...mirroredEtcdPins(cluster)];
+}
+
+/** Keeps Woodpecker on a replicated object store, and keeps that store's replicas from restarting. */
+function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
+  const { old, deployment, pinned, target } = cluster;
+  const store = findUnsafeLogStore(deployment.dependencies);
+  if (store === undefined || findUnsafeLogStore(old.stores) === undefined) return [];
+
+  const alternative = "To leave Woodpecker afterwards, see `milvusc explain drain`.";
+  const queuePin: Pin = {
+    path: [["storage woodpecker"]],
+    why: "the cluster would have no message queue, because Woodpecker is no longer the default for a replicated object store",
+    alternative,
+  };
+  const settingPins = listUnchosenSettings(pinned, store, [target.name]).map(
+    (setting): Pin => ({
+      path: [
+        [`storage ${store.product}`, `(${store.members})`],
+        [setting, "off"],
+      ],
+      why: `the new defaults would restart the replicas of ${store.product}, which can lose rows from Woodpecker's log`,
+      alternative,
+    }),
+  );
+  return isDefault(cluster, ["dependencies", "queue"]) ? [queuePin, ...settingPins] : settingPins;
+}
+
+/** Keeps the etcd release if its image comes from the user's registry, which may not have the newer one. */
+function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
+  const { old, deployment } = cluster;
+  const etcd = deployment.components.find(({ product }) => product === "etcd");
+  const oldEtcd = old.workloads.find(({ name }) =>
+    storeOf(old, "metadata")?.workloads.includes(name),
+  );
+  const oldImage = resolvedOf(oldEtcd?.image);
+  if (etcd === undefined || oldImage === undefined || oldEtcd?.isInstalled) return [];
+
+  const { members } = dependencyOf(deployment, "metadata");
+  const [oldRelease, release] = [releaseOf(oldImage), releaseOf(etcd.image)];
+  const isMirrored = etcd.image !== imageOf("replicated-etcd", "");
+  if (members === 1 || !isMirrored || oldRelease === release) return [];
+  if (!isDefault(cluster, ["components", etcd.name, "image"])) return [];
+
+  return [
+    {
+      path: [
+        ["storage etcd", `(${members})`],
+        ["version", oldRelease],
+      ],
+      why: `etcd would change from ${oldRelease} to ${release}, which your registry may not have`,
+      alternative: `To get the bug fixes, copy that image to ${etcd.image}, and add \`version ${release}\` to etcd's block.`,
+    },
+  ];
+}
