@@ -7,8 +7,8 @@
  *     npm run generate
  *
  * REPOSITORY is a Git directory of milvus-io/milvus, and COMMIT the commit of the release. The first argument is the
- * newest release of the line in the repository. The script finds earlier ones by commit messages that contain `bump`
- * and the version; you can also name them. For a release that is not in the repository, FOLDER is its Go module
+ * newest release of the line in the repository. The script finds earlier ones by commit messages such as
+ * `Bump milvus version to v2.6.5`; you can also name them. For a release that is not in the repository, FOLDER is its Go module
  * github.com/milvus-io/milvus/pkg/v2 or v3: it has most of the code that reads keys, but no milvus.yaml.
  */
 import { execFileSync } from "node:child_process";
@@ -63,14 +63,26 @@ function earlierReleases() {
   const commits = new Map();
   const log = git(repository, "log", "--reverse", "--format=%h %s", "-i", "--grep=bump", head);
   for (const message of log.split("\n")) {
-    const found = /^(\w+) .*\bbump\b.* v?(\d+\.\d+\.\d+)(?= |$)/i.exec(message);
-    const isOther = /client|sdk|helm|knowhere|\bgo\b|etcd|woodpecker|pkg/i.test(message);
-    // The commit whose message names a version counts as that release.
-    if (found !== null && !isOther && found[2].startsWith(`${line}.`))
-      commits.set(found[2], found[1]);
+    const [, commit, subject = "", version] =
+      /^(\w+) .*?\bbump\b(.*?) v?(\d+\.\d+\.\d+)(?= |$)/i.exec(message) ?? [];
+    if (
+      version?.startsWith(`${line}.`) &&
+      namesMilvus(subject) &&
+      !/client|sdk|helm|pkg/i.test(message)
+    )
+      commits.set(version, commit);
   }
   commits.delete(newest[0]);
   return [...commits].map(([version, commit]) => releaseAt(version, repository, commit));
+}
+
+/** Whether the words between "bump" and the version mean Milvus itself, as "milvus & proto to" and "version to" do. */
+function namesMilvus(subject) {
+  const words = subject.toLowerCase().match(/[\w-]+/g) ?? [];
+  const isOwnWord = (word) => /^(?:milvus|ver\w+|semver|the|up|to|and)$/.test(word);
+  return words.every(
+    (word) => isOwnWord(word) || (words.includes("milvus") && /proto$/.test(word)),
+  );
 }
 
 function releaseAt(version, folder, commit) {

@@ -24,7 +24,7 @@ import {
   type Span,
 } from "./base/text/source.ts";
 import { toolVersion } from "./base/version.ts";
-import { loaderOf } from "./compiler/bind/loader.ts";
+import { loaderOf, type ReadText } from "./compiler/bind/loader.ts";
 import { isIr } from "./compiler/compat/diagnostics.ts";
 import type { Resolution } from "./compiler/compile.ts";
 import type { OutputFile } from "./compiler/emit/artifact.ts";
@@ -76,8 +76,8 @@ export type {
 export const version: string = toolVersion;
 
 export interface CheckOptions {
-  /** The files that programs can import: a map from path to content, or a function that loads a file. */
-  readonly files?: Readonly<Record<string, string>> | Load;
+  /** The files that programs can import: a map or a function from a path to its text, or a `Load`. */
+  readonly files?: Readonly<Record<string, string>> | ReadText | Load;
   /** Checks every cluster as if it had this `environment`. */
   readonly environment?: "development" | "test" | "production" | undefined;
   /**

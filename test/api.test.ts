@@ -139,3 +139,16 @@ test("hand-written files are checked, compared and imported", async () => {
   const place = { release: "search", namespace: "prod", chart: "5.0.19" };
   expect((await importDeployment([values], place)).program).toContain("milvus-bucket");
 });
+
+test("`files` can be a function from a path to its text", async () => {
+  const texts = { "base.mvs": "cluster base < milvus 2.6.27 >" };
+  const codesFor = async (path: string) => {
+    const text = `import "${path}"\ncluster a standalone extends base < >`;
+    const withMap = await check([{ name: "clusters/a.mvs", text }], { files: texts });
+    const found = await check([{ name: "clusters/a.mvs", text }], { files: (name) => texts[name] });
+    expect(found).toEqual(withMap);
+    return found.filter(({ severity }) => severity === "error");
+  };
+  expect(await codesFor("../base.mvs")).toEqual([]);
+  expect(await codesFor("../missing.mvs")).not.toEqual([]);
+});

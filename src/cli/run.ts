@@ -1,7 +1,7 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
 import { withOneLineNames } from "../base/host/broken-names.ts";
 import { confine } from "../base/host/confine.ts";
-import { type Host, HostError } from "../base/host/host.ts";
+import { GitError, type Host, HostError } from "../base/host/host.ts";
 import { version } from "../index.ts";
 import { NoProgramsError } from "../review/repository/files/sources.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
@@ -43,7 +43,7 @@ async function dispatch(words: readonly string[], host: Host): Promise<number> {
 /** An operand that the command cannot use may be the name of a cluster, as in `milvusc apply dev`. */
 async function runCommand(command: Command, call: Call): Promise<number> {
   // A hook may run the command in another checkout.
-  const run = (asked: Call) => command.run(confined(command, asked));
+  const run = (asked: Call) => runConfined(command, asked);
   try {
     if (!isInHook(call.host)) return await run(call);
     return await (await import("./hooks/range.ts")).runAsHook({ ...command, run }, call);
@@ -58,6 +58,21 @@ async function runCommand(command: Command, call: Call): Promise<number> {
     if (!isUnusable) throw error;
     const { explainClusterOperand } = await import("./selection.ts");
     throw (await explainClusterOperand(command.name, confined(command, call))) ?? error;
+  }
+}
+
+/** Runs the command in its checkout. If it fails after a tool has failed, the shortened PATH may be the cause. */
+async function runConfined(command: Command, asked: Call): Promise<number> {
+  const call = confined(command, asked);
+  const { tools } = call.host;
+  try {
+    const exitCode = await command.run(call);
+    if (exitCode !== exitCodes.success) tools?.explainFailures();
+    return exitCode;
+  } catch (error) {
+    if (error instanceof GitError) tools?.recordFailure();
+    tools?.explainFailures();
+    throw error;
   }
 }
 

@@ -5,6 +5,7 @@
 
 import { loadComposeLimits } from "../../targets/index.ts";
 import type { Load, SourceFile } from "../base/text/source.ts";
+import type { ReadText } from "../compiler/bind/loader.ts";
 import { loaderOf } from "../compiler/bind/loader.ts";
 import {
   bind,
@@ -30,7 +31,7 @@ import { targetEntries } from "./targets.ts";
 
 /** `CheckOptions` in src/index.ts describes the fields that the public API has. */
 interface Plan extends TargetRequest {
-  readonly files?: Readonly<Record<string, string>> | Load;
+  readonly files?: Readonly<Record<string, string>> | ReadText | Load;
   readonly environment?: Deployment["environment"] | undefined;
   readonly onProgress?: ((done: number) => void) | undefined;
   readonly onResolved?: ((resolved: readonly Resolved[]) => void) | undefined;

@@ -27,7 +27,7 @@ import { ownName } from "./names.ts";
 import { reachOf } from "./reach.ts";
 import { secretFileSource } from "./text.ts";
 
-/** A later build only names what is missing, and the command that applies the change. */
+/** A later build only names what is missing, the command that applies the change, and addresses that have changed. */
 export function nextSteps({ deployment }: Resolved, written: Written): readonly string[] {
   const layout = layOut(deployment);
   const generated = selectUnset(generatedVariables(layout), written);
@@ -44,7 +44,12 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
     apply.length > 0 ? `By hand:  ${first}` : `Start:    ${first}`,
     ...rest.map((command) => `          ${command}`),
   ];
-  if (!written.isFirst) return [...missing, ...(written.isRoutineChange ? start : apply)];
+  if (!written.isFirst)
+    return [
+      ...missing,
+      ...(written.isRoutineChange ? start : apply),
+      ...(written.hasNewAddress ? addresses(layout, reachOf(layout, written.project)) : []),
+    ];
 
   const beside =
     "          To start it with the Compose file one folder up: milvusc explain application";

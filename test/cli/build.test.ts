@@ -329,7 +329,9 @@ describe("--out", () => {
     const words = ["build", "a.mvs", "--target", "k8s", "--out", "deploy"];
     const { errors, files } = await milvuscOn(host, words);
     const count = Object.keys(files).length - 1;
-    expect(errors.split("\nNext:")[0]).toBe(`first build of dev\nwrote ${count} files in deploy\n`);
+    expect(errors.split("Total size")[0]).toBe(
+      `first build of dev\nwrote ${count} files in deploy\n`,
+    );
     host.removeFile("deploy/serviceaccount-etcd.yaml");
     expect((await milvuscOn(host, words)).errors).toContain(
       "wrote deploy/serviceaccount-etcd.yaml\n",

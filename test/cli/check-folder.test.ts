@@ -281,6 +281,7 @@ describe("--strict and a deployment that was not checked at all", () => {
 
   test.each([
     ["another chart", otherChart, [], 1],
+    ["another chart, with --no-render", otherChart, ["--no-render"], 0],
     ["an accepted one", { ...otherChart, ".milvusc.yaml": allow }, [], 0],
     ["an own chart without Helm", chart, [], 1],
     ["one that must not be rendered", chart, ["--no-render"], 0],

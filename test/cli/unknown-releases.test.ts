@@ -95,3 +95,9 @@ test("`upgrade` has no plan for a pre-release", async () => {
   const files = { "a.mvs": program("2.6.0", 'standalone { image "milvusdb/milvus:v2.6.0-rc1" }') };
   expect((await run("upgrade a.mvs --to 2.6.27", files)).errors).toContain("pre-release 2.6.0-rc1");
 });
+
+test("a patch that is newer than the catalog is only a note", async () => {
+  expect(await check("a.mvs", program("2.6.99"))).toEqual([
+    expect.stringMatching(/^note unknown-patch/),
+  ]);
+});

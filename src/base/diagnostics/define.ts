@@ -2,7 +2,7 @@
 
 import { type Span, textOfSpan } from "../text/source.ts";
 import { withDataWarning } from "./data-warnings.ts";
-import type { Diagnostic, Edit, Fix, Label, Severity } from "./diagnostic.ts";
+import type { Diagnostic, Edit, Fix, Harm, Label, Severity } from "./diagnostic.ts";
 import type { Suggestion } from "./suggest.ts";
 
 export interface Message<K extends string = string> {
@@ -74,6 +74,8 @@ export interface Place
   readonly label?: string;
   readonly see?: readonly Label[];
   readonly fixes?: readonly Fix[];
+  /** What the finding puts at risk, also where it is only a warning. `none` overrides the harm of a rule. */
+  readonly harm?: Harm | "none" | undefined;
   /** `why`, `help`, `dataWarning` and `severity` override those in the definition of the code. */
   readonly why?: string | undefined;
   readonly help?: string | undefined;
@@ -118,6 +120,7 @@ export function diagnosticOf(
     help: withDataWarning(place.help ?? definition.help, dataWarning),
     ...(dataWarning && { dataWarning }),
     ...(place.asksNothing && severity === "note" && { asksNothing: true }),
+    ...(place.harm && place.harm !== "none" && severity !== "note" && { harm: place.harm }),
     ...(place.openPort && { openPort: place.openPort }),
     ...(place.deadPort && { deadPort: place.deadPort }),
     ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),

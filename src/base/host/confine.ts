@@ -4,7 +4,8 @@ import { pathWord } from "../text/shell.ts";
 import { withoutMonitor } from "./git-command.ts";
 import { extendHost, type Host, HostError } from "./host.ts";
 import { commonFolder, followLinks, isInside, repositoryOf, staysInside } from "./paths.ts";
-import { findRefusedProgram, trustedPath } from "./programs.ts";
+import { trustedPath } from "./programs.ts";
+import { createToolWatcher } from "./tool-path.ts";
 
 export interface Permissions {
   /** The files and folders that the user has named, with `--root`. */
@@ -20,8 +21,6 @@ interface Refusal {
   readonly remedy: string;
 }
 
-const tools = ["docker", "podman", "kubectl", "helm", "kustomize"];
-
 /** Returns a host that reads, lists and writes nothing behind a link that leaves its checkout. It warns of each. */
 export function confine(host: Host, permissions: Permissions): Host {
   const { paths, cwd, entries } = host;
@@ -34,10 +33,10 @@ export function confine(host: Host, permissions: Permissions): Host {
     warned.add(warning);
   };
 
-  const reasonNotToRead = (path: string): string | undefined => {
+  const reasonNotToRead = (path: string, isStrict = permissions.isStrict): string | undefined => {
     const refusal = guard.refusalOf(path);
     if (refusal === undefined) return undefined;
-    if (permissions.isStrict) throw errorOf(refusal);
+    if (isStrict) throw errorOf(refusal);
 
     warnOnce(`${refusal.reason}, so it is not read\n${refusal.remedy}`);
     return refusal.reason;
@@ -57,21 +56,12 @@ export function confine(host: Host, permissions: Permissions): Host {
     return reason === undefined ? undefined : ({ kind: "failed", reason } as const);
   };
 
-  const sought = new Set<string>();
-  const warnOfPrograms = (names: readonly string[]): void => {
-    for (const name of names.filter((program) => !sought.has(program))) {
-      sought.add(name);
-      const file = findRefusedProgram(name, host.variable("PATH") ?? "", checkouts);
-      if (file !== undefined)
-        warnOnce(
-          `${oneLine(file)} is not started, because a commit could replace it\n` +
-            `To use this ${name}, install it outside the checkout, and give its whole path in PATH.`,
-        );
-    }
-  };
+  const tools = createToolWatcher(host, checkouts, warnOnce);
 
   return extendHost(host, {
     checkouts,
+    tools,
+    skipsLink: (path) => reasonNotToRead(path, false) !== undefined,
     read: (path, mostBytes) => unreadable(path) ?? host.read(path, mostBytes),
     readInput: (path) => unreadable(path) ?? host.readInput(path),
     list: (folder) => host.list(readable(folder)),
@@ -89,13 +79,10 @@ export function confine(host: Host, permissions: Permissions): Host {
     removeEmptyFolder: (path) => host.removeEmptyFolder(writable(path, paths.dirname(path))),
     variable: (name) => {
       const value = host.variable(name);
-      if (name !== "PATH" || !value) return value;
-
-      warnOfPrograms(tools);
-      return trustedPath(value, checkouts);
+      return name === "PATH" && value ? trustedPath(value, checkouts) : value;
     },
     runGit: (words, input) => {
-      warnOfPrograms(["git"]);
+      tools.beforeStart("git");
       return host.runGit(words, input, checkouts);
     },
   });
@@ -150,7 +137,9 @@ class LinkGuard {
 
       return {
         reason: `the link ${oneLine(paths.relative(cwd, link))} leads out of the checkout`,
-        remedy: this.#remedyFor(link, checkout, real, repository !== undefined),
+        remedy:
+          this.#remedyFor(link, checkout, real, repository !== undefined) +
+          this.#untrackingHint(link, repository),
       };
     }
     return undefined;
@@ -158,11 +147,22 @@ class LinkGuard {
 
   /** A link that Git ignores and does not track came with no commit, so the user has made it. */
   #isIgnored(link: string, repository: string): boolean {
-    const name = this.#host.paths.relative(repository, link).replaceAll("\\", "/");
     // A package manager makes the links that a commit asks for.
-    if (name.split("/").includes("node_modules")) return false;
+    const parts = this.#host.paths.relative(repository, link).split(/[\\/]/);
+    if (parts.includes("node_modules")) return false;
+    return this.#isListed(link, repository, ["--others", "--ignored", "--exclude-standard"]);
+  }
 
-    const question = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--"];
+  #untrackingHint(link: string, repository: string | undefined): string {
+    if (repository === undefined || !this.#isListed(link, repository, ["--cached"])) return "";
+    const name = pathWord(oneLine(this.#host.paths.relative(this.#host.cwd, link)));
+    return `\nGit tracks this link, so .gitignore has no effect until you run \`git rm --cached ${name}\`.`;
+  }
+
+  /** Whether `git ls-files` lists the link with these options. */
+  #isListed(link: string, repository: string, options: readonly string[]): boolean {
+    const name = this.#host.paths.relative(repository, link).replaceAll("\\", "/");
+    const question = ["ls-files", "-z", ...options, "--"];
     const words = ["-C", repository, ...withoutMonitor, ...question, `:(literal)${name}`];
     return this.#host.runGit(words, "", this.checkouts)?.output === `${name}\0`;
   }

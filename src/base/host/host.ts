@@ -60,6 +60,8 @@ export interface Files {
   readInput(path?: string): Reading;
   /** Reads regular files only, because a device or pipe might never end. A file above `mostBytes` is `large`. */
   read(path: string, mostBytes?: number): Reading;
+  /** Whether the path is behind a link that leads out of the checkout. It then warns, also where `read` would throw. */
+  skipsLink?(path: string): boolean;
   /** Does not follow symlinks. */
   kindOf(path: string): EntryKind;
   kindFollowingLinks(path: string): EntryKind;
@@ -129,7 +131,18 @@ export interface Renderer {
 /** `file` is the content of a file, which a pipe gets unchanged. `annotations` are commands for GitHub. */
 export type OutputKind = "text" | "file" | "annotations";
 
+/** Is told about the tools that start, so that it can warn if the PATH was shortened for them. */
+export interface ToolWatcher {
+  beforeStart(tool: string): void;
+  /** Prints nothing, because many failures are only answers, such as "no such container". */
+  recordFailure(): void;
+  /** If a tool has failed, names the folders that were missing from its PATH. */
+  explainFailures(): void;
+}
+
 export interface Host extends Files {
+  /** Only a host that is confined to its checkout has it. */
+  readonly tools?: ToolWatcher;
   /** The real host computes this lazily, because detecting the terminal takes as long as a whole `milvusc check`. */
   readonly output: Terminal;
   readonly errors: Terminal;

@@ -4,6 +4,7 @@ import * as net from "node:net";
 import { hostname, tmpdir, uptime, userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ToolWatcher } from "./host.ts";
 import { startProgram } from "./programs.ts";
 import { startScript } from "./script.ts";
 
@@ -75,7 +76,7 @@ export interface Machine {
 }
 
 /** `searched` is the PATH in which programs are looked for. */
-export function createMachine(searched: string): Machine {
+export function createMachine(searched: string, watcher?: ToolWatcher): Machine {
   let temporary: string | undefined;
   return {
     name: hostname(),
@@ -84,9 +85,20 @@ export function createMachine(searched: string): Machine {
     now: () => Date.now() / 1000,
     wait: (seconds) => sleep(seconds * 1000),
     answers,
-    run: (program, words, limits) => run(program, words, searched, limits),
-    startScript: (text, words, folder, variables) =>
-      startScript(text, words, folder, { ...toolVariables, ...variables }),
+    run: async (program, words, limits) => {
+      watcher?.beforeStart(program);
+      const ended = await run(program, words, searched, limits);
+      if (ended.status !== 0) watcher?.recordFailure();
+      return ended;
+    },
+    startScript: (text, words, folder, variables) => {
+      const script = startScript(text, words, folder, { ...toolVariables, ...variables });
+      const status = script.status.then((code) => {
+        if (code !== 0) watcher?.recordFailure();
+        return code;
+      });
+      return { ...script, status };
+    },
     flags: () => /^flags\s*: (.*)/m.exec(read("/proc/cpuinfo") ?? "")?.[1]?.split(" "),
     pageSize: () =>
       Number(/^KernelPageSize: *(\d+)/m.exec(read("/proc/self/smaps") ?? "")?.[1]) * 1024 ||

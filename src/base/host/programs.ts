@@ -1,4 +1,4 @@
-/** Starts other programs. None comes from a checkout, where a pull request could have put it. */
+/** Starts other programs. None comes from a checkout, where a pull request could have put it, unless the user trusts its folder. */
 import type {
   ChildProcess,
   SpawnOptions,
@@ -12,6 +12,9 @@ const path = process.getBuiltinModule("node:path");
 
 /** What the system searches if there is no PATH. */
 const defaultPath = "/usr/bin:/bin";
+
+/** Lists trusted folders, as PATH does. It is read only from milvusc's own environment, which no file in a checkout sets. */
+export const trustVariable = "MILVUSC_TRUSTED_PATH";
 
 interface Search {
   /** The program is looked for in the PATH of this environment. */
@@ -71,6 +74,16 @@ export function trustedPath(searched: string, checkouts: readonly string[]): str
   return searched.split(path.delimiter).filter(createTrustTest(checkouts)).join(path.delimiter);
 }
 
+/** Returns the folders that `trustedPath` leaves out, if they exist. `npx` adds many that do not. */
+export function listRefusedFolders(
+  searched: string,
+  checkouts: readonly string[],
+): readonly string[] {
+  const isTrusted = createTrustTest(checkouts);
+  const folders = new Set(searched.split(path.delimiter));
+  return [...folders].filter((folder) => !isTrusted(folder) && fs.existsSync(folder));
+}
+
 /** Returns the first program with this name that the PATH has, if it is one that is never started. */
 export function findRefusedProgram(
   name: string,
@@ -105,7 +118,20 @@ function createTrustTest(
     tops.some((top) => isInside(disk, realPathOf(place), top)) ||
     (path.dirname(place) !== place && isInCheckout(path.dirname(place)));
   return (place) =>
-    path.isAbsolute(place) && !packagePrograms.test(place) && !isInCheckout(path.resolve(place));
+    path.isAbsolute(place) &&
+    (isChosen(place) || (!packagePrograms.test(place) && !isInCheckout(path.resolve(place))));
+}
+
+/** Whether the user trusts this folder, or the folder of this program. A relative entry would trust every checkout. */
+function isChosen(place: string): boolean {
+  const chosen = (process.env[trustVariable] ?? "")
+    .split(path.delimiter)
+    .filter((folder) => path.isAbsolute(folder))
+    .map((folder) => path.resolve(folder));
+  if (chosen.length === 0) return false;
+
+  const folder = isExecutable(place) ? path.dirname(place) : place;
+  return chosen.includes(path.resolve(folder));
 }
 
 function realPathOf(file: string): string {

@@ -2,7 +2,13 @@
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import * as path from "node:path";
-import { type CopiedFile, HostError, type Renderer, type RenderJob } from "./host.ts";
+import {
+  type CopiedFile,
+  HostError,
+  type Renderer,
+  type RenderJob,
+  type ToolWatcher,
+} from "./host.ts";
 import { findProgram, runProgram } from "./programs.ts";
 
 export interface RendererOptions {
@@ -12,6 +18,7 @@ export interface RendererOptions {
   readonly untrusted: readonly string[];
   /** The commit that has the old side. */
   readonly commit?: string | undefined;
+  readonly watcher?: ToolWatcher | undefined;
   readonly limits?: typeof renderLimits;
 }
 
@@ -24,11 +31,14 @@ export const renderLimits = {
 };
 
 export function createRenderer(options: RendererOptions): Renderer {
-  const { limits = renderLimits } = options;
+  const { limits = renderLimits, watcher } = options;
   const search = { env: { PATH: options.searched }, untrusted: options.untrusted };
   let secondsLeft = limits.totalSeconds;
   return {
-    has: (tool) => findProgram(tool, search) !== undefined,
+    has(tool) {
+      watcher?.beforeStart(tool);
+      return findProgram(tool, search) !== undefined;
+    },
     run(job) {
       if (secondsLeft <= 0) return { failure: "late" };
       const start = process.uptime();
@@ -52,7 +62,12 @@ export function createRenderer(options: RendererOptions): Renderer {
       const code = error && "code" in error ? error.code : undefined;
       if (code === "ETIMEDOUT") return { failure: "late" };
       if (code === "ENOBUFS") return { failure: "long" };
-      return status === 0 && !error ? { output: String(stdout) } : { failure: "failed" };
+      if (status === 0 && !error) return { output: String(stdout) };
+
+      // The command may still succeed, with a warning, so this cannot wait for its exit code.
+      watcher?.recordFailure();
+      watcher?.explainFailures();
+      return { failure: "failed" };
     },
   };
 }

@@ -1,8 +1,12 @@
 /** Ends a build with what the user does next. Each target knows its own steps. */
 
 import { pathWord } from "../../base/text/shell.ts";
+import { describeSize } from "../../compiler/emit/produce.ts";
+import type { Target } from "../../compiler/emit/target.ts";
 import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
-import { isKubernetes } from "../../compiler/model/queries.ts";
+import type { Resolved } from "../../compiler/model/origins.ts";
+import { isKubernetes, isMilvus } from "../../compiler/model/queries.ts";
+import { formatCores, sizeOf } from "../../compiler/model/size.ts";
 import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/refusal.ts";
@@ -52,6 +56,9 @@ export async function nextSteps(
       needsStep: differences.some((one) => one.rank !== "nothing" && !isApplicable(one)),
       isSetUpKnown: peers[0] !== output || peers.some((one) => !added.includes(one)),
       isRoutineChange: differences.length > 0 && differences.every(isRoutine),
+      hasNewAddress: differences.some(({ changes }) =>
+        changes.some(({ code }) => addressKinds.includes(code)),
+      ),
       earlierText: states[0]?.before,
       changedFiles: changed.map(({ path }) => basename(path)),
       includedBy,
@@ -61,6 +68,7 @@ export async function nextSteps(
       exists: (name) => host.kindFollowingLinks(join(folder, name)) !== "nothing",
       isTracked: (path) => exposureOf(host, path) === "tracked",
     });
+    if (isFirst && emitter) lines.push(...sizeLines(resolved, emitter));
     if (steps === undefined || steps.length === 0) continue;
     const ofCluster = all.some((one) => one.resolved !== resolved)
       ? `, for cluster ${cluster}`
@@ -85,6 +93,22 @@ export async function nextSteps(
     );
   return lines;
 }
+
+/** Returns what a new cluster needs. Compose reserves nothing, so it gets a line only if Milvus has a size. */
+export function sizeLines(resolved: Resolved, target: Target): readonly string[] {
+  const { name, components } = resolved.deployment;
+  const total = `Total size of cluster "${name}": ${describeSize(resolved, target)}`;
+  if (isKubernetes(target.name)) return [total];
+
+  const milvus = sizeOf({ components: components.filter(isMilvus) });
+  if (milvus.cpuMillicores.limit === 0 && milvus.memoryBytes.limit === 0) return [];
+
+  const { limit } = sizeOf({ components }).cpuMillicores;
+  const cores = limit === 0 ? "" : ` The CPU limits add up to ${formatCores(limit)} cores.`;
+  return [`${total}.${cores} Disk use grows with the data.`];
+}
+
+const addressKinds = ["moved-address", "locked-out-clients", "gained-access"];
 
 function findInstaller(
   { host }: Call,

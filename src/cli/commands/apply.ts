@@ -54,6 +54,10 @@ export const apply: Command = {
   run: async (call) => {
     const { applyProgram } = await import("../apply/run.ts");
     const { createUser } = await import("../../base/host/user.ts");
-    return await applyProgram(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
+    return await applyProgram(
+      call,
+      createMachine(call.host.variable("PATH") ?? "", call.host.tools),
+      createUser(),
+    );
   },
 };

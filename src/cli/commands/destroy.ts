@@ -30,6 +30,6 @@ export const destroy: Command = {
     const { destroyProgram } = await import("../apply/run.ts");
     const { createUser } = await import("../../base/host/user.ts");
     const searched = call.host.variable("PATH") ?? "";
-    return await destroyProgram(call, createMachine(searched), createUser());
+    return await destroyProgram(call, createMachine(searched, call.host.tools), createUser());
   },
 };

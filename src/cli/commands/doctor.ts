@@ -149,7 +149,7 @@ async function examine(call: Call): Promise<number> {
   };
   const seen =
     from === undefined
-      ? await observe(call, createMachine(host.variable("PATH") ?? ""), {
+      ? await observe(call, createMachine(host.variable("PATH") ?? "", host.tools), {
           onSubject,
           onProgress,
           seconds,

@@ -63,7 +63,15 @@ async function writeProgram(call: Call): Promise<number> {
   host.writeError(
     `created ${fileName}. ${fit?.advice.join("\n") ?? "Next, run `milvusc apply`"}\n`,
   );
+  for (const line of await describeStarter(text, target)) host.writeError(`${line}\n`);
   return exitCodes.success;
+}
+
+async function describeStarter(text: string, target: string): Promise<readonly string[]> {
+  const { build } = await import("../../index.ts");
+  const { sizeLines } = await import("../build/next-steps.ts");
+  const { outputs } = await build([{ name: fileName, text }], { targets: [target] });
+  return outputs.flatMap((output) => sizeLines(output.resolved, output.target));
 }
 
 /** Returns a text with the version of the engine that `apply` would choose, or would suggest in its place. */
@@ -71,7 +79,7 @@ async function readEngineVersion({ host }: Call, project: string): Promise<strin
   const searched = host.variable("PATH");
   if (!searched) return undefined;
 
-  const machine = createMachine(searched);
+  const machine = createMachine(searched, host.tools);
   const run = (program: string, words: readonly string[]): Promise<Ended> =>
     machine.run(program, words, { seconds: 3, bytes: 10_000 });
 

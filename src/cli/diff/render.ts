@@ -31,6 +31,7 @@ export async function render(
     renderers.get(plan) ??
     createRenderer({
       searched: host.variable("PATH") ?? "",
+      watcher: host.tools,
       untrusted: [oldTop, newTop],
       commit: git?.id,
     });

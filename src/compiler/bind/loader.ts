@@ -2,16 +2,25 @@
 import { own } from "../../../grammar/entry.ts";
 import { type Load, normalizeSource, type SourceFile } from "../../base/text/source.ts";
 
+/** Returns the text of the file at a path, or undefined if there is none. */
+export type ReadText = (path: string) => string | undefined;
+
 export function loaderOf(
   sources: readonly SourceFile[],
-  files: Readonly<Record<string, string>> | Load = {},
+  files: Readonly<Record<string, string>> | ReadText | Load = {},
 ): Load {
   const given = new Map(sources.map((one) => [one.name, one.within?.file ?? one]));
   const find: Load = (file, from) => {
-    if (typeof files === "function") return files(file, from);
     const name = pathFrom(from.name, file);
-    const text = given.get(name)?.text ?? own(files, name);
-    return text === undefined ? { problem: "missing", text: "no such file" } : { name, text };
+    // A `Load` has a second parameter, and resolves the path itself.
+    const found =
+      typeof files === "function" && files.length > 1
+        ? files(file, from)
+        : (given.get(name)?.text ??
+          (typeof files === "function" ? files(name, from) : own(files, name)));
+    return typeof found === "string"
+      ? { name, text: found }
+      : (found ?? { problem: "missing", text: "no such file" });
   };
   return (file, from) => {
     const found = find(file, from);

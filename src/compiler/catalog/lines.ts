@@ -77,6 +77,8 @@ export interface MilvusLine {
   readonly fixes: Readonly<Partial<Record<AdvisoryId, string>>>;
   /** The first patch that has a vulnerability, if the line's earlier patches do not. */
   readonly affectedFrom?: Readonly<Partial<Record<AdvisoryId, string>>>;
+  /** The last patch that an advisory lists, where no source confirms which patch has the fix. */
+  readonly listedUpTo?: Readonly<Partial<Record<AdvisoryId, string>>>;
   readonly managementSwitch?: ManagementSwitch;
   /** The day on which each fact that ages was last compared with its source, which `agingSources` names. */
   readonly checked: Readonly<Record<keyof typeof agingSources, Day>>;
@@ -156,6 +158,8 @@ export interface Upgrade {
 export const advisories = {
   "CVE-2025-64513": "authentication can be bypassed in the proxy",
   "CVE-2026-26190": "the metrics port accepts management requests without authentication",
+  // osv.dev/vulnerability/CVE-2026-69111, milvus-io/milvus#50763.
+  "CVE-2026-69111": "anyone who reaches the metrics port can stop Milvus",
   "GHSA-hr46-v5qw-wr2q": "streaming nodes accept requests without authentication",
   "GHSA-gg6q-4562-83ww": "every user has full access through the metrics port",
   // The patches with the fix are safe only with their `managementSwitch`.

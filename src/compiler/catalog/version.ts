@@ -154,6 +154,13 @@ export interface Vulnerability {
   readonly fixedIn?: string;
 }
 
+/** Returns the advisories that list this release, and for which no source confirms a patch with the fix. */
+export function unconfirmedFixesOf(version: string): readonly Vulnerability[] {
+  return Object.entries(lineOf(version).listedUpTo ?? {})
+    .filter(([, last]) => isAtLeast(last, version))
+    .map(([id]) => ({ id, summary: advisories[id as AdvisoryId] }));
+}
+
 /** A pre-release may lack the fixes that its release brings. */
 export function vulnerabilitiesOf(version: string, isPrerelease = false): readonly Vulnerability[] {
   const { fixes, affectedFrom = {} } = lineOf(version);

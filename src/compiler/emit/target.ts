@@ -40,6 +40,8 @@ export interface Written {
   readonly isSetUpKnown: boolean;
   /** Whether a running cluster changes, and needs no more than the usual command for that. */
   readonly isRoutineChange: boolean;
+  /** Whether this build changes where or how clients connect. */
+  readonly hasNewAddress?: boolean;
   /** The text of the main file before this build. */
   readonly earlierText: string | undefined;
   /** The names of the files that are new or changed. */

@@ -23,5 +23,7 @@ export function includersIn(host: Files, folder: string): readonly string[] {
     /\.ya?ml$/.test(name) && host.kindFollowingLinks(host.paths.join(folder, name)) === "file";
 
   const names = listEntries(host, folder).map(([name]) => name);
-  return names.filter(isYamlFile).filter(hasInclude).sort();
+  // Most such files have nothing to do with Milvus, so one that links out of the checkout must not stop `apply`.
+  const isReadable = (name: string): boolean => !host.skipsLink?.(host.paths.join(folder, name));
+  return names.filter(isYamlFile).filter(isReadable).filter(hasInclude).sort();
 }

@@ -101,8 +101,6 @@ export interface SpanPlace extends Place {
   /** What `allow … for` names. */
   readonly component?: string | undefined;
   readonly isSolvedByOpenShift?: boolean | undefined;
-  /** Overrides the harm of the rule. */
-  readonly harm?: Harm | "none" | undefined;
 }
 
 export type SpanReport<M extends Messages> = <V extends keyof M & string>(

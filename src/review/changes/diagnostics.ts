@@ -112,7 +112,7 @@ export const changeCodes = defineCodes({
     severity: "warning",
     summary: "Milvus is not available while this change is applied",
     background: "All containers of a component are replaced at the same time.",
-    help: "Plan a maintenance window.",
+    help: "Apply it at a time when clients can do without Milvus.",
     source: "measured: milvusc explain verification",
     messages: { outage: message`applying this change interrupts Milvus (${"what"})` },
     examples: {

@@ -16,7 +16,8 @@ export async function findMissed(
   for (const result of results.filter(
     ({ state, isExcused }) => state === "unchecked" && !isExcused,
   ))
-    if (!(await isExcusedFragment(result, results, run))) unread.push(result);
+    if (!isExcusedFragment(result, results, run) && !(await isRenderingOff(result, run)))
+      unread.push(result);
   if (unread.length === 0) return [];
 
   // The templates in a copy of Milvus' chart are checked through its values.
@@ -38,18 +39,24 @@ export async function findMissed(
 }
 
 /** A patch or a fragment has a view. It is all that was seen of a deployment, unless one of its format was checked. */
-async function isExcusedFragment(
-  { view, sources: [{ name }] }: LintResult,
+function isExcusedFragment(
+  { view }: LintResult,
   results: readonly LintResult[],
-  { host, flags, projects, isInHook }: CheckRun,
-): Promise<boolean> {
+  { isInHook }: CheckRun,
+): boolean {
   if (view === undefined) return false;
 
   const hasWhole = results.some(
     (other) => other.state === "checked" && other.view?.target === view.target,
   );
-  const isRenderingOff =
-    flags.noRender || (await projects.load(host.paths.dirname(name)))?.render === false;
   // A hook sees only the changed files.
-  return hasWhole || isRenderingOff || isInHook;
+  return hasWhole || isInHook;
+}
+
+/** Users who turn rendering off have accepted that templates, and deployments that other tools make, stay unchecked. */
+async function isRenderingOff(
+  { sources: [{ name }] }: LintResult,
+  { host, flags, projects }: CheckRun,
+): Promise<boolean> {
+  return flags.noRender || (await projects.load(host.paths.dirname(name)))?.render === false;
 }

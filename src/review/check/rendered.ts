@@ -47,6 +47,7 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
   const { host, projects, flags } = run;
   const renderer = createRenderer({
     searched: host.variable("PATH") ?? "",
+    watcher: host.tools,
     untrusted: [tree.top],
     commit: run.commit?.id,
   });

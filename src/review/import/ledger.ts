@@ -4,6 +4,7 @@
  */
 
 import type { Span } from "../../base/text/source.ts";
+import { findOwnerJobs } from "../../compiler/read/cluster/owner-jobs.ts";
 import { known, type Value } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 
@@ -58,6 +59,17 @@ export function successorOf(workload: Workload, before: View, after: View): Work
 /** Returns the workloads of the old files whose place the emitted ones take. */
 export function replacedWorkloads(before: View, after: View): Workload[] {
   return before.workloads.filter(({ component }) => membersOf(after, component).length > 0);
+}
+
+/** Returns the user's jobs that only gave the data folder to Milvus' user. The generated file does that itself. */
+export function obsoleteJobs(before: View, after: View): Workload[] {
+  const replaced = replacedWorkloads(before, after);
+  const awaited = [...before.workloads, ...before.neighbours]
+    .filter((service) => !replaced.includes(service))
+    .flatMap(({ waitsFor = [] }) => waitsFor.map(({ workload }) => workload));
+  return findOwnerJobs(before).filter(
+    (job) => !replaced.includes(job) && !awaited.includes(job.name),
+  );
 }
 
 export function membersOf({ workloads }: View, component: string): Workload[] {

@@ -3,7 +3,11 @@
 import { diagnosticOf } from "../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
-import { chartRepository, lastKnownChartBefore } from "../../compiler/catalog/charts/index.ts";
+import {
+  chartRepository,
+  describeUnknownChart,
+  lastKnownChartBefore,
+} from "../../compiler/catalog/charts/index.ts";
 import { isNewerSeries, lineOf } from "../../compiler/catalog/version.ts";
 import { listPrereleases } from "../../compiler/read/cluster/cluster.ts";
 import { type Unread, unreadClausesOf, type View } from "../../compiler/read/view.ts";
@@ -25,7 +29,9 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
           {
             why: `milvusc does not know chart ${chart.text}${view.isChartAssumed ? ", which it assumes" : ""}`,
             at: chart.at ?? at,
-            help: view.isChartAssumed ? "Name your chart with --chart." : "Update milvusc.",
+            help: view.isChartAssumed
+              ? "Name your chart with --chart."
+              : describeUnknownChart(chart.text),
           },
         ]
       : [];

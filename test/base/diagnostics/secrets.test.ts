@@ -311,3 +311,26 @@ test.each([
   expect(compared.output).toContain("data at risk");
   expect(compared.output + compared.errors + checked.errors).not.toContain("canary");
 });
+
+test.each([
+  ["milvus", "pull milvusdb/milvus:v2.6.27", "pull milvusdb/milvus:v2.6.27"],
+  ["shop-prod", "project shop-prod", "project shop-prod"],
+  ["prod-shop", "denied for prod-shop", "denied for (not shown)"],
+  ["Hunter22", "login root Hunter22", "login root (not shown)"],
+])("the password %s in .env hides no name that another file uses", (password, text, shown) => {
+  const compose = "name: shop-prod\nimage: milvusdb/milvus:v2.6.27\ntest: login root Hunter22";
+  const sources = [
+    { name: ".env", text: `MILVUS_PASSWORD=${password}\n` },
+    { name: "compose.yaml", text: compose },
+  ];
+  expect(hideSecrets(text, sources)).toBe(shown);
+});
+
+test("a fix shows a Secret's whole name, even if the user is a part of it", async () => {
+  const text = `cluster shop standalone < milvus 2.6.27; environment production
+    storage minio { credentials { access-key "minio"; secret-key "Madeup7Store" } }
+    target k8s { namespace shop } >`;
+  const { errors } = await milvusc(["check", "a.mvs"], { files: { "a.mvs": text } });
+  expect(errors).toContain("shop-minio");
+  expect(errors).not.toMatch(/shop-[^a-z]|Madeup7Store/);
+});

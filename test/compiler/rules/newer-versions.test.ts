@@ -30,6 +30,8 @@ test.each([
   [program("milvus 2.1.4"), false],
   [program("milvus 2.6"), false],
   [compose("2.6.27"), false],
+  [program("milvus 3.0.6; target helm { }"), false],
+  [release("5.0.33"), false],
   [release("5.0.19"), false],
 ])("%j: %s", async (files, isNewer) => {
   const { errors } = await milvusc(["check", ...Object.keys(files)], { files });

@@ -164,6 +164,7 @@ export const wrong = {
     { ...app("MILVUS_HOST: standalone", 'MILVUS_TOKEN: ""'), standalone: authorized },
     placed(manifests("", "", own(), client("milvus.default.svc"))),
     app("MILVUS_URI: https://standalone:19530"),
+    { ...app("MILVUS_URI: https://standalone"), standalone: tls },
     app('MILVUS_HOST: " standalone"'),
     attu("v2.6.3", "MILVUS_URL: standalone:9091"),
     { ...app("MILVUS_HOST: host.docker.internal"), standalone: "ports: [19530:19530]" },

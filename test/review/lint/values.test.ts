@@ -315,3 +315,11 @@ test.each([
     expect(codes.filter((code) => code.startsWith("exposed-")).sort()).toEqual(open);
   },
 );
+
+test.each([
+  ["0", "config-value-out-of-range"],
+  ["1h", "invalid-config"],
+])("an interval of %s, at which Milvus panics, harms the start", async (interval, code) => {
+  const text = yamlOf({ standalone: `DATACOORD_GC_INTERVAL: "${interval}"` });
+  expect(await check([{ name: "a.yaml", text }])).toMatchObject([{ code, harm: "start" }]);
+});

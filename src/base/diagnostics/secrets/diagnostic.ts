@@ -88,11 +88,16 @@ function withoutQuotesOf(primary: Span, sentence: string): string {
   });
 }
 
-/** Like `indexOf`, but does not find `1` in `db1`. */
+/** Like `indexOf`, but does not find `1` in `db1`, or `minio` in `shop-minio` and `minio.port`. */
 function indexOfWord(text: string, word: string): number {
   for (let index = text.indexOf(word); index !== -1; index = text.indexOf(word, index + 1))
-    if (!/\w/.test((text[index - 1] ?? "") + (text[index + word.length] ?? ""))) return index;
+    if (!isPartOfName(text, index, index + word.length)) return index;
   return -1;
+}
+
+function isPartOfName(text: string, start: number, end: number): boolean {
+  const [before, after] = [text.slice(Math.max(0, start - 2), start), text.slice(end, end + 2)];
+  return /\w[.-]?$/.test(before) || /^[.-]?\w/.test(after);
 }
 
 /** Splits an edit that repeats a secret as it is into the edits before and after it, which have the same result. */
@@ -117,11 +122,15 @@ function writesSecret({ span, text }: Edit): boolean {
   // The fix may have quoted or escaped the secret.
   const letters = (written: string): string => written.replace(/[\s\p{P}\p{S}]/gu, "");
   const words = text.split(/\s+/).map(letters);
-  const isRepeated = (secret: string): boolean =>
-    secret.length < leastLength ? words.includes(secret) : words.join("").includes(secret);
+  const isRepeated = (written: string): boolean => {
+    // A user such as `minio` is also a part of names that don't come from it, such as `shop-minio`.
+    if (/^[a-z]+$/.test(written)) return indexOfWord(text, written) !== -1;
+    const secret = letters(written);
+    return secret.length < leastLength ? words.includes(secret) : words.join("").includes(secret);
+  };
 
   const repeatsSecret = secretsAt(span).some((range) =>
-    isRepeated(letters(textOfSpan({ ...range, source }))),
+    isRepeated(textOfSpan({ ...range, source })),
   );
   return repeatsSecret || hideSecrets(text, [source]) !== text;
 }

@@ -34,7 +34,7 @@ export function hideSecrets(text: string, sources: readonly SourceFile[]): strin
     /^(?:\$\{\w+\}|HIDDEN_\w+)$/.test(login) ? login : placeholder,
   );
   return sources.reduce(
-    (rest, source) => replaceValues(rest, secretsOf(source), () => placeholder),
+    (rest, source) => replaceValues(rest, secretsOf(source), () => placeholder, sources),
     withoutLogins,
   );
 }
@@ -94,7 +94,11 @@ interface SecretValue {
   readonly text: string;
   /** It may be an ordinary name, such as the password `milvus` or a bucket in a Secret. */
   readonly mayBeName: boolean;
+  /** It is spelt like one too, so another file that has it outside its secrets uses it as a name. */
+  readonly looksLikeName: boolean;
 }
+
+const plainName = /^(?:[a-z._-]+|\d+)$/;
 
 /** A shorter value would match by chance. It is hidden only where it is written. */
 export const leastLength = 4;
@@ -112,7 +116,8 @@ const valuesOf = once(({ source, ranges }: Secrets) => {
       .map(
         (text): SecretValue => ({
           text: lowerCase(text),
-          mayBeName: kind === "secret-data" || /^(?:[a-z._-]+|\d+)$/.test(text),
+          mayBeName: kind === "secret-data" || plainName.test(text),
+          looksLikeName: plainName.test(text),
         }),
       ),
   );
@@ -164,23 +169,34 @@ const wordsOutsideSecrets = once(
     ),
 );
 
+const textOutsideSecrets = once((secrets: Secrets) => withStars(secrets).toLowerCase());
+
+/** Whether a file has the value as a name, or as whole words of one, as `milvusdb/milvus` has `milvus`. */
+function usesAsName(source: SourceFile, value: string): boolean {
+  const name = new RegExp(`(?<![a-z\\d])${value.replaceAll(".", "\\.")}(?![a-z\\d])`);
+  return name.test(textOutsideSecrets(secretsOf(source)));
+}
+
+/** `neighbours` are the other files that the text may quote, such as the Compose file of a `.env`. */
 function replaceValues(
   text: string,
   secrets: Secrets,
   replacementOf: (found: string) => string,
+  neighbours: readonly SourceFile[] = [],
 ): string {
   const { byHead, lengths } = valuesOf(secrets);
   if (byHead.size === 0) return text;
   const lower = lowerCase(text);
 
-  const isAt = (index: number, { text: value, mayBeName }: SecretValue): boolean => {
+  const isAt = (index: number, { text: value, mayBeName, looksLikeName }: SecretValue): boolean => {
     if (/[a-z\d]/.test(lower[index + value.length] ?? "") || !lower.startsWith(value, index))
       return false;
     if (!mayBeName) return true;
     // Hiding a word that the file or our own sentence uses anyway would only reveal that it is the password.
     const isProse = /^[a-z]{1,10}$/.test(value) && !/["&*!@/:$]/.test(text[index - 1] ?? "");
     const outside = wordsOutsideSecrets(secrets);
-    return !isProse && !value.match(/[a-z\d]+/g)?.every((word) => outside.has(word));
+    if (isProse || value.match(/[a-z\d]+/g)?.every((word) => outside.has(word))) return false;
+    return !(looksLikeName && neighbours.some((source) => usesAsName(source, value)));
   };
   const valueAt = (index: number): SecretValue | undefined => {
     for (const length of lengths.get(lower.slice(index, index + leastLength)) ?? []) {

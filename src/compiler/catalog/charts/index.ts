@@ -115,6 +115,16 @@ export function lastKnownChartBefore(version: string): string | undefined {
     : undefined;
 }
 
+/** Returns the help for a chart that the table lacks. An update can't help with one that milvusc itself chooses. */
+export function describeUnknownChart(version: string): string {
+  const isNewer = [...substitutes.keys()].every((chart) => compareVersions(version, chart) > 0);
+  return [
+    `Changes to the chart after ${chartNamed(version).keysOf} weren't checked, so it may ignore some values.`,
+    "To check what the chart creates, pipe `helm template` into `milvusc check -`.",
+    ...(isNewer ? ["Update milvusc when it knows this chart."] : []),
+  ].join(" ");
+}
+
 /** Whether the chart leaves `replicas` out of a Deployment if the value is -1. */
 export function leavesReplicas({ version }: Chart): boolean {
   return compareVersions(version, "4.1.5") >= 0;

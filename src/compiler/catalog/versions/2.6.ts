@@ -46,6 +46,7 @@ export const line26: MilvusLine = {
     "GHSA-jh4h-22hq-x74p": "2.6.25",
     "GHSA-v48h-wg8v-4qxq": "2.6.25",
   },
+  listedUpTo: { "CVE-2026-69111": "2.6.22" },
   affectedFrom: { "GHSA-v48h-wg8v-4qxq": "2.6.16" },
   // milvus-io/milvus#49846, and the design document "Management HTTP metrics-only mode and V1 API retirement (2.6)".
   managementSwitch: {

@@ -37,6 +37,7 @@ export const line30: MilvusLine = {
     "GHSA-39xr-fgh7-mh3c": "3.0.4",
     "GHSA-6hp9-pxpj-9f64": "3.0.4",
   },
+  listedUpTo: { "CVE-2026-69111": "3.0.0" },
   // milvus-io/milvus#52580, #53499; internal/http/server.go.
   managementSwitch: {
     key: "common.security.adminAuthEnabled",

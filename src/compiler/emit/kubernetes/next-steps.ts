@@ -34,7 +34,15 @@ export function kubernetesSteps(
   if (installedBy) return gitOpsSteps(installedBy, written, layout, installation);
 
   const { steps, waits, status, table } = installation;
-  if (!isFirst) return printChoices(selectChangeSteps(steps, written, layout), written, layout);
+  if (!isFirst) {
+    const creations = written.earlierText === undefined ? [] : listNewObjects(layout, written);
+    const changeSteps = [
+      ...listFirstSteps(layout, creations),
+      ...selectChangeSteps(steps, written, layout),
+    ];
+    const connect = written.hasNewAddress ? connectLines(layout, installation).slice(0, 1) : [];
+    return [...printChoices(changeSteps, written, layout), ...connect];
+  }
 
   // The steps of the operator create the namespace too.
   const allSteps = uniqueBy(
@@ -56,13 +64,14 @@ export function kubernetesSteps(
 /** `apply` does not run, so the user also creates the Secrets that it would generate. */
 function gitOpsSteps(
   tool: GitOpsTool,
-  { isFirst, earlierText, folder, needsStep }: Written,
+  written: Written,
   layout: Layout,
   installation: Installation,
 ): readonly string[] {
+  const { isFirst, earlierText, folder, needsStep, hasNewAddress } = written;
   const { deployment, target, context } = layout;
   const isNew = (text: string) => !earlierText?.includes(text);
-  const required = listRequiredObjects(layout).filter(({ title }) => isNew(`${title} `));
+  const required = listNewObjects(layout, written);
   const manual = installation.steps.filter(
     ({ isManual, label, action }) =>
       isManual && label !== "Once" && isNew(printAction(action, context)),
@@ -76,12 +85,17 @@ function gitOpsSteps(
   return [
     ...printSteps([...listFirstSteps(layout, required), ...manual], context),
     ...(isNew(gitOpsTitle + tool) ? [setUp] : []),
-    ...(isFirst ? connectLines(layout, installation) : []),
+    ...(isFirst || hasNewAddress ? connectLines(layout, installation) : []),
     ...(needsStep
       ? [`Before: this edit needs more than a merge. ${manualPage} has the steps for ${name}.`]
       : []),
     "Then:   commit and push",
   ];
+}
+
+/** Returns the Secrets and ConfigMaps that the header of the earlier build did not ask for. */
+function listNewObjects(layout: Layout, { earlierText }: Written) {
+  return listRequiredObjects(layout).filter(({ title }) => !earlierText?.includes(`${title} `));
 }
 
 /** Returns the first steps in short, for the file on standard output. That file has no Namespace. */

@@ -17,12 +17,14 @@ import {
 import type { ClusterContext, PlannedComponent } from "../../catalog/catalog.ts";
 import {
   type ConfigurationKey,
+  durationForm,
   type ManagedKey,
   managedKeysOf,
   normalizeKey,
   variableFor,
   variableName,
 } from "../../catalog/configuration.ts";
+import { harmOfZeroInterval } from "../../catalog/keys/intervals.ts";
 import { componentNames } from "../../catalog/products.ts";
 import { hasFeature } from "../../catalog/version.ts";
 import { isMilvus } from "../../model/queries.ts";
@@ -257,5 +259,13 @@ function reportType(
   const params = { key: key.name, expected: expectationOf(key), found };
   const isRequestLimit = /grpc\.\w+Max(?:Recv|Send)Size$/.test(key.name);
   const help = isRequestLimit ? "For large requests, see `milvusc explain connecting`." : undefined;
-  report("invalid-config", "type", { at, params, fixes, help });
+  const harmOfZero =
+    found === "" || durationForm(key) === "with unit" ? undefined : harmOfZeroInterval(key.name);
+  report("invalid-config", "type", {
+    at,
+    params,
+    fixes,
+    help,
+    ...(harmOfZero && { why: `Milvus reads this value as 0. ${harmOfZero}`, harm: "start" }),
+  });
 }

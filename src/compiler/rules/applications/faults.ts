@@ -76,19 +76,24 @@ function faultsOfDial(
   if (advice === undefined) return [];
 
   const entrance = entranceAt(application, milvus, dial.host);
+  const impliedPort = findImpliedPort(milvus, dial);
+  const withPort = { ...dial, port: dial.port ?? impliedPort };
   const ofAddress =
     formCause(application, dial) ??
     (entrance === undefined
       ? hostCause(application, milvus, dial)
-      : (portCause(application, entrance, dial, dials) ?? tlsCause(application, milvus, dial)));
+      : (portCause(application, entrance, withPort, dials) ?? tlsCause(application, milvus, dial)));
   const isForOtherServer = entrance === undefined && ofAddress === undefined;
   if (isForOtherServer) return [];
 
   const { server, namespace = "" } = advice.entrance;
   const faultOf = (cause: Cause | undefined, host: string): readonly Fault[] => {
     if (cause === undefined) return [];
-    const { variable = dial.variable, help = advice.help, isCertain = true } = cause;
-    const port = dial.port ?? advice.port;
+    // Only PyMilvus is known to choose the implied port.
+    const isGuessed =
+      cause.kind === "port" && impliedPort !== undefined && application.library !== "python";
+    const { variable = dial.variable, help = advice.help, isCertain = !isGuessed } = cause;
+    const port = withPort.port ?? advice.port;
     const client = application.name;
     const params = { client, host, port, server, namespace, variable: variable ?? "" };
     return [{ ...cause, params, dial, variable, isCertain, help }];
@@ -100,6 +105,15 @@ function faultsOfDial(
     ...faultOf(proxyCause(application, host), host),
     ...faultOf(loginCause(application, milvus, dial), host),
   ];
+}
+
+/** PyMilvus connects to port 443 if an `https` address has no port. Without TLS in Milvus, the scheme is the mistake. */
+function findImpliedPort(
+  { hasTls }: Milvus,
+  { scheme, port, portVariable }: Dial,
+): number | undefined {
+  const hasPort = port !== undefined || portVariable !== undefined;
+  return scheme === "https" && !hasPort && hasTls !== false ? 443 : undefined;
 }
 
 function formCause({ library }: Application, dial: Dial): Cause | undefined {

@@ -1,3 +1,4 @@
+import { findKey } from "../../catalog/configuration.ts";
 import { ranges } from "../../catalog/keys/checks.ts";
 import { harmOfZeroInterval } from "../../catalog/keys/intervals.ts";
 import { atKey } from "../fixes.ts";
@@ -30,6 +31,7 @@ export const configValueOutOfRange = defineRule({
           at,
           params: { key, value: length },
           why: "Milvus cannot store a longer password, so its first start fails.",
+          harm: "start",
           help: "Use a shorter password.",
         });
 
@@ -39,7 +41,8 @@ export const configValueOutOfRange = defineRule({
           ...atKey(key),
           params: { key, value: Number(value) },
           why: harm,
-          help: "Use a number above 0, such as 0.5, or remove the key to get the default.",
+          harm: "start",
+          help: adviseInterval(deployment.milvusVersion, key),
         });
 
       const range = ranges.find(({ keys }) => keys.includes(key));
@@ -64,3 +67,9 @@ export const configValueOutOfRange = defineRule({
     },
   },
 });
+
+function adviseInterval(milvusVersion: string, key: string): string {
+  const value = findKey(milvusVersion, key)?.key.default;
+  const example = value === undefined ? "" : ` of ${value}`;
+  return `Remove the key to use the default${example}, or set a number above 0.`;
+}

@@ -27,7 +27,7 @@ export const exposedMetrics = defineRule({
     "This port also accepts unauthenticated management requests, for example to change the log level or to " +
     "stop Milvus.",
   help: "Publish it on 127.0.0.1 only, or put Prometheus on the same network.",
-  source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), milvus-io/milvus#50763",
+  source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), CVE-2026-69111, milvus-io/milvus#50763",
   messages: {
     open: message`the metrics port of ${"component"} is open to ${"who"}`,
     service: message`a ${"service"} opens the metrics port of ${"name"} to other hosts`,

@@ -3,10 +3,10 @@ import { defineRule, message } from "../rule.ts";
 
 export const unknownPatch = defineRule({
   code: "unknown-patch",
-  severity: "warning",
+  severity: "note",
   summary: "the Milvus release is newer than those that milvusc knows",
   why: "Its ports, defaults and configuration keys may differ from what milvusc expects.",
-  help: "Read the release notes of Milvus, and update milvusc.",
+  help: "Check the Milvus release notes for changes to the settings that you use, and update milvusc when it knows this release.",
   source: "milvus-io/milvus releases",
   messages: {
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
@@ -20,10 +20,7 @@ export const unknownPatch = defineRule({
     const { milvusVersion: version } = deployment;
     const line = lineOf(version);
     if (!isUnknownPatch(version)) return;
-    const isSeries = isNewerSeries(version);
-    report(isSeries ? "series" : "newer", {
-      // The program has accepted the series with `allow invalid-version`.
-      ...(isSeries && { severity: "note" }),
+    report(isNewerSeries(version) ? "series" : "newer", {
       at: place(["milvusVersion"]),
       params: { version, newest: line.newest, line: line.name },
     });

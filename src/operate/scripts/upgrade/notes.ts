@@ -152,7 +152,23 @@ function keyNotes(before: Deployment, after: Deployment): readonly string[] {
   const gone = before.configuration.settings
     .map(({ key }) => key)
     .filter((key) => !left.includes(key) && !isRenamed(key));
-  return gone.length === 0 ? [] : [`Milvus ${after.milvusVersion} no longer has ${listed(gone)}.`];
+
+  const [oldSwitch, newSwitch] = [before, after].map(
+    ({ milvusVersion }) => lineOf(milvusVersion).managementSwitch?.key,
+  );
+  const replaced = gone.filter(
+    (key) => key === oldSwitch && newSwitch !== undefined && left.includes(newSwitch),
+  );
+  const removed = gone.filter((key) => !replaced.includes(key));
+  return [
+    ...replaced.map(
+      (key) =>
+        `\`management closed\` still protects port 9091: milvusc replaces ${key} with ${newSwitch}.`,
+    ),
+    ...(removed.length === 0
+      ? []
+      : [`Milvus ${after.milvusVersion} no longer has ${listed(removed)}.`]),
+  ];
 }
 
 /** Returns what a cluster on Kubernetes needs around the steps, if Argo CD or Flux installs it. */

@@ -2,6 +2,7 @@
 import { imageOf, isPlainRelease, releaseOf } from "../../../compiler/catalog/images.ts";
 import { formatChangeBetween } from "../../../compiler/catalog/milvus/format-changes.ts";
 import { lineName, lineOf, vulnerabilitiesOf } from "../../../compiler/catalog/version.ts";
+import { findOwnerJobs } from "../../../compiler/read/cluster/owner-jobs.ts";
 import { get, textAt } from "../../../compiler/read/node.ts";
 import { currentText } from "../../../compiler/read/value.ts";
 import type { View, Workload } from "../../../compiler/read/view.ts";
@@ -28,7 +29,7 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
     throw new Unfixable("`components.version` names the version too");
 
   const roles = view.workloads.filter(({ product }) => product === "milvus");
-  const fields = roles.map((role) => {
+  const fields = [...roles, ...findOwnerJobs(view)].map((role) => {
     const image = currentText(role.image);
     if (!isPlainRelease(image, version))
       throw new Unfixable(

@@ -17,7 +17,9 @@ function refusalOf(member: Member): (Verdict & { readonly member: Member }) | un
 }
 
 const help =
-  "Do what the data check says. Usually a folder, a volume or a value in `.env` has changed: undo that.";
+  "First bring back the data that Milvus last ran with. Usually a folder, a volume or a value in `.env` has " +
+  "changed, so undo that change. If the data is gone, restore a backup: see `milvusc explain backups`. " +
+  "Accept the stores as they are only as a last resort, because that can delete all rows.";
 
 /** The refusals in which the object store has less than etcd expects. */
 const lackingObjects = /\blacks?\b|older than etcd/;

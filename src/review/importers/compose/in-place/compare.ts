@@ -30,6 +30,8 @@ export interface Comparison {
   readonly now: View;
   /** The names of the services that move into the emitted file. */
   readonly replaced: readonly string[];
+  /** The names of the jobs that the emitted file makes unnecessary. */
+  readonly obsolete: readonly string[];
 }
 
 const servicesOf = ({ workloads, neighbours }: View): readonly Workload[] => [
@@ -171,7 +173,7 @@ export function changedInterfaces(comparison: Comparison): InterfaceChange[] {
 }
 
 /** Each service that stays in its file must keep its fields, and the volumes and networks that they name. */
-export function changedServices({ old, now, replaced }: Comparison): Obstacle[] {
+export function changedServices({ old, now, replaced, obsolete }: Comparison): Obstacle[] {
   const placesOf = ({ mounts, networks }: Workload): string =>
     JSON.stringify([
       mounts.map(({ source, backing, isExternal }) => [currentText(source), backing, isExternal]),
@@ -181,6 +183,7 @@ export function changedServices({ old, now, replaced }: Comparison): Obstacle[] 
   return servicesOf(old).flatMap((service) => {
     const { name, at: span } = service;
     const successor = findService(now, name);
+    if (obsolete.includes(name) && successor === undefined) return [];
     // The reader leaves `extends` in a service whose base is gone.
     if (replaced.includes(name) && successor && !get(successor.node, "extends")) return [];
 

@@ -9,7 +9,7 @@ import { redefinitionsOf } from "../../../../compiler/read/includes.ts";
 import { entriesAt, get, type YamlNode } from "../../../../compiler/read/node.ts";
 import type { Obstacle } from "../../../import/draft.ts";
 import type { Edit, EditedFile, EditRequest, OldFiles } from "../../../import/importer.ts";
-import { replacedWorkloads } from "../../../import/ledger.ts";
+import { obsoleteJobs, replacedWorkloads } from "../../../import/ledger.ts";
 import { isYamlName } from "../../../import/plan.ts";
 import { profileNamesOf } from "../profiles.ts";
 import { staysBehind } from "./layout.ts";
@@ -64,6 +64,10 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
     files: [...privateFiles(request), ...copies, ...emitted, ...edited],
     changes: [
       ...listCaveats(request),
+      ...obsoleteJobs(before, after).map(
+        ({ name }) =>
+          `the service ${name} is removed, because the generated file sets the data folder's owner where that's needed`,
+      ),
       ...saved.map(({ path }) => `the embedded etcd now reads ${path}, and no longer \`configs\``),
       ...folded.map((name) => `what ${name} says of Milvus now holds without that file too`),
       ...(proof.clashing ?? []).map(
@@ -83,7 +87,7 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
 function editDocument(document: YamlNode, isHome: boolean, request: EditRequest): string {
   const { before, after, folder } = request;
   const editor = new LineEditor(document);
-  const replaced = replacedWorkloads(before, after);
+  const replaced = [...replacedWorkloads(before, after), ...obsoleteJobs(before, after)];
   editor.remove(
     "services",
     replaced.map(({ name }) => name),

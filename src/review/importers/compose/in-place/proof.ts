@@ -10,7 +10,12 @@ import type { View } from "../../../../compiler/read/view.ts";
 import type { Assignment, Obstacle } from "../../../import/draft.ts";
 import { commonEntries } from "../../../import/entries.ts";
 import type { EditedFile, EditRequest } from "../../../import/importer.ts";
-import { compareEntries, type Difference, replacedWorkloads } from "../../../import/ledger.ts";
+import {
+  compareEntries,
+  type Difference,
+  obsoleteJobs,
+  replacedWorkloads,
+} from "../../../import/ledger.ts";
 import { entriesOf } from "../entries.ts";
 import {
   type Comparison,
@@ -47,10 +52,11 @@ export function proveEdit(request: EditRequest, written: readonly EditedFile[]):
   // The emitted services have no start script.
   const newTree = new ProjectTree(files, { ...given, scripts: undefined }, written);
   const replaced = replacedWorkloads(before, after).map(({ name }) => name);
+  const obsolete = obsoleteJobs(before, after).map(({ name }) => name);
   const compare = (way: Way): Comparison | undefined => {
     const old = oldTree.read(way);
     const now = newTree.read({ ...way, env: withPasswords(way.env, assignments) });
-    return old && now && { old, now, replaced };
+    return old && now && { old, now, replaced, obsolete };
   };
 
   const paths = files.old.slice(0, before.files.length);
