@@ -20,19 +20,20 @@ import {
   isMilvus,
 } from "../../src/compiler/model/queries.ts";
 import { manual } from "../../src/compiler/model/schedule.ts";
-import type { Component } from "../../src/compiler/model/schema.ts";
+import type { Component, Deployment } from "../../src/compiler/model/schema.ts";
 import {
   dataPlacesOf,
   dataSettingsOf,
   dockerLabelsOf,
   dockerNetworksOf,
 } from "../../src/compiler/model/target-settings.ts";
-import { anyAddress, rolesOutside } from "./attachment.ts";
+import { anyAddress } from "./attachment.ts";
 import { type Layout, layOut } from "./layout.ts";
 import { hostPathOf } from "./mounts.ts";
 import { isDockerName, isReservedLabel } from "./names.ts";
 import { reachOf } from "./reach.ts";
 import { summary } from "./summary.ts";
+import { checkJoinedHosts, checkJoinedRoles } from "./support-joins.ts";
 import { characters, checkNames } from "./support-names.ts";
 import { checkTexts } from "./support-texts.ts";
 import { isValidDefault } from "./text.ts";
@@ -250,63 +251,6 @@ function checkIpv6({ deployment }: Layout, { dropped }: ComposeLimits): void {
   }
 }
 
-/** On a shared network, the balancer can answer for the proxies. It cannot connect out for any role. */
-function checkJoinedRoles(
-  { deployment, attachments: { joined, networksOf } }: Layout,
-  { unsupported }: ComposeLimits,
-): void {
-  const roles = deployment.components.filter(isMilvus).map(({ name }) => name);
-  const all = `Write \`members ${roles.join(", ")}\``;
-  for (const one of joined) {
-    const absent = roles
-      .filter((name) => name !== accessRole(deployment) && one.setting.members.includes(name))
-      .filter((name) => !networksOf.get(name)?.includes(one.name));
-    if (absent.length === 0) continue;
-    const others = rolesOutside(one, deployment).join(", ");
-    unsupported(
-      "someRoles",
-      one.setting.path,
-      { roles: absent.join(", "), network: one.name, others },
-      `Roles must reach each other on all their networks. ${all}, or only \`proxy\` for clients.`,
-    );
-  }
-}
-
-/** An external service with a short host name is probably a container, which its callers reach only on its network. */
-function checkJoinedHosts(
-  { deployment, attachments: { joined, networksOf } }: Layout,
-  { dropped }: ComposeLimits,
-): void {
-  const [network] = joined;
-  if (network === undefined) return;
-
-  const { components, connections, externals } = deployment;
-  const outside = components.filter(
-    (component) => !joined.some(({ name }) => networksOf.get(component.name)?.includes(name)),
-  );
-  for (const { name, addresses } of externals) {
-    const host = addresses.find((address) => /^(?!localhost$)[\w-]+$/.test(address.host))?.host;
-    const callers = outside.filter((component) =>
-      connections.some(({ from, to }) => from === component.name && to === name),
-    );
-    if (host === undefined || callers.length === 0) continue;
-
-    // One role can only join together with all others.
-    const needed = components.filter(
-      (component) => callers.includes(component) || (isMilvus(component) && callers.some(isMilvus)),
-    );
-    const members = new Set([...network.setting.members, ...needed.map((member) => member.name)]);
-    const condition =
-      network.setting.isClientOnly && callers.some(isMilvus) ? " and remove `ports client`" : "";
-    dropped(
-      "unjoined",
-      network.setting.path,
-      { host, roles: callers.map((caller) => caller.name).join(", "), network: network.name },
-      `Set \`members ${[...members].join(", ")}\`${condition}. If "${host}" isn't a container, use its full host name.`,
-    );
-  }
-}
-
 /** A broker tells its clients where to connect, so it must know its one address. */
 function checkBrokerPorts({ deployment }: Layout, { unsupported }: ComposeLimits): void {
   const advertised = deployment.publications.filter(isAdvertisedPort);
@@ -327,7 +271,8 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
     );
     // The rules about ephemeral data report a store or a standalone instance with `disk off`.
     const hasVolumes = deployment.components.some(
-      (one) => components.includes(one.name) && one.volumes.length > 0 && !hasOnlyCache(one),
+      (one) =>
+        components.includes(one.name) && one.volumes.length > 0 && !hasOnlyCache(one, deployment),
     );
     if (!hasVolumes)
       dropped(
@@ -353,8 +298,8 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
   }
 }
 
-function hasOnlyCache(component: Component): boolean {
-  const isNode = isMilvus(component) && component.role !== "standalone";
+function hasOnlyCache(component: Component, { mode }: Deployment): boolean {
+  const isNode = isMilvus(component) && mode === "distributed";
   return (
     isAnonymous(component) || (isNode && component.volumes.every(({ persistent }) => !persistent))
   );

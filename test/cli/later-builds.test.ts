@@ -56,7 +56,8 @@ test.each(["compose", "k8s", "helm", "operator"])(
       target,
     ]);
     const built = await milvusc(["build"], { files: created.files });
-    const [size] = /(?<=^# Size: +)\d.*[Mm]emory.*/m.exec(Object.values(built.files).join("\n")) ?? [];
+    const [size] =
+      /(?<=^# Size: +)\d.*[Mm]emory.*/m.exec(Object.values(built.files).join("\n")) ?? [];
     expect(created.errors).toContain(size);
     expect(built.errors).toContain(size);
     expect(built.errors).toMatch(/\d cores/);

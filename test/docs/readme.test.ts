@@ -40,7 +40,7 @@ test("each block is one command line, and all can be pasted in their order", asy
       `cd ${terminal.home}/${folder}; set -o pipefail\n${standIns}\n${block}`,
     );
     expect(isGood, block + output).toBe(true);
-    if (block.includes("build cluster.mvs")) expect(output).toContain("[unpinned-version]");
+    if (block.includes("build cluster.mvs")) expect(output).not.toContain("warning[");
   }
 
   const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");

@@ -147,7 +147,9 @@ export const workloadTerms: readonly Term[] = [
   },
   {
     words: "PodDisruptionBudget | pdb disruptionBudget minAvailable maxUnavailable",
-    note: "Each component with several pods gets a PodDisruptionBudget with `maxUnavailable: 1`.",
+    note:
+      "Each component with several pods gets a PodDisruptionBudget with `maxUnavailable: 1`. " +
+      "A store that can lose more replicas allows more: for example, `minio(6)` allows 2.",
   },
   {
     words: "ResourceQuota | quota LimitRange",
