@@ -8,8 +8,8 @@
  *
  * REPOSITORY is a Git directory of milvus-io/milvus, and COMMIT the commit of the release. The first argument is the
  * newest release of the line in the repository. The script finds earlier ones by commit messages such as
- * `Bump milvus version to v2.6.5`; you can also name them. For a release that is not in the repository, FOLDER is its Go module
- * github.com/milvus-io/milvus/pkg/v2 or v3: it has most of the code that reads keys, but no milvus.yaml.
+ * `Bump milvus version to v2.6.5`; you can also name them. For a release that is not in the repository, FOLDER is its
+ * Go module github.com/milvus-io/milvus/pkg/v2 or v3: it has most of the code that reads keys, but no milvus.yaml.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";

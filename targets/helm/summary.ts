@@ -15,7 +15,7 @@ const codes = defineCodes({
       "kubernetes/kubernetes api/openapi-spec",
     messages: {
       ...subchartMessages,
-      scratch: message`the Helm chart puts the disk of ${"component"} on the node's local storage, and ignores storage class "${"class"}"`,
+      scratch: message`the Helm chart ignores storage class "${"class"}" for ${"component"}, and uses the node's disk`,
       hidden: message`the chart would mount the node's disk over the folder that holds the objects`,
       scaling: message`chart ${"chart"} cannot leave the replicas of ${"component"} to an autoscaler`,
       repeated: message`the chart repeats two variables of ${"component"} for its Secret, which Helm 4 refuses`,

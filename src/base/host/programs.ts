@@ -1,4 +1,4 @@
-/** Starts other programs. None comes from a checkout, where a pull request could have put it, unless the user trusts its folder. */
+/** Starts other programs. One in a checkout, where a pull request could have put it, needs the user's trust. */
 import type {
   ChildProcess,
   SpawnOptions,
@@ -13,7 +13,7 @@ const path = process.getBuiltinModule("node:path");
 /** What the system searches if there is no PATH. */
 const defaultPath = "/usr/bin:/bin";
 
-/** Lists trusted folders, as PATH does. It is read only from milvusc's own environment, which no file in a checkout sets. */
+/** Lists trusted folders, as PATH does. Only milvusc's own environment sets it, never a file in a checkout. */
 export const trustVariable = "MILVUSC_TRUSTED_PATH";
 
 interface Search {

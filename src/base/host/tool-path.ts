@@ -32,7 +32,8 @@ export function createToolWatcher(
       const folders = hasFailure ? listRefusedFolders(searched(), checkouts) : [];
       if (folders[0] === undefined) return;
       warnOnce(
-        `milvusc ran your tools without ${oneLine(folders.join(", "))} in the PATH, because a commit could add programs there\n` +
+        `milvusc ran your tools without ${oneLine(folders.join(", "))} in the PATH, ` +
+          "because a commit could add programs there\n" +
           `A tool that needs a plugin or helper from there will fail. ${describeTrust(host, folders[0])}`,
       );
     },

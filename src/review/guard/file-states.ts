@@ -114,7 +114,7 @@ function isBrokenScript(host: Host, path: string, wanted: string): boolean {
   return "byteOrderMark" in reading || ("text" in reading && reading.text.includes("\r"));
 }
 
-/** Other line ends, the changes of a formatter and the version of milvusc in the header do not make a file out of date. */
+/** Other line ends, a formatter's changes and the header's version of milvusc do not make a file out of date. */
 async function isUpToDate(
   before: string | undefined,
   { path, text }: OutputFile,

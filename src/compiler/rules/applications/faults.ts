@@ -107,7 +107,7 @@ function faultsOfDial(
   ];
 }
 
-/** PyMilvus connects to port 443 if an `https` address has no port. Without TLS in Milvus, the scheme is the mistake. */
+/** PyMilvus uses port 443 for an `https` address without a port. If Milvus has no TLS, the scheme is the mistake. */
 function findImpliedPort(
   { hasTls }: Milvus,
   { scheme, port, portVariable }: Dial,

@@ -6,7 +6,9 @@ export const unknownPatch = defineRule({
   severity: "note",
   summary: "the Milvus release is newer than those that milvusc knows",
   why: "Its ports, defaults and configuration keys may differ from what milvusc expects.",
-  help: "Check the Milvus release notes for changes to the settings that you use, and update milvusc when it knows this release.",
+  help:
+    "Check the Milvus release notes for changes to the settings that you use, " +
+    "and update milvusc when it knows this release.",
   source: "milvus-io/milvus releases",
   messages: {
     newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
