@@ -52,6 +52,7 @@ const slow = [
   "targets/vocabulary/walk",
   "targets/{backup,charts,data-check,groups,retention,standby*}",
   "twins/*",
+  "wording/*",
   "workflows",
 ].map((name) => `${name}.test.ts`);
 

@@ -113,6 +113,7 @@ export function diagnosticOf(
     code,
     severity,
     message: fillMessage(definition.messages[variant] as Message, place.params),
+    params: place.params,
     primary: place.at,
     primaryLabel: place.label,
     labels: place.see ?? [],

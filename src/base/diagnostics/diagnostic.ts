@@ -46,6 +46,8 @@ export interface Diagnostic {
   readonly severity: Severity;
   /** Lower case, one line, no full stop. */
   readonly message: string;
+  /** The values that were filled into `message`. Code that needs one reads it here, and never searches the text. */
+  readonly params?: Readonly<Record<string, string | number>> | undefined;
   readonly primary: Span;
   /** Text shown next to the underlined `primary` span. */
   readonly primaryLabel?: string | undefined;

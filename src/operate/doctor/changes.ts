@@ -1,11 +1,13 @@
 /** Compares the containers with the files, as `milvusc diff` compares two sets of files. */
 
 import { once } from "../../base/text/once.ts";
+import { currentText } from "../../compiler/read/value.ts";
+import type { View } from "../../compiler/read/view.ts";
 import { compareViews } from "../../review/changes/compare.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import { platform } from "../platforms/compose/platform.ts";
 import { listIncluderServices } from "./files.ts";
-import { divergenceOf } from "./settings.ts";
+import { type Divergence, divergenceOf } from "./settings.ts";
 import type { System } from "./system.ts";
 
 /** Unread values are listed as not looked at, and `unset-variable` reports what is required. */
@@ -33,12 +35,30 @@ export const changesOf = once(({ running, file, files, members }: System): reado
   const foreign = listIncluderServices(files, file);
   const workloads = running.workloads.filter(({ name }) => !foreign.includes(name));
   const { changes } = compareViews({ ...running, workloads, others: file.others }, file, platform);
-  // To take back the name that only one role has leaves no data behind. `divergent-role` asks for it.
-  const odd = divergenceOf(members, running);
-  const isCorrection = ({ rank, message }: Change): boolean =>
-    odd !== undefined &&
-    rank === "data" &&
-    message.includes(odd.value) &&
-    message.includes(odd.usual);
-  return changes.filter((change) => !notDrift.includes(change.code) && !isCorrection(change));
+  const correction = findCorrection(divergenceOf(members, running), running, file);
+  return changes.filter(({ code }) => !notDrift.includes(code) && code !== correction);
 });
+
+const locationsByKey = {
+  "etcd.rootPath": { kind: "metadata", name: "prefix", code: "moved-metadata" },
+  "minio.bucketName": { kind: "objects", name: "bucket", code: "moved-objects" },
+  "minio.rootPath": { kind: "objects", name: "prefix", code: "moved-objects" },
+} as const;
+
+/**
+ * Returns the code of the change that only gives one role the same data location as the others. That leaves no data
+ * behind, and `divergent-role` asks for it.
+ */
+function findCorrection(
+  odd: Divergence | undefined,
+  running: View,
+  file: View,
+): string | undefined {
+  if (odd === undefined) return undefined;
+
+  const { kind, name, code } = locationsByKey[odd.key];
+  const values = [running, file].map(({ stores }) =>
+    currentText(stores.find((store) => store.kind === kind)?.names[name]),
+  );
+  return values.includes(odd.value) && values.includes(odd.usual) ? code : undefined;
+}

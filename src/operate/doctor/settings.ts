@@ -43,7 +43,7 @@ const dataKeys = [
 
 /** Roles of one cluster that look for its data in different places. */
 export interface Divergence {
-  readonly key: string;
+  readonly key: (typeof dataKeys)[number]["key"];
   /** The value that most roles have. */
   readonly usual: string;
   readonly value: string;

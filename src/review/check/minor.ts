@@ -48,11 +48,10 @@ const opening = new Set<string>(
     .filter((code) => !closed.includes(code)),
 );
 
-/** A key that has no effect, and was meant to close the cluster. */
-function isIgnoredProtection({ code, message }: Diagnostic): boolean {
-  return (
-    /^(?:unknown|ignored)-/.test(code) && /"[^" ]*(?:auth|security\b|tls|password)/i.test(message)
-  );
+/** Returns whether the finding is about a key that was meant to secure the cluster, but has no effect. */
+function isIgnoredProtection({ code, params }: Diagnostic): boolean {
+  const key = String(params?.key ?? "");
+  return /^(?:unknown|ignored)-/.test(code) && /auth|security\b|tls|password/i.test(key);
 }
 
 /** True for what loses data, stops the start or opens the cluster. */

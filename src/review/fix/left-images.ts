@@ -55,7 +55,7 @@ function findOuterChart(host: Host, path: string): string | undefined {
 
 function findReason({ unfixed }: FixedYaml, { image, at, workload }: PulledImage): string {
   const alike = unfixed.filter(
-    ({ finding }) => finding.code === "unavailable-image" && finding.message.includes(`${image} `),
+    ({ finding }) => finding.code === "unavailable-image" && finding.params?.image === image,
   );
   const own = alike.find(({ finding }) => isSameSpan(finding.primary, at));
   if (own) return own.reason;

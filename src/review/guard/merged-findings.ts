@@ -10,8 +10,10 @@ import { storeDialsOf } from "../../compiler/rules/addresses/clients.ts";
 import { areConnected, isEmitted } from "../../compiler/rules/view-queries.ts";
 
 /** Returns the services that a finding is about. */
-export function servicesNamedBy({ message, component }: Diagnostic, view: View): Workload[] {
-  const words = message.split(/[^\w.-]+/);
+export function servicesNamedBy({ params = {}, component }: Diagnostic, view: View): Workload[] {
+  const words = Object.values(params)
+    .join(" ")
+    .split(/[^\w.-]+/);
   return [...view.workloads, ...view.neighbours].filter(
     (service) => words.includes(service.name) || service.component === component,
   );

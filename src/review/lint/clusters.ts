@@ -53,7 +53,9 @@ export function fieldErrors(view: View, reader: Reader): readonly Diagnostic[] {
     yaml.check({ ...contextOf(view, reader, "development"), report });
   }
   const errors = log.diagnostics.filter(isError).map(withOddSpaceNamed);
-  return isMeant ? errors : errors.filter(({ message }) => message.startsWith('"kind"'));
+  return isMeant
+    ? errors
+    : errors.filter(({ code, params }) => code === invalidField.code && params?.key === "kind");
 }
 
 /** YAML takes a no-break space for a letter, so a key or a value looks right and is not. */

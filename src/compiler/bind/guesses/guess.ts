@@ -165,7 +165,7 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
     (code === "invalid-arguments" &&
       fixes.length > 0 &&
       values.length === 1 &&
-      !fixes[0]?.title.includes("{"));
+      !fixes[0]?.edits.some(({ text }) => text.includes("{")));
   return errors.every(isTypo);
 }
 

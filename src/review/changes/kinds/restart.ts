@@ -198,11 +198,8 @@ const updatedInPlace = defineChange({
     const isExplained = (name: string) =>
       components.some((one) => !isObject(name) || name.includes(` ${one.name}`)) ||
       before.addresses.some((one) => one.startsWith(name) && !isStillPublished(one, after));
-    const rebound = reboundClaims(comparison).map(({ message }) => `${message} `);
-    const isRebound = (name: string) =>
-      rebound.some((message) =>
-        message.includes(`${name.replace("PersistentVolumeClaim", "PVC")} `),
-      );
+    const rebound = reboundClaims(comparison);
+    const isRebound = (name: string) => rebound.some(({ title }) => title === name);
     const objects = [...names]
       .filter((name) => !isSame(before.others[name], after.others[name]))
       .filter(

@@ -12,8 +12,13 @@ import { selectsNode } from "../harmless.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 
+interface Rebinding extends Pick<FoundChange, "message" | "why"> {
+  /** The kind and name of the PVC or PersistentVolume that changes, if one does. */
+  readonly title?: string;
+}
+
 /** Finds the disks of stores that lead to another volume or node. The kind `moved-volume` reports them. */
-export function reboundClaims(comparison: Comparison): readonly FoundChange[] {
+export function reboundClaims(comparison: Comparison): readonly (FoundChange & Rebinding)[] {
   const found = comparison.kept.flatMap(({ before, after }) =>
     before.disks
       .filter(({ kind }) => kind === "claim" || kind === "folder")
@@ -62,12 +67,13 @@ const fieldsWithoutLocation = [
 function describeRebinding(
   { source, workload }: Disk,
   comparison: Comparison,
-): Pick<FoundChange, "message" | "why"> | undefined {
+): Rebinding | undefined {
   const { before, after } = comparison;
   const claim = `PersistentVolumeClaim ${source.text}`;
   const namespace = otherNamespaceOf(claim, comparison) ?? otherNamespaceOf(workload, comparison);
   if (namespace !== undefined)
     return {
+      title: claim,
       message: `the PVC ${source.text} moves to the namespace ${namespace}`,
       why: "A PVC in another namespace is a new, empty one. The data stays in the old PVC, unless a tool prunes it.",
     };
@@ -77,13 +83,16 @@ function describeRebinding(
   );
   if (field !== undefined)
     return {
+      title: claim,
       message: `\`${field}\` of the PVC ${source.text} changes`,
       why: "Kubernetes rejects this for a bound PVC. Deleting the PVC to force it gives the store other data.",
     };
   const volume = volumesOf(before, source.text, old?.volumeName).find(
     (title) => after.others[title] && !isSame(backingOf(before, title), backingOf(after, title)),
   );
-  return volume === undefined ? undefined : { message: `${volume} gets another backing store` };
+  return volume === undefined
+    ? undefined
+    : { title: volume, message: `${volume} gets another backing store` };
 }
 
 /**
@@ -93,7 +102,7 @@ function describeRebinding(
 function describeNodeChange(
   { kind, source, workload }: Disk,
   { before, after }: Comparison,
-): Pick<FoundChange, "message" | "why"> | undefined {
+): Rebinding | undefined {
   const bound = bindingOf(before, `PersistentVolumeClaim ${source.text}`)?.volumeName;
   const isOnNode =
     kind === "folder" ||

@@ -26,9 +26,7 @@ export const fixUnavailableImage: Fixer = ({ view, finding, marks, isDisposable 
   const withdrawn = listWithdrawnImages(view);
   const marked = withdrawn.find(
     ({ image, at, workload }) =>
-      marks(at) &&
-      workload.component === finding.component &&
-      finding.message.startsWith(`${image} `),
+      marks(at) && workload.component === finding.component && finding.params?.image === image,
   );
   if (marked === undefined) return undefined;
 
