@@ -278,7 +278,7 @@ export async function diff(
  * Throws a RangeError for any other text.
  */
 export async function doctor(saved: string): Promise<Diagnosis> {
-  const seen = (await import("./operate/doctor/observations.ts")).parseObservations(
+  const seen = (await import("./operate/doctor/parse.ts")).parseObservations(
     stripByteOrderMark(saved),
   );
   if (typeof seen === "string") throw new RangeError(`cannot read the observations: ${seen}`);

@@ -20,12 +20,15 @@ export type WithParams<M> = keyof Params<M> extends never
   ? unknown
   : { readonly params: Params<M> };
 
-/** Template tag for a message with named parameters. A misspelled or missing parameter is a type error. */
+/**
+ * Template tag for a message with named parameters. A misspelled or missing parameter is a type error. A long message
+ * can continue on an indented line: the line break and the indentation become one space.
+ */
 export function message<const K extends readonly string[]>(
   parts: TemplateStringsArray,
   ...keys: K
 ): Message<K[number]> {
-  return { keys, parts: [...parts] };
+  return { keys, parts: parts.map((part) => part.replace(/\n +/g, " ")) };
 }
 
 export function fillMessage(template: Message, params: Values = {}): string {

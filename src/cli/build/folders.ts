@@ -32,7 +32,8 @@ const notice = defineNotices({
   },
   "folder-named-like-file": {
     effect: "none",
-    text: message`--out makes a folder named ${"out"}. For one file, remove that folder before the first start, and run \`${"command"}\`. Only a build into a folder is compared with the earlier one.`,
+    text: message`--out makes a folder named ${"out"}. For one file, remove that folder before the first start,
+      and run \`${"command"}\`. Only a build into a folder is compared with the earlier one.`,
   },
 });
 

@@ -32,7 +32,8 @@ import { sessionOf } from "./plan.ts";
 const notice = defineNotices({
   "shallow-clone": {
     effect: "none",
-    text: message`this clone is too shallow to have the merge base, so newer changes of ${"ref"} appear as undone. ${"advice"}`,
+    text: message`this clone is too shallow to have the merge base, so newer changes of ${"ref"} appear as
+      undone. ${"advice"}`,
   },
   "behind-commit": {
     effect: "none",
@@ -40,7 +41,8 @@ const notice = defineNotices({
   },
   "behind-branch": {
     effect: "none",
-    text: message`${"ref"} has commits that this checkout lacks, so only your own changes are compared. To deploy without merging, check \`${"command"}\``,
+    text: message`${"ref"} has commits that this checkout lacks, so only your own changes are compared. To
+      deploy without merging, check \`${"command"}\``,
   },
   "earlier-base": {
     effect: "none",

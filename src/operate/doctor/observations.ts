@@ -1,6 +1,6 @@
 /**
  * What `milvusc doctor` saw, and the format of `--save`. Times are seconds since 1970, and sizes are bytes.
- * A later release may add optional fields. Anything else needs a new `observationsVersion` and a conversion in migrations/.
+ * A later release may add optional fields. Any other change needs a new `observationsVersion` and a migration.
  */
 
 import * as z from "zod/mini";
@@ -8,9 +8,8 @@ import { ApplicationFacts } from "./applications/facts.ts";
 import { ClientRequest } from "./client-request.ts";
 import { EngineHost } from "./host.ts";
 import { Isolation } from "./isolation.ts";
-import { migrateFormat1 } from "./migrations/format-1.ts";
 import { Deletion, Goal, PodPlace, UnreadyNode, VolumeReach } from "./placement.ts";
-import { Failure, Reads } from "./reads.ts";
+import { Reads } from "./reads.ts";
 import { Release } from "./release.ts";
 import { SavedFiles } from "./saved-files.ts";
 import { SkippedCheck } from "./skipped-checks.ts";
@@ -326,7 +325,7 @@ const Procedure = z.object({
   trace: maybe(text),
 });
 
-const Observations = z.object({
+export const Observations = z.object({
   observationsVersion: z.literal(2),
   at: number,
   platform: z.object({
@@ -364,11 +363,6 @@ const Observations = z.object({
   notLookedAt: z.array(SkippedCheck),
 });
 
-const Format1 = z.extend(Observations, {
-  observationsVersion: z.literal(1),
-  notLookedAt: z.array(Failure),
-});
-
 export type Observations = z.infer<typeof Observations>;
 export type Container = z.infer<typeof Container>;
 export type LogEntry = z.infer<typeof LogEntry>;
@@ -383,25 +377,6 @@ export type Route = z.infer<typeof Route>;
 export type StoreProbe = z.infer<typeof StoreProbe>;
 export type { Copies, Reads } from "./reads.ts";
 export type { Write, WriteStep } from "./tried-write.ts";
-
-/** Returns the observations of a saved file, or a clause that says why it has none. */
-export function parseObservations(saved: string): Observations | string {
-  let value: { readonly observationsVersion?: unknown } | null;
-  try {
-    value = JSON.parse(saved);
-  } catch {
-    return "it is not JSON";
-  }
-  const version = value?.observationsVersion;
-  if (typeof version !== "number") return "it was not written by `milvusc doctor --save`";
-  if (version > 2) return `it has format ${version}, which needs a newer milvusc`;
-  const { data, error } = z.safeParse(
-    z.discriminatedUnion("observationsVersion", [Observations, Format1]),
-    value,
-  );
-  if (data === undefined) return `${error.issues[0]?.path.join(".")} is missing or invalid`;
-  return data.observationsVersion === 1 ? migrateFormat1(data) : data;
-}
 
 export function printObservations(observations: Observations): string {
   const omitNames = (key: string, value: unknown): unknown =>

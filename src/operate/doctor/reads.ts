@@ -5,7 +5,7 @@ const maybe = z.optional;
 const [text, number] = [z.string(), z.number()];
 const texts = z.array(text);
 
-export const Failure = z.object({ what: text, why: text });
+const Failure = z.object({ what: text, why: text });
 
 /** Of a distributed cluster: whether each copy of the loaded collections has its leaders and segments. */
 const Copies = z.object({

@@ -1,4 +1,4 @@
-/** The checks that `milvusc doctor` may have to skip, and whether `--strict` and `--before-drain` can pass without each. */
+/** The checks that `milvusc doctor` may have to skip, and which of them block `--strict` and `--before-drain`. */
 
 import * as z from "zod/mini";
 import {

@@ -5,7 +5,8 @@ import type { Snapshot } from "./files/snapshot.ts";
 const notice = defineNotices({
   "other-release": {
     effect: "none",
-    text: message`the previous files came from milvusc ${"release"}, and this is ${"current"}. To see what changed between them, run \`milvusc explain changelog\`.`,
+    text: message`the previous files came from milvusc ${"release"}, and this is ${"current"}. To see what
+      changed between them, run \`milvusc explain changelog\`.`,
   },
 });
 

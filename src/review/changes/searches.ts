@@ -28,7 +28,8 @@ const notice = defineNotices({
   },
   "short-handover": {
     effect: "none",
-    text: message`searches fail if an old node needs longer to hand over its loaded data than it gets: ${"times"}. ${"advice"}`,
+    text: message`searches fail if an old node needs longer to hand over its loaded data than it gets:
+      ${"times"}. ${"advice"}`,
   },
 });
 

@@ -1,7 +1,9 @@
 /** The emitted manifests as pods on three nodes with local volumes, and a kubectl that lists them. */
+
 import { oncePerText } from "../../../src/base/text/once.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
-import { parseObservations, printObservations } from "../../../src/operate/doctor/observations.ts";
+import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { emit } from "../apply/decisions/objects.ts";
 import { clock } from "./milvus.ts";
 import { observeWith } from "./support.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { signatures } from "../../../src/compiler/catalog/signatures.ts";
 import { doctor } from "../../../src/index.ts";
-import { parseObservations } from "../../../src/operate/doctor/observations.ts";
+import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { savedNames, savedText } from "./support.ts";
 

@@ -2,11 +2,13 @@
  * For each saved observation, and for mutations of those that pass: if the report predicts a failure or has a gap, the
  * last line and the strict exit code of the doctor say so, and so does the end of `apply`.
  */
+
 import { expect, test } from "vitest";
 import { Output } from "../../../src/cli/apply/output.ts";
 import { doctor } from "../../../src/index.ts";
 import { conclude } from "../../../src/operate/apply/flow/conclusion.ts";
-import { parseObservations, printObservations } from "../../../src/operate/doctor/observations.ts";
+import { printObservations } from "../../../src/operate/doctor/observations.ts";
+import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { distribute, examine } from "./cluster.ts";

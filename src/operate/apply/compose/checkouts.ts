@@ -30,7 +30,8 @@ const notice = defineNotices({
   },
   "mounts-of-other-checkout": {
     effect: "none",
-    text: message`The containers of ${"services"} mount ${"sources"} of another checkout.\nThey cannot start once that checkout is gone, so they are replaced.${"advice"}`,
+    text: message`The containers of ${"services"} mount ${"sources"} of another checkout.\nThey cannot start
+      once that checkout is gone, so they are replaced.${"advice"}`,
   },
 });
 

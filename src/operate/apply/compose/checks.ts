@@ -39,11 +39,13 @@ const notice = defineNotices({
   },
   "included-paths": {
     effect: "none",
-    text: message`podman-compose looks for ${"paths"} from the folder of the including file, and not from \`out\`. Unless Milvus' data is there, write absolute paths into the program.`,
+    text: message`podman-compose looks for ${"paths"} from the folder of the including file, and not from
+      \`out\`. Unless Milvus' data is there, write absolute paths into the program.`,
   },
   "limit-above-engine-memory": {
     effect: "none",
-    text: message`${"name"} may use ${"limit"} of memory, and the engine has ${"available"}. It starts, but may be killed under load.`,
+    text: message`${"name"} may use ${"limit"} of memory, and the engine has ${"available"}. It starts, but may
+      be killed under load.`,
   },
 });
 

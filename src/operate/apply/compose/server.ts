@@ -10,7 +10,8 @@ import type { Project } from "./project.ts";
 const notice = defineNotices({
   "missing-podman-socket": {
     effect: "none",
-    text: message`Docker Compose needs Podman's socket, and ${"socket"} does not exist. Run \`${"systemctl"} enable --now podman.socket\`.`,
+    text: message`Docker Compose needs Podman's socket, and ${"socket"} does not exist. Run \`${"systemctl"}
+      enable --now podman.socket\`.`,
   },
 });
 

@@ -31,7 +31,8 @@ const notice = defineNotices({
   },
   "nothing-installed": {
     effect: "none",
-    text: message`earlier output exists, but nothing is installed in ${"place"}. If the cluster runs elsewhere, name its \`context\` in the target block.`,
+    text: message`earlier output exists, but nothing is installed in ${"place"}. If the cluster runs elsewhere,
+      name its \`context\` in the target block.`,
   },
 });
 

@@ -22,7 +22,7 @@ const notice = defineNotices({
 
 const withoutLimit = "To make these changes, run `milvusc apply` without --fail-on.";
 
-/** Returns a verdict that fails if the plan reaches the impact level of `--fail-on`, or if a skipped check may hide that. */
+/** Returns a verdict that fails if the plan reaches the level of `--fail-on`, or a skipped check may hide that. */
 export async function verdictOf({ request, doctor }: Session, plan: Plan): Promise<Verdict> {
   const limit = request.failOn;
   const gaps = listGaps(plan);

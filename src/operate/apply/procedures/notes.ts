@@ -18,7 +18,8 @@ const notice = defineNotices({
   },
   "kept-copies": {
     effect: "none",
-    text: message`the copies of upgrades and moves stay, and the commands below do not delete them. \`${"command"}\` does, but only while Milvus runs.`,
+    text: message`the copies of upgrades and moves stay, and the commands below do not delete them.
+      \`${"command"}\` does, but only while Milvus runs.`,
   },
 });
 

@@ -17,7 +17,7 @@ import { parsed } from "../../running/output.ts";
 import { readRootPassword } from "../../running/root-password.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
-import { type Subject, skipped, subject } from "../skipped-checks.ts";
+import { skipped, subject } from "../skipped-checks.ts";
 import { identityOf, nameOf, systemOf } from "../system.ts";
 import { observeApplicationPods } from "./application-pods.ts";
 import { kubernetesCommands } from "./commands.ts";
@@ -69,7 +69,8 @@ export async function observeKubernetes(
     kind: z.ZodMiniType<T>,
     resource: string,
     code: "workloads" | "related-objects" = "related-objects",
-  ) => readList(session, kind, subject(code, { resource }), kubernetesCommands.get, [resource]);
+  ) =>
+    session.read(oneOrList(kind), subject(code, { resource }), kubernetesCommands.get, [resource]);
   const events = subject("related-objects", { resource: "events" });
   const writtenPolicies = listWrittenPolicies(view, namespace);
   const [
@@ -88,8 +89,8 @@ export async function observeKubernetes(
     list(kinds.workload, "statefulsets", "workloads"),
     list(kinds.claim, "persistentvolumeclaims"),
     list(kinds.service, "services"),
-    readList(session, kinds.event, events, kubernetesCommands.warnings),
-    readList(session, kinds.configMap, subject("lock"), kubernetesCommands.locks),
+    session.read(oneOrList(kinds.event), events, kubernetesCommands.warnings),
+    session.read(oneOrList(kinds.configMap), subject("lock"), kubernetesCommands.locks),
     writtenPolicies.length > 0 || view === undefined
       ? list(kubeObject, "networkpolicies")
       : undefined,
@@ -161,7 +162,7 @@ export async function observeKubernetes(
   };
   // That a PVC has no StorageClass is an event of the type Normal.
   const bindings = objects.claims.some(({ phase }) => phase === "Pending")
-    ? await readList(session, kinds.event, events, kubernetesCommands.bindings)
+    ? await session.read(oneOrList(kinds.event), events, kubernetesCommands.bindings)
     : undefined;
   objects.events = eventsOf(
     [...warnings, ...(bindings ?? [])],
@@ -285,23 +286,6 @@ function placedContainersOf(
     ...container,
     pod: container.pod && { ...container.pod, place },
   }));
-}
-
-/** Returns undefined, and notes `what` as not looked at, if the command fails or prints something else. */
-async function readList<T>(
-  session: Session,
-  kind: z.ZodMiniType<T>,
-  what: Subject,
-  command: readonly string[],
-  values: readonly string[] = [],
-): Promise<readonly T[] | undefined> {
-  const answer = await session.json<unknown>(what, command, values);
-  if (answer === undefined) return undefined;
-
-  const { data } = oneOrList(kind).safeParse(answer);
-  if (data === undefined)
-    session.gaps.push(skipped(what, "kubectl printed JSON of an unknown form"));
-  return data;
 }
 
 function isHelms({ metadata }: Workload): boolean {

@@ -3,13 +3,15 @@
  * the patterns below match the wording of those releases. Do not update them when a message is reworded.
  */
 
-import type { Container, Observations } from "../observations.ts";
+import * as z from "zod/mini";
+import { type Container, Observations } from "../observations.ts";
 import type { SkipCode, SkippedCheck } from "../skipped-checks.ts";
 import { identityOf, nameOf } from "../system.ts";
 
-interface Format1 extends Omit<Observations, "observationsVersion" | "notLookedAt"> {
-  readonly notLookedAt: readonly { readonly what: string; readonly why: string }[];
-}
+export const Format1 = z.extend(Observations, {
+  observationsVersion: z.literal(1),
+  notLookedAt: z.array(z.object({ what: z.string(), why: z.string() })),
+});
 
 /** The named groups are the parameters of the code. */
 const subjects: readonly (readonly [SkipCode, RegExp])[] = [
@@ -57,7 +59,7 @@ const subjects: readonly (readonly [SkipCode, RegExp])[] = [
   ["policy-enforcement", /^whether the network policies are enforced$/],
 ];
 
-export function migrateFormat1(saved: Format1): Observations {
+export function migrateFormat1(saved: z.infer<typeof Format1>): Observations {
   const { notLookedAt, containers = [] } = saved;
 
   // Releases before 0.14 recorded a timeout only in the reason of a skipped check.

@@ -30,7 +30,8 @@ const notice = defineNotices({
   },
   "overridden-project": {
     effect: "none",
-    text: message`${"file"} includes this cluster, so it runs in the project ${"project"}. Commands in its own folder would start another, empty project ${"written"}. Write \`project "${"project"}"\` in \`target compose\``,
+    text: message`${"file"} includes this cluster, so it runs in the project ${"project"}. Commands in its own
+      folder would start another, empty project ${"written"}. Write \`project "${"project"}"\` in \`target compose\``,
   },
 });
 

@@ -25,11 +25,13 @@ const notice = defineNotices({
   },
   "override-moves-data": {
     effect: "none",
-    text: message`${"file"} moves data, so the program no longer says where the data is. Write into the program: ${"statements"}`,
+    text: message`${"file"} moves data, so the program no longer says where the data is. Write into the
+      program: ${"statements"}`,
   },
   "shared-disk": {
     effect: "none",
-    text: message`cluster ${"cluster"} uses the ${"kind"} ${"source"} too: on one host, they would damage each other's data`,
+    text: message`cluster ${"cluster"} uses the ${"kind"} ${"source"} too: on one host, they would damage each
+      other's data`,
   },
 });
 

@@ -19,7 +19,8 @@ import { type Snapshot, sideOf } from "./snapshot.ts";
 const notice = defineNotices({
   "milvus-in-same-project": {
     effect: "none",
-    text: message`${"file"} has a Milvus in the same project. Before you start these files, switch to them with \`milvusc import --in-place\``,
+    text: message`${"file"} has a Milvus in the same project. Before you start these files, switch to them with
+      \`milvusc import --in-place\``,
   },
 });
 

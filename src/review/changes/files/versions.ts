@@ -14,7 +14,7 @@ import {
   isError,
   type Result,
 } from "../../../base/diagnostics/diagnostic.ts";
-import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
+import type { Notice } from "../../../base/diagnostics/notice.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import { comparePair, type Difference } from "../difference.ts";
@@ -23,9 +23,9 @@ import type { LoadPlatform, TargetEntry } from "../platform.ts";
 import { removalFor } from "../procedures/removal.ts";
 import { differenceWithoutSecrets } from "../secrets.ts";
 import type { Rebuild } from "../shell.ts";
-import { summarize } from "../summary.ts";
 import { counterpartOf, predecessors, snapshotsIn } from "./folder.ts";
 import { sharedDisks } from "./neighbours.ts";
+import { dataLocationInputs, warnOfOtherTarget } from "./other-targets.ts";
 import { pairUp } from "./pairing.ts";
 import { withNewlySharedData } from "./sharing.ts";
 import {
@@ -36,13 +36,6 @@ import {
   treeOf,
   type YamlFolder,
 } from "./snapshot.ts";
-
-const notice = defineNotices({
-  "other-target-risk": {
-    effect: "data-at-risk",
-    text: message`with --target ${"target"}, data is at risk (${"changes"})`,
-  },
-});
 
 type Clusters = readonly Resolved[];
 /** One of the two things that `diff` compares. */
@@ -393,14 +386,7 @@ async function risksOnOtherTargets(
       rebuild: request.rebuild,
     });
     const lost = value.flatMap((one) => one.changes.filter(isUnaccepted));
-    if (lost.length > 0)
-      warnings.push(notice("other-target-risk", { target: name, changes: summarize(lost) }));
+    if (lost.length > 0) warnings.push(warnOfOtherTarget(name, lost));
   }
   return warnings;
-}
-
-/** The values that decide where data is, on any target. If an edit keeps them, no other target needs a comparison. */
-function dataLocationInputs({ deployment }: Resolved): unknown {
-  const { name, mode, milvusVersion, dependencies, dataNames, components } = deployment;
-  return [name, mode, milvusVersion, dependencies, dataNames, components.map(({ image }) => image)];
 }

@@ -18,7 +18,8 @@ import { copiesOf } from "../room.ts";
 const notice = defineNotices({
   "kept-replicas": {
     effect: "none",
-    text: message`to unload the other copies, write \`copies ${"count"}\` in the block of \`querynode\`. In YAML, set both ${"replicasKey"} and ${"loadKey"}`,
+    text: message`to unload the other copies, write \`copies ${"count"}\` in the block of \`querynode\`. In
+      YAML, set both ${"replicasKey"} and ${"loadKey"}`,
   },
 });
 

@@ -35,7 +35,8 @@ import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
 const notice = defineNotices({
   "mismatched-peers": {
     effect: "none",
-    text: message`the first restarted members of ${"name"} refuse requests until half of the members have the new image and MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish`,
+    text: message`the first restarted members of ${"name"} refuse requests until half of the members have the
+      new image and MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish`,
   },
   "retries-suffice": {
     effect: "none",
@@ -43,7 +44,8 @@ const notice = defineNotices({
   },
   "doubled-nodes": {
     effect: "none",
-    text: message`for new limits, ${"installer"} starts all new pods of ${"name"} beside the old ones. The update stalls without room for ${"needed"}`,
+    text: message`for new limits, ${"installer"} starts all new pods of ${"name"} beside the old ones. The
+      update stalls without room for ${"needed"}`,
   },
 });
 

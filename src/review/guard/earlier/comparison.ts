@@ -43,7 +43,8 @@ const notice = defineNotices({
   },
   "second-folder-risk": {
     effect: "data-at-risk",
-    text: message`do not apply these files to the cluster that runs from ${"folder"}, because its data would be at risk (${"changes"}). Build into that folder for the steps that keep the data`,
+    text: message`do not apply these files to the cluster that runs from ${"folder"}, because its data would be
+      at risk (${"changes"}). Build into that folder for the steps that keep the data`,
   },
 });
 

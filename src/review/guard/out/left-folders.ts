@@ -36,11 +36,14 @@ import { type BuildRequest, clusterNames, folderBuildsOf } from "../request.ts";
 const notice = defineNotices({
   "incomplete-search": {
     effect: "none",
-    text: message`looked for earlier files in only ${"count"} of the folders in ${"root"}. If you changed \`out\`, move the old folder to the new location before you start the cluster`,
+    text: message`looked for earlier files in only ${"count"} of the folders in ${"root"}. If you changed
+      \`out\`, move the old folder to the new location before you start the cluster`,
   },
   "other-target-files": {
     effect: "none",
-    text: message`cluster ${"cluster"} also has files for ${"otherTarget"}, in ${"folder"}. With ${"target"}, it starts without their data: see \`milvusc explain moving-data\`. To keep those files up to date, write \`target ${"otherTarget"} { ${"out"} }\``,
+    text: message`cluster ${"cluster"} also has files for ${"otherTarget"}, in ${"folder"}. With ${"target"},
+      it starts without their data: see \`milvusc explain moving-data\`. To keep those files up to date, write
+      \`target ${"otherTarget"} { ${"out"} }\``,
   },
 });
 

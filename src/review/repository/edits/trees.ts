@@ -20,7 +20,8 @@ import type { OldAndNewFileTrees } from "./edits.ts";
 const notice = defineNotices({
   "new-exclusion": {
     effect: "none",
-    text: message`${"file"} now excludes ${"patterns"}. This change is still compared there, but later ones will not be`,
+    text: message`${"file"} now excludes ${"patterns"}. This change is still compared there, but later ones
+      will not be`,
   },
 });
 

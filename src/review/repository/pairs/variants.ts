@@ -13,7 +13,8 @@ import { type Compared, compare } from "./compare.ts";
 const notice = defineNotices({
   "variant-risk": {
     effect: "data-at-risk",
-    text: message`do not apply this file to a cluster that runs from ${"base"} alone, because its data would be at risk (${"changes"})`,
+    text: message`do not apply this file to a cluster that runs from ${"base"} alone, because its data would be
+      at risk (${"changes"})`,
   },
 });
 

@@ -30,7 +30,8 @@ const notice = defineNotices({
   },
   "capped-limit": {
     effect: "none",
-    text: message`A LimitRange or a policy caps ${"workloads"} at ${"cap"}. If that is too little, set a limit in the program.`,
+    text: message`A LimitRange or a policy caps ${"workloads"} at ${"cap"}. If that is too little, set a limit
+      in the program.`,
   },
 });
 

@@ -20,7 +20,9 @@ const notice = defineNotices({
   },
   "undrainable-node": {
     effect: "none",
-    text: message`One of the ${"nodes"} usable nodes gets ${"members"} members of ${"store"}, whose disruption budget lets only ${"allowed"} go. A drain of that node cannot finish, unless another node can mount their volumes. Before the first start, ${"advice"}.`,
+    text: message`One of the ${"nodes"} usable nodes gets ${"members"} members of ${"store"}, whose disruption
+      budget lets only ${"allowed"} go. A drain of that node cannot finish, unless another node can mount their
+      volumes. Before the first start, ${"advice"}.`,
   },
 });
 

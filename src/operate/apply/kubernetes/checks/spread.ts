@@ -25,7 +25,8 @@ const notice = defineNotices({
   },
   "too-few-domains": {
     effect: "none",
-    text: message`For ${"names"}, ${"supply"}, and \`${"purpose"}\` needs ${"needed"}. Add nodes before the first start: a volume may stay where it is created.`,
+    text: message`For ${"names"}, ${"supply"}, and \`${"purpose"}\` needs ${"needed"}. Add nodes before the
+      first start: a volume may stay where it is created.`,
   },
 });
 

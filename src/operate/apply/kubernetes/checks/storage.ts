@@ -19,11 +19,13 @@ const notice = defineNotices({
   },
   "missing-storage-class": {
     effect: "none",
-    text: message`There is no ${"storageClass"} for ${"disks"}. The PVCs stay pending, unless you provide their volumes. ${"remedy"}.`,
+    text: message`There is no ${"storageClass"} for ${"disks"}. The PVCs stay pending, unless you provide their
+      volumes. ${"remedy"}.`,
   },
   "missing-ebs-driver": {
     effect: "none",
-    text: message`The StorageClass ${"name"} provides no volumes, because no node has the EBS CSI driver. On EKS, install the add-on aws-ebs-csi-driver.`,
+    text: message`The StorageClass ${"name"} provides no volumes, because no node has the EBS CSI driver. On
+      EKS, install the add-on aws-ebs-csi-driver.`,
   },
 });
 
