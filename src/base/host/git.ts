@@ -1,9 +1,10 @@
 /** Reads the files of a Git commit, and finds the commit to compare with. */
-import { stripByteOrderMark } from "../text/decode.ts";
 import { changesSince } from "./git-changes.ts";
 import { askGit, askGitIfPresent, literally, recordsIn, withoutMonitor } from "./git-command.ts";
+import { type GitObject, lostObject, readObject } from "./git-objects.ts";
 import type { Commit, EntryKind, Host, ListedCommit, Reading } from "./host.ts";
 import { GitError } from "./host.ts";
+import { isInside, repositoryOf } from "./paths.ts";
 
 export type GitHost = Commit & { readonly id: string };
 
@@ -116,8 +117,28 @@ export function requireCommit(host: Host, ref: string): string {
 }
 
 /** The path from the current folder, as Git writes it. */
-function gitPathOf({ paths, cwd }: Host, path: string): string {
-  return paths.relative(cwd, paths.resolve(cwd, path)).replaceAll("\\", "/");
+function gitPathOf(host: Host, path: string): string {
+  return host.paths.relative(host.cwd, withoutOuterLinks(host, path)).replaceAll("\\", "/");
+}
+
+/** Returns whether an absolute path lies outside the repository of the current folder, as it is written. */
+export function isOutsideCheckout(host: Host, path: string): boolean {
+  const top = repositoryOf(host, host.cwd);
+  return top !== undefined && !isInside(host, path, top);
+}
+
+/** Returns the absolute path, without the links on its way into the repository. Git knows nothing of those. */
+export function withoutOuterLinks(host: Host, path: string): string {
+  const { basename, dirname, join, resolve } = host.paths;
+  const full = resolve(host.cwd, path);
+  if (isInside(host, full, host.cwd) || dirname(full) === full) return full;
+  if (!isOutsideCheckout(host, full)) return full;
+
+  const parent = withoutOuterLinks(host, dirname(full));
+  if (!isOutsideCheckout(host, parent)) return join(parent, basename(full));
+
+  const real = host.realPath(full);
+  return real === undefined || isOutsideCheckout(host, real) ? full : real;
 }
 
 /** Reads single files from the commit `ref`, each with a process of its own. */
@@ -133,6 +154,13 @@ export function createGitHost(host: Host, ref: string): GitHost {
   // A file that is kept out of Git, such as .env, serves the old and the new version alike.
   const isLocal = (path: string): boolean => {
     if (host.kindFollowingLinks(path) !== "file" || objectAt(path).kind !== "nothing") return false;
+
+    // So does a file outside the repository, unless a link of the commit led to another one.
+    const real = host.realPath(host.paths.resolve(host.cwd, path));
+    const { outsideTarget } = objectAt(path);
+    if (real !== undefined && isOutsideCheckout(host, real))
+      return outsideTarget === undefined || host.realPath(outsideTarget) === real;
+
     const only = host.paths.basename(path) === ".env" ? [] : ["--ignored", "--exclude-standard"];
     return (
       askGit(host, ["ls-files", "--others", ...only, "--", gitPathOf(host, path)], literally) !== ""
@@ -153,11 +181,14 @@ export function createGitHost(host: Host, ref: string): GitHost {
       return (isLocal(path) ? host.realPath(full) : undefined) ?? full;
     },
     kindOf: (path) => objectAt(path).kind,
-    kindFollowingLinks: (path) => objectAt(path).kind,
+    kindFollowingLinks: (path) =>
+      isOutsideCheckout(host, withoutOuterLinks(host, path))
+        ? host.kindFollowingLinks(path)
+        : objectAt(path).kind,
     list(path) {
-      const { kind, id } = objectAt(path);
+      const { kind, id, query } = objectAt(path);
       return kind === "directory"
-        ? recordsIn(askGit(host, ["ls-tree", "--full-tree", "-z", "--name-only", id]))
+        ? recordsIn(askGit(host, ["ls-tree", "--full-tree", "-z", "--name-only", id], query))
         : [];
     },
     find(name, text, where) {
@@ -248,7 +279,10 @@ export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
   const changed = new Set(changedPaths.map((path) => resolve(host.cwd, path)));
   const isAtOrBelow = (kind: EntryKind, path: string): boolean =>
     kinds.get(path) === kind || (dirname(path) !== path && isAtOrBelow(kind, dirname(path)));
-  const isLinked = (path: string) => isAtOrBelow("link", resolve(host.cwd, path));
+  // The listing ends at links and submodules, so Git is asked for each path behind one.
+  const isUnlisted = (path: string) =>
+    isAtOrBelow("link", resolve(host.cwd, path)) ||
+    isAtOrBelow("other", dirname(resolve(host.cwd, path)));
   const kindOf = (path: string) => kinds.get(resolve(host.cwd, path)) ?? "nothing";
   const entries = (path: string) =>
     (folders.get(resolve(host.cwd, path)) ?? []).toSorted(([a], [b]) => (a < b ? -1 : 1));
@@ -258,7 +292,10 @@ export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
     entries,
     list: (path: string) => entries(path).map(([name]) => name),
     kindOf,
-    kindFollowingLinks: (path: string) => (isLinked(path) ? git.kindOf(path) : kindOf(path)),
+    kindFollowingLinks: (path: string) =>
+      isUnlisted(path) || !isInside(host, resolve(host.cwd, path), resolve(host.cwd, top))
+        ? git.kindFollowingLinks(path)
+        : kindOf(path),
     realPath: (path: string) =>
       kindOf(path) === "nothing" ? git.realPath(path) : resolve(host.cwd, path),
     changedPaths: () => changedPaths,
@@ -271,42 +308,10 @@ export function createGitTree(host: Host, ref: string): GitHost & ListedCommit {
       // A sparse checkout lacks some unchanged files.
       if (unchanged && unchanged.kind !== "failed") return unchanged;
       const isNowhere = kindOf(path) === "nothing" && host.kindOf(path) === "nothing";
-      if (isNowhere && !isLinked(path)) return host.read(path);
+      if (isNowhere && !isUnlisted(path)) return host.read(path);
       if (kindOf(path) === "file" && git.kindOf(path) !== "file")
         throw lostObject(gitPathOf(host, path));
       return git.read(path);
     },
   };
-}
-
-interface GitObject {
-  readonly kind: EntryKind;
-  readonly id: string;
-  readonly text: string;
-}
-
-function readObject(host: Host, commit: string, name: string): GitObject {
-  const answer = askGit(host, ["cat-file", "--batch", "--follow-symlinks"], {
-    input: `${commit}:./${name}\n`,
-  });
-  const [, id = "", type, text = ""] =
-    /^([0-9a-f]+) (blob|tree) \d+\n([\s\S]*)\n$/.exec(answer) ?? [];
-  if (type === undefined) {
-    // Git also answers "missing" for a file of the commit whose content is lost, which must not count as new.
-    const isLost =
-      host.kindOf(name) === "file" &&
-      askGit(host, ["ls-tree", commit, "--", name], literally).startsWith("100");
-    if (isLost) throw lostObject(name);
-    return { kind: "nothing", id, text };
-  }
-  // The host decodes UTF-16 only if the output starts with its byte order mark, which is no valid UTF-8.
-  if (type === "blob" && text.startsWith("\ufffd\ufffd"))
-    return { kind: "file", id, text: askGit(host, ["cat-file", "blob", id]) };
-  return { kind: type === "blob" ? "file" : "directory", id, text: stripByteOrderMark(text) };
-}
-
-function lostObject(name: string): GitError {
-  return new GitError(
-    `Git cannot read the old version of ${name}. Run \`git fsck\`, or clone the repository again.`,
-  );
 }

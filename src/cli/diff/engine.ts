@@ -1,5 +1,5 @@
 /** Chooses how `diff` compares its operands. Each engine is loaded only when it is needed. */
-import { baseCommitOf } from "../../base/host/git.ts";
+import { baseCommitOf, isOutsideCheckout, withoutOuterLinks } from "../../base/host/git.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { withRefusals } from "../../review/changes/refusal-report.ts";
 import { differenceWithoutSecrets } from "../../review/changes/secrets.ts";
@@ -57,8 +57,10 @@ async function runEngine(call: Call, engine: Engine): Promise<Outcome> {
 }
 
 async function chooseEngine(call: Call): Promise<Engine> {
-  const [old = ".", now = old] = call.operands;
   const ref = call.value("against");
+  const [old = ".", now = old] = call.operands.map((operand) =>
+    ref === undefined ? operand : pathInCheckout(call, operand),
+  );
   if (ref !== undefined && call.operands.length > 1)
     throw new UsageError("--against compares one file", "Use `milvusc diff FILE --against REF`.");
   if (ref === undefined && call.operands.length < 2)
@@ -74,4 +76,20 @@ async function chooseEngine(call: Call): Promise<Engine> {
     if (request !== undefined) return { kind: "output", request };
   }
   return { kind: "operands", old, now };
+}
+
+/** Returns the path under which Git knows an operand. Under any other path, each deployment would seem new. */
+function pathInCheckout({ host }: Call, operand: string): string {
+  const { paths, cwd } = host;
+  const written = paths.resolve(cwd, operand);
+  // Git follows a link to a file, but a search of the commit does not enter a link to a folder.
+  const isFolder = host.kindFollowingLinks(operand) === "directory";
+  const path = (isFolder ? host.realPath(written) : undefined) ?? withoutOuterLinks(host, operand);
+  if (isOutsideCheckout(host, path))
+    throw new UsageError(
+      `${operand} is outside the Git repository of the current folder`,
+      "Run `milvusc diff --against` from inside the repository that contains it.",
+    );
+
+  return path === written ? operand : paths.relative(cwd, path) || ".";
 }

@@ -14,7 +14,14 @@ import { compareAll, findAll, type Outcome } from "../../review/repository/pipel
 import type { Session } from "../../review/repository/session.ts";
 import type { Call } from "../command.ts";
 import { selectClusters } from "../compiler.ts";
-import { type Base, baseOf, noDeployment, readAgainst, withUncomparedFiles } from "./operands.ts";
+import {
+  type Base,
+  baseOf,
+  noDeployment,
+  readAgainst,
+  withUncomparedFiles,
+  withUnreadImport,
+} from "./operands.ts";
 import { sessionOf } from "./plan.ts";
 
 /** What the search has found on the two sides. */
@@ -130,9 +137,11 @@ function selected(call: Call, old: Inventory, now: Inventory): readonly [Invento
 
 /** The commit has errors in this file, so it is compared with an earlier commit. */
 async function compareRepaired(call: Call, base: Base, path: string): Promise<Compared> {
-  const { session, versions, warnings } = await readAgainst(call, base, path);
+  const { session, versions, warnings, unreadImport } = await readAgainst(call, base, path);
   if ("errors" in versions) return { value: [], diagnostics: versions.errors };
   const { value, diagnostics } = await compare(session, versions);
-  const differences = value.map((one) => ({ ...one, warnings: [...warnings, ...one.warnings] }));
+  const differences = value
+    .map((one) => withUnreadImport(one, unreadImport))
+    .map((one) => ({ ...one, warnings: [...warnings, ...one.warnings] }));
   return { value: differences, diagnostics };
 }

@@ -12,9 +12,10 @@ import {
 } from "../../base/host/git.ts";
 import { GitError } from "../../base/host/host.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
-import type { Difference } from "../../review/changes/difference.ts";
+import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { snapshotsIn } from "../../review/changes/files/folder.ts";
 import { readErrors } from "../../review/changes/files/versions.ts";
+import { unknownChange } from "../../review/changes/unread.ts";
 import { type Broken, readSide } from "../../review/repository/deployments/side.ts";
 import { compare } from "../../review/repository/pairs/compare.ts";
 import {
@@ -62,7 +63,7 @@ export async function compareOperands(
   ref: string | undefined,
 ): Promise<Outcome> {
   const base = ref === undefined ? undefined : baseOf(call, ref, now);
-  const { session, versions, warnings } = base
+  const { session, versions, warnings, unreadImport } = base
     ? await readAgainst(call, base, now)
     : await readPair(call, old, now);
   const failed = (errors: readonly Diagnostic[]) => ({ differences: [], errors, warnings: [] });
@@ -88,7 +89,8 @@ export async function compareOperands(
   if (base === undefined) return { differences: value, errors, warnings };
   const { judgeChangedFilesOfNamed } = await import("../../review/repository/pipeline.ts");
   const commit = createGitTree(call.host, base.commit);
-  const differences = await withUncomparedFiles(session, base, value);
+  const compared = value.map((difference) => withUnreadImport(difference, unreadImport));
+  const differences = await withUncomparedFiles(session, base, compared);
   const whole = sessionOf(call, commit);
   for (const { projects } of [whole.now, whole.old])
     await projects.load(call.host.paths.dirname(now), undefined);
@@ -143,6 +145,17 @@ interface Read {
   readonly versions: Versions | Broken;
   /** Why the old side is not the commit that the user named. */
   readonly warnings: readonly Notice[];
+  /** Set if the commit lacks a file that the old side imports. */
+  readonly unreadImport?: string | undefined;
+}
+
+/** A cluster whose old import is missing may still have been deployed, so it must not pass as new. */
+export function withUnreadImport(difference: Difference, message: string | undefined): Difference {
+  const { before, after } = difference;
+  if (message === undefined || before !== undefined || after === undefined) return difference;
+
+  const change = withCauseAndAcceptance(unknownChange(message), undefined, after);
+  return { ...difference, rank: "data", note: undefined, changes: [change] };
 }
 
 /** OLD is a path, or git:REF:PATH. */
@@ -165,6 +178,9 @@ export async function readAgainst(call: Call, { ref, commit }: Base, file: strin
   };
   const first = await readAt(commit);
   if (!("errors" in first.versions && first.versions.isOld)) return first;
+  const failedImport = first.versions.errors.find(({ code }) => code === "invalid-import");
+  const unreadImport =
+    failedImport && `${file} can't be read as it was in ${ref} (${failedImport.message})`;
   const files = [
     ...new Set([file, ...first.versions.errors.map(({ primary }) => primary.source.name)]),
   ];
@@ -172,7 +188,11 @@ export async function readAgainst(call: Call, { ref, commit }: Base, file: strin
   for (let earlier = previous(commit); earlier !== undefined; earlier = previous(earlier)) {
     const read = await readAt(earlier);
     if ("errors" in read.versions) continue;
-    return { ...read, warnings: [notice("earlier-base", { file, ref, commit: earlier })] };
+    return {
+      ...read,
+      unreadImport,
+      warnings: [notice("earlier-base", { file, ref, commit: earlier })],
+    };
   }
   if (isShallow(call.host))
     throw new GitError(
@@ -181,7 +201,7 @@ export async function readAgainst(call: Call, { ref, commit }: Base, file: strin
   const after = await readSide(first.session, first.session.now, [file]);
   if ("errors" in after) return first;
   const versions = { before: [], after, name: file };
-  return { ...first, versions, warnings: [notice("no-valid-base", { file, ref })] };
+  return { ...first, versions, unreadImport, warnings: [notice("no-valid-base", { file, ref })] };
 }
 
 /** Reads a file, and what it was in the commit: itself, the file that it was renamed from, or one that it hides. */

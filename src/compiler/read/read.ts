@@ -5,6 +5,7 @@ import { createCollector, type Result } from "../../base/diagnostics/diagnostic.
 import { type SourceFile, textOfSpan } from "../../base/text/source.ts";
 import { readCodes } from "./diagnostics.ts";
 import { readContext, type YamlFile } from "./node.ts";
+import type { Value } from "./value.ts";
 import type { Format, Given, Reader, View } from "./view.ts";
 import { loadYaml } from "./yaml.ts";
 
@@ -33,13 +34,8 @@ export async function formatOf<Entry extends Format>(
 const marks = /\$\{[^{}]*\}|\{\{[^{}]*\}\}/;
 
 /** A template can be valid YAML. It shows in values that can never hold such marks: images, addresses and names. */
-export function readFiles(
-  reader: Reader,
-  files: readonly YamlFile[],
-  given: Given,
-): Result<View | undefined> {
-  const result = reader.read(files, given);
-  const { workloads = [], stores = [], place = {} } = result.value?.mode ? result.value : {};
+export function listUnfilledValues(view: View | undefined): readonly Value[] {
+  const { workloads = [], stores = [], place = {} } = view?.mode ? view : {};
   const values = [
     ...workloads.flatMap(({ image, mounts }) => [
       image,
@@ -49,8 +45,20 @@ export function readFiles(
     place.namespace,
     place.release,
   ];
-  for (const value of values) {
-    if (value?.kind !== "known" || value.at === undefined || !marks.test(value.text)) continue;
+  return values.flatMap((value) =>
+    value?.kind === "known" && value.at !== undefined && marks.test(value.text) ? value : [],
+  );
+}
+
+/** Reads the files with this reader. A template is an error, unless `Given.keepsPlaceholders` is set. */
+export function readFiles(
+  reader: Reader,
+  files: readonly YamlFile[],
+  given: Given,
+): Result<View | undefined> {
+  const result = reader.read(files, given);
+  const [value] = given.keepsPlaceholders ? [] : listUnfilledValues(result.value);
+  if (value?.at !== undefined) {
     // The text of an address is in lower case.
     const [mark = ""] = marks.exec(textOfSpan(value.at)) ?? marks.exec(value.text) ?? [];
     const found = diagnosticOf("unfilled-template", readCodes["unfilled-template"], "found", {

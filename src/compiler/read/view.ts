@@ -67,6 +67,8 @@ export interface Given {
   readonly counterpart?: readonly YamlFile[] | undefined;
   /** A file may be taken for what its name says. Not for `import` and `build`, which act on the result. */
   readonly trustsNames?: boolean | undefined;
+  /** A placeholder such as `${BUCKET}` is read as plain text. That is enough to compare two versions of a template. */
+  readonly keepsPlaceholders?: boolean | undefined;
   /** Nothing says that the files start together. Their tool may be given further ones. */
   readonly isVariant?: boolean | undefined;
   /** The files are passed with `-f`, so Compose adds no override file. */

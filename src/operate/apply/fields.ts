@@ -1,13 +1,14 @@
 /** Words the values that change, so that the plan shows what a hotfix has set before it is undone. */
 
 import { unsetSource } from "../../../targets/operator/names.ts";
-import { hideValue, placeholder } from "../../base/diagnostics/secrets/hide.ts";
+import { placeholder } from "../../base/diagnostics/secrets/hide.ts";
 import { surelyNamesSecret } from "../../base/diagnostics/secrets/names.ts";
 import { uniqueBy } from "../../base/text/lists.ts";
 import { formatBytes } from "../../compiler/model/quantity.ts";
 import { isWithin, type KeyPath } from "../../compiler/model/value-keys.ts";
 import { compareValues, isEmptyValue, type ValueChange } from "../../compiler/read/fields.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
+import { isPublicField } from "../../review/changes/public-values.ts";
 
 const longestValue = 80;
 
@@ -131,9 +132,10 @@ function describeChange(change: ValueChange, isHidden: boolean): FieldChange {
   if (before === undefined && isEmptyValue(after) && !Array.isArray(after))
     return { ...field, effect: "added" };
   if (after === undefined && isEmptyValue(before)) return { ...field, effect: "removed" };
-  if (isHidden || texts.some((text) => isSecret(path, text)))
-    return { ...field, effect: `changes ${placeholder}`, detail: placeholder };
+  const hidden = { ...field, effect: `changes ${placeholder}`, detail: placeholder };
+  if (isHidden) return hidden;
   if ([before, after].some(isSection) || texts.some(isLong)) return { ...field, effect: "changes" };
+  if (texts.some((text) => mayBeSecret(path, text))) return hidden;
 
   // The number 1 and the string "1" differ for Helm.
   const [from, to] =
@@ -165,13 +167,9 @@ function isLong(text: string | undefined): boolean {
   return text !== undefined && (text.length > longestValue || text.includes("\n"));
 }
 
-function isSecret(path: KeyPath, text: string | undefined): boolean {
+function mayBeSecret(path: KeyPath, text: string | undefined): boolean {
   if (text === undefined) return false;
   // Compose fills such a value in from `.env`.
   const isFromEnvFile = text.includes("${");
-  return (
-    isFromEnvFile ||
-    path.slice(0, -1).some(surelyNamesSecret) ||
-    hideValue(path.join("."), text) !== text
-  );
+  return isFromEnvFile || path.slice(0, -1).some(surelyNamesSecret) || !isPublicField(path, text);
 }

@@ -1,15 +1,17 @@
 /** Reads the old and the new value of what changes in a component, such as `memory 8Gi -> 16Gi`. */
 
-import { hideValue } from "../../base/diagnostics/secrets/hide.ts";
-import { namesSecret } from "../../base/diagnostics/secrets/names.ts";
+import { groupBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
+import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
-import { compareValues } from "../../compiler/read/fields.ts";
+import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
 import { get } from "../../compiler/read/node.ts";
 import { isSameValue, resolvedOf, type Value } from "../../compiler/read/value.ts";
 import type { Setting, View, Workload } from "../../compiler/read/view.ts";
 import { type ChangedValue, type ComponentChange, labelOfPath } from "./components.ts";
+import { findEditedKey } from "./edited-keys.ts";
+import { isPublicField, isPublicSetting } from "./public-values.ts";
 
 type Pair<T> = readonly [old: T, now: T];
 
@@ -40,7 +42,7 @@ function valuesOfPair(pair: Pair<Workload>, views: Pair<View>): readonly Changed
     ...compareVariables(pair),
   ];
   const labels = known.flatMap((value) => value.labels);
-  const fields = compareFields(pair, views[1]);
+  const fields = compareFields(pair, views);
   return [...known, ...fields.filter((field) => !labels.includes(field.labels[0] ?? ""))];
 }
 
@@ -100,25 +102,46 @@ function compareStopTimes(pair: Pair<Workload>): readonly ChangedValue[] {
   return describe("stop timeout", times, ["stop timeout"]);
 }
 
-/** The keys of Milvus' configuration file. One that cannot be printed is only named. */
+/** The keys of Milvus' configuration file. */
 function compareSettings(pair: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
+  return listChangedSettings(pair, views)
+    .filter((settings) => settings.some((setting) => setting?.from === "file"))
+    .map(describeSetting);
+}
+
+/** Returns the old and the new version of each Milvus setting that has another value for this workload. */
+export function listChangedSettings(
+  pair: Pair<Workload>,
+  views: Pair<View>,
+): readonly Pair<Setting | undefined>[] {
   const settingsOf = (side: 0 | 1): ReadonlyMap<string, Setting> =>
     views[side].roleSettings?.get(pair[side].name) ?? new Map();
   const [old, now] = [settingsOf(0), settingsOf(1)];
 
-  return [...new Set([...old.keys(), ...now.keys()])].flatMap((id) => {
-    const settings = [old.get(id), now.get(id)] as const;
-    const key = settings.find((setting) => setting?.from === "file")?.key;
-    const values = mapPair(settings, (setting) => setting?.value);
-    if (key === undefined || isSameValue(...values)) return [];
-
-    const texts = printable(key, values);
-    const causes: readonly IrPath[] = [["configuration", key]];
-    const text = texts ? `${key} ${texts.join(" -> ")}` : key;
-    const labels = ["configuration", "USER_YAML"];
-    return [{ text, labels, causes, at: values[1]?.at, isOnlyNamed: texts === undefined }];
-  });
+  return [...new Set([...old.keys(), ...now.keys()])]
+    .map((id) => [old.get(id), now.get(id)] as const)
+    .filter(([before, after]) => !isSameValue(before?.value, after?.value));
 }
+
+/** Returns a changed setting with its values, or with only its name if they may be secret. */
+export function describeSetting(settings: Pair<Setting | undefined>): ChangedValue {
+  const inFile = settings.find((setting) => setting?.from === "file");
+  const key = (inFile ?? settings[1] ?? settings[0])?.key ?? "";
+  const values = mapPair(settings, (setting) => setting?.value);
+  const texts = printable(key, values);
+  const causes: readonly IrPath[] = [["configuration", key]];
+
+  return {
+    text: texts ? `${key} ${texts.join(" -> ")}` : key,
+    labels: configurationLabels,
+    causes,
+    at: values[1]?.at,
+    isOnlyNamed: texts === undefined,
+  };
+}
+
+/** The labels in `ComponentChange.what` that stand for Milvus' configuration file. */
+export const configurationLabels: readonly string[] = ["configuration", "USER_YAML"];
 
 /** A variable from a file is left out, because that file may be outside of Git. */
 function compareVariables([old, now]: Pair<Workload>): readonly ChangedValue[] {
@@ -127,48 +150,70 @@ function compareVariables([old, now]: Pair<Workload>): readonly ChangedValue[] {
     const values = mapPair(variables, (variable) => variable?.value);
     const isFromFile = variables.some((variable) => variable?.isShared);
     const texts = isFromFile ? undefined : printable(name, values);
-    return texts ? describe(name, texts, [name], values[1]?.at) : [];
+    if (texts) return describe(name, texts, [name], values[1]?.at);
+
+    const isEdited = !isFromFile && values[0]?.text !== values[1]?.text;
+    return isEdited ? [{ text: name, labels: [name], at: values[1]?.at, isOnlyNamed: true }] : [];
   });
 }
 
-/** Returns undefined for a secret, for a long text, and for a value that comes from outside of the files. */
+/** Returns undefined for a possible secret, for a long text, and for a value that comes from outside of the files. */
 function printable(name: string, values: Pair<Value | undefined>): Pair<string> | undefined {
   const isPrintable = (value: Value | undefined): boolean =>
-    value === undefined || (value.kind === "known" && isPlain(name, value.text));
+    value === undefined ||
+    (value.kind === "known" && isReadable(value.text) && isPublicSetting(name, value.text));
   if (!values.every(isPrintable)) return undefined;
 
   return mapPair(values, (value) => (value === undefined ? "unset" : value.text || '""'));
 }
 
-function isPlain(name: string, text: string): boolean {
-  const isShort = text.length <= longestValue && !text.includes("\n");
+function isReadable(text: string): boolean {
   const isChecksum = /^[\da-f]{16,}$/.test(text);
-  return isShort && !isChecksum && !namesSecret(name) && hideValue(name, text) === text;
+  return text.length <= longestValue && !text.includes("\n") && !isChecksum;
 }
 
-/** Any other field with a single value. A text of Compose is left out, because `.env` may have filled it in. */
-function compareFields([old, now]: Pair<Workload>, { place, root }: View): readonly ChangedValue[] {
-  const changes = compareValues(old.definition, now.definition);
-  const labels = changes.map(({ path }) => labelOfPath(path));
+/** Returns the other changed fields. In Helm values and the operator's resource, each is named as the user wrote it. */
+function compareFields([old, now]: Pair<Workload>, views: Pair<View>): readonly ChangedValue[] {
+  const byLabel = groupBy(compareValues(old.definition, now.definition), ({ path }) =>
+    labelOfPath(path),
+  );
+  // In generated files, the user has edited a statement and no key.
+  const hasEditedKeys = now.isInstalled && readStamp(views[1].root.at.source.text) === undefined;
+  const values = [...byLabel].flatMap(([label, changes]): readonly ChangedValue[] => {
+    const [change, another] = changes;
+    if (change === undefined) return [];
+
+    const edit = hasEditedKeys ? findEditedKey(change.path, now, views) : undefined;
+    const name = edit?.isSingleValue ? edit.key : nameField(label, change.path);
+    const at = edit?.at ?? get(now.node, ...change.path)?.at;
+    const texts = another ? undefined : printableField(edit ?? change, views[1]);
+    if (texts) return describe(name, texts, [label], at);
+
+    const text = another || !edit?.isSingleValue ? label : name;
+    return edit ? [{ text, labels: [label], at, isOnlyNamed: true }] : [];
+  });
+
+  // An installer can use one key in several fields of a pod.
+  return [...groupBy(values, ({ text }) => text).values()].flatMap(([first, ...repeats]) =>
+    first ? { ...first, labels: [first, ...repeats].flatMap(({ labels }) => labels) } : [],
+  );
+}
+
+/** A text of Compose is left out, because `.env` may have filled it in. */
+function printableField(
+  { path, before, after }: ValueChange,
+  { place }: View,
+): Pair<string> | undefined {
   const isCompose = place.project !== undefined;
   const types = isCompose ? ["number", "boolean"] : ["number", "boolean", "string"];
+  const isPrintable = (value: unknown): boolean =>
+    value === undefined ||
+    (types.includes(typeof value) &&
+      isReadable(String(value)) &&
+      isPublicField(path, String(value)));
+  if (!isPrintable(before) || !isPrintable(after)) return undefined;
 
-  return changes.flatMap(({ path, before, after }, index) => {
-    const label = labels[index] ?? "";
-    const isOnlyField = labels.indexOf(label) === labels.lastIndexOf(label);
-    const isPrintable = (value: unknown): boolean =>
-      value === undefined ||
-      (types.includes(typeof value) && path.every((key) => isPlain(key, String(value))));
-    if (!isOnlyField || !isPrintable(before) || !isPrintable(after)) return [];
-
-    const texts = mapPair([before, after], (value) => String(value ?? "unset") || '""');
-    return describe(
-      nameField(label, path),
-      texts,
-      [label],
-      (get(now.node, ...path) ?? get(root, ...path))?.at,
-    );
-  });
+  return mapPair([before, after], (value) => String(value ?? "unset") || '""');
 }
 
 /** A label such as `health check` does not say which of its fields changes. */

@@ -7,7 +7,7 @@ import { currentText } from "../../compiler/read/value.ts";
 import { type Place, type Store, unreadClausesOf, type View } from "../../compiler/read/view.ts";
 import { type ChartEdit, findChartEdits } from "./chart/edits.ts";
 import { type ComponentChange, compareComponents, type ValueReader } from "./components.ts";
-import { isGrown, isSameResolved, isSameStore } from "./stores.ts";
+import { changedNames, isGrown, isSameResolved, isSameStore, withNamesInUse } from "./stores.ts";
 
 export interface ClusterView extends View {
   readonly cluster: string;
@@ -71,7 +71,16 @@ export function comparisonOf(
     placeNames.some((name) => !isSameResolved(before.place[name], after.place[name]));
   const all = before.stores.flatMap((old) => {
     const now = after.stores.find(({ kind }) => kind === old.kind);
-    return now === undefined ? [] : { kind: old.kind, before: old, after: now };
+    if (now === undefined) return [];
+
+    // The data check compares the names as they are written, whether or not Milvus uses them.
+    const isRecordChanged = checksData(after) && changedNames(old, now).length > 0;
+    if (isRecordChanged) return { kind: old.kind, before: old, after: now };
+    return {
+      kind: old.kind,
+      before: withNamesInUse(old, before),
+      after: withNamesInUse(now, after),
+    };
   });
   const unknown = all.filter((one) =>
     [one.before, one.after].flatMap(unreadClausesOf).some((why) => !harmlessUnread.includes(why)),

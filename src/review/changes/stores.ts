@@ -4,6 +4,10 @@
  * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
  */
 
+import {
+  ignoredPulsarKeys,
+  ignoresPulsarTenant,
+} from "../../compiler/catalog/milvus/pulsar-tenant.ts";
 import { isSameFamily } from "../../compiler/catalog/products.ts";
 import { amazonRegionAt, isGlobalAmazon } from "../../compiler/catalog/stores/clouds.ts";
 import { parseQuantity } from "../../compiler/model/quantity.ts";
@@ -88,6 +92,15 @@ export function isGrown(before: Store, after: Store, old: View, now: View): bool
   const { product, members } = before;
   const canGrow = product === "etcd" ? members > 1 : product === "kafka" || product === "pulsar";
   return canGrow && after.members > members && isResized(before, after, old, now);
+}
+
+/** Returns the store with the names that Milvus really uses. Some releases ignore Pulsar's tenant and namespace. */
+export function withNamesInUse(store: Store, { milvus }: View): Store {
+  const version = resolvedOf(milvus);
+  if (store.product !== "pulsar" || !version || !ignoresPulsarTenant(version)) return store;
+
+  const inUse = Object.entries(ignoredPulsarKeys).map(([key, text]) => [key, known(text)]);
+  return { ...store, names: { ...store.names, ...Object.fromEntries(inUse) } };
 }
 
 export function changedNames(before: Store, after: Store): readonly string[] {

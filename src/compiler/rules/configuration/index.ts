@@ -5,6 +5,7 @@ export { conflictingMount } from "./conflicting-mount.ts";
 export { conflictingVariable } from "./conflicting-variable.ts";
 export { deprecatedConfigKey } from "./deprecated-config-key.ts";
 export { etcdFlagConflict } from "./etcd-flag-conflict.ts";
+export { ignoredPulsarTenant } from "./ignored-pulsar-tenant.ts";
 export { inactiveConfigKey } from "./inactive-config-key.ts";
 export { invalidConfigValue } from "./invalid-config-value.ts";
 export { invalidEtcdLogin } from "./invalid-etcd-login.ts";

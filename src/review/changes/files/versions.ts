@@ -27,6 +27,7 @@ import { counterpartOf, predecessors, snapshotsIn } from "./folder.ts";
 import { sharedDisks } from "./neighbours.ts";
 import { dataLocationInputs, warnOfOtherTarget } from "./other-targets.ts";
 import { pairUp } from "./pairing.ts";
+import { withSamePlaceholders } from "./placeholders.ts";
 import { withNewlySharedData } from "./sharing.ts";
 import {
   generated,
@@ -104,7 +105,7 @@ export async function compareVersions(
     const options = { ...selection, ...request.rebuild.options };
     const out = outOf(pair.after ?? pair.before, request);
     const difference = await comparePair(
-      pair,
+      await withSamePlaceholders(pair),
       { ...request.rebuild, options, out },
       earlier,
       request.loadPlatform,

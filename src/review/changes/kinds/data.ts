@@ -4,6 +4,11 @@
  */
 
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
+import {
+  firstWithPulsarTenant,
+  ignoredPulsarKeys,
+  ignoresPulsarTenant,
+} from "../../../compiler/catalog/milvus/pulsar-tenant.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import {
@@ -146,6 +151,8 @@ const movedQueue = defineChange({
   },
   find: (comparison) =>
     findMovedStores(comparison, "queue", ({ before, after }) => {
+      const tenant = explainIgnoredTenant(comparison, changedNames(before, after));
+      if (tenant !== undefined) return tenant;
       if (before.product === "rocksmq" && comparison.after.mode === "distributed")
         return {
           help: "RocksMQ exists only in a standalone. Copy the collections into a new cluster.",
@@ -171,6 +178,27 @@ const movedQueue = defineChange({
       return { ...stored, helpForProgram };
     }),
 });
+
+/** Explains why another Milvus version alone moves the queue. */
+function explainIgnoredTenant(
+  { before, after }: Comparison,
+  names: readonly string[],
+): Partial<FoundChange> | undefined {
+  const [wasIgnored, isIgnored] = [before, after].map((view) =>
+    ignoresPulsarTenant(versionOf(view) ?? firstWithPulsarTenant),
+  );
+  const isOnlyTenant = names.length > 0 && names.every((name) => name in ignoredPulsarKeys);
+  if (wasIgnored === isIgnored || !isOnlyTenant) return undefined;
+
+  const remedy = wasIgnored
+    ? `To keep the messages, remove ${listed(names)} from your settings.`
+    : `To keep the messages, use Milvus ${firstWithPulsarTenant} or later.`;
+  return {
+    help: `Milvus 2.6.0 to 2.6.8 ignore Pulsar's tenant and namespace, and always use \`public/default\`. ${remedy}`,
+    causes: [["milvusVersion"]],
+    at: after.milvus.at,
+  };
+}
 
 const reboundVolume = {
   why: "Docker cannot change a volume. Compose keeps the old one, or offers to delete it with its data.",

@@ -21,10 +21,10 @@ test.each<[string, unknown, unknown, string]>([
     [variable("B", "2"), variable("A", "1")],
     "x: the order changes",
   ],
-  ["a new variable", [], [variable("TZ", "UTC")], "x.TZ: unset becomes UTC"],
+  ["a new variable", { env: [] }, { env: [variable("TZ", "UTC")] }, "x.env.TZ: unset becomes UTC"],
   ["a default list that is emptied", undefined, [], "x: unset becomes []"],
   ["false", undefined, false, "x: unset becomes false"],
-  ["a number that becomes a string", 1, "1", 'x: 1 becomes "1"'],
+  ["a number that becomes a string", { port: 1 }, { port: "1" }, 'x.port: 1 becomes "1"'],
   [
     "a port before another",
     [port(19530, "29601")],
@@ -33,19 +33,24 @@ test.each<[string, unknown, unknown, string]>([
   ],
   [
     "an item without a key before another",
-    [{ a: 1 }],
-    [{ a: 2 }, { a: 1 }],
-    "x.0.a: unset becomes 2",
+    [{ weight: 1 }],
+    [{ weight: 2 }, { weight: 1 }],
+    "x.0.weight: unset becomes 2",
   ],
   ["a network without settings", {}, { backend: null }, "x.backend: added"],
   ["a first limit on Docker", { memory: 0 }, { memory: "3g" }, "x.memory: unset becomes 3g"],
   [
     "the first key of a file",
     { "u.yaml": "# none" },
-    { "u.yaml": "a: 2" },
-    "x.u.yaml.a: unset becomes 2",
+    { "u.yaml": "log.level: warn" },
+    "x.u.yaml.log.level: unset becomes warn",
   ],
-  ["a key of a file", { "u.yaml": "a: 1" }, { "u.yaml": "a: 2" }, "x.u.yaml.a: 1 becomes 2"],
+  [
+    "a key of a file",
+    { "u.yaml": "log.level: info" },
+    { "u.yaml": "log.level: warn" },
+    "x.u.yaml.log.level: info becomes warn",
+  ],
 ])("%s is one line", (_, before, after, line) => {
   expect(changedFields({ x: before }, { x: after }).map(printField)).toEqual([line]);
 });
