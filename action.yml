@@ -14,7 +14,7 @@ inputs:
     description: A folder, program or YAML file to compare with the base of the pull request, or with the state before the push; "." for all
     default: ""
   fail-on:
-    description: Fail if a change to a running cluster is at least this bad (restart, outage, refused or data)
+    description: Fail if a change to a running cluster is at least this bad (restart, outage, refused or data). Add access, as in "data,access", to also fail if it opens Milvus to more people
     default: data
   target:
     description: The output formats that `diff` compares, separated by spaces (compose, k8s, helm or operator)

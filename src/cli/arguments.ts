@@ -42,7 +42,9 @@ export function parseArguments(
     // Node would read `-o=deploy` as the folder `=deploy`.
     const isJoined = token.inlineValue && !token.rawName.startsWith("--");
     const value = isJoined ? token.value.replace(/^=/, "") : token.value;
-    options.set(option.name, [...values, checkedValue(option, value, values.length > 0)]);
+    const parts = option.isList && value ? value.split(",").map((part) => part.trim()) : [value];
+    const checked = parts.map((part) => checkedValue(option, part, values.length > 0));
+    options.set(option.name, [...values, ...checked]);
   }
   checkOperands(command, operands);
   return {

@@ -16,6 +16,8 @@ export interface Option {
   readonly value?: string;
   /** May be repeated. */
   readonly many?: true;
+  /** One value may list several choices, separated by commas. */
+  readonly isList?: true;
   readonly choices?: Choices;
   /** Other words for some of the choices. */
   readonly aliases?: ReadonlyMap<string, string>;

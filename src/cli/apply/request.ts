@@ -11,12 +11,12 @@ import type {
 import type { Installer } from "../../operate/apply/installer.ts";
 import { renderBriefly } from "../../operate/apply/wording/warnings.ts";
 import { analyse } from "../../operate/doctor/analyse.ts";
-import { ranks } from "../../review/changes/kind.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
 import { writeFolders } from "../build/folders.ts";
 import { printLines } from "../build/report.ts";
 import { type Call, retyped, UsageError } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
+import { limitsOf } from "../diff/fail-on.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { observe } from "../doctor/observe.ts";
 import { procedureOptions, repeatOptions, repeatSelection } from "./options.ts";
@@ -26,7 +26,7 @@ export function readRequest(call: Call): Request {
     procedure: chooseProcedure(call),
     isDryRun: call.has("dry-run"),
     isApproved: call.has("yes"),
-    failOn: ranks.find((rank) => rank === call.value("fail-on")),
+    failOn: limitsOf(call),
     setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),

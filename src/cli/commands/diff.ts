@@ -4,7 +4,7 @@ import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { isMerging, isUnborn } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
-import { type Rank, ranks } from "../../review/changes/kind.ts";
+import { ranks } from "../../review/changes/kind.ts";
 import {
   acceptanceLine,
   noteOf,
@@ -35,7 +35,7 @@ import {
 } from "../command.ts";
 import { report, styleOf } from "../compiler.ts";
 import { outcomeOf } from "../diff/engine.ts";
-import { failOnOption } from "../diff/fail-on.ts";
+import { failOnOption, limitsOf } from "../diff/fail-on.ts";
 import { givenOptions } from "../given.ts";
 import { briefReport, explainEmptyRun, findUndoneByMerge } from "../hooks/diff.ts";
 import { reportOnce } from "../hooks/errors.ts";
@@ -85,6 +85,8 @@ export const diff: Command = {
   examples: {
     "see what the next build would do": "milvusc diff",
     "stop what `apply` would refuse": "milvusc diff . --against main --fail-on refused",
+    "also stop a change that opens Milvus to more people":
+      "milvusc diff . --against main --fail-on refused,access",
     "stop a pull request that would leave data behind":
       "milvusc diff cluster.mvs --against main --fail-on data",
     "compare with the files in a folder": "milvusc diff deploy cluster.mvs",
@@ -126,8 +128,8 @@ async function diffInHook(call: Call): Promise<number> {
   if (outcome.broken) return await finish(call, outcome);
 
   await reportOnce(call.host, outcome.errors);
-  const shown = reachesLimit(outcome, limitOf(call)) ? outcome : await findUndoneByMerge(call);
-  if (shown && reachesLimit(shown, limitOf(call))) {
+  const shown = reachesLimit(outcome, limitsOf(call)) ? outcome : await findUndoneByMerge(call);
+  if (shown && reachesLimit(shown, limitsOf(call))) {
     if (call.has("script")) return await finish(call, { ...shown, errors: [] });
 
     const base = shown === outcome ? undefined : "MERGE_HEAD";
@@ -136,7 +138,7 @@ async function diffInHook(call: Call): Promise<number> {
   }
 
   call.host.writeOutput(briefReport(call, outcome));
-  return exitCodeOf(verdictOf(outcome, limitOf(call)));
+  return exitCodeOf(verdictOf(outcome, limitsOf(call)));
 }
 
 async function diffFiles(call: Call): Promise<number> {
@@ -151,11 +153,7 @@ async function finish(call: Call, outcome: Outcome): Promise<number> {
     print(call, outcome);
     call.host.writeError(written);
   }
-  return exitCodeOf(verdictOf(outcome, limitOf(call)));
-}
-
-function limitOf(call: Call): Rank | undefined {
-  return call.value("fail-on") as Rank | undefined;
+  return exitCodeOf(verdictOf(outcome, limitsOf(call)));
 }
 
 function print(call: Call, outcome: Outcome): void {

@@ -1,7 +1,7 @@
 /** The option `--fail-on` of `diff` and `apply`. */
-import { ranks } from "../../review/changes/kind.ts";
+import { type Limit, ranks } from "../../review/changes/kind.ts";
 import { titles, titleWithoutRestart } from "../../review/changes/render.ts";
-import type { Option } from "../command.ts";
+import type { Call, Option } from "../command.ts";
 
 /** The ranks that `--fail-on` accepts. */
 const failures = ranks.filter((rank) => rank !== "nothing");
@@ -14,10 +14,18 @@ const printedRanks = new Map(
   ),
 );
 
+const limits: readonly Limit[] = [...failures, "access"];
+
 export const failOnOption: Option = {
   name: "fail-on",
   value: "RANK",
-  choices: failures,
+  many: true,
+  isList: true,
+  choices: limits,
   aliases: printedRanks,
-  summary: `exit code 1 if a change is at least this bad: ${failures.join(", ")}`,
+  summary: `exit with 1 if a change is at least this bad (${failures.join(", ")}), or opens access (access)`,
 };
+
+export function limitsOf(call: Call): readonly Limit[] {
+  return limits.filter((limit) => call.values("fail-on").includes(limit));
+}

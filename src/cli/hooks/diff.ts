@@ -6,7 +6,12 @@ import { groupBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
-import { notFollowedClause, perhapsInputsLine, titles } from "../../review/changes/render.ts";
+import {
+  nameRank,
+  notFollowedClause,
+  perhapsInputsLine,
+  withAccess,
+} from "../../review/changes/render.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
 import { outcomeOf } from "../diff/engine.ts";
@@ -32,13 +37,13 @@ export function explainEmptyRun(host: Host, ref: string): string | undefined {
   return range.base === range.tip ? "the range has no commit, so nothing was compared" : undefined;
 }
 
-/** Returns the report of a run that passes: a line for what is refused, stops Milvus, or was not compared. */
+/** Returns the report of a run that passes: a line for what is refused, stops Milvus, opens access, or was not compared. */
 export function briefReport(
   call: Call,
   { differences, files = [], omitted = [] }: Outcome,
 ): string {
   const notable = differences
-    .filter(({ rank }) => isAtLeastRank(rank, "outage"))
+    .filter(({ changes }) => changes.some(isNotable))
     .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
   const lines = [...groupBy(notable, describeWorst)].map(([worst, group]) => {
     const names = new Set(group.map(({ cluster }) => cluster));
@@ -61,12 +66,17 @@ export function fullCommand(call: Call, ref = call.value("against") ?? "HEAD"): 
   return `milvusc diff ${call.operands.map(pathWord).join(" ")} --against ${base}`;
 }
 
+function isNotable({ rank, opensAccess }: Change): boolean {
+  return isAtLeastRank(rank, "outage") || opensAccess === true;
+}
+
 function describeWorst({ rank, changes }: Difference): string {
-  const worst = changes.filter((change) => change.rank === rank);
+  const worst = changes.filter((change) => change.rank === rank && isNotable(change));
   const [first] = worst.map(({ object, message }) => `${object}: ${message}`);
   const accepted = worst.every(({ allowed }) => allowed !== undefined) ? ", accepted" : "";
-  const others = changes.filter((change) => isAtLeastRank(change.rank, "outage")).length - 1;
-  return `${titles[rank]}${accepted} (${first}${others > 0 ? `, and ${others} more` : ""})`;
+  const others = changes.filter(isNotable).length - 1;
+  const title = withAccess(nameRank(rank, changes) + accepted, changes);
+  return `${title} (${first}${others > 0 ? `, and ${others} more` : ""})`;
 }
 
 /**

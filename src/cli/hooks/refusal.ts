@@ -6,12 +6,13 @@ import { oneLine } from "../../base/text/lines.ts";
 import { counted } from "../../base/text/lists.ts";
 import { worstRank } from "../../review/changes/compare.ts";
 import { type Difference, followSteps } from "../../review/changes/difference.ts";
-import { isAtLeastRank, type Rank, ranks } from "../../review/changes/kind.ts";
-import { acceptanceLine, byRank, nameRank } from "../../review/changes/render.ts";
+import { type Limit, ranks, reaches } from "../../review/changes/kind.ts";
+import { acceptanceLine, headlineOf, sectionsOf } from "../../review/changes/render.ts";
 import { describeResult } from "../../review/changes/verdict.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import type { Call } from "../command.ts";
 import { styleOf } from "../compiler.ts";
+import { limitsOf } from "../diff/fail-on.ts";
 import { fullCommand } from "./diff.ts";
 
 /** With these, the report has at most 11 lines, and pre-commit adds 4. */
@@ -20,9 +21,9 @@ const mostClusters = 3;
 
 /** Returns the worst cluster with its blocking changes, and the others by name. `base` replaces that of `--against`. */
 export function renderRefusal(call: Call, outcome: Outcome, base: string | undefined): string {
-  const limit = call.value("fail-on") as Rank;
+  const limits = limitsOf(call);
   const [worst, ...others] = outcome.differences
-    .map((difference) => withBlockingChanges(difference, limit))
+    .map((difference) => withBlockingChanges(difference, limits))
     .filter(({ changes }) => changes.length > 0)
     .sort((first, second) => ranks.indexOf(second.rank) - ranks.indexOf(first.rank));
   if (worst === undefined) return "";
@@ -30,7 +31,7 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
   const style = styleOf(call.host, call.host.output);
   const heading =
     paint(style, "strong", `${worst.cluster}, ${worst.target}: `) +
-    paint(style, "error", nameRank(worst.rank, worst.changes));
+    paint(style, "error", headlineOf(worst));
   const warnings = outcome.warnings.map((warning) => `warning: ${renderNotice(warning)}`);
   const remedy = worst.procedure || worst.removal ? "the steps" : "the whole report";
 
@@ -47,17 +48,18 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
 }
 
 /** Milder changes often only follow from the worst, and go away with it. */
-function withBlockingChanges(difference: Difference, limit: Rank): Difference {
-  const blocking = difference.changes.filter(
-    ({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit),
+function withBlockingChanges(difference: Difference, limits: readonly Limit[]): Difference {
+  const blocking = difference.changes.filter((change) =>
+    limits.some((limit) => reaches(change, limit)),
   );
   const rank = worstRank(blocking);
-  return { ...difference, rank, changes: blocking.filter((change) => change.rank === rank) };
+  const changes = blocking.filter((change) => change.rank === rank || change.opensAccess);
+  return { ...difference, note: undefined, rank, changes };
 }
 
 /** Only the first change has its reason and its help. */
 function describeChanges(difference: Difference): readonly string[] {
-  const all = byRank(difference).flatMap(([, lines]) => lines);
+  const all = sectionsOf(difference).flatMap(({ lines }) => lines);
   const shown = all.length > mostChanges ? all.slice(0, mostChanges - 1) : all;
 
   const lines = shown.flatMap(({ text, place, remarks }, index) => [
@@ -73,9 +75,7 @@ function describeChanges(difference: Difference): readonly string[] {
 function nameOthers(others: readonly Difference[]): readonly string[] {
   const names = others
     .slice(0, mostClusters)
-    .map(
-      ({ cluster, target, rank, changes }) => `${cluster}, ${target}: ${nameRank(rank, changes)}`,
-    );
+    .map((other) => `${other.cluster}, ${other.target}: ${headlineOf(other)}`);
   const more = others.length > mostClusters ? [`and ${others.length - mostClusters} more`] : [];
   return names.length === 0 ? [] : [`also ${[...names, ...more].join("; ")}`];
 }

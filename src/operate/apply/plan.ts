@@ -8,7 +8,7 @@ import { compareViews, worstRank } from "../../review/changes/compare.ts";
 import { type Difference, withCauseAndAcceptance } from "../../review/changes/difference.ts";
 import { type Snapshot, sideOf, withoutFiles } from "../../review/changes/files/snapshot.ts";
 import { findKeptNodes } from "../../review/changes/kept-nodes.ts";
-import { type Change, isAtLeastRank, type Rank } from "../../review/changes/kind.ts";
+import { type Change, type Limit, reaches } from "../../review/changes/kind.ts";
 import type { ClusterView, Comparison } from "../../review/changes/pair.ts";
 import type { Platform } from "../../review/changes/platform.ts";
 import { noteOf, titles } from "../../review/changes/render.ts";
@@ -229,15 +229,13 @@ export function withFindings(plan: Plan, findings: Partial<Findings>): Plan {
  * Returns whether `--fail-on LIMIT` stops this plan. A step without a ranked change counts as the mildest change, so
  * that a deleted cluster is drift. That does not hold for a step that runs only because a tool could not compare.
  */
-export function reachesRank(plan: Plan, limit: Rank): boolean {
+export function reachesRank(plan: Plan, limit: Limit): boolean {
   const { difference, steps, fields, removed, unchecked, presence } = plan;
   const isSeenToDiffer = presence === "none" || fields.length + removed.length > 0;
   const hasDrift = steps.length > 0 && (isSeenToDiffer || unchecked.length === 0);
   if ((hasDrift || plan.hasAddedFields) && limit === "restart") return true;
 
-  return difference.changes.some(
-    ({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit),
-  );
+  return difference.changes.some((change) => reaches(change, limit));
 }
 
 /** What remains of a change whose step the installer runs, or the user has taken. Its help would now mislead. */

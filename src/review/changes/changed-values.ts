@@ -2,7 +2,6 @@
 
 import { groupBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
-import { readStamp } from "../../compiler/emit/stamp.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
 import { formatBytes, formatCpu, formatDuration } from "../../compiler/model/quantity.ts";
 import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
@@ -177,16 +176,20 @@ function compareFields([old, now]: Pair<Workload>, views: Pair<View>): readonly 
   const byLabel = groupBy(compareValues(old.definition, now.definition), ({ path }) =>
     labelOfPath(path),
   );
-  // In generated files, the user has edited a statement and no key.
-  const hasEditedKeys = now.isInstalled && readStamp(views[1].root.at.source.text) === undefined;
   const values = [...byLabel].flatMap(([label, changes]): readonly ChangedValue[] => {
     const [change, another] = changes;
     if (change === undefined) return [];
 
-    const edit = hasEditedKeys ? findEditedKey(change.path, now, views) : undefined;
+    const edit = now.isInstalled ? findEditedKey(change.path, now, views) : undefined;
     const name = edit?.isSingleValue ? edit.key : nameField(label, change.path);
     const at = edit?.at ?? get(now.node, ...change.path)?.at;
-    const texts = another ? undefined : printableField(edit ?? change, views[1]);
+    // Where the user's file lacks the key, the definition may have the installer's default.
+    const shown = edit && {
+      path: edit.path,
+      before: edit.before ?? change.before,
+      after: edit.after ?? change.after,
+    };
+    const texts = another ? undefined : printableField(shown ?? change, views[1]);
     if (texts) return describe(name, texts, [label], at);
 
     const text = another || !edit?.isSingleValue ? label : name;

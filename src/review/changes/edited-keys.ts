@@ -8,6 +8,7 @@ import type { Span } from "../../base/text/source.ts";
 import { compareValues, type ValueChange } from "../../compiler/read/fields.ts";
 import { get, type YamlNode } from "../../compiler/read/node.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
+import { isEmitted } from "../../compiler/rules/view-queries.ts";
 
 export interface EditedKey extends ValueChange {
   /** The dotted path, such as `log.level`. */
@@ -41,10 +42,14 @@ export function findEditedKey(
   const { path } = edit;
   const written = get(after.root, ...path);
   const above = path.map((_, depth) => get(after.root, ...path.slice(0, depth + 1))?.keyAt);
+  const at = written?.at ?? above.findLast(Boolean);
+  // In generated files, the user has edited a statement and no key.
+  if (isEmitted(at ?? after.root.at)) return undefined;
+
   return {
     ...edit,
     key: path.join("."),
-    at: written?.at ?? above.findLast(Boolean),
+    at,
     isSingleValue: (written ?? get(before.root, ...path)) !== undefined,
   };
 }

@@ -49,6 +49,8 @@ export interface FoundChange {
   readonly restates?: readonly string[];
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */
   readonly rank?: Rank;
+  /** More people can use Milvus or reach a part of the cluster afterwards. This is independent of the rank. */
+  readonly opensAccess?: boolean;
   /** Running containers are replaced. Without such a change, the rank `restart` is not called "rolling restart". */
   readonly replacesContainers?: boolean;
   /** Each is printed as a warning. One that names a condition under which clients fail needs a gap too. */
@@ -92,6 +94,15 @@ export function defineChange(kind: ChangeKind): ChangeKind {
 
 export function isAtLeastRank(rank: Rank, least: Rank): boolean {
   return ranks.indexOf(rank) >= ranks.indexOf(least);
+}
+
+/** A value of `--fail-on`: the mildest rank that fails, or any change that opens access. */
+export type Limit = Rank | "access";
+
+/** Returns whether `--fail-on` stops this change. It never stops one that an `allow` accepts. */
+export function reaches({ rank, opensAccess, allowed }: Change, limit: Limit): boolean {
+  if (allowed !== undefined) return false;
+  return limit === "access" ? opensAccess === true : isAtLeastRank(rank, limit);
 }
 
 /** Whether data is at risk and no `allow` accepts that. */

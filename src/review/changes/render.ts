@@ -42,6 +42,19 @@ export function nameRank(rank: Rank, changes: readonly Change[]): string {
   return rank === "restart" && !restarts ? titleWithoutRestart : titles[rank];
 }
 
+export const accessTitle = "opens access";
+
+/** Returns the title of a heading or of the last line, which also says if one of the changes opens access. */
+export function withAccess(title: string, changes: readonly Change[]): string {
+  if (!changes.some(({ opensAccess }) => opensAccess)) return title;
+  return title === titleWithoutRestart ? accessTitle : `${title}; ${accessTitle}`;
+}
+
+/** Returns what follows the name of the cluster in its heading. */
+export function headlineOf({ note, rank, changes }: Difference): string {
+  return withAccess(note ?? nameRank(rank, changes), changes);
+}
+
 function stepsOf({ procedure, removal }: Difference): readonly Step[] {
   return [...(procedure ? [procedure] : []), ...(removal ? removalSteps(removal) : [])];
 }
@@ -90,7 +103,8 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
     ? [
         "If you have copied the data or do not need it, accept the change: " +
           "see `milvusc explain data-left-behind`.",
-        'If the cluster never ran, nothing is lost: accept it with `allow data-left-behind "never ran"`.',
+        'If the cluster never ran, nothing is lost. Say so in `allow data-left-behind "REASON"`, with a reason ' +
+          "that you haven't used before.",
       ]
     : [];
 }
@@ -151,14 +165,16 @@ export function prettyDifference(
   details: readonly string[] = [],
 ): string {
   const { cluster, target, rank } = one;
-  const title = paint(style, tones[rank], one.note ?? nameRank(rank, one.changes));
+  const opensAccess = one.changes.some((change) => change.opensAccess);
+  const tone = opensAccess && rank !== "data" ? "warning" : tones[rank];
+  const title = paint(style, tone, headlineOf(one));
   const remarks = (text: string) =>
     (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
       (line) => `    ${line}`,
     );
-  const sections = byRank(one).flatMap(([level, lines]) => [
+  const sections = sectionsOf(one).flatMap(({ title, tone, lines }) => [
     "",
-    paint(style, tones[level], nameRank(level, one.changes)),
+    paint(style, tone, title),
     ...lines.flatMap(({ text, place, remarks: all }) => [
       `  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`,
       ...all.flatMap(remarks),
@@ -208,9 +224,9 @@ function paragraph(lines: readonly string[]): readonly string[] {
 export function renderMarkdown(all: readonly Difference[]): string {
   return all
     .map((one) => {
-      const { cluster, target, rank } = one;
-      const sections = byRank(one).flatMap(([level, lines]) => [
-        `\n**${nameRank(level, one.changes)}**\n`,
+      const { cluster, target } = one;
+      const sections = sectionsOf(one).flatMap(({ title, lines }) => [
+        `\n**${title}**\n`,
         ...lines.map(({ text, place, remarks }) =>
           [
             `* ${escaped(place === undefined ? text : `${text} (${place})`)}`,
@@ -223,7 +239,7 @@ export function renderMarkdown(all: readonly Difference[]): string {
         ...fenced("sh", commands),
       ]);
       const [urgent, warnings] = splitWarnings(one, (text) => `\n**warning:** ${withCode(text)}`);
-      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(one.note ?? nameRank(rank, one.changes))}`;
+      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(headlineOf(one))}`;
       const sizes = [describeKeptNodes(one.keptNodes), describeTotals(one.size)]
         .filter((lines) => lines.length > 0)
         .flatMap((lines) => ["", ...fenced("text", lines)]);
@@ -242,9 +258,10 @@ export function reportOf(difference: Difference): ReportedDifference {
   const warnings = difference.warnings.map(renderNotice);
   const procedure = difference.procedure && reportedProcedure(difference.procedure);
   const changes = difference.changes.map(
-    ({ code, rank, object, message, why, help, allowed, gaps, at }) => ({
+    ({ code, rank, opensAccess, object, message, why, help, allowed, gaps, at }) => ({
       code,
       rank,
+      ...(opensAccess && { opensAccess }),
       object,
       message,
       why,
@@ -267,20 +284,36 @@ interface ChangeLine {
   readonly remarks: readonly string[];
 }
 
-/** Groups the output lines by rank, worst first. Objects with the same message share a line. */
-export function byRank(one: Difference): readonly (readonly [Rank, readonly ChangeLine[]])[] {
-  return ranks.toReversed().flatMap((rank) => {
-    const own = withoutRepeats(one.changes).filter((change) => change.rank === rank);
-    const groups = groupBy(
-      own,
-      ({ code, message, help, allowed }) => `${code} ${message} ${help} ${allowed}`,
-    );
-    // A reason that several lines share is given once, after the last of them.
-    const lines = [...groups.values()].map((group, index, all) =>
-      lineOf(group, rank === "outage" && all[index + 1]?.[0]?.why === group[0]?.why),
-    );
-    return lines.length === 0 ? [] : [[rank, lines]];
+interface Section {
+  readonly title: string;
+  readonly tone: Tone;
+  readonly lines: readonly ChangeLine[];
+}
+
+/** Groups the output lines by rank, worst first. Changes that only open access come before the harmless ones. */
+export function sectionsOf({ changes }: Difference): readonly Section[] {
+  const all = withoutRepeats(changes);
+  const sections = ranks.toReversed().flatMap((rank): readonly Section[] => {
+    const own = all.filter((change) => change.rank === rank);
+    const openings = rank === "restart" ? own.filter(({ opensAccess }) => opensAccess) : [];
+    const others = own.filter((change) => !openings.includes(change));
+    return [
+      { title: accessTitle, tone: "warning", lines: linesOf(openings) },
+      { title: nameRank(rank, changes), tone: tones[rank], lines: linesOf(others) },
+    ];
   });
+  return sections.filter(({ lines }) => lines.length > 0);
+}
+
+/** Objects with the same message share a line. A reason that several outages share is given once, after the last. */
+function linesOf(changes: readonly Change[]): readonly ChangeLine[] {
+  const groups = groupBy(
+    changes,
+    ({ code, message, help, allowed }) => `${code} ${message} ${help} ${allowed}`,
+  );
+  return [...groups.values()].map((group, index, all) =>
+    lineOf(group, group[0]?.rank === "outage" && all[index + 1]?.[0]?.why === group[0].why),
+  );
 }
 
 function lineOf(group: readonly Change[], isExplainedBelow: boolean): ChangeLine {

@@ -118,6 +118,8 @@ export interface ReportedRemoval {
 export interface ReportedChange {
   readonly code: string;
   readonly rank: Rank;
+  /** Set if more people can use Milvus or reach a part of the cluster afterwards. */
+  readonly opensAccess?: boolean | undefined;
   readonly object: string;
   readonly message: string;
   readonly why: string;

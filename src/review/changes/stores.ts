@@ -116,7 +116,7 @@ function sharesAddress(before: Store, after: Store, old: View, now: View): boole
   const port = before.kind === "queue" ? /:\d+$/ : /:(?:80|443)$/;
   const normalized = (text: string) => text.replace(port, "").replace(/\.(?=:|$)/, "");
   const [one, other] = [amazonRegionOf(before, old), amazonRegionOf(after, now)];
-  if (one !== undefined && one === other) return true;
+  if (one !== undefined && other !== undefined && areSameAmazonRegion(one, other)) return true;
   const namesMeantBy = ({ addresses }: Store, view: View): readonly Value[] =>
     addresses.flatMap((address) => resolvedNames(address, view));
   return namesMeantBy(before, old).some((one) =>
@@ -126,13 +126,21 @@ function sharesAddress(before: Store, after: Store, old: View, now: View): boole
 
 /**
  * The region, if the address is one of Amazon S3's own endpoints: a bucket is the same behind all of those. The global
- * endpoint leads to the region that Milvus is told.
+ * endpoint leads to the region that Milvus is told, or else to the region that has the bucket.
  */
 function amazonRegionOf({ kind, addresses: [address] }: Store, view: View): string | undefined {
   const host = resolvedOf(address)?.replace(/\.?(?::(?:80|443))?$/, "");
   if (kind !== "objects" || host === undefined) return undefined;
   if (!isGlobalAmazon(host)) return amazonRegionAt(host);
-  return resolvedOf(settingOf(view, "minio.region")) || "us-east-1";
+  return resolvedOf(settingOf(view, "minio.region")) || regionOfBucket;
+}
+
+const regionOfBucket = "any";
+
+/** China and GovCloud have bucket names of their own, which the global endpoint doesn't reach. */
+function areSameAmazonRegion(...regions: readonly [string, string]): boolean {
+  if (regions[0] === regions[1]) return true;
+  return regions.includes(regionOfBucket) && !regions.some((name) => /^(?:cn|us-gov)-/.test(name));
 }
 
 /**

@@ -12,8 +12,14 @@ import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
-import { type Change, isAtLeastRank, type Rank } from "./kind.ts";
-import { nameRank, notFollowedClause, titles, warningsBesidesUnread } from "./render.ts";
+import { type Change, type Limit, reaches } from "./kind.ts";
+import {
+  nameRank,
+  notFollowedClause,
+  titles,
+  warningsBesidesUnread,
+  withAccess,
+} from "./render.ts";
 import type { ReportedFile } from "./reported.ts";
 
 const notice = defineNotices({
@@ -33,22 +39,21 @@ export interface Findings {
   readonly files?: readonly ReportedFile[];
 }
 
-export function verdictOf(findings: Findings, limit: Rank | undefined): Verdict {
+export function verdictOf(findings: Findings, limits: readonly Limit[]): Verdict {
   const { differences, errors } = findings;
   const reasons = [
-    ...(limit && reachesLimit(findings, limit) ? [notice("reached-rank", { limit })] : []),
+    ...limits
+      .filter((limit) => reachesLimit(findings, [limit]))
+      .map((limit) => notice("reached-rank", { limit })),
     ...(errors.length > 0 ? [notice("file-errors", { count: errors.length })] : []),
   ];
   return verdictFrom(reasons, gapsOf(differences.flatMap(({ changes }) => changes)));
 }
 
-/** Returns whether a change that no `allow` accepts reaches the impact level of `--fail-on`. */
-export function reachesLimit({ differences }: Findings, limit: Rank | undefined): boolean {
+/** Returns whether one of the values of `--fail-on` stops a change. */
+export function reachesLimit({ differences }: Findings, limits: readonly Limit[]): boolean {
   const changes = differences.flatMap((difference) => difference.changes);
-  return (
-    limit !== undefined &&
-    changes.some(({ rank, allowed }) => allowed === undefined && isAtLeastRank(rank, limit))
-  );
+  return limits.some((limit) => changes.some((change) => reaches(change, limit)));
 }
 
 /** Returns the `result:` line, or undefined if there is no change, warning or error to sum up. */
@@ -64,7 +69,8 @@ export function describeResult(findings: Findings): string | undefined {
   if (changes.length + warnings.length + errors.length === 0) return undefined;
 
   const clauses = [
-    describeImpact(changes),
+    withAccess(describeImpact(changes), changes),
+    ...describeRisks(warnings),
     ...(warnings.length > 0 ? [counted(warnings.length, "warning")] : []),
     ...describeGaps(findings),
   ];
@@ -85,6 +91,17 @@ function describeImpact(changes: readonly Change[]): string {
 
   const accepted = `${titles[worst]}, accepted`;
   return open.length === 0 ? accepted : `${accepted}; ${nameRank(worstOpen, open)}`;
+}
+
+/** A warning has no rank, so the impact alone would hide a risk to data that only a warning reports. */
+function describeRisks(warnings: readonly Notice[]): readonly string[] {
+  const risks = warnings.filter(({ effect }) => effect === "data-at-risk");
+  const clauses = risks.map(({ params: { target } }) =>
+    target === undefined
+      ? "a warning reports data at risk"
+      : `data at risk with --target ${target}`,
+  );
+  return [...new Set(clauses)];
 }
 
 function describeGaps({ differences, errors, omitted = [], files = [] }: Findings): string[] {

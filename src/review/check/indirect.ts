@@ -12,11 +12,13 @@ import {
   type TemplatedDeployment,
 } from "../repository/deployments/indirect.ts";
 import type { Tree } from "../repository/files/tree.ts";
+import type { Root } from "../repository/inputs/input.ts";
 import {
   anchorOf,
   type CheckedRender,
   createRenderCheck,
   type FailedRender,
+  filesOfRender,
   type RenderCheck,
   renderInputsOf,
 } from "./rendered.ts";
@@ -114,6 +116,7 @@ async function withOverlays(
   // For each file that a rendered overlay has, the inputs of that overlay.
   const covered = new Map<string, readonly string[]>();
   const pathOf = ({ sources }: LintResult) => tree.absolute(sources[0].name);
+  const withComponents = new Map<Root, CheckedRender>();
 
   for (const overlay of overlays) {
     const renderInputs = renderInputsOf(tree, overlay, run);
@@ -127,6 +130,8 @@ async function withOverlays(
         added.push({ state: "unchecked", sources, diagnostics, renderInputs });
       continue;
     }
+
+    if (overlay.components) withComponents.set(overlay, rendered);
 
     // A mistake of the base is shown at its line there, and not again for each overlay.
     const earlier = results
@@ -144,11 +149,29 @@ async function withOverlays(
     for (const path of rendered.loaded) covered.set(path, renderInputs);
   }
 
+  // If Flux or Argo CD adds components to every installation of a base, only the renders show what runs.
+  const filesOfOthers = (withComponents.size === 0 ? [] : overlays)
+    .filter((overlay) => !withComponents.has(overlay))
+    .map((overlay) => filesOfRender(tree, overlay, run));
+  const asInstalled = (result: LintResult): LintResult => {
+    const path = pathOf(result);
+    const renders = [...withComponents.values()].filter(({ loaded }) => loaded.has(path));
+    // An overlay that can't be rendered has no known files, so it may use this base too.
+    const hasOtherUse = filesOfOthers.some((files) => files.length === 0 || files.includes(path));
+    if (renders.length === 0 || hasOtherUse) return result;
+
+    const codes = renders.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code));
+    return {
+      ...result,
+      diagnostics: result.diagnostics.filter(({ code }) => codes.includes(code)),
+    };
+  };
+
   const withoutNotes = results.flatMap((original) => {
     const renderInputs = covered.get(pathOf(original));
     if (renderInputs === undefined) return original;
 
-    const result = withFindings(original);
+    const result = asInstalled(withFindings(original));
     if (result.release) return { ...result, renderInputs };
 
     const diagnostics = result.diagnostics.filter(({ code }) => code !== "partly-checked");

@@ -112,10 +112,15 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
   };
 }
 
+/** Returns the files that the tool would be given, or none if it would not be started. */
+export function filesOfRender(tree: Tree, root: Root, run: YamlRun): readonly string[] {
+  return filesToRender(sideOf(tree, run), { ...root, folder: tree.nameOf(root.folder) });
+}
+
 /** Returns the files that decide what the tool makes. Only a scope needs them. */
 export function renderInputsOf(tree: Tree, root: Root, run: YamlRun): readonly string[] {
   if (run.scope === undefined) return [];
-  const loaded = filesToRender(sideOf(tree, run), { ...root, folder: tree.nameOf(root.folder) });
+  const loaded = filesOfRender(tree, root, run);
   if (root.tool === "kustomize") return loaded;
 
   // These can give a chart further values.

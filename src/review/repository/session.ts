@@ -49,6 +49,8 @@ export interface RenderArguments {
     readonly value: string;
     readonly isString: boolean;
   }[];
+  /** The Kustomize components that Flux or Argo CD adds to an overlay, relative to its folder. */
+  readonly components?: readonly string[] | undefined;
   readonly release?: string | undefined;
   readonly namespace?: string | undefined;
   /** The key of an input that cannot be passed, such as `valuesFrom`. A render without it proves nothing. */

@@ -171,7 +171,7 @@ function frameOf(object: Fields): Fields {
   return { ...object, spec: Object.fromEntries(kept.map((name) => [name, spec[name]])) };
 }
 
-function addressesOf(object: Fields): readonly string[] {
+export function addressesOf(object: Fields): readonly string[] {
   const spec = fieldsOf(object.spec);
   if (object.kind === "Ingress")
     return listOf(spec.rules).map((rule) => `Ingress ${fieldsOf(rule).host}`);

@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Notice } from "../../../base/diagnostics/notice.ts";
 import type { PrettyStyle } from "../../../base/diagnostics/render/style.ts";
 import type { SourceFile } from "../../../base/text/source.ts";
-import type { Rank } from "../../../review/changes/kind.ts";
+import type { Limit } from "../../../review/changes/kind.ts";
 import type { LogChoice } from "../../doctor/collect/needed-logs.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import type { Failure } from "../../running/tools.ts";
@@ -20,7 +20,7 @@ export interface Request {
   /** Set by `--yes`. */
   readonly isApproved: boolean;
   /** The mildest rank of a change that is refused. */
-  readonly failOn: Rank | undefined;
+  readonly failOn: readonly Limit[];
   readonly setsRootPassword: boolean;
   readonly hasOwnTimeout: boolean;
   /** The login of `--token-env`. */

@@ -9,7 +9,7 @@ import {
 } from "../../../base/diagnostics/notice.ts";
 import { type Verdict, verdictFrom } from "../../../base/diagnostics/verdict.ts";
 import { listed } from "../../../base/text/lists.ts";
-import { isAtLeastRank } from "../../../review/changes/kind.ts";
+import { isAtLeastRank, type Limit } from "../../../review/changes/kind.ts";
 import { handoverGap } from "../../../review/changes/searches.ts";
 import type { Refusal } from "../installer.ts";
 import { type Plan, reachesRank } from "../plan.ts";
@@ -24,11 +24,10 @@ const withoutLimit = "To make these changes, run `milvusc apply` without --fail-
 
 /** Returns a verdict that fails if the plan reaches the level of `--fail-on`, or a skipped check may hide that. */
 export async function verdictOf({ request, doctor }: Session, plan: Plan): Promise<Verdict> {
-  const limit = request.failOn;
   const gaps = listGaps(plan);
-  if (limit === undefined) return verdictFrom([], gaps);
-  if (reachesRank(plan, limit)) return verdictFrom([notice("reached-rank", { limit })], gaps);
-  if (!isAtLeastRank("outage", limit)) return verdictFrom([], gaps);
+  const limit = request.failOn.find((candidate) => reachesRank(plan, candidate));
+  if (limit !== undefined) return verdictFrom([notice("reached-rank", { limit })], gaps);
+  if (!request.failOn.some(stopsOutage)) return verdictFrom([], gaps);
 
   // A node that has no loaded data has nothing to hand over.
   const blocking = gaps.filter(({ effect }) => effect === "blocks");
@@ -37,6 +36,10 @@ export async function verdictOf({ request, doctor }: Session, plan: Plan): Promi
   const mayKillNode =
     others.length === 0 && handovers.length > 0 && !isEmpty(await doctor.diagnoseProgram());
   return verdictFrom(mayKillNode ? handovers : others, gaps);
+}
+
+function stopsOutage(limit: Limit): boolean {
+  return limit !== "access" && isAtLeastRank("outage", limit);
 }
 
 /** Returns the refusal of `--fail-on`, if the plan's verdict fails. */
@@ -55,7 +58,7 @@ export async function refuseRank(session: Session, plan: Plan): Promise<Refusal 
   }
 
   const { fact, advice } = explainGap(cause);
-  const reason = `the plan may reach --fail-on ${session.request.failOn}: ${fact}`;
+  const reason = `the plan may reach --fail-on ${session.request.failOn.find(stopsOutage)}: ${fact}`;
   return { code: "exceeded-rank", reason, remedy: [...advice, withoutLimit] };
 }
 
@@ -77,12 +80,14 @@ function listGaps({ difference, unchecked }: Plan): readonly Notice[] {
   return [...difference.changes.flatMap(({ gaps = [] }) => gaps), ...unchecked];
 }
 
-/** Returns the last line of a dry run, if the plan interrupts clients or has a gap. */
+/** Returns the last line of a dry run, if the plan interrupts clients, opens access or has a gap. */
 export function describeDryRun(plan: Plan): string | undefined {
   const outages = plan.difference.changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
   const codes = listed([...new Set(outages.map(({ code }) => code))]);
   const sentences = [
     outages.length > 0 && `These changes interrupt clients: ${codes}.`,
+    plan.difference.changes.some(({ opensAccess }) => opensAccess) &&
+      "The plan opens access to more people.",
     nameGaps(listGaps(plan)),
   ].filter(Boolean);
   return sentences.length > 0 ? `Nothing was changed. ${sentences.join(" ")}` : undefined;

@@ -1,5 +1,7 @@
 /** A grant is one row of the table of who reaches what, as the files show it. This file compares two such tables. */
 
+import type { Span } from "../../../base/text/source.ts";
+
 /** Somebody outside the cluster. */
 export type Peer =
   | { readonly kind: "anybody" }
@@ -27,6 +29,8 @@ export interface Grant {
   readonly ports?: Ports;
   /** Applications use Milvus through it. */
   readonly isForClients: boolean;
+  /** The line that publishes the port or the route. */
+  readonly at?: Span | undefined;
 }
 
 export const anybody: Peer = { kind: "anybody" };

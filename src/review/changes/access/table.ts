@@ -38,7 +38,7 @@ function chooseKey(workload: Workload): string {
 }
 
 /** `way` names a way in that is compared by itself, such as `from outside Kubernetes`. */
-function createGrant(workload: Workload, peer: Peer, ...way: readonly string[]): Grant {
+export function createGrant(workload: Workload, peer: Peer, ...way: readonly string[]): Grant {
   const key = chooseKey(workload);
   return {
     subject: [workload.component, ...way].join(" "),
@@ -78,7 +78,7 @@ function readPolicies(workload: Workload, view: View): readonly Grant[] {
 }
 
 /** Load balancers and node ports: those in the files, and the one that an installer makes. */
-function readServices(workload: Workload, view: View): readonly Grant[] {
+export function readServices(workload: Workload, view: View): readonly Grant[] {
   const written = ofKind(objectsOf(view), "Service")
     .flatMap((service) => get(service, "spec") ?? [])
     .filter((spec) => /^(?:LoadBalancer|NodePort)$/.test(String(textAt(spec, "type"))))
@@ -88,9 +88,12 @@ function readServices(workload: Workload, view: View): readonly Grant[] {
   const section = get(servesClients(workload) ? view.root : workload.node, "service");
   const installed = workload.isInstalled && workload.ports.length > 0 ? [section] : [];
 
-  return [...written, ...installed]
-    .flatMap(readSourceRanges)
-    .map((peer) => createGrant(workload, peer, "from outside Kubernetes"));
+  return [...written, ...installed].flatMap((service) =>
+    readSourceRanges(service).map((peer) => ({
+      ...createGrant(workload, peer, "from outside Kubernetes"),
+      at: get(service, "type")?.at ?? workload.ports[0]?.at,
+    })),
+  );
 }
 
 function readSourceRanges(service: YamlNode | undefined): readonly Peer[] {
@@ -146,11 +149,12 @@ function listNetworkPeers(workload: Workload, view: View, other: View): readonly
 }
 
 /** `moved-address` reports the outage of a port that is no longer published. */
-function readHostPorts(workload: Workload): readonly Grant[] {
+export function readHostPorts(workload: Workload): readonly Grant[] {
   return workload.ports
     .filter(({ address }) => !isLoopback(currentText(address)))
-    .map(({ target }) => ({
+    .map(({ target, at }) => ({
       ...createGrant(workload, anybody, "from other hosts"),
+      at,
       ports: [target, target],
       isForClients: false,
     }));

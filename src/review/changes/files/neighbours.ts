@@ -8,7 +8,7 @@ import { listed } from "../../../base/text/lists.ts";
 import { compareDockerHosts } from "../../../compiler/model/placement.ts";
 import { placeOf } from "../../../compiler/read/paths.ts";
 import { resolvedOf } from "../../../compiler/read/value.ts";
-import type { Store } from "../../../compiler/read/view.ts";
+import type { Disk, Store } from "../../../compiler/read/view.ts";
 import { unusedDisks } from "../kinds/data.ts";
 import { type ClusterView, type Comparison, checksData, comparisonOf } from "../pair.ts";
 import { changedNames, isSameDisk } from "../stores.ts";
@@ -89,9 +89,12 @@ export async function sharedDisks(
     if (ours && theirs && compareDockerHosts(ours, theirs) === "apart") continue;
     // A relative path such as `./volumes` means different folders if the clusters have different output folders.
     const hasOtherOutputFolder = other.baseFolder?.prefix !== after.baseFolder?.prefix;
+    // Two clusters in one file can both use one etcd or MinIO service. Only that service then writes to the disk.
+    const isOneServer = (one: Disk, each: Disk): boolean =>
+      after.found !== undefined && after.found === other.found && one.workload === each.workload;
     const disk = (await disksOf(other))
       .filter(({ source }) => !(hasOtherOutputFolder && source.text.startsWith("./")))
-      .find((one) => own.some((each) => isSameDisk(one, each)));
+      .find((one) => own.some((each) => isSameDisk(one, each) && !isOneServer(one, each)));
     if (disk !== undefined)
       return [
         notice("shared-disk", {

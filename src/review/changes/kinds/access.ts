@@ -5,6 +5,7 @@ import { groupBy, listed } from "../../../base/text/lists.ts";
 import { once } from "../../../base/text/once.ts";
 import { roleNames } from "../../../compiler/catalog/products.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
+import { readEntrances } from "../access/entrances.ts";
 import {
   allPorts,
   describePeer,
@@ -30,7 +31,9 @@ const compareAccess = once(
     if (isOtherInstallation) return { gains: [], loses: [] };
 
     const [old, now] = [readGrants(before, after), readGrants(after, before)];
-    return { gains: subtractGrants(now, old), loses: subtractGrants(old, now) };
+    // `moved-address` and `removed-console` report an entrance that closes.
+    const entrances = subtractGrants(readEntrances(after, before), readEntrances(before, after));
+    return { gains: [...subtractGrants(now, old), ...entrances], loses: subtractGrants(old, now) };
   },
 );
 
@@ -56,6 +59,7 @@ function findAccessChanges(
       object,
       message: `${verb} access to ${destination}${describeScope(grant, verb)}`,
       causes: guessCauses(grant, comparison.after.target),
+      ...(verb === "gains" && { at: grant.at, opensAccess: grant.direction === "ingress" }),
       ...(verb === "loses" &&
         group.some((one) => isOfMilvus(one) && !cutsOffMilvus(one, comparison)) && {
           gaps: [notice("outbound-connections")],

@@ -224,8 +224,15 @@ const changedLogin = defineChange({
   find: (comparison) =>
     findSwitchedSetting(comparison, "logins", "common.security.authorizationEnabled", [
       "authorization",
-    ]),
+    ]).map((change) => ({ ...change, opensAccess: dropsAuthentication(comparison) })),
 });
+
+function dropsAuthentication({ before, after }: Comparison): boolean {
+  const [wasOn, isOn] = [before, after].map((view) =>
+    isTrue(resolvedOf(settingOf(view, "common.security.authorizationEnabled"))),
+  );
+  return wasOn === true && !isOn;
+}
 
 const changedEncryption = defineChange({
   code: "changed-encryption",

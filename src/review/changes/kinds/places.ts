@@ -171,9 +171,11 @@ const changedSelector = defineChange({
 const prunedNamespace = defineChange({
   code: "pruned-namespace",
   rank: "data",
-  summary: "a Namespace leaves the files and is not protected from pruning",
-  why: "Argo CD and Flux would delete the namespace with all its PVCs.",
-  help: "First apply files in which the Namespace has the annotations against pruning, as milvusc writes them.",
+  summary: "a Namespace leaves the files",
+  why:
+    "`kubectl apply --prune` would delete the namespace with all its PVCs. So would Argo CD and Flux, unless the " +
+    "Namespace already has the annotations that protect it from pruning.",
+  help: "Keep the Namespace in the files. If you're sure that nothing prunes it, accept the change.",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options",
   example: {
     target: "k8s",
@@ -182,16 +184,10 @@ const prunedNamespace = defineChange({
   },
   find: ({ before, after, isOtherInstallation }) =>
     Object.entries(isOtherInstallation ? {} : before.others).flatMap(([name, object]) => {
-      const { kind, metadata } = fieldsOf(object);
-      if (kind !== "Namespace" || Object.hasOwn(after.others, name)) return [];
-      const annotations = fieldsOf(fieldsOf(metadata).annotations);
-      const isProtected =
-        String(annotations["argocd.argoproj.io/sync-options"]).includes("Prune=false") ||
-        annotations["kustomize.toolkit.fluxcd.io/prune"] === "disabled";
+      if (fieldsOf(object).kind !== "Namespace" || Object.hasOwn(after.others, name)) return [];
+
       const causes = [["targets", after.target, "namespace"]] as const;
-      return isProtected
-        ? []
-        : { object: "all data", message: `${name} is no longer in the files`, causes };
+      return { object: "all data", message: `${name} is no longer in the files`, causes };
     }),
 });
 

@@ -14,6 +14,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
+import { findEditedSettings } from "../mounted-settings.ts";
 import type { Platform } from "../platform.ts";
 import { findUpdatedObjects } from "./chart-effects.ts";
 import { findRedeclared } from "./compose-volumes.ts";
@@ -209,9 +210,12 @@ const updatedInPlace = defineChange({
           !isImmutable(before.others[name]) ||
           isSame(fieldsOf(before.others[name]).data, fieldsOf(after.others[name]).data),
       )
-      .filter((name) => !isExplained(name))
       .filter((name) => !isRebound(name))
-      .map((name) => {
+      .flatMap((name): FoundChange | [] => {
+        const settings = findEditedSettings(name, comparison);
+        if (settings !== undefined) return settings;
+        if (isExplained(name)) return [];
+
         if (before.others[name] === undefined && isObject(name))
           return {
             object: name,

@@ -146,7 +146,7 @@ function mirrorInstructions({
       "# 1. Stop Milvus, and leave its stores running.",
       `# 2. Copy all of ${shownStore(before, after)} to ${shownStore(after, before)}.`,
       "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
-      '# 3. Write `allow data-left-behind "the objects are copied"` into the cluster, and build again.',
+      '# 3. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
       "# 4. If the build prints a command for data that you have copied, run it. Then apply the new files.",
     ],
   };

@@ -3,6 +3,8 @@ import type { Result } from "../../../base/diagnostics/diagnostic.ts";
 import { spanOf } from "../../../base/text/source.ts";
 import { findCluster } from "../../../compiler/read/cluster/cluster.ts";
 import { mountedLayers } from "../../../compiler/read/cluster/settings.ts";
+import { fieldsOf } from "../../../compiler/read/fields.ts";
+import { servesOnlyNeighbours } from "../../../compiler/read/kubernetes/backends.ts";
 import {
   isKustomization,
   kustomized,
@@ -10,6 +12,7 @@ import {
 } from "../../../compiler/read/kubernetes/kustomize.ts";
 import { readMounted } from "../../../compiler/read/kubernetes/mounts.ts";
 import {
+  addressesOf,
   isMilvusResource,
   isObject,
   knownAt,
@@ -102,6 +105,9 @@ function read(files: readonly YamlFile[], given: Given): Result<View | undefined
     place: { namespace: placeNamed("namespace", namespace, given) },
     ...cluster,
     ...objectsView(objects),
+    addresses: objects
+      .filter((object) => !servesOnlyNeighbours(object, cluster))
+      .flatMap((object) => addressesOf(fieldsOf(object.value))),
     isPlain: lackKustomize(files, given.load),
     ignored: [],
   };

@@ -8,6 +8,7 @@
 import type { Difference } from "../../changes/difference.ts";
 import type { ReportedFile } from "../../changes/reported.ts";
 import type { Session } from "../session.ts";
+import { withAddedComponents } from "./added-components.ts";
 import { classesOf } from "./classes.ts";
 import { withEdits, withInputs } from "./deployments.ts";
 import type { OldAndNewFileTrees } from "./edits.ts";
@@ -31,7 +32,11 @@ export async function judgeChangedFiles(
   const compared = await withInputs(trees, differences);
   // Deployments in Jinja, Terraform or the repository's own charts cannot be evaluated, so they were not compared.
   const deployments = folders ? withTemplatedDeployments(trees, compared, folders) : compared;
-  const edited = await withEdits(trees, deployments, folders?.[1]);
+  const edited = await Promise.all(
+    (await withEdits(trees, deployments, folders?.[1])).map((deployment) =>
+      withAddedComponents(session, deployment),
+    ),
+  );
   const renders = await renderAll(session, trees, edited);
   const reported = await withoutFalseAlarms(session, trees, edited, renders);
   return {

@@ -103,6 +103,9 @@ function routeOf(subject: Subject, start: Start, steps: readonly Hop[], name: st
     const isUnrendered = level > 0 || "id" in step;
     for (const entry of inGroup(String(level), part.entries))
       (entry.path.includes("postBuild") ? postBuild : entries).push({ ...entry, isUnrendered });
+    const areComponentsRendered = level === 0 && componentsOf(tree, steps) !== undefined;
+    for (const entry of inGroup(String(level), part.componentEntries ?? []))
+      entries.push({ ...entry, isUnrendered: !areComponentsRendered });
     files.push(...part.files);
     if (!("id" in step)) continue;
     references.push(...(part.references ?? []));
@@ -206,11 +209,28 @@ function rootsOf(tree: Tree, steps: readonly Hop[], start: Start): readonly Root
     return [{ tool: "helm", folder, release: releaseOf(first)?.[0], ...given }];
   }
   const overlay = steps.slice(0, end === -1 ? undefined : end).at(-1);
-  return overlay ? [{ tool: "kustomize", folder: tree.paths.dirname(overlay.file) }] : [];
+  if (overlay === undefined) return [];
+
+  const components = componentsOf(tree, steps);
+  return [{ tool: "kustomize", folder: tree.paths.dirname(overlay.file), components }];
+}
+
+/** Returns the components that the first controller adds, if it deploys the route's outermost overlay directly. */
+function componentsOf(tree: Tree, steps: readonly Hop[]): readonly string[] | undefined {
+  const index = steps.findIndex((step) => "id" in step);
+  const [overlay, controller] = [steps[index - 1], steps[index]];
+  if (!overlay || !controller || !("id" in controller)) return undefined;
+  if (folderOf(tree, controller) !== tree.paths.dirname(overlay.file)) return undefined;
+
+  const { source } = controller;
+  const items = itemsAt(get(source, "kustomize") ?? source, "components");
+  return items.length > 0 ? items.flatMap((item) => textAt(item) ?? []) : undefined;
 }
 
 type RoutePart = Pick<Input, "entries" | "files"> & {
   readonly references?: readonly ObjectReference[];
+  /** The entries of the components that a controller adds. Unlike its patches, these can be given to Kustomize. */
+  readonly componentEntries?: readonly InputEntry[];
 };
 
 function listingPart(deployed: Deployed, listing: Listing, isNearest: boolean): RoutePart {
@@ -257,15 +277,14 @@ function controllerPart(
   const fields =
     get(source, "kustomize") ??
     withoutKeys(source, /^(?!patches|images$|components$|name(?:Prefix|Suffix)$)/);
-  const applied = fieldsPart(
-    deployed,
-    fields,
-    tree.paths.join(folderOf(tree, controller) ?? tree.top, "kustomization.yaml"),
-  );
+  const index = tree.paths.join(folderOf(tree, controller) ?? tree.top, "kustomization.yaml");
+  const applied = fieldsPart(deployed, withoutKeys(fields, /^components$/), index);
+  const components = fieldsPart(deployed, withoutKeys(fields, /^(?!components$)/), index);
   const postBuild = entriesOf(at("spec", "postBuild"));
   return {
     entries: [...own.entries, ...applied.entries, ...postBuild],
-    files: [file, ...applied.files],
+    componentEntries: components.entries,
+    files: [file, ...applied.files, ...components.files],
   };
 }
 

@@ -9,7 +9,14 @@ import {
   referencesOf,
   unknownKeyOf,
 } from "../../../compiler/read/kubernetes/kustomization-references.ts";
-import { get, itemsAt, textAt, type YamlNode } from "../../../compiler/read/node.ts";
+import {
+  get,
+  itemsAt,
+  merged,
+  nodeOf,
+  textAt,
+  type YamlNode,
+} from "../../../compiler/read/node.ts";
 import { loadYaml } from "../../../compiler/read/yaml.ts";
 import { isInside } from "../files/sources.ts";
 import {
@@ -27,9 +34,13 @@ const pluginFields = ["generators", "transformers", "validators"];
 const plainPlugin =
   /^(?:Namespace|Label|Annotations|Prefix|Suffix|PrefixSuffix|ImageTag|ReplicaCount)Transformer$/;
 
-export function kustomizeJob(side: RenderSide, folder: string): CheckedJob {
+export function kustomizeJob(
+  side: RenderSide,
+  folder: string,
+  components: readonly string[] = [],
+): CheckedJob {
   const walk = new OverlayCopier(new RenderCopy(side));
-  walk.addFolder(folder);
+  walk.addFolder(folder, components);
   // Flux also allows files outside the overlay's folder. That is safe here, because all are checked and copied.
   const options = walk.leavesFolder ? ["--load-restrictor", "LoadRestrictionsNone"] : [];
   const words = ["build", ...options, `./${walk.copy.pathOf(folder)}`];
@@ -46,7 +57,7 @@ class OverlayCopier {
     this.copy = copy;
   }
 
-  addFolder(folder: string): void {
+  addFolder(folder: string, components: readonly string[] = []): void {
     const { copy } = this;
     if (this.#seen.has(copy.pathOf(folder))) return;
     this.#seen.add(copy.pathOf(folder));
@@ -56,8 +67,9 @@ class OverlayCopier {
     );
     if (entry === undefined || second !== undefined)
       throw new NotRendered(`${folder} does not have exactly one kustomization`);
-    const [root] = yamlOf(entry).documents;
-    if (!root?.fields) throw new NotRendered(`${entry.path} is empty`);
+    const [written] = yamlOf(entry).documents;
+    if (!written?.fields) throw new NotRendered(`${entry.path} is empty`);
+    const root = withComponents(written, components);
     const charts = get(root, "helmCharts")?.keyAt;
     if (charts) throw new NotRendered(`${lineOf(charts)} makes Kustomize fetch and run a chart`);
     const unknown = unknownKeyOf(root);
@@ -84,6 +96,14 @@ class OverlayCopier {
     requirePlain(documents, referrer);
     this.copy.write(this.copy.pathOf(entry.path), asJson(documents));
   }
+}
+
+/** Flux and Argo CD append their components to those of the kustomization. */
+function withComponents(root: YamlNode, components: readonly string[]): YamlNode {
+  if (components.length === 0) return root;
+
+  const own = itemsAt(root, "components").map(({ value }) => value);
+  return merged(root, nodeOf({ components: [...own, ...components] }, root.at));
 }
 
 function requirePlain(plugins: readonly YamlNode[], referrer: string): void {

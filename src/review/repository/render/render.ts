@@ -80,7 +80,9 @@ export function filesToRender(side: RenderSide, root: Root): readonly string[] {
 }
 
 function jobOf(side: RenderSide, root: Root): CheckedJob {
-  return root.tool === "helm" ? chartJob(side, root.folder, root) : kustomizeJob(side, root.folder);
+  return root.tool === "helm"
+    ? chartJob(side, root.folder, root)
+    : kustomizeJob(side, root.folder, root.components);
 }
 
 function unavailableAfter(error: unknown): Unavailable {
@@ -100,7 +102,9 @@ function jobsOf({ old, now }: Rendering, root: RenderRoot): readonly (CheckedJob
   const has = (side: RenderSide, folder: string) => new RenderCopy(side).find(folder) !== undefined;
   if (root.tool === "kustomize")
     return sides.map(([side, folder]) =>
-      has(side, folder) ? kustomizeJob(side, folder) : undefined,
+      has(side, folder)
+        ? kustomizeJob(side, folder, ((side === old && root.oldArguments) || root).components)
+        : undefined,
     );
   const [before, after] = sides.map(([side, folder]) =>
     has(side, folder)

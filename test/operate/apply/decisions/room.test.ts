@@ -28,7 +28,7 @@ const nothingLoaded = { collections: { ...collections, loaded: [] } };
 /** Returns the ranked codes, why `--fail-on outage` refuses, and the last line of a dry run. */
 async function check(nodes, diagnosis, changes = []) {
   const session = {
-    request: { failOn: "outage" },
+    request: { failOn: ["outage"] },
     built: { view: withNodes(nodes) },
     doctor: { diagnoseProgram: () => diagnosis },
   };
