@@ -16,7 +16,7 @@ const cluster = `cluster shop distributed <
   milvus 2.6.27
   querynode x3 { memory ..8Gi }
   storage etcd(3), minio(4), pulsar(3)
-  authorization on
+  authorization on { root secret milvus-root }
   target helm { defaults chart; omit "pulsarv3.broker.replicaCount" "3"; values "own.yaml" }
 >
 `;

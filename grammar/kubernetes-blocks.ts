@@ -102,7 +102,8 @@ const kubernetes = {
     "whom the NetworkPolicies let connect to exposed ports. Repeat it for each group of clients",
     "all | namespace NAMESPACES:label-name… |",
     {
-      default: "`all`",
+      default:
+        "only the own namespace. With a login, `expose client PORT` or a way in from outside, everybody",
       list: "values",
       child: "replaces-all",
       settings: {

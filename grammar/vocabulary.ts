@@ -206,7 +206,7 @@ export const statements = {
       "WHAT:endpoint-name PORT:host-port",
     ].join(" | "),
     {
-      default: "`client 19530`",
+      default: "the client port, for this host only. On Kubernetes, `clients` says who may connect",
       example: "expose minio.console 127.0.0.1:9001",
       keyBy: ["what"],
     },
@@ -323,8 +323,8 @@ export const statements = {
         "whether port 9091 accepts management requests without a password. Probes and metrics stay open",
         "open | closed",
         {
-          default: "`open`",
-          example: "authorization on { root secret milvus-root; management closed }",
+          default: "closed, if the Milvus version can close it",
+          example: "authorization on { root secret milvus-root; management open }",
         },
       ),
     },

@@ -60,10 +60,9 @@ function withStoreSettings(targetBlock: string, target: string): string {
 export function productionStarter(mode: Mode, target: string, targetBlock: string): string {
   const isCompose = target === "compose";
   const expose = isCompose
-    ? `Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
-  expose client 127.0.0.1:19530`
-    : `Pods of all namespaces can connect, with a login. \`clients namespace NAME\` in \`target\` limits that.
-  expose client 19530`;
+    ? `  // Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
+  expose client 127.0.0.1:19530\n\n`
+    : "";
 
   return `// Milvus for production, in ${mode === "standalone" ? "one process" : "several processes"}.
 // milvusc check    finds problems
@@ -80,12 +79,9 @@ ${roleLines(mode, target)}
 ${storeLines(mode, target)}
 
   // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
-  // Without \`management closed\`, port 9091 accepts management requests without a password.
-  authorization on { root generated secret milvus-root; management closed }
+  authorization on { root generated secret milvus-root }
 
-  // ${expose}
-
-${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
+${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
 
   // Remove the \`//\` before a statement to use it.
   // TLS for clients, with your certificate:

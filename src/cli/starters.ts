@@ -21,7 +21,7 @@ interface TargetLines {
   /** What `build` writes. */
   readonly files: string;
   readonly storage: string;
-  readonly expose: string;
+  readonly expose: readonly string[];
   readonly target: string;
   readonly authentication: string;
 }
@@ -91,11 +91,7 @@ cluster dev ${mode} <
 
 ${roles}${lines.storage}
 
-  // Applications connect to this port.
-${lines.expose}
-  expose client 127.0.0.1:19530
-
-${[lines.target, ...tuning].join("\n\n")}
+${[...lines.expose, lines.target, ...tuning].join("\n\n")}
 
   // Remove the \`//\` before a statement to use it.
 ${target === "operator" ? "" : webUi}${lines.authentication}
@@ -118,8 +114,11 @@ function composeLines(
     files: out === "." ? "compose.yaml and data-check.yaml" : `${out}/`,
     storage: `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
   storage woodpecker, etcd, minio`,
-    expose:
-      "  // Only this host can connect. To let others in, remove `127.0.0.1:` and turn on authentication, below.",
+    expose: [
+      `  // Applications connect to this port.
+  // Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on authentication, below.
+  expose client 127.0.0.1:19530`,
+    ],
     target: `${paragraph(statements, "  ")}  target compose {
     // The folder for compose.yaml, relative to this file.
     out "${out}"
@@ -132,7 +131,7 @@ ${paragraph(settings, "    ")}    // A script starts Milvus only if its stores b
     data-check-script extends${isQuick ? `\n\n${quickStart}` : ""}
   }`,
     authentication: `  // Authentication, with the password from the file .env:
-  // authorization on { root env MILVUS_ROOT_PASSWORD; management closed }`,
+  // authorization on { root env MILVUS_ROOT_PASSWORD }`,
   };
 }
 
@@ -143,8 +142,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
     storage: `  // MinIO stores data and etcd metadata, each in a PVC. The message queue runs inside Milvus.
   // The top of the emitted files has the size of all disks. To change one, write \`minio { disk 10Gi }\`.
   ${target === "operator" ? `storage etcd\n  storage minio ${siloBlock([])}` : "storage etcd, minio"}`,
-    expose: `  // Only pods of the same namespace and \`kubectl port-forward\` can connect. To let others in, remove
-  // \`127.0.0.1:\` and turn on authentication, below.`,
+    expose: [],
     target: `  target ${target} {
     // The folder for the emitted files, relative to this file.
     out "deploy"
@@ -152,11 +150,15 @@ function kubernetesLines(target: string, project: string): TargetLines {
     // The PVCs are in this namespace. In another one, Milvus starts empty.
     namespace ${namespace}
 
+    // Only this namespace and \`kubectl port-forward\` can connect, or all namespaces if authentication is on.
+    // To choose who may connect instead, list the namespaces of your applications:
+    // clients namespace my-app
+
     // Without this line, the PVCs get the default StorageClass.
     // storage-class standard
   }`,
     authentication: `  // Authentication, with the password from a Secret:
-  // authorization on { root secret milvus-root; management closed }`,
+  // authorization on { root secret milvus-root }`,
   };
 }
 

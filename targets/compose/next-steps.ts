@@ -2,7 +2,12 @@
 
 import { pathWord, toolText } from "../../src/base/text/shell.ts";
 import { printRandomValues } from "../../src/compiler/emit/random-values.ts";
-import { clientsText, loginText, outboundText } from "../../src/compiler/emit/reach/lines.ts";
+import {
+  admissionAdvice,
+  clientsText,
+  loginText,
+  outboundText,
+} from "../../src/compiler/emit/reach/lines.ts";
 import { composeUp, printAction } from "../../src/compiler/emit/steps.ts";
 import type { Written } from "../../src/compiler/emit/target.ts";
 import type { Resolved } from "../../src/compiler/model/origins.ts";
@@ -219,7 +224,11 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
   // An override file can publish a port that the program does not.
   const clients = clientsText(table);
   const isUnsaid = clients !== undefined && !lines.some((line) => line.startsWith("Connect:"));
-  return isUnsaid ? [`Connect:  ${clients}, ${login}`, ...lines] : lines;
+  const all = isUnsaid ? [`Connect:  ${clients}, ${login}`, ...lines] : lines;
+
+  const advice = admissionAdvice(table, deployment);
+  const end = all.findLastIndex((line) => line.startsWith("Connect:")) + 1;
+  return advice === undefined ? all : all.toSpliced(end, 0, `          ${advice}`);
 }
 
 /** Returns how to find each host port that the program does not fix. */

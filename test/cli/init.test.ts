@@ -59,7 +59,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     const { files } = await milvusc(["init", mode, "--target", target, "--as", "production"]);
     const text = files["cluster.mvs"];
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
-    expect(text).toMatch(/^ {2}environment production$.*management closed/ms);
+    expect(text).toMatch(/^ {2}environment production$.*^ {2}authorization on \{ root generated/ms);
     expect(text).not.toContain("allow");
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");

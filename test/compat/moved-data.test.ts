@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { firstRelease, programs } from "./releases.ts";
+import { programs } from "./releases.ts";
 
 const targets = ["compose", "k8s", "helm", "operator"];
 
@@ -13,14 +13,13 @@ function moveMetadata(text: string): string {
   return moved;
 }
 
-describe.each(programs)("$name of $release", ({ release, files }) => {
+describe.each(programs)("$name of $release", ({ files }) => {
   test.each(targets)("%s: build refuses to move the metadata", async (target) => {
     const edited = { ...files, "main.mvs": moveMetadata(files["main.mvs"]) };
     const build = ["build", "main.mvs", "--target", target, "--out", target];
 
-    // Over files of 0.1, `build` first asks for --fix, which edits the cluster file.
-    const flags = release === firstRelease ? ["--fix"] : [];
-    const built = await milvuscOn(createMemoryHost({ files: edited }), [...build, ...flags]);
+    // Where defaults have changed, `build` first asks for --fix, which edits the cluster file.
+    const built = await milvuscOn(createMemoryHost({ files: edited }), [...build, "--fix"]);
 
     expect(built.exit, built.errors).toBe(1);
     expect(built.errors).toContain("error[data-left-behind]");

@@ -54,25 +54,20 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
   test.each(targets)("%s", async (target) => {
     const host = createMemoryHost({ files });
     const build = ["build", "main.mvs", "--target", target, "--out", target];
-    if (release !== firstRelease) {
-      const compared = await milvuscOn(host, [
-        "diff",
-        target,
-        "main.mvs",
-        "--target",
-        target,
-        "--fail-on",
-        "refused",
-      ]);
-      expect(compared.exit, compared.output + compared.errors).toBe(0);
-    }
     let ran = await milvuscOn(host, build);
-    if (ran.exit !== 0 && release === firstRelease) {
+    if (ran.exit !== 0) {
       expect(ran.files).toEqual(files);
-      expect(ran.errors).toContain("--fix");
+      expect(ran.errors).toContain("error[changed-meaning]");
       ran = await milvuscOn(host, [...build, "--fix"]);
     }
     expect(ran.exit, ran.errors).toBe(0);
+    if (release !== firstRelease) {
+      const fixed = createMemoryHost({ files: { ...files, "main.mvs": ran.files["main.mvs"] } });
+      const diff = ["diff", target, "main.mvs", "--target", target, "--fail-on", "refused"];
+      const compared = await milvuscOn(fixed, [...diff, "--format", "json"]);
+      expect(compared.exit, compared.output + compared.errors).toBe(0);
+      expect(compared.output).not.toContain('"locked-out-clients"');
+    }
     expect(Object.keys(files).filter((path) => !(path in ran.files))).toEqual([]);
     const volumes = volumesIn(files, target);
     expect(volumes).not.toEqual([]);
@@ -113,16 +108,20 @@ test.each(ofLastRelease)(
   async ({ files, target, source, out }) => {
     const host = createMemoryHost({ files });
     const build = ["build", source, "--target", target, "--out", out];
-    const compared = await milvuscOn(host, ["diff", out, source, "--target", target]);
-    const built = await milvuscOn(host, build);
+    const built = await milvuscOn(host, [...build, "--fix"]);
     expect(built.exit, built.errors).toBe(0);
+    const fixed = createMemoryHost({ files: { ...files, [source]: built.files[source] } });
+    const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
     expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
     expect(storesIn(built.files, target, out)).toEqual(storesIn(files, target, out));
 
     const pointer = /milvusc explain changelog/g;
-    for (const printed of [compared.output, built.errors])
-      expect(printed.match(pointer), printed).toHaveLength(1);
+    const hasChanged = Object.keys(files).some(
+      (path) => path !== source && files[path] !== built.files[path],
+    );
+    expect(compared.output.match(pointer), compared.output).toHaveLength(1);
+    expect(built.errors.match(pointer) ?? [], built.errors).toHaveLength(hasChanged ? 1 : 0);
     expect((await milvuscOn(host, build)).errors).not.toMatch(pointer);
   },
 );

@@ -10,6 +10,7 @@ const text = `cluster small standalone < milvus 2.6.27; expose client 127.0.0.1:
 cluster large distributed <
   milvus 2.5.27
   querynode x2
+  expose client 19530
   storage etcd(3), minio(4), pulsar(3)
 >
 `;

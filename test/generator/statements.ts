@@ -12,12 +12,7 @@ import {
 import { choices, relations } from "../../src/compiler/catalog/keys/checks.ts";
 import { products } from "../../src/compiler/catalog/products.ts";
 import { indexKinds } from "../../src/compiler/catalog/sizing/indexes.ts";
-import {
-  hasFeature,
-  isAtLeast,
-  lineNamed,
-  managementSwitchOf,
-} from "../../src/compiler/catalog/version.ts";
+import { isAtLeast, lineNamed, managementSwitchOf } from "../../src/compiler/catalog/version.ts";
 import { rules } from "../../src/compiler/rules/index.ts";
 import { type Choice, die, type Head, pick, variableOf } from "./facts.ts";
 import { plainText } from "./texts.ts";
@@ -28,14 +23,14 @@ export const authorization: Choice<Head> = fc
   .map((form) => (head: Head) => {
     const { environment, milvusVersion, name, onKubernetes } = head;
     if (form === "off" && environment !== "production") return [entry("authorization", "off")];
-    if (!hasFeature(milvusVersion, "rootPassword")) return [entry("authorization", "on")];
-    if (form === "on" && environment === "development") return [entry("authorization", "on")];
     const root =
       form === "env" && !onKubernetes
         ? entry("root", "env", `ROOT_${variableOf(name)}`)
         : entry("root", "secret", quoted(`${name}-root`));
-    const isClosed = form === "root" && managementSwitchOf(milvusVersion);
-    const management = isClosed ? [entry("management", "closed")] : [];
+    const canClose = managementSwitchOf(milvusVersion) !== undefined;
+    const isOpen = !canClose || (form === "on" && environment === "development");
+    const choice = isOpen ? "open" : form === "root" && "closed";
+    const management = choice ? [entry("management", choice)] : [];
     return [withBlock("authorization", ["on"], [root, ...management])];
   });
 

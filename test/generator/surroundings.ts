@@ -1,7 +1,7 @@
 /** Statements that name components: `expose`, `network`, `spread` and the blocks of targets. */
 import fc from "fast-check";
 import { podSettings } from "../../grammar/pod-fields.ts";
-import { exposableEndpoints, roleNames } from "../../src/compiler/catalog/products.ts";
+import { exposableEndpoints, productOf, roleNames } from "../../src/compiler/catalog/products.ts";
 import { type Choice, type Draw, die, type Head, maybe, pick, variableOf } from "./facts.ts";
 import { type Entry, entry, listed, quoted, withBlock } from "./tree.ts";
 
@@ -67,7 +67,10 @@ const exposures: Choice<Company> = fc
     return [...chosen].map(([what, choice], index) => {
       const [group, endpoint] = what.split(".") as [string, string];
       const isFirst = exposableEndpoints(group)[0] === endpoint;
-      const port = `${placeOf(choice.address, company, false)}${20_001 + index}`;
+      // Other hosts may reach an object store only if it has credentials.
+      const isObjectStore = productOf(group)?.kind === "objects";
+      const place = isObjectStore ? "127.0.0.1:" : placeOf(choice.address, company, false);
+      const port = `${place}${20_001 + index}`;
       return entry("expose", choice.isShort && isFirst ? group : what, port);
     });
   });

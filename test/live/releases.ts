@@ -26,8 +26,8 @@ export function forRelease(program, version, olderQueue = "rocksmq") {
     text = text
       .replaceAll("storage woodpecker", `storage ${olderQueue}`)
       .replace(/^ *streamingnode .*\n/m, "");
-  if (!managementSwitchOf(version)) text = text.replaceAll("; management closed", "");
-  if (!isAtLeast(version, "2.4.7"))
-    text = text.replace(/ \{ root generated [^}]*\}/, "").replace(/copies 2;?/, "");
+  if (!managementSwitchOf(version))
+    text = text.replace(/(authorization on \{ root [^;}]*?)(?:; management closed)? \}/, "$1; management open }");
+  if (!isAtLeast(version, "2.4.7")) text = text.replace(/copies 2;?/, "");
   return text;
 }

@@ -30,7 +30,7 @@ const cases: readonly (readonly [string, string, Readonly<Record<string, string>
     { "Milvus.Storage.Provider": "minio", "Backup.Storage.UseSSL": "true" },
   ],
   [
-    'storage minio; authorization on; tls server { certificate secret "t" }',
+    'storage minio; authorization on; allow default-root-password "a test"; tls server { certificate secret "t" }',
     's3 "dumps:9000" { bucket dumps }',
     {
       "Milvus.User": "root",

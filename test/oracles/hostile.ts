@@ -44,7 +44,7 @@ export function hostileProgram(
   milvus ${milvusVersion};
   host ${one};
   standalone { variables { ${variables} } };
-  authorization on;
+  authorization on { root secret r };
   config {
     common.security.superUsers ${texts.map(quoted).join(", ")};
     minio.region ${one};

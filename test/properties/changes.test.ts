@@ -50,7 +50,7 @@ const subjects = [
     'target compose { data all env D "/v" }',
   ],
   ["", "target k8s { namespace n }", "target helm { release r }"],
-  ["", "authorization on"],
+  ["", 'authorization on; allow default-root-password "a test"'],
   [
     "",
     'allow data-left-behind "one"',

@@ -131,7 +131,7 @@ test("an upgrade keeps the words", async () => {
 });
 
 const redundant = "survive process; mixcoord x2; proxy x2; storage kafka(3), etcd(3), minio(4)";
-const open = "authorization on { root secret r }; target k8s { network-policies off }";
+const open = "authorization on { root secret r; management open }; target k8s { network-policies off }";
 
 test.each([
   ["unmet-survival", cluster(`${redundant}; querynode x2`), "copies 2"],
@@ -141,7 +141,7 @@ test.each([
     cluster(`${redundant}; config { queryCoord.clusterLevelLoadReplicaNumber 1 }`),
     "ReplicaNumber 2",
   ],
-  ["open-management-port", cluster(open), "{ management closed; root secret r }"],
+  ["open-management-port", cluster(open), "{ root secret r; management closed }"],
   ["open-management-port", child(open, ""), "authorization on { management closed }"],
   [
     "known-data-loss",

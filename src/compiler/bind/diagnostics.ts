@@ -221,10 +221,11 @@ export const bindCodes = defineCodes({
       address: message`"${"name"}" is not part of this pair`,
     },
     examples: {
-      wrong: 'cluster b standalone < milvus 2.6.27; host "b.example.com"; standby-of a >',
+      wrong:
+        'cluster b standalone < milvus 2.6.27; host "b.example.com"; expose client 19530; standby-of a >',
       right:
-        'cluster a standalone < milvus 2.6.27; host "a.example.com" >\n' +
-        'cluster b standalone < milvus 2.6.27; host "b.example.com"; standby-of a >',
+        'cluster a standalone < milvus 2.6.27; host "a.example.com"; expose client 19530 >\n' +
+        'cluster b standalone < milvus 2.6.27; host "b.example.com"; expose client 19530; standby-of a >',
     },
   },
   "wrong-mode": {
@@ -300,7 +301,10 @@ export const bindCodes = defineCodes({
     severity: "error",
     summary: "this release of Milvus cannot do what a setting asks for",
     background: "The cluster would run without the setting, although the program has it.",
-    messages: { later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}` },
+    messages: {
+      later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}`,
+      management: message`Milvus ${"version"} cannot protect its management port 9091, so a login can be bypassed there`,
+    },
     examples: {
       wrong:
         "cluster a standalone < milvus 2.5.27; authorization on { root secret r; management closed } >",

@@ -147,6 +147,11 @@ export function managementSwitchOf(version: string): ManagementSwitch | undefine
   return found && isAtLeast(version, found.since) ? found : undefined;
 }
 
+/** The oldest Milvus that can protect port 9091. The first patches of a later minor version may be unable to. */
+export const firstManagementSwitch = lines
+  .flatMap(({ managementSwitch }) => managementSwitch?.since ?? [])
+  .sort(compareVersions)[0] as string;
+
 export interface Vulnerability {
   readonly id: string;
   readonly summary: string;

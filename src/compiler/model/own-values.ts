@@ -127,6 +127,16 @@ export function passwordsOf(
 }
 
 /** Starts the header line that names this file. The values have no key for it, and the scripts must pass it. */
+/** The keys of `passwords` that hold a whole file or list of Milvus' settings. */
+export function givenSettings(deployment: Deployment, target: string): readonly KeyPath[] {
+  const paths = passwordsOf(deployment, target)?.paths ?? [];
+  return paths.filter(
+    (path) =>
+      path[0] !== "attu" &&
+      /^(?:(?:user|default)\.yaml|extraEnv|env|groups|config)$/.test(path.at(-1) ?? ""),
+  );
+}
+
 export const passwordsTitle = "milvusc:passwords ";
 
 export const passwordKeysTitle = "milvusc:password-keys ";

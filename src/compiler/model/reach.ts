@@ -198,6 +198,15 @@ export function entrancesTo(
   );
 }
 
+/** Returns whether only the pods of the cluster's own namespace may connect to the client port. */
+export function admitsOnlyNamespace(table: ReachTable): boolean {
+  const entrances = entrancesTo(table, table.client.name, table.client.port);
+  return (
+    entrances.length > 0 &&
+    entrances.every(({ from }) => from.kind === "pods" && from.isOwnNamespace)
+  );
+}
+
 /**
  * Returns each port that others reach, once for each row that admits them. Prometheus and the operator count as parts
  * of the cluster. An Ingress or a load balancer adds nothing here, because another row must admit it.

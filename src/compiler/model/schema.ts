@@ -97,6 +97,11 @@ export const Publication = z.strictObject({
   /** The environment variable that has the port. `port` is then its default. */
   variable: z.optional(Name),
   address: z.optional(Name),
+  /**
+   * Set if no `expose` names the client port. On Kubernetes, a login, `clients` or a way in from outside then opens
+   * the port beyond the namespace, although `address` is a loopback address.
+   */
+  isDefault: z.optional(z.boolean()),
 });
 
 export const Secret = z.strictObject({

@@ -128,8 +128,12 @@ export function deploy(written: BoundCluster, plan: DeployPlan): Result<Resolved
   const writtenWaits = [...statements].flatMap(([group, statement]) =>
     readAfter(context, group, statement?.settings, { components, dependencies }),
   );
-  for (const name of ["host", "authorization", "tls"] as const)
-    record.written([name], body.get(name)?.words);
+  for (const name of ["host", "tls"] as const) record.written([name], body.get(name)?.words);
+  record.writtenOr(
+    ["authorization"],
+    body.get("authorization")?.words ?? body.invalid?.get("authorization"),
+    "`off`, because the cluster has no `authorization`",
+  );
   const dataCheck = body.get("data-check");
   record.written(["dataCheck"], dataCheck?.words);
   const balancer = body.get("target:compose")?.settings.get("balancer");

@@ -42,7 +42,7 @@ export function advertise(
   return product.advertise(component, { host, port });
 }
 
-/** Publications, sorted by component and endpoint. The client endpoint is published by default. */
+/** Publications, sorted by component and endpoint. By default, only the own host reaches the client port. */
 export function publish(context: DeployContext, components: readonly Component[]): Publication[] {
   const { cluster, record } = context;
   const { body } = cluster;
@@ -54,8 +54,14 @@ export function publish(context: DeployContext, components: readonly Component[]
     readExpose(context, components, client, bound),
   );
   if (!body.has("expose:client") && client !== undefined) {
-    const publication = { component: client.name, endpoint: "client", port: clientPort };
-    const source = "`expose client 19530`, because the cluster has no other `expose client`";
+    const publication: Publication = {
+      component: client.name,
+      endpoint: "client",
+      port: clientPort,
+      address: "127.0.0.1",
+      isDefault: true,
+    };
+    const source = "the loopback address, because the cluster has no `expose client`";
     record.writtenOr(publicationPath(publication), undefined, source);
     publications.unshift(publication);
   }

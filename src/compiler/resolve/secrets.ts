@@ -189,8 +189,13 @@ export function rootPassword(context: DeployContext): Template | undefined {
   const authorization = context.cluster.body.get("authorization");
   const root = authorization?.settings.get("root");
   // A cluster with `authorization off` may still inherit a `root` setting from its parent. Ignore it.
-  if (root === undefined || hasWord(authorization, "off")) return undefined;
-  context.record.written(["authorization", "root"], root.words);
+  if (!hasWord(authorization, "on")) return undefined;
+
+  // An invalid setting in the block has its own error, and may be meant as `root`.
+  const [attempt] = authorization?.settings.invalid?.values() ?? [];
+  const source = 'Milvus\'s own default, the public password "Milvus"';
+  context.record.writtenOr(["authorization", "root"], root?.words ?? attempt, source);
+  if (root === undefined) return undefined;
   if (!hasWord(root, "secret")) return valueText(root);
   const name = textArgument(root, "secret") ?? "";
   const hint = "the password of the Milvus user root, at most 72 characters";

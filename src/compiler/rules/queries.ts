@@ -15,7 +15,6 @@ import {
   isLoopback,
   isMilvus,
   networksOf,
-  partsOf,
   shareNetwork,
 } from "../model/queries.ts";
 import type {
@@ -45,11 +44,6 @@ export const blockedConnections = once((deployment: Deployment): readonly Connec
     ({ from, to }) => attached.has(from) && attached.has(to) && !shareNetwork(deployment, from, to),
   );
 });
-
-/** The secret with the password of the Milvus user `root`, if there is one. */
-export function rootSecret({ rootPassword = "" }: Deployment): string | undefined {
-  return partsOf(rootPassword).flatMap((part) => ("secret" in part ? [part.secret] : []))[0];
-}
 
 export function isRole(role: string): role is RoleName {
   return roleNames.includes(role);

@@ -156,6 +156,7 @@ export function defineRule<const M extends Messages>(
           deployment,
           origins,
           ...(one.ownPlaces && { ownPlaces: one.ownPlaces }),
+          ...(one.names && { names: one.names }),
           targets: targetsOf(deployment),
           tables: () => tablesOf(one, targetsOf(deployment), tableOf),
           environment: checkAs ?? deployment.environment,

@@ -1,8 +1,9 @@
 /** Reads the password of root from where the program keeps it. */
 
 import type { Ended } from "../../base/host/machine.ts";
-import { rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import { resolvedOf, variableNamesOf } from "../../compiler/read/value.ts";
+import { findLine, hasFeature } from "../../compiler/catalog/version.ts";
+import { environmentName, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
+import { resolvedOf, type Value, variableNamesOf } from "../../compiler/read/value.ts";
 import { settingOf, type View } from "../../compiler/read/view.ts";
 import { kinds } from "./kubernetes/kinds.ts";
 import { forbiddenError, oneOrList } from "./kubernetes/reader.ts";
@@ -22,12 +23,23 @@ export interface RootPassword {
 /** Runs `kubectl get secrets --ignore-not-found --output=json` for this name. */
 type GetSecret = (name: string) => Promise<Ended>;
 
+/** Returns the root password that the files name. Milvus before 2.4.7 has no such setting, only an unread variable. */
+export function findPasswordSetting(view: View): Value | undefined {
+  const [variable] = view.workloads.flatMap(
+    ({ product, variables }) =>
+      (product === "milvus" && variables.get(environmentName(rootPasswordKey))?.value) || [],
+  );
+  const version = resolvedOf(view.milvus);
+  const isUnread = version !== undefined && findLine(version) && !hasFeature(version, "rootPassword");
+  return isUnread ? variable : settingOf(view, rootPasswordKey);
+}
+
 /** Returns undefined if the files name no password. Milvus may have another one, because a client can change it. */
 export async function readRootPassword(
   view: View,
   getSecret?: GetSecret,
 ): Promise<RootPassword | undefined> {
-  const setting = settingOf(view, rootPasswordKey);
+  const setting = findPasswordSetting(view);
   if (setting === undefined || setting.kind === "unknown") return undefined;
 
   const [part] = setting.kind === "symbolic" ? setting.parts : [];

@@ -9,14 +9,14 @@ import { bindings } from "../../compiler/emit/kubernetes/identity.ts";
 import { metadataOf, readSettings } from "../../compiler/emit/kubernetes/settings.ts";
 import { knownText } from "../../compiler/emit/kubernetes/text.ts";
 import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
-import { passwordsOf } from "../../compiler/model/own-values.ts";
+import { givenSettings, passwordsOf } from "../../compiler/model/own-values.ts";
 import { dependencyOf } from "../../compiler/model/queries.ts";
 import type { Component } from "../../compiler/model/schema.ts";
 import { keyText } from "../../compiler/model/value-keys.ts";
 import type { Setting, View } from "../../compiler/read/view.ts";
 import { clientRoleOf } from "./difference.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
-import { givenSettings, tlsKey, tlsState } from "./settings.ts";
+import { tlsKey, tlsState } from "./settings.ts";
 
 interface Need {
   readonly what: string;

@@ -1,13 +1,13 @@
 /** Runs the rules for YAML files on the merged output of a program, and sets them against the rules for programs. */
 
 import { type Diagnostic, isError } from "../../base/diagnostics/diagnostic.ts";
+import { givenSettings } from "../../compiler/model/own-values.ts";
 import type { View } from "../../compiler/read/view.ts";
 import type { Environment } from "../../compiler/rules/rule.ts";
 import type { MergedFindings } from "../../compiler/rules/run.ts";
 import { quoteHelp } from "../../compiler/rules/view-queries.ts";
 import { checkClusters, mergeRepeats } from "../lint/clusters.ts";
 import { isGiven, type ReadBack } from "./read-back.ts";
-import { givenSettings } from "./settings.ts";
 
 export interface OwnLintPlan {
   readonly environment?: Environment | undefined;

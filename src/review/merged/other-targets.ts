@@ -7,10 +7,9 @@ import { settingId, statedSettings } from "../../compiler/catalog/charts/stated-
 import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
 import type { Target } from "../../compiler/emit/target.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { passwordsOf, placeOfKey } from "../../compiler/model/own-values.ts";
+import { givenSettings, passwordsOf, placeOfKey } from "../../compiler/model/own-values.ts";
 import { isMilvus } from "../../compiler/model/queries.ts";
 import { keyText } from "../../compiler/model/value-keys.ts";
-import { givenSettings } from "./settings.ts";
 
 const mostNames = 5;
 

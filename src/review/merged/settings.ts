@@ -12,7 +12,7 @@ import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
 import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
 import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
-import { passwordsOf } from "../../compiler/model/own-values.ts";
+import { givenSettings } from "../../compiler/model/own-values.ts";
 import { dependencyOf } from "../../compiler/model/queries.ts";
 import type { Deployment } from "../../compiler/model/schema.ts";
 import type { KeyPath } from "../../compiler/model/value-keys.ts";
@@ -30,16 +30,6 @@ export function settingDifferences(comparison: Comparison): readonly Difference[
     ...rootPasswordDifference(comparison),
     ...rolesOf(comparison.merged).flatMap((role) => roleDifferences(role, comparison)),
   ];
-}
-
-/** The keys of `passwords` that hold a whole file or list of Milvus' settings. */
-export function givenSettings(deployment: Deployment, target: string): readonly KeyPath[] {
-  const paths = passwordsOf(deployment, target)?.paths ?? [];
-  return paths.filter(
-    (path) =>
-      path[0] !== "attu" &&
-      /^(?:(?:user|default)\.yaml|extraEnv|env|groups|config)$/.test(path.at(-1) ?? ""),
-  );
 }
 
 export function roleSetting(view: View, role: Workload | undefined, key: string) {

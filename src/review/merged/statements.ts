@@ -1,22 +1,17 @@
 /** Reports each statement that is not true of the merged values, at the own value or the `omit` that defeats it. */
+
 import { createReport } from "../../base/diagnostics/define.ts";
 import { createCollector, type Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import { listed, uniqueBy } from "../../base/text/lists.ts";
 import type { Span } from "../../base/text/source.ts";
 import { ownValueCodes } from "../../compiler/emit/own-values/codes.ts";
-import { omissionsOf, passwordsOf } from "../../compiler/model/own-values.ts";
+import { givenSettings, omissionsOf, passwordsOf } from "../../compiler/model/own-values.ts";
 import { keyText } from "../../compiler/model/value-keys.ts";
 import type { View } from "../../compiler/read/view.ts";
 import { type Comparison, clientRoleOf, type Difference } from "./difference.ts";
 import { exposureDifferences } from "./exposure.ts";
 import { type ReadBack, readBackWithout } from "./read-back.ts";
-import {
-  authorizationKey,
-  givenSettings,
-  isSettled,
-  settingDifferences,
-  tlsKey,
-} from "./settings.ts";
+import { authorizationKey, isSettled, settingDifferences, tlsKey } from "./settings.ts";
 import { storeDifferences } from "./stores.ts";
 import { workloadDifferences } from "./workloads.ts";
 

@@ -67,7 +67,7 @@ test.each(["k8s", "helm", "operator"])(
   (format) => {
     const { output, header } = drill(
       format,
-      `target k8s {
+      `authorization off; target k8s {
       namespace apps; service node-port 30530
       ingress "m.example.org" { tls secret t; rest "r.example.org" }
       gateway "g.example.org" { parent edge }

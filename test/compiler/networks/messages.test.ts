@@ -99,7 +99,8 @@ test("a copy of Milvus' own settings, which enables every provider, is no reason
 
 describe("who can connect", () => {
   test("Helm's values alone have no policies", async () => {
-    const body = "expose client 127.0.0.1:19530; target helm { service load-balancer }";
+    const body =
+      "authorization off; expose client 127.0.0.1:19530; target helm { service load-balancer }";
     expect((await run(body, "build --target helm")).output).toContain(
       "# Access: from inside Kubernetes and from outside through the load balancer, without authentication. " +
         "Unprotected: port 9091 of Milvus, etcd and minio, from inside Kubernetes\n",
@@ -178,7 +179,7 @@ describe("a way in without authentication", () => {
     ["tls mutual { certificate secret t; ca secret c }; target k8s { service load-balancer }", []],
     ['allow missing-authorization "a trial"; target k8s { service load-balancer }', []],
   ])("%s", async (body, expected) => {
-    expect(warnings(await run(body, "check"))).toEqual(expected);
+    expect(warnings(await run(`authorization off; ${body}`, "check"))).toEqual(expected);
   });
 
   test("its `allow` is not unused in a build for another target", async () => {

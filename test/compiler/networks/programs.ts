@@ -64,8 +64,8 @@ const kubernetesWaysOut: readonly Part[] = [
 
 const kubernetesWaysIn: readonly Part[] = [
   {},
-  { block: "service load-balancer" },
-  { block: 'ingress "milvus.example.com" { tls secret certificate }' },
+  { body: "authorization off", block: "service load-balancer" },
+  { body: "authorization off", block: 'ingress "milvus.example.com" { tls secret certificate }' },
   { block: "clients namespace apps" },
   { block: 'clients namespace apps { pod-label app shop; address "198.51.100.0/24" }' },
   { block: "clients { pod-label app shop }" },
@@ -206,7 +206,7 @@ const sidePorts: readonly Part[] = [
   {},
   { body: "expose etcd 2379" },
   { body: "expose etcd 127.0.0.1:2379" },
-  { body: "expose minio 9000" },
+  { body: 'expose minio 9000; allow exposed-store "a test"' },
   { body: "expose ROLE.metrics 9091" },
   { body: "expose ROLE.metrics 127.0.0.1:9091" },
   { body: "attu; expose attu 127.0.0.1:3000" },

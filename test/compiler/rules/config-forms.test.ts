@@ -31,7 +31,11 @@ test.each([
 test.each([
   ["common: { security: { authorizationEnabled: true } }", "", "warning invalid-config"],
   ["common: { security: { tlsMode: 1 } }", "", "warning invalid-config"],
-  ["common: { security: { authorizationEnabled: true } }", "authorization on", ""],
+  [
+    "common: { security: { authorizationEnabled: true } }",
+    "authorization on { root secret r }",
+    "",
+  ],
   ["common: { security: { authorizationEnabled: false, tlsMode: 0 } }", "", ""],
 ])("`%s` in a file, with `%s`", async (keys, statement, findings) => {
   expect(await report(`config file "u.yaml"; ${statement}`, { "u.yaml": keys })).toBe(findings);

@@ -44,7 +44,8 @@ test.each([
   ["operator", "", []],
   ["operator", "target operator { network-policies off }", ["warning"]],
 ])("on %s with `%s`: %j", async (target, body, expected) => {
-  const text = `cluster a standalone < milvus 2.6.27; authorization on { root secret r }; ${body} >`;
+  const choice = body.includes(key) ? "" : "; management open";
+  const text = `cluster a standalone < milvus 2.6.27; authorization on { root secret r${choice} }; ${body} >`;
   const sources = [{ name: "a.mvs", text }];
   expect(severities(await check(sources, { targets: [target] }))).toEqual(expected);
   const { files } = await build(sources, { targets: [target] });
@@ -52,7 +53,6 @@ test.each([
     .filter(({ path }) => /(?<!kustomization)\.yaml$/.test(path))
     .map(({ path, text }) => ({ name: path, text }));
   expect(severities(await check(emitted))).toEqual(expected);
-  // The key is never set for the user.
   expect(JSON.stringify(emitted).includes("managementMetricsOnly")).toBe(body.includes(key));
 });
 

@@ -111,5 +111,5 @@ test.each([
   const { message = "", help = "" } =
     found.find(({ code }) => code === "known-vulnerability") ?? {};
   expect(message.includes("GHSA-v48h-wg8v-4qxq")).toBe(isNamed);
-  expect(help.includes("management closed")).toBe(isNamed);
+  expect(help.includes("port 9091")).toBe(isNamed);
 });

@@ -28,9 +28,7 @@ test.each([
   "cluster a standalone < milvus 2.6.27; config { «proxy.http.port 9091» } >",
   'cluster a standalone < milvus 2.6.27; storage minio { variables { «MINIO_ROOT_PASSWORD "something"» } } >',
   "cluster a standalone < milvus 2.6.27; «healthcheck» { interval 1s; start 10s } >",
-  'cluster a standalone < milvus 2.6.27; authorization on { «root secret "r"» } >'
-    .replace("2.6.27", "2.4.6")
-    .replace(" >", '; allow known-vulnerability "an old one" >'),
+  'cluster a standalone < milvus 2.6.27; attu { «certificate secret "c"» }; expose attu 127.0.0.1:3000 >',
   'cluster a standalone < milvus 2.6.27; storage etcd { image "quay.io/coreos/etcd:latest" }; allow unpinned-image for etcd "one"; «allow unpinned-image for minio "two"» >',
 ])("reports the words: %s", reported);
 

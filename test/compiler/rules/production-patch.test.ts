@@ -10,7 +10,7 @@ const bodies = [
   "distributed < milvus 2.6.27; survive host; querynode x2; storage pulsar, minio(4), etcd(3)",
   "distributed < milvus 2.6.27; workload { vectors 5M; dim 768 }; survive host",
   "distributed < storage minio(4), etcd(2); attu; expose attu 3000",
-  "distributed < milvus 2.5.27; roles { memory 2Gi; cpu 500m }; authorization on",
+  "distributed < milvus 2.5.27; roles { memory 2Gi; cpu 500m }; authorization on { root secret r }",
   "distributed < milvus 2.6.27; survive zone; storage woodpecker, seaweedfs",
   "standalone < milvus 2.6.27; storage rocksmq; workload { vectors 1M; dim 768 }; storage minio { disk 1Gi }",
   'distributed < milvus 2.6.27; external s3 "s3.example.com:443" { bucket abc }; querynode x3',
@@ -94,10 +94,10 @@ const patch = (text, ...words) =>
   milvusc(["check", ...patchOptions, ...words], { files: { "a.mvs": text } });
 const oneLine = `cluster a ${bodies[0]} >`;
 
-test("the patch closes port 9091 without a target, adds no copy, and names its price", async () => {
+test("the patch turns on authentication without a target, adds no copy, and names its price", async () => {
   const { files, errors } = await patch(oneLine);
 
-  expect(files["a.mvs"]).toMatch(/environment production.*management closed/);
+  expect(files["a.mvs"]).toMatch(/environment production.*authorization on/);
   expect(files["a.mvs"]).not.toMatch(/copies|ReplicaNumber/);
   expect(errors).toMatch(/before: .* 12.5Gi of memory.*\n +after: .* 30 cores, 114Gi of memory/);
   expect(errors).toContain("must then fit 1 query node");

@@ -515,7 +515,7 @@ describe("the objects beside a release", () => {
 
   test("a route without a mark goes, also if the same edit renames the chart's objects", async () => {
     const block = 'gateway "a.example.com" { parent edge }';
-    const world = await installed(program("helm", "", { block }));
+    const world = await installed(program("helm", "authorization off", { block }));
     const [route] = world.kubernetes.ofKind("GRPCRoute");
     route.metadata.annotations = {};
 

@@ -49,3 +49,57 @@ describe.each(targets)("a cluster file without a version, on %s", (target) => {
     expect(world.read(".", "cluster.mvs")).toContain(`milvus ${version}`);
   });
 });
+
+/** Makes the saved state one that milvusc 0.18 could have written. */
+function forgetRelease({ docker, kubernetes }: World): void {
+  const strip = (text: string): string =>
+    JSON.stringify({ ...JSON.parse(text), release: undefined });
+
+  for (const labels of docker.volumes.values())
+    if (labels["milvusc.content"]) labels["milvusc.content"] = strip(labels["milvusc.content"]);
+  const record = kubernetes.objects.get("ConfigMap milvusc-record-shop");
+  if (record) record.data.record = strip(record.data.record);
+}
+
+describe.each(targets)("a cluster that everybody reaches, on %s", (target) => {
+  const closed = program(target);
+  const open =
+    target === "compose"
+      ? program(target, "expose client 19530")
+      : program(target, "", { block: "clients all" });
+
+  // This Kubernetes creates no PVCs, so a stopped cluster has no data there.
+  test.each(target === "compose" ? ["running", "stopped"] : ["running"])(
+    "stays open if 0.18 deployed it, and it is %s",
+    async (state) => {
+      const world = await install(open);
+      const installed = world.host.files();
+      if (state === "stopped") expect((await world.destroy(["--yes"])).exit).toBe(0);
+      forgetRelease(world);
+
+      world.clone(closed);
+      expect(await refusalsOf(world)).toEqual(["changed-meaning"]);
+
+      const fixed = await world.apply(["--yes", "--fix"]);
+      expect(fixed.exit, fixed.said).toBe(0);
+      expect({ ...world.host.files(), "cluster.mvs": "" }).toEqual({
+        ...installed,
+        "cluster.mvs": "",
+      });
+    },
+  );
+
+  test("is closed without a stop if this release deployed it", async () => {
+    const world = await install(open);
+    world.clone(closed);
+    expect(await refusalsOf(world)).toEqual([]);
+  });
+
+  test("is not opened by --fix if it was closed", async () => {
+    const world = await install(program(target, "expose client 127.0.0.1:19530"));
+    forgetRelease(world);
+    world.clone(closed);
+    expect(await world.apply(["--yes", "--fix"])).toMatchObject({ exit: 0, steps: [] });
+    expect(world.read(".", "cluster.mvs")).toBe(closed);
+  });
+});

@@ -86,7 +86,7 @@ const installed = {};
 beforeAll(async () => {
   for (const target of targets) {
     const block = target === "k8s" ? 'ingress "a.example.com"' : "";
-    const world = new World(program(target, "", { block }));
+    const world = new World(program(target, "authorization off", { block }));
     await world.apply();
     for (const added of surroundings[target](world)) world.kubernetes.put(added);
     installed[target] = world;

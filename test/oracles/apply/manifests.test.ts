@@ -150,7 +150,7 @@ patches: [{ path: patch.yaml, target: { kind: StatefulSet, name: etcd } }]
     );
 
     test("the operator's Ingress goes when it has left the resource", limit, async () => {
-      await install("", { target: "operator", block: 'ingress "a.invalid"' });
+      await install("authorization off", { target: "operator", block: 'ingress "a.invalid"' });
       const { apiVersion, kind, metadata } = get("milvus/shop");
       const ownerReferences = [{ apiVersion, kind, name: "shop", uid: metadata.uid }];
       for (const name of ["shop-milvus", "other"])

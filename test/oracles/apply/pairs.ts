@@ -22,9 +22,9 @@ const wholeStatements = [
   "cluster p standalone < milvus «2.6.27|3.0.6»; storage woodpecker >",
   "cluster p distributed < milvus 2.6.27; proxy «x1|x2» >",
   ...[
-    '«target TARGET { ingress "g.example.com" }»',
-    '«authorization on; target TARGET { gateway "g.example.com" { parent a } }»',
-    "«target TARGET { service load-balancer }»",
+    '«authorization off; target TARGET { ingress "g.example.com" }»',
+    '«authorization on { root secret r }; target TARGET { gateway "g.example.com" { parent a } }»',
+    "«authorization off; target TARGET { service load-balancer }»",
     "«tls server { certificate secret t }»",
     "«network back { members all }»",
     "«config { dataCoord.enableGarbageCollection false }»",

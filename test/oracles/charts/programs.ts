@@ -14,7 +14,7 @@ const metadata = ["pod", "service", "serviceaccount", "deployment", "statefulset
 const everything = (milvus: string, queue: string) => `cluster p distributed < milvus ${milvus}
   proxy x2..4 { cpu 1 }; querynode x2..8 ${own.replace("{", "{ cpu 1; memory 8Gi;")}
   storage etcd(3) ${own}, minio(4) ${own}, ${queue} ${own}
-  config { common.security.superUsers ${text} }
+  config { common.security.superUsers ${text} }; authorization off
   target k8s {
     namespace apps; service load-balancer; user-ids assigned; clients namespace shop
     storage-class standard; storage-class etcd fast; pull-secret login
@@ -44,8 +44,8 @@ export const platforms: Readonly<Record<string, string>> = {
   "every setting with Kafka": everything("2.5.27", "kafka(3)"),
   "every setting with the older Pulsar": everything("2.4.24", "pulsar(3)"),
   "every setting with Woodpecker": everything("3.0.6", "woodpecker(4)"),
-  "another client port": `cluster p standalone < milvus 2.6.27; expose client 19531; ${backup}; target k8s { service node-port 31531 } >`,
-  "another client port with Attu": `cluster p distributed < milvus 2.6.27; expose client 443; attu; ${backup}; target k8s { service load-balancer } >`,
+  "another client port": `cluster p standalone < milvus 2.6.27; authorization off; expose client 19531; ${backup}; target k8s { service node-port 31531 } >`,
+  "another client port with Attu": `cluster p distributed < milvus 2.6.27; authorization off; expose client 443; attu; ${backup}; target k8s { service load-balancer } >`,
   "TLS, REST and backups": `cluster p distributed < milvus 2.6.27; tls server { certificate secret t }; ${backup}
     storage minio { credentials secret p-minio }; authorization on { root secret r }
     target k8s { network-policies off; ingress "g.example.com" { class nginx; tls secret x; rest "r.example.com" } } >`,

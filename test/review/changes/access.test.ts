@@ -61,16 +61,22 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
       ["restart everybody: gains access to standalone from outside Kubernetes"],
     ],
   ])("%s", async (settings, lines) => {
-    expect(await accessLines(S(`authorization on; target k8s { ${settings} }`), target)).toEqual(
-      lines,
-    );
+    expect(
+      await accessLines(
+        S(`authorization on { root secret r }; target k8s { ${settings} }`),
+        target,
+      ),
+    ).toEqual(lines);
   });
 
   test("a load balancer that goes is an outage, and new policies are none", async () => {
     const ranks = async (settings: string) =>
-      (await accessLines(S(`authorization on; target k8s { ${settings} }`), target)).map(
-        (line) => line.split(" ")[0],
-      );
+      (
+        await accessLines(
+          S(`authorization on { root secret r }; target k8s { ${settings} }`),
+          target,
+        )
+      ).map((line) => line.split(" ")[0]);
     expect(await ranks("«service load-balancer|»")).toEqual(["outage", "outage"]);
     expect(await ranks("«network-policies off|»")).toEqual(["restart", "restart"]);
   });
@@ -87,7 +93,10 @@ test.each(["k8s", "helm"])(
       "«service node-port 30530»",
       "service «node-port 30530|load-balancer»",
     ]) {
-      const changes = await compare(S(`authorization on; target k8s { ${service} }`), target);
+      const changes = await compare(
+        S(`authorization on { root secret r }; target k8s { ${service} }`),
+        target,
+      );
       expect(changes[0]).toMatchObject({ rank: "restart" });
     }
   },
@@ -95,7 +104,9 @@ test.each(["k8s", "helm"])(
 
 test.each(["k8s", "helm"])("%s: narrower source ranges lock clients out", async (target) => {
   const service = 'service load-balancer { source-ranges "10.0.0.0/«8|16»" }';
-  expect(await accessLines(S(`authorization on; target k8s { ${service} }`), target)).toEqual([
+  expect(
+    await accessLines(S(`authorization on { root secret r }; target k8s { ${service} }`), target),
+  ).toEqual([
     "outage 10.0.0.0/8 except 10.0.0.0/16: loses access to standalone from outside Kubernetes",
   ]);
 });

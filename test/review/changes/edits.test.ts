@@ -106,7 +106,7 @@ describe("no data is at risk", () => {
     ["restart variable-place", S(), compose('project env P "a"')],
     [
       "refused first-start-setting",
-      S("authorization on"),
+      S('authorization on; allow default-root-password "a test"'),
       S("authorization on { root secret root }"),
     ],
   ])("%s: %s becomes %s", async (code, old, now) => {

@@ -66,7 +66,11 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(D('querynode x2 { «variables { GOGC "200" }» }'), "restart", together),
   edit(D("«target k8s { clients namespace shop }»"), "outage", forKubernetes),
   edit(D("target k8s { clients namespace shop«, batch» }"), "restart", forKubernetes),
-  edit(S("authorization on; target k8s { «service load-balancer» }"), "restart", forKubernetes),
+  edit(
+    S("authorization on { root secret r }; target k8s { «service load-balancer» }"),
+    "restart",
+    forKubernetes,
+  ),
   edit(D("milvus 2.3.22; proxy x2 { memory «2|3»Gi }"), "outage"),
   edit(S('«target k8s { annotate standalone "a/b" "c" }»'), "restart", forKubernetes),
   edit(S('«target k8s { annotate pod standalone "a/b" "c" }»'), "outage", forKubernetes),
@@ -76,7 +80,11 @@ export const rankedEdits: readonly RankedEdit[] = [
     forKubernetes,
     ["helm operator", "outage", "only then do their pods get a ServiceAccount of their own"],
   ),
-  edit(S('target k8s { gateway "«a|b».example.com" { parent g } }'), "outage", forKubernetes),
+  edit(
+    S('authorization off; target k8s { gateway "«a|b».example.com" { parent g } }'),
+    "outage",
+    forKubernetes,
+  ),
   edit(S("«monitor»"), "outage"),
   edit(D("proxy x2..«4|8» { cpu 1 }"), "restart", [
     "compose",

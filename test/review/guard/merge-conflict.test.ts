@@ -55,7 +55,7 @@ beforeAll(async () => {
 
   for (const [name, change] of Object.entries(edits)) await branch(name, change);
   await branch("bucket", ["bucket vectors", "bucket other"]);
-  await branch("login", ["milvus 2.6.26", "milvus 2.6.26; authorization on"]);
+  await branch("login", ["milvus 2.6.26", "milvus 2.6.26; authorization on { root secret r }"]);
   await branch("edited", edits.scale, () => edit(file, "replicas: 4", "replicas: 5"));
 }, 120_000);
 afterAll(() => rmSync(top, { recursive: true }));

@@ -188,7 +188,8 @@ describe("a commit", () => {
 
   test.each(["k8s", "helm", "operator"])("with a new Ingress passes on %s", async (target) => {
     const options = ["--fail-on", "refused", "--target", target];
-    stage(["namespace milvus", 'namespace milvus; ingress "m.example.com" { tls secret cert }']);
+    const ingress = 'ingress "m.example.com" { tls secret cert }';
+    stage(["namespace milvus }", `namespace milvus; ${ingress} }\n  authorization off`]);
     expect(await runHook("diff", {}, ...options)).toBe("0 ");
 
     stage(["secret s3", "secret cert"]);

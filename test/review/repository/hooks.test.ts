@@ -407,6 +407,7 @@ spec: { type: LoadBalancer, selector: { app: milvus }, ports: [{ port: 19530 }] 
   const balanced = `cluster shop standalone <
   milvus 2.6.27
   config { log.level info }
+  authorization off
   target k8s { service load-balancer; annotate service standalone "scheme" "internal" }
 >
 `;

@@ -30,8 +30,8 @@ const implying = [
   "«tls server { certificate secret t }»",
   "«expose client off»",
   "«expose client 19531»",
-  "target k8s { «service load-balancer» }",
-  'target k8s { «ingress "g.example.com"» }',
+  "authorization off; target k8s { «service load-balancer» }",
+  'authorization off; target k8s { «ingress "g.example.com"» }',
   'storage kafka; «registry "r.example.com"»',
 ].map((text) => ({ path: text, text: `cluster p standalone < milvus 2.6.27; ${text} >` }));
 

@@ -217,9 +217,9 @@ const others: Readonly<Record<string, string>> = {
   config: "«config { proxy.maxNameLength 128 }»",
   "config configuration": "config { «common.defaultIndexName own» }",
   "data-check": "data-check «off|on»",
-  authorization: "«authorization on»",
-  "authorization management": "authorization on { root secret r; «management closed» }",
-  "authorization root": "authorization on { «root secret r» }",
+  authorization: "«authorization on { root secret r }»",
+  "authorization management": "authorization on { root secret r; «management open» }",
+  "authorization root": "authorization on { root secret «r|s» }",
   "tls certificate": "tls server { certificate secret «a|b» }",
   "tls ca": "tls mutual { certificate secret t; ca secret «c|d» }",
   registry: '«registry "r.example.com"»',
@@ -258,7 +258,7 @@ const others: Readonly<Record<string, string>> = {
   "target compose restart": "target compose { «restart always» }",
   "target k8s claim-protection": "target k8s { «claim-protection off» }",
   "target k8s pod-management": "target k8s { «pod-management ordered» }",
-  ...inBlock("", {
+  ...inBlock("authorization off;", {
     namespace: "«namespace apps»",
     service: "service node-port «31000|31001»",
     "ingress class": 'ingress "g.example.com" { «class nginx» }',

@@ -125,14 +125,16 @@ function localDisk(context: ClusterContext, { name, sizes }: PlannedRole): reado
   return variables;
 }
 
-/** Enables authorization. The root password only goes to the role that creates the user `root` on first start. */
+/**
+ * Enables authorization. The root password only goes to the role that creates the user `root` on first start. Milvus
+ * before 2.4.7 ignores the variable, but `apply` and `doctor` find the password through it.
+ */
 function logins(context: ClusterContext, role: RoleName): readonly Variable[] {
   if (!context.authorization) return [];
   const enabled = variableForKey("common.security.authorizationEnabled", "true");
   const makesRoot = role === "standalone" || role === "rootcoord" || role === "mixcoord";
-  const { rootPassword, milvusVersion } = context;
-  if (!makesRoot || rootPassword === undefined || !hasFeature(milvusVersion, "rootPassword"))
-    return [enabled];
+  const { rootPassword } = context;
+  if (!makesRoot || rootPassword === undefined) return [enabled];
   return [enabled, variableForKey("common.security.defaultRootPassword", rootPassword)];
 }
 

@@ -3,8 +3,8 @@
 import { uniqueBy } from "../../../base/text/lists.ts";
 import { pathWord } from "../../../base/text/shell.ts";
 import { type GitOpsTool, gitOpsNames, gitOpsOf, gitOpsTitle } from "../../model/gitops.ts";
-import { entrancesTo, type ReachTable } from "../../model/reach.ts";
-import { clientsText, loginText, outboundText } from "../reach/lines.ts";
+import type { ReachTable } from "../../model/reach.ts";
+import { admissionAdvice, clientsText, loginText, outboundText } from "../reach/lines.ts";
 import { type InstallStep, printAction, printSteps } from "../steps.ts";
 import type { Written } from "../target.ts";
 import { lookLine } from "./header.ts";
@@ -159,16 +159,10 @@ function connectLines(layout: Layout, { service, table }: Installation): readonl
   if (service === "") return [`Connect: at a pod's address, ${access}. For a Service, ${expose}.`];
 
   const address = `${deployment.tls === "off" ? "http" : "https"}://${service}.${namespace}:${client.port}`;
-  const isOnlyNamespace = entrancesTo(table, table.client.name, table.client.port).every(
-    ({ from }) => from.kind === "pods" && from.isOwnNamespace,
-  );
+  const advice = admissionAdvice(table, deployment);
   return [
     `Connect: ${address}, ${access}`,
-    ...(isOnlyNamespace
-      ? [
-          "         To let another namespace in, write `clients namespace NAME { to client }` in the `target` block.",
-        ]
-      : []),
+    ...(advice === undefined ? [] : [`         ${advice}`]),
     `         From your computer: ${printKubectl(layout)} port-forward service/${service} ${client.port}`,
   ];
 }

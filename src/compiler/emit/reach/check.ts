@@ -79,7 +79,7 @@ function checkRoutes(input: Resolved, table: ReachTable, report: ReachReport): v
     const isOpenToAll = entrancesTo(table, name, row.ports[0]?.port ?? 0).some(
       ({ from, origin }) => from.kind === "anybody" && origin.kind === "expose",
     );
-    if (isLoopback(address) && isOpenToAll)
+    if (isLoopback(address) && !publication?.isDefault && isOpenToAll)
       report("widened-access", "route", {
         at: placeOfRow(input, table, row),
         params: { door: row.through, name, address },

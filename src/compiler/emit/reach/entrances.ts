@@ -35,7 +35,10 @@ export function statedDoors(layout: Layout): readonly Door[] {
   });
 }
 
-/** Publishing on a loopback address opens a port only to the namespace and to `kubectl port-forward`. */
+/**
+ * Publishing on a loopback address opens a port only to the namespace and to `kubectl port-forward`. Without an
+ * `expose`, the client port is opened further if clients must log in, or if the cluster file says who may connect.
+ */
 function openingOf(
   component: Component,
   { name, port }: Endpoint,
@@ -46,11 +49,15 @@ function openingOf(
     ({ endpoint }) => endpoint === name,
   );
   const isOnPublicAddress = publications.some(({ address = "" }) => !isLoopback(address));
-  const hasDoor = doors.some(
-    (door) =>
-      door.opens && door.component === component && door.ports.some((at) => at.port === port),
+  const ownDoors = doors.filter(
+    (door) => door.component === component && door.ports.some((at) => at.port === port),
   );
-  if (isOnPublicAddress || hasDoor) return "everybody";
+  if (isOnPublicAddress || ownDoors.some(({ opens }) => opens)) return "everybody";
+
+  const { authorization, tls } = layout.deployment;
+  const expectsOthers =
+    authorization || tls === "mutual" || layout.options.clients.length + ownDoors.length > 0;
+  if (expectsOthers && publications.some(({ isDefault }) => isDefault)) return "everybody";
 
   return publications.length > 0 ? "namespace" : undefined;
 }

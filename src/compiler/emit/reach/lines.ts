@@ -1,8 +1,9 @@
 /** What the table says in the header of a file, and after a build: who can connect, and what Milvus can connect to. */
 
 import { groupBy, listed } from "../../../base/text/lists.ts";
-import { isMilvus } from "../../model/queries.ts";
+import { clientPublications, isMilvus } from "../../model/queries.ts";
 import {
+  admitsOnlyNamespace,
   type End,
   endText,
   entrancesTo,
@@ -61,6 +62,23 @@ export function clientsText(table: ReachTable): string | undefined {
   const hasRoute = rows.some(({ origin }) => origin.kind === "route");
   const only = consoleUsers(table).length === 0 ? "only " : "";
   return `${only}${sources}${hasRoute ? " if `clients` admits its controller" : ""}`;
+}
+
+/** Returns a sentence with the line that lets more clients in. Undefined unless only local clients can connect. */
+export function admissionAdvice(table: ReachTable, deployment: Deployment): string | undefined {
+  const [publication] = clientPublications(deployment);
+  if (admitsOnlyNamespace(table)) {
+    const statement = `clients namespace NAME${publication?.isDefault ? "" : " { to client }"}`;
+    return `To let another namespace in, add \`${statement}\` to the \`target\` block.`;
+  }
+
+  const entrances = entrancesTo(table, table.client.name, table.client.port);
+  const isOpen = entrances.some(({ from }) => from.kind === "anybody");
+  if (table.platform !== "docker" || !publication?.isDefault || isOpen) return undefined;
+
+  const hasLogin = deployment.authorization || deployment.tls === "mutual";
+  const login = hasLogin ? "" : ", and turn on authentication";
+  return `To let other hosts in, add \`expose client ${publication.port}\` to the cluster${login}.`;
 }
 
 /** Returns `from …` for those who reach Milvus only through Attu. */

@@ -14,6 +14,8 @@ export interface WrittenKey {
   readonly key: ConfigurationKey;
   readonly value: Configuration["settings"][number]["value"] | Template;
   readonly span: Span;
+  /** Set for a key that milvusc adds by default: the reason, which `explain` shows. */
+  readonly defaultSource?: string;
   /** Undefined for a key in a configuration file. */
   readonly bound?: Bound;
   /** For a key in a configuration file: the keys in blocks that the cluster with this file inherits. */

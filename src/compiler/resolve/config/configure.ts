@@ -102,7 +102,7 @@ export function configure(
   const hasFile = hasFeature(milvusVersion, "settingsFile");
   const managedByName = managedKeysOf(clusterContext);
   const variables = planned.filter(isMilvus).flatMap((component) => component.variables);
-  for (const { key, value, span, bound } of keys) {
+  for (const { key, value, span, bound, defaultSource } of keys) {
     const decided = managedByName.get(normalizeKey(key.name));
     if (bound !== undefined && decided !== undefined) {
       const current = variableFor(key.name, variables)?.value ?? String(key.default ?? "");
@@ -112,7 +112,8 @@ export function configure(
     // `shadowed-config-key` reports a key of a file that a variable overrides.
     if (decided !== undefined && variableFor(key.name, variables) === undefined)
       reportAccessKey(context, decided, { key, value, span });
-    record.written(["configuration", key.name], span);
+    if (defaultSource === undefined) record.written(["configuration", key.name], span);
+    else record.writtenOr(["configuration", key.name], undefined, defaultSource);
     values.delete(key.name);
     values.set(key.name, value);
   }

@@ -4,7 +4,13 @@ import { type Bound, enabled, entriesOf, hasWord, numberOf } from "../../bind/bo
 import { findKey, isReadBy } from "../../catalog/configuration.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import { firstWithCopies, groupKeys, milvusDefaultGroup } from "../../catalog/milvus/groups.ts";
-import { isAtLeast, lines, managementSwitchOf } from "../../catalog/version.ts";
+import {
+  firstManagementSwitch,
+  isAtLeast,
+  lines,
+  managementSwitchOf,
+} from "../../catalog/version.ts";
+import { deadlineOf, manual } from "../../model/schedule.ts";
 import type { Scalar } from "../../model/schema.ts";
 import { isWithin } from "../../syntax/find.ts";
 import type { DeployContext } from "../context.ts";
@@ -38,7 +44,7 @@ function keysOfCopies(context: DeployContext, inConfig: readonly WrittenKey[]): 
   if (setting === undefined || copies === undefined) return [];
 
   if (!isAtLeast(context.milvusVersion, firstWithCopies)) {
-    const otherwise = "pass `replica_number` when a client loads a collection";
+    const otherwise = "remove `copies`, and pass `replica_number` when a client loads a collection";
     reportRelease(context, setting, firstWithCopies, otherwise);
     return [];
   }
@@ -70,34 +76,86 @@ function keysOfCopies(context: DeployContext, inConfig: readonly WrittenKey[]): 
   });
 }
 
+/** With `authorization on`, the management port is closed unless the cluster file says `management open`. */
 function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[]): WrittenKey[] {
-  const { cluster, milvusVersion, line, report } = context;
+  const { cluster, milvusVersion, record, report } = context;
   const authorization = cluster.body.get("authorization");
   const setting = authorization?.settings.get("management");
-  if (setting === undefined) return [];
-  const isClosed = hasWord(setting, "closed");
+  if (authorization === undefined) return [];
+  const isClosed = !hasWord(setting, "open");
 
   if (hasWord(authorization, "off")) {
     // A child that turns authorization off has no use for its parent's settings.
-    if (isClosed && isWithin(setting.words, cluster.nameSpan))
+    if (setting && isClosed && isWithin(setting.words, cluster.nameSpan))
       report("unused-setting", "management", {
         at: setting.words,
         help: "Write `authorization on`, or remove `management`.",
       });
     return [];
   }
+  record.written(["authorization", "management"], setting?.words);
 
   const guard = managementSwitchOf(milvusVersion);
   if (guard === undefined) {
-    const [next] = [line, ...lines].flatMap(({ managementSwitch }) => managementSwitch ?? []);
-    if (isClosed && next) reportRelease(context, setting, next.since, "keep port 9091 private");
+    if (isClosed) reportOpenPort(context, authorization, setting);
     return [];
   }
 
   const rival = inConfig.findLast(({ key }) => key.name === guard.key);
-  if (rival !== undefined && isTrue(String(rival.value)) !== isClosed)
+  if (setting && rival && isTrue(String(rival.value)) !== isClosed)
     reportOverridden(context, setting, rival);
-  return isClosed ? keysFrom(context, setting, { [guard.key]: true }) : [];
+  if (!isClosed || (rival && !setting)) return [];
+
+  const closing = keysFrom(context, setting ?? authorization, { [guard.key]: true }).map((key) =>
+    setting ? key : { ...key, defaultSource: closedByDefault },
+  );
+  return [...closing, ...keysOfUnpausedBackup(context)];
+}
+
+const closedByDefault =
+  "`authorization on` also protects port 9091, unless it has `management open`";
+
+/** Reports that this Milvus cannot close the port, if the file asks for that or an older Milvus could. */
+function reportOpenPort(
+  context: DeployContext,
+  authorization: Bound,
+  setting: Bound | undefined,
+): void {
+  const { milvusVersion: version, line, report } = context;
+  const [next] = [line, ...lines].flatMap(({ managementSwitch }) => managementSwitch ?? []);
+  if (next === undefined) return;
+
+  if (setting !== undefined)
+    reportRelease(
+      context,
+      setting,
+      next.since,
+      "write `management open`, and keep port 9091 private",
+    );
+  // Otherwise, an upgrade to such a release would reopen the port without a word.
+  else if (isAtLeast(version, firstManagementSwitch))
+    report("unavailable-setting", "management", {
+      at: authorization.words,
+      params: { version },
+      help: `Use Milvus ${next.since} or newer. To accept the open port, add \`management open\` to \`authorization\`.`,
+    });
+}
+
+/**
+ * A backup pauses garbage collection through the management port. With that port closed, Milvus must keep dropped
+ * files for as long as a backup may run, or it could delete one that is not yet copied.
+ */
+function keysOfUnpausedBackup(context: DeployContext): WrittenKey[] {
+  const backup = enabled(context.cluster.body, "backup");
+  if (backup === undefined || backup.settings.get("to")?.args.has("folder")) return [];
+
+  // The default deadline of a monthly backup is a month, and so much garbage could fill the disk.
+  const deadline = deadlineOf(manual, numberOf(backup.settings.get("deadline"), "time"));
+  const key = findKey(context.milvusVersion, "dataCoord.gc.dropTolerance")?.key;
+  if (key === undefined || deadline <= Number(key.default)) return [];
+
+  const source = "the time that a backup may take, because it cannot pause garbage collection";
+  return [{ key, value: deadline, span: backup.words, defaultSource: source }];
 }
 
 /** Returns those of the keys that this release reads, as if the setting were their line in `config`. */
@@ -121,7 +179,7 @@ function reportRelease(
   report("unavailable-setting", "later", {
     at: words,
     params: { name, since, version },
-    help: `Use Milvus ${since} or newer. Or remove \`${name}\`, and ${otherwise}.`,
+    help: `Use Milvus ${since} or newer. Or ${otherwise}.`,
   });
 }
 

@@ -68,7 +68,7 @@ export const inactiveConfigKey = defineRule({
         report("statement", {
           at,
           params: { key },
-          help: "Write `authorization on`, or remove the key.",
+          help: "Write `authorization on { root secret NAME }`, or remove the key.",
         });
       else
         report("off", {

@@ -210,5 +210,5 @@ function onAnotherPort({ one: { deployment, origins }, publication }: Published)
   const title = `publish port ${other}`;
   if (origin.kind === "written") return writeWithin(title, port, other)(origin.span);
   // The client port is published by default: there is no `expose` to change.
-  return addStatements(`expose client ${other}`)(origins.placeOf([]));
+  return addStatements(`expose client ${publication.address}:${other}`)(origins.placeOf([]));
 }

@@ -9,7 +9,7 @@ import { defineRule, message } from "../rule.ts";
 import { clientPortLabels } from "../security/open-client-port.ts";
 import { idleStores, openingsOf, randomPortsOf } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
-import { findPublished, loginVariantOf, otherHosts } from "./published.ts";
+import { findPublished, loginVariantOf, otherHosts, requireCredentials } from "./published.ts";
 import { needsSpecificMember } from "./shared-host-port.ts";
 
 export const exposedStore = defineRule({
@@ -49,6 +49,7 @@ export const exposedStore = defineRule({
           why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
         }),
         ...advice,
+        ...requireCredentials(context, port, "exposed-store"),
       });
     }
   },

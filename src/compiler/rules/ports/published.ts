@@ -2,11 +2,14 @@
 
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
+import type { Resolved } from "../../model/origins.ts";
+import { dependencyOf } from "../../model/queries.ts";
 import { endText, exposuresOf, type Listener, type ReachTable } from "../../model/reach.ts";
 import type { Publication } from "../../model/schema.ts";
 import { edit, guarded, onLoopback, replaced } from "../fixes.ts";
 import { isOpen } from "../queries.ts";
 import type { DeploymentContext, RulePlace } from "../rule.ts";
+import { severityOfDefault } from "../security/required-choice.ts";
 
 export interface PublishedPort {
   readonly publication: Publication;
@@ -25,6 +28,22 @@ export const otherHosts = "other hosts";
 export function loginVariantOf({ protection }: Listener): "loginless" | "known" | "login" {
   if (protection === "none") return "loginless";
   return protection === "known-password" ? "known" : "login";
+}
+
+/** Returns the error for an object store that everybody reaches, if the cluster file gives it no `credentials`. */
+export function requireCredentials(
+  context: Resolved,
+  { listener, isNarrowed, advice }: PublishedPort,
+  code: string,
+): Pick<RulePlace, "severity" | "help"> | undefined {
+  const { product } = dependencyOf(context.deployment, "objects");
+  const severity = severityOfDefault(context, ["dependencies", "objects", "credentials"], code);
+  if (listener.component?.product !== product || isNarrowed || severity !== "error")
+    return undefined;
+
+  const close = advice.help ?? "Publish it on 127.0.0.1 only.";
+  const login = `add \`storage ${product} { credentials generated secret ${context.deployment.name}-${product} }\``;
+  return { severity, help: `${close} If others need it, ${login}.` };
 }
 
 export function publishes({ component, endpoint }: Publication, listener: Listener): boolean {

@@ -1,47 +1,61 @@
+import { rootPasswordKey } from "../../catalog/configuration.ts";
 import { hasFeature } from "../../catalog/version.ts";
+import { givenSettings } from "../../model/own-values.ts";
+import type { Deployment } from "../../model/schema.ts";
 import { standalone, withoutLogin } from "../examples.ts";
 import { edit, withSetting } from "../fixes.ts";
-import { rootSecret, valueOfKey } from "../queries.ts";
+import { valueOfKey } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
-
-const byHand =
-  "Log in as root and change the password. Since Milvus 2.4.7 it can be set before the first " +
-  "start.";
+import { severityOfDefault } from "./required-choice.ts";
 
 export const defaultRootPassword = defineRule({
   code: "default-root-password",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production the user `root` has the default password",
+  hasOwnSeverities: true,
+  summary: "authentication is on, but the user `root` has the public default password",
   why: 'Until the password is changed, anyone can log in as "root" with the password "Milvus".',
   help:
-    'Write `authorization on { root secret "NAME" }`: Milvus then uses this password from the ' +
-    "first start. If the cluster runs, see `milvusc explain passwords`.",
+    "Add `root secret NAME` to the block of `authorization`. If the cluster already runs, also " +
+    "see `milvusc explain passwords`. If you set the password in another way, add " +
+    '`allow default-root-password "REASON"`.',
   source: "milvus-io/milvus configs/milvus.yaml @2.4.7, common.security.defaultRootPassword",
   messages: {
-    known: message`the user root has the default password of Milvus`,
-    unset: message`Milvus ${"version"} cannot set the password of root: change it after the first start`,
+    known: message`the user root has the public default password`,
+    unset: message`Milvus ${"version"} cannot set the root password at startup`,
   },
   examples: {
-    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on { management closed } >`,
+    wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
-  check({ deployment, report }) {
+  check(context) {
+    const { deployment, environment, report } = context;
     const { authorization, milvusVersion: version, name } = deployment;
     if (!authorization) return;
+
+    const isRead = hasFeature(version, "rootPassword");
+    if (isRead && valueOfKey(deployment, rootPasswordKey) !== undefined) return;
+
     const at = ["authorization"] as const;
-    // If a root secret is set but this version cannot read it, `unused-secret` warns instead.
-    if (!hasFeature(version, "rootPassword")) {
-      if (rootSecret(deployment) === undefined)
-        report("unset", { at, params: { version }, help: byHand });
-    } else if (valueOfKey(deployment, "common.security.defaultRootPassword") === undefined)
-      report("known", {
+    if (deployment.rootPassword !== undefined) {
+      report("unset", {
         at,
-        fixes: [
-          edit(`use the secret "${name}-root"`, (words) =>
-            withSetting(words, `root secret "${name}-root"`),
-          ),
-        ],
+        params: { version },
+        why: 'Until `milvusc apply` has replaced it, anyone can log in as "root" with the password "Milvus".',
+        help:
+          "Start the cluster with `milvusc apply`, which sets your password as soon as Milvus is ready. " +
+          "If you deploy in another way, log in as root and change the password, or use Milvus 2.4.7 or newer.",
+        ...(environment !== "production" && { severity: "note" }),
       });
+      return;
+    }
+
+    const severity = mayOverridePassword(deployment)
+      ? undefined
+      : severityOfDefault(context, ["authorization", "root"], "default-root-password");
+    const fix = edit(`use the secret "${name}-root"`, (words) =>
+      withSetting(words, `root secret "${name}-root"`),
+    );
+    report("known", { at, fixes: [fix], ...(severity && { severity }) });
   },
   yaml: {
     via: "program",
@@ -58,3 +72,11 @@ export const defaultRootPassword = defineRule({
     },
   },
 });
+
+/** Returns whether overrides or a file of passwords may set the password. The check of the merged output judges those. */
+function mayOverridePassword(deployment: Deployment): boolean {
+  return (
+    /default_?root_?password/i.test(JSON.stringify(deployment.ownValues ?? {})) ||
+    Object.keys(deployment.targets).some((target) => givenSettings(deployment, target).length > 0)
+  );
+}

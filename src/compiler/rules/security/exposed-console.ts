@@ -2,7 +2,7 @@ import { productOf } from "../../catalog/products.ts";
 import { publicationPath } from "../../model/origins.ts";
 import { noticeOf } from "../../model/queries.ts";
 import type { Workload } from "../../read/view.ts";
-import { findPublished, loginVariantOf } from "../ports/published.ts";
+import { findPublished, loginVariantOf, requireCredentials } from "../ports/published.ts";
 import { publishedComponent } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { openingsOf, randomPortsOf } from "../view-queries.ts";
@@ -22,8 +22,8 @@ export const exposedConsole = defineRule({
     service: message`a ${"service"} opens ${"name"} to other hosts`,
   },
   examples: {
-    wrong: "expose minio.console 9001",
-    right: "expose minio.console 127.0.0.1:9001",
+    wrong: "attu; expose attu 3000",
+    right: "attu; expose attu 127.0.0.1:3000",
   },
   check(context) {
     const { deployment, nameOf, report } = context;
@@ -44,6 +44,7 @@ export const exposedConsole = defineRule({
         ...(listener.protection === "login" && { severity: isNarrowed ? "note" : "warning" }),
         ...(component.product === "attu" && noticeOf(component) && { why: noticeOf(component) }),
         ...advice,
+        ...requireCredentials(context, port, "exposed-console"),
       });
     }
   },

@@ -1,16 +1,20 @@
+import type { Span } from "../../../base/text/source.ts";
 import { isTrue } from "../../catalog/keys/values.ts";
 import type { AdvisoryId } from "../../catalog/lines.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { vulnerabilitiesOf } from "../../catalog/version.ts";
+import type { IrPath } from "../../model/origins.ts";
 import { isKubernetes } from "../../model/queries.ts";
+import { isOwn, placeOfRow } from "../../model/reach.ts";
 import { waysInOf } from "../../model/target-settings.ts";
 import { resolvedOf } from "../../read/value.ts";
 import { settingOf, type Workload } from "../../read/view.ts";
 import { standalone, withoutLogin } from "../examples.ts";
 import { addStatements, fixAt, write } from "../fixes.ts";
-import { defineRule, message } from "../rule.ts";
+import { type DeploymentContext, defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
 import { doorsIn, findOpenClientPort, openClientPorts } from "./open-client-port.ts";
+import { severityOfDefault } from "./required-choice.ts";
 
 const switchKey = "common.security.authorizationEnabled";
 
@@ -27,6 +31,23 @@ function bypassAdvice(version: string | undefined): string {
 const programHelp =
   'Write `authorization on { root secret "NAME" }`. If the cluster runs, see `milvusc explain passwords`.';
 
+/** Returns the first load balancer, node port, Ingress or gateway that leads to the client port. */
+function findWayIn(
+  context: Omit<DeploymentContext<never>, "report">,
+): { name: string; at: IrPath | Span; isOverride?: true } | undefined {
+  const { deployment, targets, tables } = context;
+  const [stated] = targets.filter(isKubernetes).flatMap((target) => waysInOf(deployment, target));
+  if (stated !== undefined || deployment.ownValues === undefined) return stated;
+
+  for (const table of tables())
+    for (const row of table.rows) {
+      const { through: name, origin, to } = row;
+      if (name !== undefined && origin.key !== undefined && isOwn(to, table.client.name))
+        return { name, at: placeOfRow(context, table, row), isOverride: true };
+    }
+  return undefined;
+}
+
 export const missingAuthorization = defineRule({
   code: "missing-authorization",
   severity: { development: "off", test: "off", production: "warning" },
@@ -39,12 +60,14 @@ export const missingAuthorization = defineRule({
     open: message`authorization is off, and other hosts can reach the client port`,
     inside: message`authorization is off`,
     outside: message`authorization is off, and ${"door"} lets clients in from outside`,
+    unstated: message`${"door"} lets clients in from outside, but the cluster file does not say whether they must log in`,
   },
   examples: {
     wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
   },
-  check({ deployment, targets, tables, written, place, report }) {
+  check(context) {
+    const { deployment, tables, written, place, report } = context;
     if (deployment.authorization) return;
 
     const { name } = deployment;
@@ -54,9 +77,23 @@ export const missingAuthorization = defineRule({
     const fixes =
       at === undefined ? fixAt(place([]), addStatements(statement)) : fixAt(at, write(statement));
 
-    // The check of YAML below finds the ways in that own values open.
-    const [wayIn] = targets.filter(isKubernetes).flatMap((target) => waysInOf(deployment, target));
-    if (wayIn !== undefined && deployment.tls !== "mutual") {
+    const wayIn = deployment.tls === "mutual" ? undefined : findWayIn(context);
+    const severity = severityOfDefault(context, ["authorization"], "missing-authorization");
+    if (wayIn !== undefined && severity !== undefined) {
+      report("unstated", {
+        at: wayIn.at,
+        params: { door: wayIn.name },
+        severity,
+        help:
+          `To require a login, add \`${statement}\`. To let in anyone who reaches that address, add ` +
+          `\`authorization off\`.${bypassAdvice(deployment.milvusVersion)}`,
+        fixes,
+      });
+      return;
+    }
+
+    // The check of YAML below warns of the ways in that overrides open.
+    if (wayIn !== undefined && !wayIn.isOverride) {
       report("outside", {
         at: wayIn.at,
         params: { door: wayIn.name },

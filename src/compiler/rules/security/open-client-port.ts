@@ -107,7 +107,10 @@ export function doorsIn(context: LintContext): readonly Door[] {
 }
 
 /** The Ingresses that the chart or the operator creates. */
-function installedRoutes({ view: { values, chart }, servers }: LintContext): readonly Door[] {
+export function installedRoutes({
+  view: { values, chart },
+  servers,
+}: Pick<LintContext, "view" | "servers">): readonly Door[] {
   if (values === undefined) return [];
 
   const hasAttu = servers.some(({ product }) => product === "attu");

@@ -16,7 +16,7 @@ import { defineRule, message } from "../rule.ts";
 import { isSettled } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 
-const authorization = 'authorization on { root secret "root" }';
+const authorization = 'authorization on { root secret "root"; management open }';
 const exposed = "expose standalone.metrics 127.0.0.1:9091";
 const authorized = [
   'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"',
@@ -51,7 +51,7 @@ export const openManagementPort = defineRule({
   },
   examples: {
     wrong: `${authorization}; ${exposed}`,
-    right: `authorization on { root secret "root"; management closed }; ${exposed}`,
+    right: `authorization on { root secret "root" }; ${exposed}`,
   },
   check({ deployment, targets, environment, tables, written, place, report }) {
     const guard = managementSwitchOf(deployment.milvusVersion);

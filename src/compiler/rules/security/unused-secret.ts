@@ -1,38 +1,26 @@
 import type { Deployment } from "../../model/schema.ts";
-import { remove } from "../fixes.ts";
-import { rootSecret, templateParts } from "../queries.ts";
+import { templateParts } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 export const unusedSecret = defineRule({
   code: "unused-secret",
   severity: "warning",
   summary: "no process uses a secret",
-  why: "The password or certificate seems to be set, but this Milvus version never reads it.",
-  help: "Remove it, or use a Milvus version that reads it.",
-  source: "milvus-io/milvus configs/milvus.yaml @2.4.7: defaultRootPassword is not read before",
+  why: "The password or certificate seems to be set, but nothing reads it.",
+  help: "Remove the setting that names it.",
+  source: "`milvusc explain security`",
   messages: {
-    idle: message`Milvus ${"version"} does not read the secret "${"secret"}" (${"purpose"})`,
+    idle: message`no process reads the secret "${"secret"}" (${"purpose"})`,
   },
   examples: {
-    wrong:
-      'milvus 2.4.6; authorization on { root secret "r" }; allow known-vulnerability "an ' +
-      'old release"',
-    right: 'milvus 2.5.27; authorization on { root secret "r" }',
+    wrong: 'attu { certificate secret "attu-tls" }; expose attu 127.0.0.1:3000',
+    right: "attu; expose attu 127.0.0.1:3000",
   },
   check({ deployment, report }) {
     const used = usedNames(deployment);
     for (const { name, purpose } of deployment.secrets) {
       if (used.has(name)) continue;
-      const params = { secret: name, purpose, version: deployment.milvusVersion };
-      if (name === rootSecret(deployment))
-        report("idle", {
-          at: ["authorization", "root"],
-          params,
-          why: 'The user root keeps the default password "Milvus", so anyone can log in.',
-          help: "Use Milvus 2.4.7 or newer, or change the root password after the first start.",
-          fixes: [remove("the setting")],
-        });
-      else report("idle", { at: ["secrets", name], params });
+      report("idle", { at: ["secrets", name], params: { secret: name, purpose } });
     }
   },
   yaml: { via: "never", reason: "Other objects may use a Secret of the files." },

@@ -1,5 +1,9 @@
 import { clientPublications } from "../../model/queries.ts";
-import { dockerNetworksOf, kubernetesSettingsOf } from "../../model/target-settings.ts";
+import {
+  dockerNetworksOf,
+  hasNetworkPolicies,
+  kubernetesSettingsOf,
+} from "../../model/target-settings.ts";
 import { addressText, externalOf, isForCompose, isKubernetes, isLoopback } from "../queries.ts";
 import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { addressPath, pairExample, pairsIn, type Side } from "./pairs.ts";
@@ -23,7 +27,7 @@ export const fragileStandby = defineWorkspaceRule({
   source: "milvus-io/web-content v3.0.x/site/en/userGuide/tools/milvus-cdc",
   messages,
   examples: {
-    wrong: pairExample("", "; expose client 127.0.0.1:19530"),
+    wrong: pairExample("", ""),
     right: pairExample("", "; expose client 19530"),
   },
   check({ resolved, targetsOf, report }) {
@@ -86,8 +90,15 @@ function checkWay(
       (it) =>
         it.name === name && !["off", "all", "cluster-ip"].includes(String(it.arguments.choice)),
     );
-  const isPublished = clientPublications(deployment).some(
-    ({ address = "" }) => !isLoopback(address),
+  const opensByDefault =
+    !isForCompose(targets) &&
+    (deployment.authorization ||
+      deployment.tls === "mutual" ||
+      has("service") ||
+      settings.some(({ name }) => name === "clients") ||
+      !onKubernetes.some((target) => hasNetworkPolicies(deployment, target)));
+  const isPublished = clientPublications(deployment).some(({ address = "", isDefault }) =>
+    isDefault ? opensByDefault : !isLoopback(address),
   );
   const isJoined = isForCompose(targets) && dockerNetworksOf(deployment).length > 0;
   const isRouted = has("ingress") || has("gateway") || isJoined;

@@ -29,8 +29,8 @@ export const invalidStandby = defineWorkspaceRule({
     "milvus-io/milvus pkg/util/replicateutil/config_validator.go, internal/cdc/cluster/milvus_client.go @3.0.0",
   messages,
   examples: {
-    wrong: pairExample("; config { rootCoord.dmlChannelNum 32 }", ""),
-    right: pairExample("", ""),
+    wrong: pairExample("; config { rootCoord.dmlChannelNum 32 }", "; expose client 19530"),
+    right: pairExample("", "; expose client 19530"),
   },
   check({ resolved, report }) {
     for (const [primary, standby] of pairsIn(resolved)) {

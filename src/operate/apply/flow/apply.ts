@@ -10,6 +10,7 @@ import { renderPlan } from "../render.ts";
 import type { Outcome } from "../report.ts";
 import { printPasswordCommand } from "../secrets/generation.ts";
 import { printStep } from "../steps/print.ts";
+import { describeAccess } from "./access.ts";
 import { readWholePlan } from "./changed-meaning.ts";
 import { conclude } from "./conclusion.ts";
 import { createRun } from "./finding.ts";
@@ -147,12 +148,16 @@ async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   if (refusals.length > 0) return refuse(session, refusals);
 
   const advice = adviseOnUpgrade(session, shown);
+  const access = await describeAccess(session, shown);
   const conclusion = await conclude(session, {
     isUnchanged: false,
     before,
     failure,
     advice,
-    onSuccess: printPasswordCommand,
+    onSuccess() {
+      if (access !== undefined) output.print(`\n${access}\n`);
+      printPasswordCommand(session);
+    },
   });
   return baseline ? await verifyResult(session, conclusion, baseline) : conclusion.outcome;
 }

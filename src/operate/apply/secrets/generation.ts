@@ -3,7 +3,6 @@
 import { createPassword } from "../../../base/host/crypto.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
-import { hasFeature } from "../../../compiler/catalog/version.ts";
 import type { Session } from "../flow/session.ts";
 import type { Installed, Refusal } from "../installer.ts";
 import type { History } from "../record/history.ts";
@@ -120,8 +119,7 @@ export function hidePasswords({ output }: Session, passwords: readonly string[])
 export function printPasswordCommand({ built, installer, output, report }: Session): void {
   const { deployment } = built.resolved;
   const root = secretKeyOf(deployment.rootPassword);
-  const isRead = hasFeature(deployment.milvusVersion, "rootPassword");
-  if (root === undefined || !isRead || !includesKey(listGeneratedKeys(deployment), root)) return;
+  if (root === undefined || !includesKey(listGeneratedKeys(deployment), root)) return;
 
   const note = `Clients log in as root. To read the password:\n  ${installer.secrets.printReading(root)}`;
   if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, note] };

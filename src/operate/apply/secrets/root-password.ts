@@ -1,8 +1,8 @@
 /** Decides whether a run sets the password of root. README.md has the rules. */
 
-import { rootPasswordKey } from "../../../compiler/catalog/configuration.ts";
+import { hasFeature } from "../../../compiler/catalog/version.ts";
 import { resolvedOf, variableNamesOf } from "../../../compiler/read/value.ts";
-import { settingOf } from "../../../compiler/read/view.ts";
+import { findPasswordSetting } from "../../running/root-password.ts";
 import { identityOf, servesClients } from "../../doctor/system.ts";
 import { Failure } from "../../running/tools.ts";
 import { catchFailure, type Session } from "../flow/session.ts";
@@ -47,7 +47,7 @@ export function findRootPassword({ built }: Session, lookUp: Lookup): Stored {
   const key = secretKeyOf(built.resolved.deployment.rootPassword);
   if (key !== undefined) return lookUp(key);
 
-  const setting = settingOf(built.view, rootPasswordKey);
+  const setting = findPasswordSetting(built.view);
   const [variable] = variableNamesOf(setting);
   const value = resolvedOf(setting);
   return {
@@ -68,9 +68,13 @@ export async function planRootPassword(
       ? { isSettled: true, refusal: noPassword }
       : await planRequested(session, plan, password);
 
+  const { rootPassword, milvusVersion } = session.built.resolved.deployment;
+  if (rootPassword !== undefined && !hasFeature(milvusVersion, "rootPassword"))
+    return await planUnreadPassword(session, password);
+
   const differs = plan.difference.changes.some(({ code }) => code === "first-start-setting");
-  if (!differs && plan.history && mayFollowRestore(plan.history))
-    return await planAfterRestore(session, password);
+  if (!differs && plan.history && mayFollowRestore(plan.history) && password.value)
+    return await planReplacement(session, password, afterRestore);
 
   const mayBeSettled = differs && !password.isUnreadable && !isRunByScript(session);
   if (!mayBeSettled) return { isSettled: false };
@@ -85,8 +89,27 @@ export async function planRootPassword(
     : { isSettled: false };
 }
 
-async function planAfterRestore(session: Session, password: Stored): Promise<PasswordPlan> {
-  const hasOwnPassword = password.value !== undefined && password.value !== defaultPassword;
+const afterStart =
+  "replace the default root password once Milvus is ready, because this version cannot set it at startup";
+const afterRestore =
+  "try root's default password, which a restore can bring back, and replace it if it works";
+
+/** Milvus before 2.4.7 always starts with the default password, so every run looks whether root still has it. */
+async function planUnreadPassword(session: Session, password: Stored): Promise<PasswordPlan> {
+  const canSet = !password.isUnreadable && !isRunByScript(session);
+  const turnsLoginOn = canSet && (await connectAs(session, undefined)).kind === "connected";
+  return turnsLoginOn
+    ? { isSettled: true, step: passwordStep(session, password, [defaultPassword]) }
+    : await planReplacement(session, password, afterStart);
+}
+
+/** Replaces the default password now, or with a last step of this description if Milvus does not answer yet. */
+async function planReplacement(
+  session: Session,
+  password: Stored,
+  description: string,
+): Promise<PasswordPlan> {
+  const hasOwnPassword = !password.isUnreadable && password.value !== defaultPassword;
   if (!hasOwnPassword || isRunByScript(session)) return { isSettled: false };
 
   const isDefault = await acceptsDefaultPassword(session);
@@ -96,8 +119,7 @@ async function planAfterRestore(session: Session, password: Stored): Promise<Pas
 
   const repair: Step = {
     action: "secret",
-    description:
-      "try root's default password, which a restore can bring back, and replace it if it works",
+    description,
     needsReadyCluster: true,
     run: () => replaceDefaultPassword(session),
   };
@@ -168,7 +190,7 @@ function passwordStep(session: Session, { title }: Stored, former: readonly stri
 
 /** Replaces the default password that a rollback or a restore has brought back. The doctor reports it if that fails. */
 export async function replaceDefaultPassword(session: Session): Promise<void> {
-  if (settingOf(session.built.view, rootPasswordKey) === undefined) return;
+  if (findPasswordSetting(session.built.view) === undefined) return;
 
   const { title, value } = findRootPassword(session, await session.installer.secrets.read());
   if (value === undefined || !(await acceptsDefaultPassword(session))) return;

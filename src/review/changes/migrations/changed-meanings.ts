@@ -7,6 +7,7 @@ import type { Resolved } from "../../../compiler/model/origins.ts";
 import { printPath } from "../../../compiler/syntax/edit.ts";
 import { changeCodes } from "../diagnostics.ts";
 import { firstReleasePins } from "./first-release.ts";
+import { accessPins } from "./open-access.ts";
 import { type EarlierCluster, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
 import { storePins } from "./stores.ts";
 
@@ -21,6 +22,7 @@ interface ChangedMeaning {
 const changedMeanings: readonly ChangedMeaning[] = [
   { since: "0.2.0", find: firstReleasePins },
   { since: "0.19.0", find: storePins },
+  { since: "0.19.0", find: accessPins },
 ];
 
 /** Returns the pins that the cluster still needs. A pin can change other defaults, so ask again with them. */

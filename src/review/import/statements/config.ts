@@ -1,5 +1,6 @@
 /** `config`, `authorization` and `tls`: Milvus' configuration, without what the program gives anyway. */
 
+import type { Span } from "../../../base/text/source.ts";
 import type { Product, SelectedDependency } from "../../../compiler/catalog/catalog.ts";
 import { authorityKey } from "../../../compiler/catalog/components/cloud-stores.ts";
 import {
@@ -7,16 +8,24 @@ import {
   isReadBy,
   managedKeysOf,
   normalizeKey,
+  rootPasswordKey,
 } from "../../../compiler/catalog/configuration.ts";
 import { isDataKey, valuesByKey } from "../../../compiler/catalog/data-names.ts";
 import { corrections } from "../../../compiler/catalog/milvus/corrections.ts";
 import { groupKeys } from "../../../compiler/catalog/milvus/groups.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { hasFeature, mayHaveNewKeys } from "../../../compiler/catalog/version.ts";
+import {
+  firstManagementSwitch,
+  hasFeature,
+  isAtLeast,
+  managementSwitchOf,
+  mayHaveNewKeys,
+} from "../../../compiler/catalog/version.ts";
 import { dependencyOf } from "../../../compiler/model/queries.ts";
 import type { Deployment } from "../../../compiler/model/schema.ts";
 import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import { type Setting, type Store, settingOf } from "../../../compiler/read/view.ts";
+import { installedRoutes } from "../../../compiler/rules/security/open-client-port.ts";
 import type { Draft } from "../draft.ts";
 import { block, type Maybe, optional, quoted, statement, word } from "../statement.ts";
 import { isLoadKey, loadSettings } from "./groups.ts";
@@ -40,12 +49,44 @@ export function security(draft: Draft): Maybe[] {
   });
   const mode = [undefined, "server", "mutual"][Number(resolvedOf(tls))];
   return [
-    isTrue(logins) && statement("authorization on", logins?.at, [rootPassword(draft)]),
+    ...(isTrue(logins) ? authorizationOn(draft, logins?.at) : [authorizationOff(draft)]),
     // The certificates of an adopted cluster stay where its own values mount them.
     mode !== undefined &&
       !draft.isAdoption &&
       statement(`tls ${mode}`, tls?.at, certificates(draft, "tls", tls, mode === "mutual")),
   ];
+}
+
+/** Returns `authorization on`, with what it takes to keep a public root password or an open management port. */
+function authorizationOn(draft: Draft, at: Span | undefined): Maybe[] {
+  const { view, version, isCheck } = draft;
+  const guard = managementSwitchOf(version);
+  const isClosed = guard !== undefined && isTrue(settingOf(view, guard.key));
+  const isOpen = isAtLeast(version, firstManagementSwitch) && !isClosed;
+
+  const password = settingOf(view, rootPasswordKey);
+  const hasPassword =
+    password !== undefined &&
+    !isAlwaysDefault(draft, rootPasswordKey, password) &&
+    hasFeature(version, "rootPassword");
+  return [
+    statement("authorization on", at, [
+      rootPassword(draft),
+      isOpen && statement("management open"),
+    ]),
+    !hasPassword &&
+      !isCheck &&
+      statement('allow default-root-password "the imported files set no root password"', at),
+  ];
+}
+
+/** A cluster file with a way in from outside must say that it wants no login. */
+function authorizationOff({ view, isAdoption }: Draft): Maybe {
+  const hasService = view.workloads.some(
+    ({ product, ports }) => product === "milvus" && ports.length > 0,
+  );
+  const hasRoute = installedRoutes({ view, servers: view.workloads }).length > 0;
+  return isAdoption && (hasService || hasRoute) && statement("authorization off");
 }
 
 /** Returns the variable with which each checkout turns authentication on or off, and its default. */
@@ -63,7 +104,7 @@ function isAlwaysDefault({ version, sharing }: Draft, key: string, value: Value)
 }
 
 function rootPassword(draft: Draft): Maybe {
-  const key = "common.security.defaultRootPassword";
+  const key = rootPasswordKey;
   const value = settingOf(draft.view, key);
   if (value === undefined || isAlwaysDefault(draft, key, value)) return undefined;
   if (!hasFeature(draft.version, "rootPassword")) return undefined;

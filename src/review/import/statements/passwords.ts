@@ -3,7 +3,8 @@
 import { holdsSecret } from "../../../base/diagnostics/secrets/find.ts";
 import { namesSecret } from "../../../base/diagnostics/secrets/names.ts";
 import { productOf } from "../../../compiler/catalog/products.ts";
-import { known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
+import { isLoopback } from "../../../compiler/model/queries.ts";
+import { currentText, known, resolvedOf, type Value } from "../../../compiler/read/value.ts";
 import type { Store } from "../../../compiler/read/view.ts";
 import type { Draft } from "../draft.ts";
 import { type Maybe, quoted, statement, word } from "../statement.ts";
@@ -86,7 +87,13 @@ export function credentials(draft: Draft, store: Store, login: Store["login"]): 
   }
   const isPublic = user.text === publicLogin && password.text === publicLogin;
   const isOwnChoice = at !== undefined && draft.sharing?.isInEnvFile(at);
-  if (isPublic && isDeployed && !isOwnChoice && !(draft.isCheck && at)) return undefined;
+  // A cluster file must state the credentials of a store that other hosts reach.
+  const isPublished = draft.view.workloads
+    .filter(({ name }) => store.workloads.includes(name))
+    .flatMap(({ ports }) => ports)
+    .some(({ via, address }) => via === "host" && !isLoopback(currentText(address)));
+  const isStated = draft.isCheck ? at !== undefined : isPublished;
+  if (isPublic && isDeployed && !isOwnChoice && !isStated) return undefined;
   if (draft.isAdoption) return statement("credentials given", at);
   const setting = (keyword: string, value: Value): Maybe => {
     const variable = `MILVUS_${store.product}_${keyword}`.toUpperCase().replaceAll("-", "_");
