@@ -2,7 +2,6 @@
 
 import { imageOf } from "../compiler/catalog/images.ts";
 import type { Mode } from "../compiler/catalog/lines.ts";
-import { etcdWithoutBugs } from "../compiler/catalog/stores/store-releases.ts";
 import { replicatedQueueFor } from "../compiler/catalog/stores/woodpecker-log.ts";
 import { stableVersion } from "../compiler/catalog/version.ts";
 
@@ -94,17 +93,6 @@ ${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock,
 `;
 }
 
-const syncedObjects = [
-  "// MinIO otherwise answers before it syncs, and a power cut loses its last object.",
-  "// This syncs all disks of the host. For a busy host, see `milvusc explain power-cuts`.",
-  "sync on",
-];
-
-const healedObjects = [
-  "// A member that was away catches up by itself. See `milvusc explain drain`.",
-  "heal on",
-];
-
 function storeLines(mode: Mode, target: string): string {
   const isSpread = mode === "distributed" && target !== "compose";
   // Of four members, one of three nodes would hold two, and writes need three.
@@ -112,18 +100,10 @@ function storeLines(mode: Mode, target: string): string {
   const spread = isSpread ? ["spread host"] : [];
   const [etcd, minio] =
     mode === "standalone" ? ["etcd", "minio"] : ["etcd(3)", `minio(${members})`];
-  // The chart and the operator run their own etcd. A single member has none of the bugs.
-  const hasOwnEtcd = target === "k8s" || (target === "compose" && mode === "distributed");
-  const metadata = [
-    "cpu 1",
-    "memory 2Gi",
-    ...spread,
-    ...(hasOwnEtcd ? [`version ${etcdWithoutBugs}`] : []),
-  ];
+  const metadata = ["cpu 1", "memory 2Gi", ...spread];
   // The operator reads only the Secret that is named after the cluster.
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
   const objects = ["cpu 1", "memory 4Gi", ...spread, `credentials generated secret ${secret}`];
-  if (mode === "distributed") objects.push(...healedObjects);
 
   return `  // Choose the stores and their replicas before the first start: a later change must move the data.
 ${queueLines(mode, target, spread)}
@@ -133,8 +113,7 @@ ${queueLines(mode, target, spread)}
 }
 
 function objectsBlock(target: string, settings: readonly string[]): string {
-  const lines = [...settings, ...syncedObjects];
-  return target === "operator" ? siloBlock(lines) : printBlock(lines);
+  return target === "operator" ? siloBlock(settings) : printBlock(settings);
 }
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {

@@ -143,7 +143,7 @@ describe("the next steps", () => {
       expect(local.errors).toContain(
         `kubectl --namespace a port-forward service/${service} 19531\n`,
       );
-      expect(local.errors).toContain("write `clients namespace NAME { to client }`");
+      expect(local.errors).toContain("`clients namespace NAME { to client }`");
       expect((await built("19531")).errors).toContain(
         `//${service}.a:19531, from inside Kubernetes, without authentication\n`,
       );
@@ -210,8 +210,9 @@ describe("the next steps", () => {
     expect(text).toContain("one folder up: milvusc explain application\n");
   });
 
-  test("say that the default port is open to other hosts", async () => {
-    expect(await steps("")).toContain(
+  test("say who reaches the port, and which line lets others in", async () => {
+    expect(await steps("")).toMatch(/from this machine, without authentication\n.*`expose client 19530`/);
+    expect(await steps("expose client 19530")).toContain(
       "http://127.0.0.1:19530 from this machine and from other hosts, without authentication\n",
     );
   });

@@ -64,9 +64,7 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
     expect(text).not.toContain("UpdateNextTargetInterval");
-    expect(text.includes("version 3.5.35")).toBe(
-      target === "k8s" || (target === "compose" && mode === "distributed"),
-    );
+    expect(text).not.toMatch(/sync on|heal on|version 3\.5/);
     const hasGoal = mode === "distributed" && target !== "compose";
     expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
     const note =

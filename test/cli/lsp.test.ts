@@ -222,7 +222,7 @@ describe("milvusc lsp", () => {
       "cluster a standalone < milvus 2.6.27 >\ncluster b standalone < milvus 2.6.27; target k8s >",
     );
     const summaries = await ask("textDocument/codeLens", { textDocument });
-    const title = "3 components, 1 port open";
+    const title = "3 components, 0 ports open";
     const command = { title, command: "milvusc.preview", arguments: [uri, "b"] };
     expect(summaries).toMatchObject([{}, { range: range(1, 8, 9), command }]);
     const shown = { clusters: ["a", "b"], errors: [], picture: expect.stringMatching(/^<svg /) };

@@ -118,7 +118,7 @@ describe("graph", () => {
     );
     expect(output).toMatch(/\n {2}querynode\n {4}\S+:\d+ +\S/);
     expect(output).toContain("attu.web: port 3000 on 127.0.0.1\n");
-    expect(output).toMatch(/proxy\.client: port 19530 on all addresses, through a load balancer/);
+    expect(output).toMatch(/proxy\.client: port 19530 on 127\.0\.0\.1, through a load balancer/);
   });
 
   test("with a target: connections that are allowed but not needed", async () => {

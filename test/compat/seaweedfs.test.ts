@@ -25,7 +25,7 @@ function containersIn(all, target) {
 describe.each(["compose", "k8s"])("a rebuild of 0.7's output for %s", (target) => {
   async function rebuild(settings = "") {
     const program = files["main.mvs"].replace("seaweedfs {", `seaweedfs { ${settings}`);
-    const ran = await milvusc(["build", "main.mvs", "--target", target, "--out", target], {
+    const ran = await milvusc(["build", "main.mvs", "--target", target, "--out", target, "--fix"], {
       files: { ...files, "main.mvs": program },
     });
     expect(ran.exit, ran.errors).toBe(0);

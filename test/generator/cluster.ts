@@ -240,6 +240,9 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       head.environment === "production" ? choice.productionLogins : choice.authorization;
     const shared = choice.shared({ ...sized, component: "roles" });
     const isOff = [...console, ...monitors, ...backups].every((one) => one.name !== choice.off);
+    const [login, targets] = [logins(head), choice.targets(company)];
+    // A way in from outside needs a choice of authorization.
+    const hasWayIn = /"name":"(?:service|ingress|gateway)"/.test(JSON.stringify(targets));
     const entries = [
       ...(head.written === undefined ? [] : [entry("milvus", head.written)]),
       ...(head.environment === "development" ? [] : [entry("environment", head.environment)]),
@@ -260,9 +263,9 @@ export function clusterIn(turn: Turn, name: string): fc.Arbitrary<Cluster> {
       ...exposed,
       ...choice.networks({ ...company, published, isClosed }),
       ...general,
-      ...logins(head),
+      ...(login.length === 0 && hasWayIn ? [entry("authorization", "off")] : login),
       ...choice.allow(company),
-      ...choice.targets(company),
+      ...targets,
     ];
     return { name, mode: head.mode, entries };
   });

@@ -12,7 +12,6 @@ async function applyAndSearch(options = "") {
 
   const [, reading] = /To read the password:\n(.*)/.exec(output) ?? [];
   if (reading) cluster.login = ["--password", (await cluster.shell(reading)).trim()];
-  else if (options.includes("prod")) cluster.login = ["--password", "Milvus"];
   await cluster.fill();
 }
 

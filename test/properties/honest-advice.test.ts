@@ -156,7 +156,7 @@ test.each([
   const block = '{ annotations { "lb.example.com/scope" "Private" }; source-ranges "10.3.0.0/16" }';
   const [help] = await helpsFor(`${head} ${block}`, "k8s");
   const statement = /`(.*?)`/.exec(help)[1];
-  const text = `cluster a distributed < milvus 2.6.27; ${statement} >`;
+  const text = `cluster a distributed < milvus 2.6.27; authorization off; ${statement} >`;
 
   const { files } = await build(sourcesOf(text), { targets: ["k8s"] });
   const service = files.find((file) => file.text.includes("type: LoadBalancer"))?.text;

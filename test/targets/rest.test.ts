@@ -6,7 +6,7 @@ import { milvusc } from "../support/command-line.ts";
 const tls = 'tls server { certificate secret "c" }';
 
 async function built(mode: string, body: string, target: string) {
-  const files = { "a.mvs": `cluster a ${mode} < milvus 2.6.27; ${body} >` };
+  const files = { "a.mvs": `cluster a ${mode} < milvus 2.6.27; authorization off; ${body} >` };
   const ran = await milvusc(["build", "a.mvs", "--target", target, "--out", "o"], { files });
   const documents = Object.entries(ran.files)
     .filter(([path]) => path.endsWith(".yaml"))
@@ -19,7 +19,7 @@ test.each([
   ["distributed", "proxy", "balancer"],
 ])("Compose publishes it for a %s cluster", async (mode, role, service) => {
   const { documents, errors } = await built(mode, `${tls}; expose ${role}.rest 8443`, "compose");
-  expect(documents[0].services[service].ports).toEqual(["19530:19530", "8443:8080"]);
+  expect(documents[0].services[service].ports).toEqual(["127.0.0.1:19530:19530", "8443:8080"]);
   expect(documents[0].services[role].environment.PROXY_HTTP_PORT).toBe("8080");
   expect(errors).toContain("REST:     https://127.0.0.1:8443");
 });

@@ -303,7 +303,7 @@ export const bindCodes = defineCodes({
     background: "The cluster would run without the setting, although the program has it.",
     messages: {
       later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}`,
-      management: message`Milvus ${"version"} cannot protect its management port 9091, so a login can be bypassed there`,
+      management: message`Milvus ${"version"} cannot protect the management port 9091`,
     },
     examples: {
       wrong:

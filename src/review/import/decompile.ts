@@ -142,7 +142,7 @@ export function resolveProgram(
   const load = () => ({ problem: "missing", text: "" }) as const;
   const { resolved, diagnostics } = resolve([source], {
     load,
-    knownCodes: [...knownCodes, "invalid-version"],
+    knownCodes: [...knownCodes, "invalid-version", "default-root-password"],
   });
   return { resolved: resolved.map((one) => ({ ...one, names })), diagnostics };
 }

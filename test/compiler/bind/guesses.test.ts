@@ -35,7 +35,11 @@ test("each whole answer compiles", () => {
   const errors = [...new Set(whole.map(([, answer]) => answer))].flatMap((answer) => {
     // The help says that the other components need a network too.
     const rest = answer.includes("members") ? "; network rest { members all }" : "";
-    return findErrors(answer + rest).map(({ message }) => `${answer}: ${message}`);
+    // These choices are the user's, so the answer leaves them open.
+    const choices = answer.startsWith("authorization")
+      ? '; allow default-root-password "a test"'
+      : "; authorization off";
+    return findErrors(answer + rest + choices).map(({ message }) => `${answer}: ${message}`);
   });
   expect(errors).toEqual([]);
 });

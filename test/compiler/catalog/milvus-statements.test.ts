@@ -24,7 +24,7 @@ describe("statements", () => {
     expect(variable(with_("2.4.24"), "proxy", enabled)).toBe("true");
     expect(variable(with_("2.4.24"), "proxy", password)).toBeUndefined();
     expect(variable(with_("2.4.24"), "rootcoord", password)).toEqual(rootPassword);
-    expect(variable(with_("2.4.6"), "rootcoord", password)).toBeUndefined();
+    expect(variable(with_("2.4.6"), "rootcoord", password)).toEqual(rootPassword);
   });
 
   it("tls: sets certificate and keys, and gives REST a separate port", () => {

@@ -44,8 +44,10 @@ export const platforms: Readonly<Record<string, string>> = {
   "every setting with Kafka": everything("2.5.27", "kafka(3)"),
   "every setting with the older Pulsar": everything("2.4.24", "pulsar(3)"),
   "every setting with Woodpecker": everything("3.0.6", "woodpecker(4)"),
-  "another client port": `cluster p standalone < milvus 2.6.27; authorization off; expose client 19531; ${backup}; target k8s { service node-port 31531 } >`,
-  "another client port with Attu": `cluster p distributed < milvus 2.6.27; authorization off; expose client 443; attu; ${backup}; target k8s { service load-balancer } >`,
+  "another client port": `cluster p standalone < milvus 2.6.27; authorization off; expose client 19531; ${backup}
+    target k8s { service node-port 31531 } >`,
+  "another client port with Attu": `cluster p distributed < milvus 2.6.27; authorization off; expose client 443; attu
+    ${backup}; target k8s { service load-balancer } >`,
   "TLS, REST and backups": `cluster p distributed < milvus 2.6.27; tls server { certificate secret t }; ${backup}
     storage minio { credentials secret p-minio }; authorization on { root secret r }
     target k8s { network-policies off; ingress "g.example.com" { class nginx; tls secret x; rest "r.example.com" } } >`,

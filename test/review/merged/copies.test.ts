@@ -5,7 +5,7 @@ import { findings, program, userFile } from "./support.ts";
 
 describe("a child", () => {
   const withChild = (settings, statements = "", parent = {}) =>
-    `${program(parent)}\ncluster staging extends p < expose client 19531; ${statements}; target helm { namespace staging; ${settings} } >`;
+    `${program({ statements: "authorization off", ...parent })}\ncluster staging extends p < expose client 19531; ${statements}; target helm { namespace staging; ${settings} } >`;
   const own = "ingress: { enabled: true, rules: [{ host: vectors.example.com }] }";
 
   test("is told of the host name that it inherits", async () => {
@@ -70,7 +70,7 @@ describe("images", () => {
 
   test("lists an own image, and says nothing of values that start no container", async () => {
     const own =
-      "tei: { image: { repository: example.com/tei, tag: v1 } }\ningress: { enabled: true }";
+      "tei: { image: { repository: example.com/tei, tag: v1 } }\nservice: { port: 19530 }";
     expect(await images(own)).toMatchObject({
       output: expect.stringContaining("example.com/tei:v1\n"),
       errors: "",

@@ -23,7 +23,7 @@ test("another address of an external store is an error", async () => {
 });
 
 test("source ranges that are left out are an error", async () => {
-  const statements = "authorization on";
+  const statements = "authorization on { root secret r }";
   const service = 'service load-balancer { source-ranges "10.0.0.0/8" }';
   const omit = `omit service.loadBalancerSourceRanges "['10.0.0.0/8']"`;
 

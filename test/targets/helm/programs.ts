@@ -66,7 +66,7 @@ export const programs: Readonly<Record<string, string>> = {
   proxy x2;
   querynode x2 { spread host; cpu 1..2; memory 8Gi; disk 50Gi };
   storage kafka(3), minio(4) { credentials secret "m" }, etcd(3) { spread zone };
-  authorization on;
+  authorization on; allow default-root-password "a test";
   target k8s {
     storage-class fast;
     place querynode { node-label "a/b" "c"; tolerate "gpu" };

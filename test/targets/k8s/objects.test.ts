@@ -182,7 +182,7 @@ test("the disk of a replica is removed with its pod", () => {
 describe("services", () => {
   const outside = (settings: string) =>
     manifests(
-      resolveText(`cluster a distributed < milvus 2.6.27; expose client 8080;
+      resolveText(`cluster a distributed < milvus 2.6.27; expose client 8080; authorization off;
         expose proxy.metrics 127.0.0.1:9091; attu; target k8s { ${settings} } >`),
     );
   test("only the Service for clients has the configured type", () => {
@@ -217,7 +217,7 @@ describe("services", () => {
 
 test("an Ingress uses gRPC for one host and REST for another", () => {
   const objects = manifests(
-    resolveText(`cluster a standalone < milvus 2.6.27; tls server { certificate secret "tls" };
+    resolveText(`cluster a standalone < milvus 2.6.27; tls server { certificate secret "tls" }; authorization off;
       target k8s { ingress "m.example.com" { class nginx; tls secret "edge"; rest "r.example.com" } } >`),
   );
   const protocol = "nginx.ingress.kubernetes.io/backend-protocol";

@@ -21,7 +21,7 @@ const programs: readonly (readonly [string, string])[] = [
   ],
   [
     "log servers",
-    `cluster c distributed < milvus 3.0.6; environment production; proxy x2; attu;
+    `cluster c distributed < milvus 3.0.6; environment production; proxy x2; attu; authorization off;
   storage woodpecker(4), minio(4) { sync on; heal on; credentials secret "m" }, etcd(3); target k8s { service node-port 30530 } >`,
   ],
   [

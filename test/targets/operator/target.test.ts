@@ -246,7 +246,7 @@ describe("settings that the operator does not support", () => {
 test("the Ingress for REST leads to the port of the operator's Service", () => {
   const one = only(
     "cluster a standalone < milvus 2.6.27; expose client 443; target operator { name a }; " +
-      'target k8s { ingress "a.example.com" { rest "b.example.com" } } >',
+      'authorization off; target k8s { ingress "a.example.com" { rest "b.example.com" } } >',
   );
   const others = emitted(one, operator).slice(1);
   const ingress = others.flatMap(({ text }) => text.match(/service:\n +name: .*\n +port:\n.*/g));

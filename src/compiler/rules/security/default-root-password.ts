@@ -1,6 +1,6 @@
 import { rootPasswordKey } from "../../catalog/configuration.ts";
 import { hasFeature } from "../../catalog/version.ts";
-import { givenSettings } from "../../model/own-values.ts";
+import { givenSettings, passwordsOf } from "../../model/own-values.ts";
 import type { Deployment } from "../../model/schema.ts";
 import { standalone, withoutLogin } from "../examples.ts";
 import { edit, withSetting } from "../fixes.ts";
@@ -73,10 +73,11 @@ export const defaultRootPassword = defineRule({
   },
 });
 
-/** Returns whether overrides or a file of passwords may set the password. The check of the merged output judges those. */
+/** Returns whether overrides or a file of passwords may set the password. The merged output is checked for that. */
 function mayOverridePassword(deployment: Deployment): boolean {
-  return (
-    /default_?root_?password/i.test(JSON.stringify(deployment.ownValues ?? {})) ||
-    Object.keys(deployment.targets).some((target) => givenSettings(deployment, target).length > 0)
-  );
+  return Object.keys(deployment.targets).some((target) => {
+    const overrides = [deployment.ownValues?.[target], passwordsOf(deployment, target)];
+    const namesPassword = /default_?root_?password/i.test(JSON.stringify(overrides));
+    return namesPassword || givenSettings(deployment, target).length > 0;
+  });
 }

@@ -60,7 +60,7 @@ export const missingAuthorization = defineRule({
     open: message`authorization is off, and other hosts can reach the client port`,
     inside: message`authorization is off`,
     outside: message`authorization is off, and ${"door"} lets clients in from outside`,
-    unstated: message`${"door"} lets clients in from outside, but the cluster file does not say whether they must log in`,
+    unstated: message`${"door"} lets clients in from outside, but "authorization" is not set`,
   },
   examples: {
     wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi } >`,

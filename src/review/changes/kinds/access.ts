@@ -150,7 +150,7 @@ const lostAccess = defineChange({
   example: {
     target: "k8s",
     before: exampleWith("network-policies off"),
-    after: exampleWith(""),
+    after: exampleWith("clients all"),
   },
   find: (comparison) =>
     findAccessChanges(

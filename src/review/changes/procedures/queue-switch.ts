@@ -84,8 +84,8 @@ export function queueSwitch(comparison: Comparison, platform: Platform): Step | 
       "# 1. Keep the old files running, and make a backup. Manual: milvusc explain backups",
       ...(apiProtection?.effect === "closes"
         ? [
-            `#    ${apiProtection.key} turns the request of step 2 off. Write \`management open\` in \`authorization\`,`,
-            "#    or remove that key, and apply that first, with the old queue. Undo that edit in step 4.",
+            `#    ${apiProtection.key} turns the request of step 2 off. Write \`management open\`, or remove that`,
+            "#    key, and apply that first, with the old queue. Undo that edit in step 4.",
           ]
         : []),
       `# 2. Run this in the container of ${role}:`,

@@ -15,6 +15,7 @@ import { nameResource, titleOf } from "../../../../src/operate/running/kubernete
 import { emit, find, ownerOf, unmarked, withMetadata } from "./objects.ts";
 
 const everything = `querynode x2..4 { cpu 1 }; proxy x2; monitor; expose minio 9000; config { log.level warn }
+  authorization off; allow exposed-store "a test"
   backup "0 3 * * *" { to s3 "backups.example.com:443" { bucket saved; credentials secret keys } }`;
 const waysIn = [
   'service load-balancer; ingress "a.example.com" { rest "b.example.com" }',
@@ -84,7 +85,7 @@ test("each kind in the goldens is looked for", () => {
 
 describe("what has left the program", async () => {
   const plain = await emit();
-  const rich = await emit("attu; config { log.level warn }", { block: 'ingress "a.example.com"' });
+  const rich = await emit("attu; authorization off; config { log.level warn }", { block: 'ingress "a.example.com"' });
   const sort = (live, wanted, prunes = true) => {
     const { kept, own: _, ...phases } = sortLeftovers(live, wanted, ownerOf(), prunes);
     const titles = Object.fromEntries(

@@ -102,7 +102,8 @@ describe("the key for port 9091", () => {
   ])("stops an upgrade on %s until `check --fix` renames it", async (target, method) => {
     const statements = `environment production; storage minio { credentials generated secret minio }
       authorization on { root generated secret root }; ${config(oldKey)}`;
-    const text = program(target, statements, next);
+    // By default, the new key is set too. With `management open`, only the key in `config` counts.
+    const text = program(target, statements.replace("root }", "root; management open }"), next);
     const world = await setUp({ installed: program(target, statements), program: text });
     expect((await planUpgrade(world, method)).refusals).toMatchObject([
       { code: "dropped-protection" },
