@@ -27,7 +27,10 @@ export function forRelease(program, version, olderQueue = "rocksmq") {
       .replaceAll("storage woodpecker", `storage ${olderQueue}`)
       .replace(/^ *streamingnode .*\n/m, "");
   if (!managementSwitchOf(version))
-    text = text.replace(/(authorization on \{ root [^;}]*?)(?:; management closed)? \}/, "$1; management open }");
+    text = text.replace(
+      /(authorization on \{ root [^;}]*?)(?:; management closed)? \}/,
+      "$1; management open }",
+    );
   if (!isAtLeast(version, "2.4.7")) text = text.replace(/copies 2;?/, "");
   return text;
 }

@@ -131,7 +131,8 @@ test("an upgrade keeps the words", async () => {
 });
 
 const redundant = "survive process; mixcoord x2; proxy x2; storage kafka(3), etcd(3), minio(4)";
-const open = "authorization on { root secret r; management open }; target k8s { network-policies off }";
+const open =
+  "authorization on { root secret r; management open }; target k8s { network-policies off }";
 
 test.each([
   ["unmet-survival", cluster(`${redundant}; querynode x2`), "copies 2"],

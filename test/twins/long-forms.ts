@@ -9,7 +9,10 @@ const copiesKeys =
 export const inLongForm = (text) =>
   text
     .replace(/;? copies 2 \}/, ` }; ${copiesKeys}`)
-    .replace(/(?<!\/\/ )(authorization on \{[^}]*?)(?:; management closed)? \}/, `$1 }; ${managementKey}`)
+    .replace(
+      /(?<!\/\/ )(authorization on \{[^}]*?)(?:; management closed)? \}/,
+      `$1 }; ${managementKey}`,
+    )
     .replace(/version (3\.5\.\d+)/, 'image "quay.io/coreos/etcd:v$1"');
 
 export const inShortForm = (text) =>

@@ -1,8 +1,8 @@
 /** Reads the password of root from where the program keeps it. */
 
 import type { Ended } from "../../base/host/machine.ts";
-import { findLine, hasFeature } from "../../compiler/catalog/version.ts";
 import { environmentName, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
+import { findLine, hasFeature } from "../../compiler/catalog/version.ts";
 import { resolvedOf, type Value, variableNamesOf } from "../../compiler/read/value.ts";
 import { settingOf, type View } from "../../compiler/read/view.ts";
 import { kinds } from "./kubernetes/kinds.ts";
@@ -30,7 +30,8 @@ export function findPasswordSetting(view: View): Value | undefined {
       (product === "milvus" && variables.get(environmentName(rootPasswordKey))?.value) || [],
   );
   const version = resolvedOf(view.milvus);
-  const isUnread = version !== undefined && findLine(version) && !hasFeature(version, "rootPassword");
+  const isUnread =
+    version !== undefined && findLine(version) && !hasFeature(version, "rootPassword");
   return isUnread ? variable : settingOf(view, rootPasswordKey);
 }
 

@@ -19,7 +19,10 @@ async function differences(parts) {
 
 describe("an error", () => {
   test.each([
-    [{ statements: 'authorization on; allow default-root-password "a test"', settings: login }, `authorization is on / off «${login}»`],
+    [
+      { statements: 'authorization on; allow default-root-password "a test"', settings: login },
+      `authorization is on / off «${login}»`,
+    ],
     [
       { own: userFile("common.security.authorizationEnabled: true") },
       "authorization is off / on «common.security.authorizationEnabled»",
@@ -37,11 +40,18 @@ describe("an error", () => {
       "the Milvus version is 2.6.27 / 2.6.20 «v2.6.20»",
     ],
     [
-      { statements: "expose client off; authorization off", own: "service: { type: LoadBalancer }" },
+      {
+        statements: "expose client off; authorization off",
+        own: "service: { type: LoadBalancer }",
+      },
       "the type of the Service is ClusterIP / LoadBalancer «type»",
     ],
     [
-      { statements: "authorization off", settings: "ingress off", own: "ingress: { enabled: true }" },
+      {
+        statements: "authorization off",
+        settings: "ingress off",
+        own: "ingress: { enabled: true }",
+      },
       "ingress.enabled is false / true «enabled»",
     ],
     [
@@ -118,7 +128,10 @@ test.each([
 
 test.each([
   { statements: "config { log.level warn }", own: variable("LOG_LEVEL", "warn") },
-  { statements: "authorization off", own: "service: { type: LoadBalancer }\ningress: { enabled: true }" },
+  {
+    statements: "authorization off",
+    own: "service: { type: LoadBalancer }\ningress: { enabled: true }",
+  },
   { own: rest + variable("COMMON_SECURITY_TLSMODE", 1) },
   { settings: "omit queryNode.replicas 1", own: "queryNode: { replicas: 0 }" },
   { statements: "storage woodpecker", settings: "omit pulsarv3.enabled false", mode: "standalone" },

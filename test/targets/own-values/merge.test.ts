@@ -105,7 +105,11 @@ test("what follows from a replaced default goes with it", async () => {
 });
 
 test("user.yaml keeps its bytes, and carries `authorization`", async () => {
-  const withConfig = (key) => built(`authorization on { management open }; allow default-root-password "a test"; config { ${key} }`, userFile(login));
+  const withConfig = (key) =>
+    built(
+      `authorization on { management open }; allow default-root-password "a test"; config { ${key} }`,
+      userFile(login),
+    );
   const textWith = async (key) => (await withConfig(key)).values.extraConfigFiles["user.yaml"];
   expect((await withConfig("")).output).not.toContain("AUTHORIZATIONENABLED");
   expect(await textWith("minio.bucketName other")).toBe(login);

@@ -219,7 +219,8 @@ const changedLogin = defineChange({
   example: {
     target: "k8s",
     before: "standalone < milvus 2.6.27 >",
-    after: 'standalone < milvus 2.6.27; authorization on; allow default-root-password "set later" >',
+    after:
+      'standalone < milvus 2.6.27; authorization on; allow default-root-password "set later" >',
   },
   find: (comparison) =>
     findSwitchedSetting(comparison, "logins", "common.security.authorizationEnabled", [

@@ -185,8 +185,10 @@ const updatedInPlace = defineChange({
   source: "kubernetes.io/docs/reference/kubectl/generated/kubectl_apply",
   example: {
     target: "k8s",
-    before: 'standalone < milvus 2.6.27; authorization off; target k8s { ingress "a.example.com" } >',
-    after: 'standalone < milvus 2.6.27; authorization off; target k8s { ingress "a.example.com" { class nginx } } >',
+    before:
+      'standalone < milvus 2.6.27; authorization off; target k8s { ingress "a.example.com" } >',
+    after:
+      'standalone < milvus 2.6.27; authorization off; target k8s { ingress "a.example.com" { class nginx } } >',
   },
   find(comparison) {
     const { before, after, components, isOtherInstallation } = comparison;

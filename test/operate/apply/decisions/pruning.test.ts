@@ -85,7 +85,9 @@ test("each kind in the goldens is looked for", () => {
 
 describe("what has left the program", async () => {
   const plain = await emit();
-  const rich = await emit("attu; authorization off; config { log.level warn }", { block: 'ingress "a.example.com"' });
+  const rich = await emit("attu; authorization off; config { log.level warn }", {
+    block: 'ingress "a.example.com"',
+  });
   const sort = (live, wanted, prunes = true) => {
     const { kept, own: _, ...phases } = sortLeftovers(live, wanted, ownerOf(), prunes);
     const titles = Object.fromEntries(
