@@ -27,6 +27,7 @@ export function readRequest(call: Call): Request {
     isDryRun: call.has("dry-run"),
     isApproved: call.has("yes"),
     failOn: limitsOf(call),
+    allowed: call.values("allow"),
     setsRootPassword: call.has("set-root-password"),
     hasOwnTimeout: call.has("timeout"),
     token: tokenOf(call),
@@ -83,8 +84,8 @@ export function createDoctor(call: Call, machine: Machine, installer: Installer)
     diagnose: async (paths, logs, seconds) =>
       await analyse(await observe(callWith(paths), machine, { ...quiet, logs, seconds, reach })),
 
-    async diagnoseProgram() {
-      const listener = { ...quiet, logs: "needed" } as const;
+    async diagnoseProgram(scope) {
+      const listener = { ...quiet, logs: "needed", ...(scope?.asksAll && { reach }) } as const;
       try {
         return await analyse(await observe(retyped(call, { options }), machine, listener));
       } catch (error) {

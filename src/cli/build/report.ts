@@ -5,6 +5,7 @@ import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import type { Host } from "../../base/host/host.ts";
 import { groupBy, listed } from "../../base/text/lists.ts";
 import { warnIfAssumedNew } from "../../review/guard/compare.ts";
+import { isFromNewerRelease } from "../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../review/guard/folder-plan.ts";
 import type { RemovedCluster } from "../../review/guard/out/removal.ts";
 import type { BuildPlan } from "../../review/guard/plan.ts";
@@ -107,6 +108,12 @@ async function changeLines(
 export async function printRefusal(call: Call, { folders }: BuildPlan): Promise<void> {
   const { host } = call;
   for (const { folder, states } of folders) reportRefused(host, folder, states);
+  if (folders.some(({ states }) => states.some(isFromNewerRelease))) {
+    printLines(host, [
+      "No files were written. Update milvusc, or use --force to go back to the output of this release.",
+    ]);
+    return;
+  }
   if (folders.every(({ refusal }) => refusal === undefined || refusal === "files-in-the-way")) {
     printLines(host, ["No files were written. Use --force to overwrite existing files."]);
     return;

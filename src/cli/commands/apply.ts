@@ -1,5 +1,6 @@
 /** `milvusc apply`: builds, compares with what is installed, asks, installs, and waits until Milvus serves. */
 import { createMachine } from "../../base/host/machine.ts";
+import { outageRefusals } from "../../operate/apply/codes/outages.ts";
 import { clusterOptions, procedureOptions } from "../apply/options.ts";
 import { type Command, environmentOption, formatOption, rootOption } from "../command.ts";
 import { failOnOption } from "../diff/fail-on.ts";
@@ -29,6 +30,13 @@ export const apply: Command = {
       name: "fix",
       summary:
         "add the statements to FILE that keep an existing cluster as it is after defaults have changed",
+    },
+    {
+      name: "allow",
+      value: "CODE",
+      many: true,
+      choices: Object.keys(outageRefusals),
+      summary: "go ahead with a change that is refused because it would take Milvus down",
     },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),

@@ -57,8 +57,8 @@ export function printField({ object, path, effect }: FieldChange): string {
  * decides whether something changes.
  */
 export function changedFields(before: unknown, after: unknown, hidden?: unknown): FieldChange[] {
-  const all = compareValues(before, after).flatMap(openSettingsFile);
-  const hiddenValues = compareValues(undefined, hidden).flatMap(openSettingsFile);
+  const all = listChangedValues(before, after);
+  const hiddenValues = listChangedValues(undefined, hidden);
   const isHidden = (change: ValueChange): boolean =>
     hiddenValues.some(
       ({ path, after: value }) =>
@@ -77,6 +77,11 @@ export function changedFields(before: unknown, after: unknown, hidden?: unknown)
       placeholders.some((path) => isWithin(change.path, path)),
   }));
   return uniqueBy(fields, printField);
+}
+
+/** Returns the values that differ, with those inside a YAML file that is stored as a string. */
+export function listChangedValues(before: unknown, after: unknown): readonly ValueChange[] {
+  return compareValues(before, after).flatMap(openSettingsFile);
 }
 
 function isVersionLabel({ path }: ValueChange): boolean {

@@ -128,6 +128,7 @@ export interface Installed {
   /** Whether `kept` names a field that a person has added. That is drift, although no step removes it. */
   readonly hasAddedFields?: boolean;
   readonly unchecked?: Findings["unchecked"];
+  readonly warnings?: Findings["warnings"];
   /** Empty if the cluster is what the files say. */
   readonly steps: readonly Step[];
   /** Further texts with secrets that a tool or a message may quote. */

@@ -1,15 +1,24 @@
 /** The file of passwords, which Helm and the operator get on top of the emitted main file. */
 
 import type { SourceFile } from "../../base/text/source.ts";
+import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
+import type { KeyPath } from "../../compiler/model/value-keys.ts";
+import { type Fields, fieldsOf } from "../../compiler/read/fields.ts";
 import { fileOf, merged, type YamlFile } from "../../compiler/read/node.ts";
-import { expectedPasswordsOf, passwordProblems } from "../../compiler/read/passwords.ts";
+import {
+  expectedPasswordsOf,
+  isPlaceholder,
+  passwordProblems,
+} from "../../compiler/read/passwords.ts";
 import { loadYaml } from "../../compiler/read/yaml.ts";
+import type { RootPassword } from "../running/root-password.ts";
+import { listChangedValues } from "./fields.ts";
 import type { Built, Refusal } from "./installer.ts";
 
 export interface WithPasswords {
   /** The main file as it is applied. */
   readonly main: YamlFile;
-  /** The values of the file of passwords. */
+  /** The values that the file of passwords adds. It also repeats the rest of user.yaml, which is no secret. */
   readonly passwords?: unknown;
   readonly sources: readonly SourceFile[];
   readonly refusals: readonly Refusal[];
@@ -31,10 +40,26 @@ export function withPasswords({ view, read }: Built): WithPasswords {
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }
 
+  const whole = merged(values, passwords).value;
+  const added = listChangedValues(values?.value, whole);
   return {
-    main: fileOf(main.source, [merged(values, passwords).value]),
-    passwords: passwords.value,
+    main: fileOf(main.source, [whole]),
+    passwords: added.reduce((tree, { path, after }) => withValue(tree, path, after), {}),
     sources: [source],
     refusals: [],
   };
+}
+
+function withValue(tree: Fields, [key = "", ...rest]: KeyPath, value: unknown): Fields {
+  return { ...tree, [key]: rest.length > 0 ? withValue(fieldsOf(tree[key]), rest, value) : value };
+}
+
+/** Returns the root password in a file of passwords, if it has one. */
+export function findRootPassword(file: SourceFile): RootPassword | undefined {
+  const entry = listChangedValues(undefined, loadYaml(file).value?.documents[0]?.value).find(
+    ({ path }) => normalizeKey(path.join(".")).endsWith(normalizeKey(rootPasswordKey)),
+  );
+  const value = String(entry?.after ?? "");
+  const isUsable = value !== "" && !isPlaceholder(value) && !value.startsWith("ENC[");
+  return isUsable ? { source: `the file ${file.name}`, value } : undefined;
 }

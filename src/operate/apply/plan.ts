@@ -111,7 +111,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
     after: snapshot,
     rank: worstRank(changes),
     changes,
-    warnings: caveats,
+    warnings: [...(installed.warnings ?? []), ...caveats],
     diagnostics: [],
     ...(compared && presence === "whole" && compareSizes(compared.comparison, snapshot)),
   };

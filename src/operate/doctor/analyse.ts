@@ -2,6 +2,7 @@
 
 import { type Diagnostic, hasErrors } from "../../base/diagnostics/diagnostic.ts";
 import { counted, uniqueBy } from "../../base/text/lists.ts";
+import { currentText } from "../../compiler/read/value.ts";
 import { listApplications } from "./applications/judge.ts";
 import type { Check, Diagnosis } from "./diagnosis.ts";
 import { describeAccess } from "./evidence/access.ts";
@@ -77,7 +78,7 @@ export async function analyse(observations: Observations): Promise<Diagnosis> {
     hasErrors(diagnostics) && !hasErrors(diagnostics.filter(isAboutCluster));
 
   return {
-    status: hasErrors(diagnostics) ? "failing" : status,
+    status: hasErrors(diagnostics) ? "failing" : hasKeptData(system) ? "stopped" : status,
     ...(failsByApplication && { clusterStatus: status }),
     subject: subjectOf(seen),
     containers: [
@@ -159,6 +160,19 @@ export function obstacleToWrite(diagnosis: Diagnosis): string | undefined {
   const request = checks.find(({ name }) => name === "request");
   if (request === undefined) return "no Milvus runs";
   return request.outcome === "passed" ? undefined : "Milvus has not listed its collections";
+}
+
+/** Returns whether the containers are gone and the data is not, as after `milvusc stop` or `docker compose down`. */
+function hasKeptData({ containers, members, objects, machine, file }: System): boolean {
+  if (containers === undefined || members.length > 0) return false;
+  if (objects !== undefined) return objects.isStopped === true;
+
+  // The user creates an external volume before the first start.
+  const mounts = file?.workloads.flatMap((workload) => workload.mounts) ?? [];
+  const hasVolume = mounts.some(
+    ({ source, isExternal }) => !isExternal && machine?.volumes?.[currentText(source)],
+  );
+  return hasVolume || machine?.folders?.some(({ hasFiles }) => hasFiles) === true;
 }
 
 function statusOf(system: System, checks: readonly Check[]): Diagnosis["status"] {

@@ -36,6 +36,8 @@ export interface Collections {
   readonly loading: readonly { readonly name: string; readonly percent?: number | undefined }[];
   /** Those of `loaded` that have a copy which is not whole. */
   readonly incomplete: readonly { readonly name: string; readonly why: string }[];
+  /** The highest number of in-memory replicas that a collection has. Missing if Milvus did not report it for each. */
+  readonly mostReplicas?: number | undefined;
   /** False if not each collection was asked for its load state. */
   readonly isComplete: boolean;
 }
@@ -67,8 +69,8 @@ export interface Gap {
 
 export interface Diagnosis {
   /**
-   * `ready`: each check has passed. `running`: none has failed, but not all could be made. `absent`: there are no
-   * containers yet. `unseen`: they could not be listed.
+   * `ready`: each check has passed. `running`: none has failed, but not all could be made. `absent`: there are
+   * neither containers nor data. `unseen`: they could not be listed.
    */
   readonly status: "failing" | "ready" | "running" | "starting" | "stopped" | "absent" | "unseen";
   /** The status of the cluster alone. Set only if each error is about an application. */

@@ -19,6 +19,7 @@ export const codesByImpact: Readonly<Record<Impact, readonly string[]>> = {
     "failed-write",
     "incomplete-copy",
     "misrouted-address",
+    "stranded-replica",
     "unloaded-collection",
     "unserved-request",
     "unwritable-log",

@@ -301,6 +301,8 @@ const Objects = z.object({
   /** The releases to which the pods of Milvus belong. */
   releases: maybe(texts),
   isOfHelm: flag,
+  /** The cluster has no pods and wants none, but its PVCs still exist. */
+  isStopped: flag,
   unreadyNodes: maybe(z.array(UnreadyNode)),
   /** The pods of Milvus that are being deleted, and still run. They are not among `containers`. */
   stopping: maybe(texts),

@@ -11,6 +11,8 @@ const Failure = z.object({ what: text, why: text });
 const Copies = z.object({
   /** How many collections were asked. */
   asked: number,
+  /** The highest number of in-memory replicas that one of them has. */
+  most: maybe(number),
   /** `what` is the collection. */
   incomplete: z.array(Failure),
   /** Why Milvus did not tell. `isLate`: it said nothing in time. */

@@ -93,7 +93,11 @@ export function describeVerdict(diagnosis: Diagnosis, caveat?: string): string {
   const isSampled =
     status === "running" &&
     diagnosis.checks.every(({ outcome, gap }) => outcome === "passed" || gap);
-  const opening = isSampled ? "Milvus works in a sample." : openings[status];
+  const hasOnlyData = status === "stopped" && diagnosis.containers.length === 0;
+  const state = hasOnlyData
+    ? "The cluster is stopped, and its data is still there."
+    : openings[status];
+  const opening = isSampled ? "Milvus works in a sample." : state;
   return [opening, count && `${count}.`, ...remarks].filter(Boolean).join(" ");
 }
 

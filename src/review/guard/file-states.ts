@@ -7,6 +7,7 @@ import type { EntryKind, Host } from "../../base/host/host.ts";
 import { staysInside } from "../../base/host/paths.ts";
 import { hasConflict } from "../../base/text/conflicts.ts";
 import { compareText, groupBy } from "../../base/text/lists.ts";
+import { isNewerRelease, toolVersion } from "../../base/version.ts";
 import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import {
   isEdited,
@@ -155,6 +156,8 @@ async function reasonToRefuse(
   const isOwn = found.cluster === cluster && isFromSource(found, source);
   if (found.target !== target || !(isOwn || isRemovedCluster(found, output)))
     return `it was written for ${purposeOf(found)}`;
+  if (isNewerRelease(found.toolVersion))
+    return `it was written by milvusc ${found.toolVersion}, which is newer than this one (${toolVersion})`;
   return await userChangeOf(found, { path: file.path, text: before ?? "" });
 }
 
@@ -195,6 +198,11 @@ function purposeOf({ source, target, cluster }: Stamp): string {
   return `cluster ${cluster} of ${source}, target ${target}`;
 }
 
+/** Returns whether the file is refused because a newer release of milvusc wrote it. */
+export function isFromNewerRelease({ state, before = "" }: FileState): boolean {
+  return state === "refused" && isNewerRelease(readStamp(before)?.toolVersion);
+}
+
 export const editedReason = "it was edited after milvusc wrote it";
 
 /** Whether Git may have made the file out of two builds. Without its markers, such a file looks edited. */
@@ -227,7 +235,9 @@ async function obsoleteFiles(
     const before = contentOf(host, host.paths.join(folder, path)) ?? "";
     const stamp = stampIn(host, folder, { path, text: before }, output);
     if (stamp === undefined || !isOfBuild(stamp)) continue;
-    const reason = await userChangeOf(stamp, { path, text: before });
+    const reason = isNewerRelease(stamp.toolVersion)
+      ? "it was written by a newer milvusc"
+      : await userChangeOf(stamp, { path, text: before });
     const state = reason === undefined ? "removed" : "kept";
     states.push({ path, state, before, after: undefined, reason });
   }

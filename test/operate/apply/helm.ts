@@ -1,11 +1,15 @@
 /** Helm in memory, with a chart that has what matters of the real one: only an installation sets the stores up. */
 import { parse, stringify } from "yaml";
+import { contentHash } from "../../../src/base/text/hash.ts";
 import { merge, titleOf } from "./kubernetes.ts";
 
 const annotations = {
   "meta.helm.sh/release-name": "shop",
   "meta.helm.sh/release-namespace": "shop",
 };
+
+/** `unused` stands for a value that no template reads. */
+const hashOf = ({ unused, ...values }) => contentHash(stringify(values, { sortMapEntries: true }));
 
 const printManifest = (objects) => objects.map((object) => `---\n${stringify(object)}`).join("");
 
@@ -68,7 +72,14 @@ function render(values, isInstall) {
       {
         apiVersion: "v1",
         kind: "ConfigMap",
-        metadata: metadata("milvus"),
+        // The real chart reads far more values than this one, so each of them counts.
+        metadata: {
+          ...metadata("milvus"),
+          annotations: {
+            ...annotations,
+            "checksum/values": hashOf(values),
+          },
+        },
         data: values.extraConfigFiles,
       },
       ...roles,

@@ -6,9 +6,12 @@ import { showStatus } from "../../../src/cli/apply/status.ts";
 import { parseArguments } from "../../../src/cli/arguments.ts";
 import { apply } from "../../../src/cli/commands/apply.ts";
 import { destroy } from "../../../src/cli/commands/destroy.ts";
+import { doctor } from "../../../src/cli/commands/doctor.ts";
 import { logs } from "../../../src/cli/commands/logs.ts";
 import { status } from "../../../src/cli/commands/status.ts";
 import { stop } from "../../../src/cli/commands/stop.ts";
+import { observe } from "../../../src/cli/doctor/observe.ts";
+import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { Docker } from "./docker.ts";
 import { Helm } from "./helm.ts";
@@ -98,6 +101,12 @@ export class World {
 
   logs(words = []) {
     return this.#run(logs, showLogs, words);
+  }
+
+  async diagnose() {
+    const call = parseArguments(doctor, [], this.host);
+    const quiet = { onSubject() {}, onProgress() {} };
+    return await analyse(await observe(call, this.#machine(new AbortController()), quiet));
   }
 
   async #run(command, carryOut, words, answer) {

@@ -93,7 +93,7 @@ export function logOfMilvus(text: string, ...ages: number[]) {
 }
 
 /** Returns a `change` that puts the roles of a distributed cluster in the standalone's place. */
-export function distribute({ nodeAge = 3600, nodes = 2 } = {}) {
+export function distribute({ nodeAge = 3600, nodes = 2, streamingNodes = 1 } = {}) {
   return (containers) => {
     const { Config } = containers.pop();
     const roleOf = (role, index = 1, State = isHealthy) => ({
@@ -107,7 +107,8 @@ export function distribute({ nodeAge = 3600, nodes = 2 } = {}) {
     });
     const young = { ...isHealthy, StartedAt: new Date((clock - nodeAge) * 1000).toISOString() };
     containers.push(
-      ...["mixcoord", "proxy", "datanode", "streamingnode"].map((role) => roleOf(role)),
+      ...["mixcoord", "proxy", "datanode"].map((role) => roleOf(role)),
+      ...Array.from({ length: streamingNodes }, (_, index) => roleOf("streamingnode", index + 1)),
       ...Array.from({ length: nodes }, (_, index) => roleOf("querynode", index + 1, young)),
     );
   };

@@ -28,6 +28,7 @@ test("two whole copies pass", async () => {
     loading: [],
     incomplete: [],
     isComplete: true,
+    mostReplicas: 2,
   });
   expect(againstDrain(found)).toBeUndefined();
 });
@@ -47,10 +48,19 @@ test.each([
     noLeader,
   ],
 ])("a copy that %s holds the next drain", async (_, collections, answers, nodeAge, why) => {
-  const found = await look({ collections, answers }, { nodeAge });
+  const found = await look({ collections, answers }, { nodeAge, streamingNodes: 2 });
   expect(summary(found)).toBe("starting incomplete-copy");
   expect(found.collections.incomplete).toEqual([{ name: "books", why }]);
   expect(againstDrain(found)).toBe(`the collection books is not whole: ${why}`);
+});
+
+test.each([
+  ["querynode", { nodes: 1, streamingNodes: 2 }],
+  ["streamingnode", { nodes: 2, streamingNodes: 1 }],
+])("a replica that has no %s is a stranded-replica, and no slow start", async (role, cluster) => {
+  const found = await look({ collections: books([[1]], [[1], []]) }, cluster);
+  expect(summary(found)).toBe("failing stranded-replica");
+  expect(found.diagnostics[0].message).toContain(role);
 });
 
 test("copies that take new segments at their own pace are whole", async () => {
@@ -140,7 +150,11 @@ test.each([0, 29, 30, 61, 99])(
     const database = (number) => `db${number % 12}`;
     const name = `${database(late)}.c${late}`;
     const lacking = { ...many(100, database), [name]: books([both, [1]]).books };
-    const found = await look({ collections: lacking }, { nodeAge: 600 }, thorough);
+    const found = await look(
+      { collections: lacking },
+      { streamingNodes: 2, nodeAge: 600 },
+      thorough,
+    );
     expect(againstDrain(found)).toContain(`the collection ${name} is not whole`);
 
     // No copy has the segment, so only a query tells.

@@ -2,6 +2,7 @@
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import type { Change } from "../../../review/changes/kind.ts";
 import { dataRefusals } from "./data.ts";
+import { outageRefusals } from "./outages.ts";
 import { ownerRefusals } from "./owners.ts";
 import { prerequisiteRefusals } from "./prerequisites.ts";
 import { procedureRefusals } from "./procedures.ts";
@@ -10,6 +11,7 @@ const groups = {
   data: dataRefusals,
   "upgrades and moves": procedureRefusals,
   "other owners and jobs": ownerRefusals,
+  "avoidable outages": outageRefusals,
   prerequisites: prerequisiteRefusals,
 } as const;
 

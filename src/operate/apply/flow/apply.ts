@@ -20,6 +20,8 @@ import {
   reportBuild,
   warnOfEarlierOutput,
 } from "./guard.ts";
+import { warnOfUndoneApply } from "./history.ts";
+import { checkLoadedReplicas, checkSecretsInUse, weighOutages } from "./outages.ts";
 import { recordEnd, recordStart, refreshRecord } from "./record.ts";
 import { refuseBuild } from "./refused-build.ts";
 import { weighRoom } from "./room.ts";
@@ -106,13 +108,18 @@ async function weighRestarts(
 
 async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
   const warned = withFindings(plan, {
-    warnings: warnOfEarlierOutput(session, plan),
+    warnings: [...warnOfUndoneApply(session, plan), ...warnOfEarlierOutput(session, plan)],
   });
-  const willRun = plan.steps.length > 0 && warned.refusals.length === 0;
-  if (!willRun) return warned;
+  if (warned.refusals.length > 0) return warned;
+  if (plan.steps.length === 0) return withFindings(warned, await checkSecretsInUse(session, plan));
 
-  const checked = withFindings(warned, await session.installer.check());
-  return await weighRoom(session, checked);
+  const findings = await Promise.all([
+    session.installer.check(),
+    checkSecretsInUse(session, plan),
+    checkLoadedReplicas(session, plan),
+  ]);
+  const checked = findings.reduce<Plan>(withFindings, warned);
+  return await weighRoom(session, weighOutages(session, checked));
 }
 
 async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {

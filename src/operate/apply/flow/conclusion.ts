@@ -9,6 +9,7 @@ import { Timeout } from "../carry-out.ts";
 import { warnOfDroppedProtections } from "../record/protections.ts";
 import type { Outcome } from "../report.ts";
 import { describeService, diagnose, nodeFaults } from "./finding.ts";
+import { describeWayBack } from "./history.ts";
 import {
   awaitSearches,
   type Ending,
@@ -19,7 +20,6 @@ import {
 } from "./searches.ts";
 import { type Session, withSelection } from "./session.ts";
 
-const undoAdvice = "Remove the cause or undo the edit, and run `milvusc apply` again.";
 const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` again.";
 const deletionAdvice =
   "Its namespace is being deleted. To keep the data, follow the help above at once.";
@@ -80,7 +80,7 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
 
   const isLate = awaited.length > 0;
   const cause = isLate ? `the wait has ended without ${nameSome(awaited)}` : undefined;
-  const advice = isLate ? adviseOnDelay(diagnosis) : adviseOnFault(diagnosis, steps);
+  const advice = isLate ? adviseOnDelay(diagnosis) : adviseOnFault(session, diagnosis, steps);
   report.failure = `${cause ?? failure?.message ?? "the doctor finds a fault"}. ${service}`;
 
   const lines = [
@@ -107,6 +107,7 @@ function adviseOnDelay(diagnosis: Diagnosis): readonly string[] {
 }
 
 function adviseOnFault(
+  session: Session,
   diagnosis: Diagnosis,
   { advice, before, failure }: Steps,
 ): readonly string[] {
@@ -118,7 +119,8 @@ function adviseOnFault(
   // The edit may be a cure that does not yet suffice, such as more memory.
   const earlier = before ? listErrorCodes(before) : [];
   const isOldFault = errors.length > 0 && errors.every((code) => earlier.includes(code));
-  return [isOldFault && failure === undefined ? oldFaultAdvice : undoAdvice];
+  if (isOldFault && failure === undefined) return [oldFaultAdvice];
+  return describeWayBack(session, session.report.plan);
 }
 
 function listErrorCodes(diagnosis: Diagnosis): readonly string[] {

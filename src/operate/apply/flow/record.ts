@@ -11,13 +11,13 @@ import { type Plan, planOf } from "../plan.ts";
 import { openReader } from "../procedures/reader.ts";
 import { readImageVersion } from "../procedures/state.ts";
 import { addUses, closeUses, findUse } from "../record/allows.ts";
-import type { DataRecord, Revision, Summary } from "../record/format.ts";
+import type { DataRecord, Summary } from "../record/format.ts";
 import { mayFollowRestore, type NamedVersion } from "../record/history.ts";
 import { refuseNamesake, type Survey } from "../record/records.ts";
-import { readRevision } from "../record/revision.ts";
 import { advanceRecord, joinOwned, keepExisting } from "../record/update.ts";
 import { commandStep, type Step } from "../steps/step.ts";
 import { summarizeEarlierOutput } from "./guard.ts";
+import { readCheckout } from "./history.ts";
 import { catchFailure, type Session, withLock } from "./session.ts";
 
 /** Returns what is installed, together with what else is known of the data. */
@@ -83,13 +83,6 @@ export async function recordStart(session: Session, plan: Plan): Promise<void> {
     orphanedCopies,
     applied: readCheckout(session),
   });
-}
-
-/** Returns the present time, and the commit of the checkout that has the cluster file. */
-export function readCheckout({ host, built, planned, environment }: Session): Revision {
-  const main = built.resolved.origins.placeOf([]).source;
-  const others = planned.request.sources.listClusterFiles().filter((file) => file !== main);
-  return readRevision(host, [main, ...others], environment.machine.now());
 }
 
 /** Returns the times of the upgrades' copies that a first installation finds, if there are any. */

@@ -1,7 +1,11 @@
 /** Words the refusal of a build as one of `apply`. `milvusc build` prints the same findings at length. */
 
 import { isUnaccepted } from "../../../review/changes/kind.ts";
-import { editedReason } from "../../../review/guard/file-states.ts";
+import {
+  editedReason,
+  type FileState,
+  isFromNewerRelease,
+} from "../../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../../review/guard/folder-plan.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
 import { type Refusal, refusalCodeOf } from "../codes/index.ts";
@@ -45,13 +49,16 @@ function refuseErrors({ diagnostics, verdict }: FolderPlan): readonly Refusal[] 
 function refuseFiles({ host }: Session, { folder, states }: FolderPlan): readonly Refusal[] {
   return states
     .filter(({ state }) => state === "refused")
-    .map(({ path, reason }) => ({
+    .map((file) => ({
       code: "files-in-the-way",
-      reason: `${host.paths.join(folder, path)} would be overwritten: ${reason}`,
-      remedy: [
-        reason === editedReason
-          ? "Move the edit into the program, and run `milvusc build --force`."
-          : "If the program replaces that file, run `milvusc build --force`.",
-      ],
+      reason: `${host.paths.join(folder, file.path)} would be overwritten: ${file.reason}`,
+      remedy: [adviseOnFile(file)],
     }));
+}
+
+function adviseOnFile(file: FileState): string {
+  if (isFromNewerRelease(file)) return "Update milvusc, and run the command again.";
+  return file.reason === editedReason
+    ? "Move the edit into the program, and run `milvusc build --force`."
+    : "If the program replaces that file, run `milvusc build --force`.";
 }

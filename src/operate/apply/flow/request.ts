@@ -21,6 +21,8 @@ export interface Request {
   readonly isApproved: boolean;
   /** The mildest rank of a change that is refused. */
   readonly failOn: readonly Limit[];
+  /** The codes of the refusals that `--allow` overrides. */
+  readonly allowed: readonly string[];
   readonly setsRootPassword: boolean;
   readonly hasOwnTimeout: boolean;
   /** The login of `--token-env`. */
@@ -59,5 +61,5 @@ export interface Doctor {
   /** Returns what the doctor finds in the cluster, compared with these files or folders. */
   diagnose(paths: readonly string[], logs: LogChoice, seconds?: number): Promise<Diagnosis>;
   /** The same for the program, whose files may be missing or outdated. Undefined if the doctor cannot use them. */
-  diagnoseProgram(): Promise<Diagnosis | undefined>;
+  diagnoseProgram(options?: { readonly asksAll: boolean }): Promise<Diagnosis | undefined>;
 }

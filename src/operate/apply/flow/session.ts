@@ -59,7 +59,7 @@ export function reportRefusals(
 
 /** A command that names neither a file nor a cluster. */
 const bareCommand =
-  /\bmilvusc (?:apply|stop|destroy)(?=$|`| +#| --(?:upgrade|rollback|move|delete-copy|set-root|dry-run|no-prune|yes)\b)/g;
+  /\bmilvusc (?:apply|stop|destroy)(?=$|`| +#| --(?:allow|upgrade|rollback|move|delete-copy|set-root|dry-run|no-prune|yes)\b)/g;
 
 /** Returns the advice with the user's file and options in each command, so that it works on the same cluster. */
 export function withSelection(advice: string, { selection }: Request): string {

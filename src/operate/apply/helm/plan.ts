@@ -8,13 +8,16 @@ import {
   type SetUpValue,
   setUpValues,
 } from "../../../../targets/helm/header.ts";
-import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { type Installation, subchartName } from "../../../compiler/emit/charts/installation.ts";
 import { applyFile } from "../../../compiler/emit/steps.ts";
-import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
+import { isWithin } from "../../../compiler/model/value-keys.ts";
+import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
+import { findRollbackTarget } from "../../running/helm/history.ts";
+import { type Release, readComputedValues } from "../../running/helm/release.ts";
 import { findSame, type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
-import { changedFields, type FieldChange } from "../fields.ts";
+import { changedFields, type FieldChange, listChangedValues } from "../fields.ts";
 import type { Built, Installed, Refusal } from "../installer.ts";
 import { type Applied, wakeAutoscaled } from "../kubernetes/applied.ts";
 import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
@@ -47,6 +50,10 @@ import { installedGrace, listPatchedObjects, type PatchPlan, planPatches } from 
 import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
 
 const notice = defineNotices({
+  "undone-rollback": {
+    effect: "none",
+    text: message`this plan undoes a rollback. Someone rolled the Helm release back to revision ${"revision"}, so find out why before you apply.`,
+  },
   "unread-release-objects": {
     effect: "none",
     text: message`the release's ${"resource"}`,
@@ -75,6 +82,8 @@ export interface ReleasePlan extends Installed {
 
 interface Decision {
   readonly drift: Drift;
+  /** The values of the release, or the new ones if the chart renders the same objects from both. */
+  readonly installedValues: Fields;
   /** Undefined if the release needs no upgrade. */
   readonly rendering: Rendering | undefined;
   readonly setUp: readonly SetUpValue[];
@@ -86,7 +95,7 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
   const { built, namespace, layout, values, seen, beside, applied } = situation;
   const { release, live, running, forbidden } = seen;
   const decision = await decideUpgrade(situation);
-  const { drift, rendering } = decision;
+  const { drift, rendering, installedValues } = decision;
 
   const recorded = release?.objects ?? [];
   const rendered = rendering?.objects ?? recorded;
@@ -112,7 +121,10 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     ),
   ]);
 
-  const before = release && [asValuesFile(release, namespace), installedFile(applied.before)];
+  const before = release && [
+    asValuesFile({ ...release, values: installedValues }, namespace),
+    installedFile(applied.before),
+  ];
   const after = [values.main, ...built.view.files.slice(1)];
   const ranked = before && rendering ? await compareFiles(built.snapshot, before, after) : [];
   const deleted = [...leftovers.going, ...applied.removed];
@@ -132,11 +144,12 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
     areStoresEmpty: decision.areStoresEmpty,
     grace: installedGrace(live),
     changes: release ? [...drifted, ...restarts, ...patches.changes, ...applied.changes] : [],
-    fields: [...describeUpgrade(situation, decision), ...patches.fields, ...applied.fields],
+    fields: [...(await describeUpgrade(situation, decision)), ...patches.fields, ...applied.fields],
     deleted,
     removed: deleted.map(titleOf),
     kept: [...leftovers.kept, ...applied.kept],
     notes: describeState(seen, decision),
+    warnings: rendering ? warnOfRollback(seen) : [],
     unchecked: [
       ...forbidden.map((resource) => notice("unread-release-objects", { resource })),
       ...drift.unchecked,
@@ -185,8 +198,8 @@ async function decideUpgrade(situation: Situation): Promise<Decision> {
   const { built, namespace, layout, seen, beside } = situation;
   const { release } = seen;
   const values = situation.values.main.documents[0]?.value;
-  const render = (): Promise<Rendering> =>
-    renderChart(namespace.tools, built, layout, values, release);
+  const render = (input: unknown = values): Promise<Rendering> =>
+    renderChart(namespace.tools, built, layout, input, release);
 
   // A published chart never changes, so for equal values the release has its rendering. A file can be replaced.
   const isRenderingKnown = isSame(release?.values, values) && chartFile(layout) === undefined;
@@ -195,19 +208,33 @@ async function decideUpgrade(situation: Situation): Promise<Decision> {
     isRenderingKnown ? undefined : render(),
   ]);
 
+  const isSameChart = release?.base.chart === `milvus-${layout.chart.version}`;
+  const isEquivalent =
+    isSameChart && (early === undefined || (await rendersAlike(release, early, render)));
   const isCurrent =
-    release?.latest.status === "deployed" &&
-    release.base.chart === `milvus-${layout.chart.version}` &&
-    isSame(release.values, early?.values ?? values) &&
-    (early === undefined ||
-      (early.objects !== undefined && !hasOtherTemplates(release.objects, early.objects))) &&
+    isEquivalent &&
+    release.latest.status === "deployed" &&
     !seen.live.some(isVanishing) &&
     drift.changes.length + drift.unchecked.length === 0;
   const { setUp, areStoresEmpty } = chooseSetUp(situation, isCurrent);
 
   const rendering = isCurrent && setUp.length === 0 ? undefined : (early ?? (await render()));
   const fields = await describeDrift(situation, drift, rendering?.objects);
-  return { drift: { ...drift, fields }, rendering, setUp, areStoresEmpty };
+  const installedValues = fieldsOf(isEquivalent ? (early?.values ?? values) : release?.values);
+  return { drift: { ...drift, fields }, installedValues, rendering, setUp, areStoresEmpty };
+}
+
+/** Returns whether new values give the objects that the release has, as they do right after `milvusc import`. */
+async function rendersAlike(
+  release: Release,
+  { values, objects }: Rendering,
+  render: (values: unknown) => Promise<Rendering>,
+): Promise<boolean> {
+  if (objects === undefined || hasOtherTemplates(release.objects, objects)) return false;
+  if (isSame(release.values, values)) return true;
+
+  // That comparison skips Secrets and checksums, which other values can change. Two upgrades must agree in those too.
+  return isSame((await render(release.values)).objects, objects);
 }
 
 /** Returns the lines for the drifted objects. Their fields get the new values, and not those of the release. */
@@ -290,19 +317,33 @@ async function planSteps(
   ];
 }
 
-function describeUpgrade(
-  { layout, values, seen: { release } }: Situation,
-  { rendering, drift }: Decision,
-): readonly FieldChange[] {
+async function describeUpgrade(
+  { namespace, layout, values, seen: { release } }: Situation,
+  { rendering, drift, installedValues }: Decision,
+): Promise<readonly FieldChange[]> {
   if (release === undefined || rendering === undefined) return [];
+
+  // A value that is now written out, and that the release had as the chart's default, is no change.
+  const changed = changedFields(installedValues, rendering.values, values.passwords);
+  const isAddition = ({ sign }: FieldChange): boolean => sign === "+";
+  const computed = changed.some(isAddition) ? await readComputedValues(namespace, release) : {};
+  const effective = listChangedValues(computed, rendering.values);
+  const isDefault = (field: FieldChange): boolean =>
+    isAddition(field) &&
+    !effective.some(({ path }) => isWithin(path, field.path) || isWithin(field.path, path));
 
   const [old, now] = [release.base.chart, `milvus-${layout.chart.version}`];
   return [
     ...changedFields({ "the chart": old }, { "the chart": now }),
-    ...changedFields(release.values, rendering.values, values.passwords),
+    ...changed.filter((field) => !isDefault(field)),
     ...drift.fields,
     ...describeObjects(release.objects, rendering.objects ?? []),
   ];
+}
+
+function warnOfRollback({ release }: Seen): readonly Notice[] {
+  const revision = findRollbackTarget(release?.latest);
+  return revision === undefined ? [] : [notice("undone-rollback", { revision })];
 }
 
 function describeState({ release }: Seen, { setUp }: Decision): readonly string[] {

@@ -5,7 +5,7 @@ import { isLikeMinio } from "../../../compiler/catalog/products.ts";
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { subjectOf } from "../../doctor/analyse.ts";
-import { containersOf, instanceNameOf } from "../../doctor/collect/pods.ts";
+import { containersOf, instanceNameOf, instanceOf } from "../../doctor/collect/pods.ts";
 import { identityOf, type Member } from "../../doctor/system.ts";
 import type { Pod } from "../../running/kubernetes/kinds.ts";
 import { readOwnLabels } from "../../running/kubernetes/labels.ts";
@@ -71,6 +71,12 @@ export class Namespace {
       .find(({ value }) => fieldsOf(value).kind === "Namespace");
     const plain = { apiVersion: "v1", kind: "Namespace", metadata: { name: this.name } };
     return written ? kubeObject.parse(written.value) : this.withLabels(plain);
+  }
+
+  /** Returns whether an object has the label of this cluster. The operator installs each store as its own release. */
+  isOfCluster(object: Pick<Pod, "metadata">): boolean {
+    const suffixes = ["", "-etcd", "-minio", "-kafka", "-pulsar"];
+    return suffixes.some((suffix) => instanceOf(object) === this.instance + suffix);
   }
 
   kubectl(...words: readonly string[]): Command {

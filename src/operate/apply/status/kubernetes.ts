@@ -1,7 +1,7 @@
 /** Reads the pods of a cluster for `status` and `logs`. It needs no more than the `view` role of the namespace. */
 
 import type { View } from "../../../compiler/read/view.ts";
-import { containersOf, instanceOf, ownerOf } from "../../doctor/collect/pods.ts";
+import { containersOf, ownerOf } from "../../doctor/collect/pods.ts";
 import { routesOf, writtenFirst } from "../../doctor/collect/services.ts";
 import type { Container } from "../../doctor/observations.ts";
 import { identityOf } from "../../doctor/system.ts";
@@ -26,7 +26,7 @@ export async function readNamespaceComponents(namespace: Namespace, view: View):
     .filter(({ metadata, status }) => !metadata.deletionTimestamp && status?.phase !== "Failed");
   const services = ofKind("Service").map((object) => kinds.service.parse(object));
 
-  const isOurs = (pod: Pod): boolean => belongsTo(namespace.instance, pod);
+  const isOurs = (pod: Pod): boolean => namespace.isOfCluster(pod) && isKnownPod(pod);
   const pods = allPods.filter(isOurs);
   const controllers = objects
     .filter(isWorkload)
@@ -44,11 +44,8 @@ export async function readNamespaceComponents(namespace: Namespace, view: View):
   };
 }
 
-/** The operator installs each store as a release of its own. A parent chart's release also has the application. */
-function belongsTo(instance: string, pod: Pod): boolean {
-  const releases = ["", "-etcd", "-minio", "-kafka", "-pulsar"].map((end) => instance + end);
-  if (!releases.some((release) => release === instanceOf(pod))) return false;
-
+/** The release of a parent chart also has the pods of an application. */
+function isKnownPod(pod: Pod): boolean {
   const isGenerated = pod.metadata.labels?.[managerLabel] === "milvusc";
   return isGenerated || containersOf(pod, 0).some((container) => identityOf(container).product);
 }

@@ -14,7 +14,7 @@ import { nameUnreadyNodes, selectedNodeKey } from "../../running/kubernetes/node
 import { kubeObject } from "../../running/kubernetes/objects.ts";
 import { oneOrList } from "../../running/kubernetes/reader.ts";
 import { parsed } from "../../running/output.ts";
-import { readRootPassword } from "../../running/root-password.ts";
+import { type RootPassword, readRootPassword } from "../../running/root-password.ts";
 import { createDigest, linesFor } from "../logs.ts";
 import type { Container, Files, Objects, Observations } from "../observations.ts";
 import { skipped, subject } from "../skipped-checks.ts";
@@ -58,12 +58,14 @@ export interface Request {
   readonly files: Files | undefined;
   readonly view: View | undefined;
   readonly token: string | undefined;
+  /** The root password in the file that `passwords` names. */
+  readonly filePassword?: RootPassword | undefined;
   readonly logs?: LogChoice | undefined;
 }
 
 export async function observeKubernetes(
   session: Session,
-  { platform, namespace, release, files, view, token, logs = "all" }: Request,
+  { platform, namespace, release, files, view, token, filePassword, logs = "all" }: Request,
 ): Promise<Collected> {
   const list = <T>(
     kind: z.ZodMiniType<T>,
@@ -113,8 +115,12 @@ export async function observeKubernetes(
     .filter(isReachable)
     .flatMap((pod) => placedContainersOf(pod, nodes, at))
     .filter((one) => !isPastTask(one, at));
-  const workloads = allWorkloads.filter((one) => isOurs(asPod(one)));
-  if (allPods && deployments && sets && pods.length + workloads.length === 0)
+  const installed = allWorkloads.filter((one) => isOurs(asPod(one)));
+  const isListed = Boolean(allPods && deployments && sets);
+  const instance = release ?? (view && instanceNameOf(view));
+  const isStopped = isListed && pods.length === 0 && hasOnlyData(installed, claims, instance);
+  const workloads = isStopped ? [] : installed;
+  if (isListed && !isStopped && pods.length + workloads.length === 0)
     session.gaps.push(
       skipped(
         subject("deployment", { name: release ?? "Milvus" }),
@@ -152,6 +158,7 @@ export async function observeKubernetes(
     routes,
     releases: [...new Set(pods.filter(milvusRoleOf).flatMap((pod) => instanceOf(pod) ?? []))],
     isOfHelm: workloads.some((one) => milvusRoleOf(asPod(one)) && isHelms(one)) || undefined,
+    isStopped: isStopped || undefined,
     driftedPolicies:
       policies && workloads.length > 0 ? findDriftedPolicies(writtenPolicies, policies) : undefined,
     unreadyNodes: unreadyNodes.flatMap(
@@ -215,7 +222,9 @@ export async function observeKubernetes(
       : [];
   const getSecret = (name: string) => session.run(kubernetesCommands.secrets, [[name]]);
   const rootPassword =
-    view && ownPods.length > 0 ? await readRootPassword(view, getSecret) : undefined;
+    view && ownPods.length > 0
+      ? (filePassword ?? (await readRootPassword(view, getSecret)))
+      : undefined;
 
   const exec: Exec = ({ name, pod }, words, options) =>
     session.run(
@@ -286,6 +295,19 @@ function placedContainersOf(
     ...container,
     pod: container.pod && { ...container.pod, place },
   }));
+}
+
+/** Returns whether only the PVCs of a release are left. The operator's MinIO stays too, scaled to zero. */
+function hasOnlyData(
+  workloads: readonly Workload[],
+  claims: readonly Pick<Pod, "metadata">[],
+  release: string | undefined,
+): boolean {
+  const isIdleStore = ({ metadata, spec }: Workload): boolean =>
+    spec?.replicas === 0 && !milvusRoleOf({ metadata, spec: spec.template?.spec });
+  const isOwnClaim = (claim: Pick<Pod, "metadata">): boolean =>
+    [release, `${release}-etcd`, `${release}-minio`].includes(instanceOf(claim));
+  return release !== undefined && workloads.every(isIdleStore) && claims.some(isOwnClaim);
 }
 
 function isHelms({ metadata }: Workload): boolean {

@@ -77,8 +77,11 @@ export function listCollections(system: System): Collections | undefined {
 
   const { loadedNames, loading, progress = [], asked, total, unlistedDatabases } = reads;
   const percents = new Map(progress.map(({ name, percent }) => [name, percent]));
+  const { copies } = reads;
+  const hasCountedAll = copies?.unknown === undefined && (copies?.asked ?? 0) >= reads.loaded;
   return {
     loaded: loadedNames,
+    mostReplicas: hasCountedAll ? copies?.most : undefined,
     loading: loading.map((name) => ({ name, percent: percents.get(name) })),
     incomplete: listIncomplete(system),
     isComplete: asked === total && !unlistedDatabases && reads.unknown === undefined,

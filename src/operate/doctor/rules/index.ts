@@ -78,6 +78,7 @@ import { incompleteCopy } from "./state/incomplete-copy.ts";
 import { refusedContainer } from "./state/refused-container.ts";
 import { repeatedError } from "./state/repeated-error.ts";
 import { stoppedContainer } from "./state/stopped-container.ts";
+import { strandedReplica } from "./state/stranded-replica.ts";
 import { unexplainedRestart } from "./state/unexplained-restart.ts";
 import { unfinishedProcedure } from "./state/unfinished-procedure.ts";
 import { unknownFailure } from "./state/unknown-failure.ts";
@@ -165,6 +166,7 @@ export const systemRules: readonly SystemRule[] = [
   unwritableLog,
   slowEtcdDisk,
   unknownFailure,
+  strandedReplica,
   unservedRequest,
   misroutedAddress,
   unloadedCollection,

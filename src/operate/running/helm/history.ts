@@ -51,3 +51,10 @@ export function isPending({ status }: Revision): boolean {
 export function hasMilvusChart({ chart }: Revision): boolean {
   return /^milvus-\d/.test(chart);
 }
+
+/** Returns the revision that a rollback went back to. Helm records that only in the description. */
+export function findRollbackTarget(
+  revision: Pick<Revision, "description"> | undefined,
+): string | undefined {
+  return /^Rollback to (\d+)/.exec(revision?.description ?? "")?.[1];
+}

@@ -94,6 +94,13 @@ async function readRevisions(place: ReleasePlace, known: History): Promise<Relea
   };
 }
 
+/** Returns the values of the release together with the defaults of its chart. */
+export async function readComputedValues(place: ReleasePlace, { base }: History): Promise<Fields> {
+  const options = ["--all", `--revision=${base.revision}`, "--output=json"];
+  const command = [...helmCommand(place, "get", "values"), ...options];
+  return parseOutput(values, command, withoutNullValues(await place.tools.read(command)));
+}
+
 async function readHistory(place: ReleasePlace): Promise<History | undefined> {
   const command = [...helmCommand(place, "history"), "--output=json"];
   const ended = await place.tools.attempt(command);

@@ -92,7 +92,7 @@ export const changedCopies = defineChange({
 });
 
 /** Milvus changes the copies of loaded collections only if it is given both their number and their groups. */
-function setsCopies(view: View): boolean {
+export function setsCopies(view: View): boolean {
   return Number(currentText(loadDefault(view, "replicas"))) > 0 && loadGroupsOf(view) !== "";
 }
 

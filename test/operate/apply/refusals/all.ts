@@ -1,13 +1,21 @@
 import { groupBy } from "../../../../src/base/text/lists.ts";
 import { changeExamples } from "./changes.ts";
 import { dataExamples } from "./data.ts";
+import { outageExamples } from "./outages.ts";
 import { ownerExamples } from "./owners.ts";
 import { prerequisiteExamples } from "./prerequisites.ts";
 import { procedureExamples } from "./procedures.ts";
 
 /** The examples of each code. */
 export const examples = groupBy(
-  [dataExamples, procedureExamples, ownerExamples, prerequisiteExamples, changeExamples].flat(),
+  [
+    dataExamples,
+    procedureExamples,
+    ownerExamples,
+    prerequisiteExamples,
+    outageExamples,
+    changeExamples,
+  ].flat(),
   ({ code }) => code,
 );
 

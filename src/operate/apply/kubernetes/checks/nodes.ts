@@ -1,14 +1,15 @@
-/** Warns about pods that no present node can take. It refuses nothing, because an autoscaler may add one. */
+/** Finds pods that no present node can take. That is a warning, unless a running pod would stop for one of them. */
 
 import { defineNotices, message, type Notice } from "../../../../base/diagnostics/notice.ts";
 import { groupBy, listed } from "../../../../base/text/lists.ts";
-import type { Node } from "../../../running/kubernetes/kinds.ts";
-import { listBlockingTaints } from "../../../running/kubernetes/nodes.ts";
-import { isWorkload } from "../../../running/kubernetes/objects.ts";
+import { type Node, scheduling } from "../../../running/kubernetes/kinds.ts";
+import { listBlockingTaints, matchesSelector } from "../../../running/kubernetes/nodes.ts";
+import { isWorkload, type KubeObject } from "../../../running/kubernetes/objects.ts";
 import type { Findings } from "../../installer.ts";
+import { milvusIn } from "../namespace.ts";
 import { parseNodes } from "../unready-nodes.ts";
-import { type Rollout, startsPods } from "./planned-rollout.ts";
-import { formatResource, type PodSpec, parseAmount, parsePodSpec, sumResources } from "./pods.ts";
+import { type Rollout, startsPods, stopsReadyPod } from "./planned-rollout.ts";
+import { findTemplate, formatResource, parseAmount, parsePodSpec, sumResources } from "./pods.ts";
 import { sum } from "./quotas.ts";
 import type { Situation } from "./situation.ts";
 
@@ -32,19 +33,40 @@ const notice = defineNotices({
   },
 });
 
-/** Returns a warning for each reason why new pods would not even fit on empty nodes. */
-export function checkNodes({ rollouts, live, forbidden }: Situation): Partial<Findings> {
-  const starting = rollouts.filter(startsPods).map(({ wanted }) => wanted);
+/** Returns a finding for each reason why new pods would not even fit on empty nodes. */
+export function checkNodes({ rollouts, live, forbidden, removed }: Situation): Partial<Findings> {
+  const starting = rollouts.filter(startsPods);
   if (starting.length === 0) return {};
   if (forbidden.includes("nodes")) return { unchecked: [notice("node-fit")] };
 
   const nodes = parseNodes(live);
-  const byReason = groupBy(starting, (workload) => findMisfit(parsePodSpec(workload), nodes));
-  const warnings = [...byReason].flatMap(([reason, workloads]) => {
-    const names = listed(workloads.map(({ metadata }) => metadata.name));
-    return reason ? notice("no-fitting-node", { names, reason }) : [];
+  const byReason = groupBy(starting, ({ wanted }) => findMisfit(wanted, nodes));
+  const misfits = [...byReason].flatMap(([reason, group]) => {
+    const names = listed(group.map(({ wanted }) => wanted.metadata.name));
+    return reason ? { names, reason, group } : [];
   });
-  return { warnings: warnings.length > 0 ? warnings : checkSums(rollouts, nodes) };
+  if (misfits.length === 0) return { warnings: checkSums(rollouts, nodes) };
+
+  // The steps stop a standalone instance or a coordinator before the roles that replace it have started.
+  const replacesRole = removed.some((object) => object.status?.readyReplicas && milvusIn(object));
+  const causesOutage = (rollout: Rollout): boolean =>
+    stopsReadyPod(rollout) || (replacesRole && milvusIn(rollout.wanted) !== undefined);
+
+  // If pods run although no node is listed, the server hides its nodes, and nothing is known about them.
+  const harmful = misfits.filter(({ group }) => nodes.length > 0 && group.some(causesOutage));
+  return {
+    warnings: misfits
+      .filter((misfit) => !harmful.includes(misfit))
+      .map(({ names, reason }) => notice("no-fitting-node", { names, reason })),
+    refusals: harmful.map(({ names, reason }) => ({
+      code: "unschedulable-pod",
+      reason: `no node can run ${names}: ${reason}`,
+      remedy: [
+        "A running pod would stop, and the new one would stay pending. Correct the node labels, tolerations or",
+        "resource requests, unless an autoscaler will add a suitable node.",
+      ],
+    })),
+  };
 }
 
 /** Adds up, for the nodes of each workload, the pods that can run nowhere else. */
@@ -53,7 +75,7 @@ function checkSums(rollouts: readonly Rollout[], nodes: readonly Node[]): readon
     .filter(({ wanted }) => isWorkload(wanted))
     .map(({ wanted, replicas }) => {
       const pod = parsePodSpec(wanted);
-      const pool = nodes.filter((node) => findMisfit(pod, [node]) === undefined);
+      const pool = nodes.filter((node) => findMisfit(wanted, [node]) === undefined);
       return { replicas, pool, amounts: sumResources(pod) };
     })
     .filter(({ pool }) => pool.length > 0);
@@ -135,15 +157,21 @@ function readCapacity({ status }: Node, resource: string): number {
   return parseAmount(status?.allocatable?.[resource]);
 }
 
-function findMisfit(pod: PodSpec, nodes: readonly Node[]): string | undefined {
+function findMisfit(workload: KubeObject, nodes: readonly Node[]): string | undefined {
   if (nodes.length === 0) return "Kubernetes has no nodes";
 
+  const pod = parsePodSpec(workload);
   const labels = Object.entries(pod.nodeSelector ?? {});
-  const selected = nodes.filter(({ metadata }) =>
+  const labelled = nodes.filter(({ metadata }) =>
     labels.every(([key, value]) => metadata.labels?.[key] === value),
   );
-  if (selected.length === 0)
+  if (labelled.length === 0)
     return `none is labelled ${listed(labels.map((pair) => pair.join("=")))}`;
+
+  const { nodeAffinity } = scheduling.safeParse(findTemplate(workload).spec).data?.affinity ?? {};
+  const required = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  const selected = labelled.filter((node) => matchesSelector(node, required));
+  if (selected.length === 0) return "none matches the required node affinity";
 
   let candidates = selected.filter((node) => listBlockingTaints(pod, node).length === 0);
   if (candidates.length === 0) {

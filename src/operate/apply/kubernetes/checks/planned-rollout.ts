@@ -1,5 +1,5 @@
 /** What the steps do to the pods of one workload. */
-import { isSame } from "../../../../compiler/read/fields.ts";
+import { fieldsOf, isSame } from "../../../../compiler/read/fields.ts";
 import type { KubeObject } from "../../../running/kubernetes/objects.ts";
 import { findTemplate } from "./pods.ts";
 
@@ -26,4 +26,17 @@ export function planRollout(wanted: KubeObject, live: KubeObject | undefined): R
 /** Returns whether new pods are created. The checks judge no others, so that an old fault blocks no unrelated edit. */
 export function startsPods({ live, replicas, isTemplateChanged }: Rollout): boolean {
   return replicas > 0 && (isTemplateChanged || replicas > Number(live?.spec?.replicas ?? 1));
+}
+
+/** Returns whether a ready pod stops before the pod that replaces it is ready. */
+export function stopsReadyPod({ wanted, live, replicas, isTemplateChanged }: Rollout): boolean {
+  if (!isTemplateChanged || !live?.status?.readyReplicas) return false;
+  if (wanted.kind === "StatefulSet") return true;
+
+  // Kubernetes rounds a percentage down.
+  const { type, rollingUpdate } = fieldsOf(wanted.spec?.strategy);
+  const { maxUnavailable = "25%", maxSurge } = fieldsOf(rollingUpdate);
+  const amount = Number.parseInt(String(maxUnavailable), 10);
+  const unavailable = String(maxUnavailable).endsWith("%") ? (replicas * amount) / 100 : amount;
+  return type === "Recreate" || unavailable >= 1 || Number.parseInt(String(maxSurge), 10) === 0;
 }

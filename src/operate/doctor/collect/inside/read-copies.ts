@@ -79,6 +79,9 @@ export async function readCopies(
       }
     return suspects.flatMap((collection, index) => {
       const [replicas, segments] = answers.slice(2 * index) as [Answer, Answer];
+      if ("message" in replicas)
+        copies.most = Math.max(copies.most ?? 0, replicas.message.messages(fields.list).length);
+
       const lack = findLack(replicas, segments, isRecovering);
       return lack ? { collection, ...lack } : [];
     });

@@ -1,5 +1,6 @@
 import { get } from "../../../../compiler/read/node.ts";
 import { currentText } from "../../../../compiler/read/value.ts";
+import { findRollbackTarget } from "../../../running/helm/history.ts";
 import { describeDifference } from "../../release.ts";
 import { helmStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
@@ -35,9 +36,14 @@ export const driftedRelease = defineSystemRule({
     if (release === undefined || lines.length === 0) return;
 
     const rest = lines.length > mostLines ? [`and ${lines.length - mostLines} more`] : [];
+    const revision = findRollbackTarget(release.latest);
+    const rollback = revision && `the release was rolled back to revision ${revision}`;
     report("differs", {
       at: differences.map(({ path }) => get(file?.root, ...path)?.keyAt).find(Boolean),
-      seen: [...lines.slice(0, mostLines), ...rest],
+      help:
+        rollback &&
+        "Find out why the release was rolled back before anybody installs the files, which would undo the rollback.",
+      seen: [...(rollback ? [rollback] : []), ...lines.slice(0, mostLines), ...rest],
       commands: [helmStep(system, "history", release.name)],
       params: { name: release.name },
     });

@@ -1,0 +1,25 @@
+/** The refusals of changes that would take a working Milvus down and then fail. `--allow CODE` overrides each of them. */
+
+export const outageRefusals = {
+  "unschedulable-pod": {
+    summary: "a running pod would be replaced by one that no node can run",
+    why: "The old pod stops first, and the new one stays pending until a suitable node is added.",
+    help:
+      "Correct the node labels, tolerations or resource requests. If an autoscaler will add a suitable node, " +
+      "run `milvusc apply --allow unschedulable-pod`.",
+  },
+  "changed-store-secret": {
+    summary: "a store's Secret has changed since the store started, and the plan restarts pods",
+    why: "Pods read a Secret only when they start, so after the restart the store rejects the credentials of Milvus.",
+    help:
+      "Restore the old value, or restart the store and Milvus together with the commands that the refusal prints. " +
+      "If you know that the credentials are the same, run `milvusc apply --allow changed-store-secret`.",
+  },
+  "stranded-replica": {
+    summary: "there would be fewer query or streaming nodes than loaded in-memory replicas",
+    why: "A replica without a node can't be loaded, and searches that are sent to it can fail.",
+    help:
+      "Keep one node for each replica, or first release the collection and load it with fewer replicas. " +
+      "To scale down anyway, run `milvusc apply --allow stranded-replica`.",
+  },
+} as const;
