@@ -366,6 +366,7 @@ const modules: Readonly<Record<string, Allowed>> = {
   },
   "src/operate/apply": {
     modules: [
+      "src/base/version.ts",
       "src/compiler/survival",
       "src/compiler/rules/security/short-credentials.ts",
       "src/review/guard",

@@ -2,12 +2,16 @@
 
 import { listed } from "../../base/text/lists.ts";
 import type { View } from "../../compiler/read/view.ts";
+import { findRootPassword } from "../../operate/apply/passwords.ts";
 import { analyse, obstacleToWrite } from "../../operate/doctor/analyse.ts";
 import type { Collected } from "../../operate/doctor/collect/inside/inside.ts";
 import { tryWrite } from "../../operate/doctor/collect/inside/try-write.ts";
 import type { Observations, Write } from "../../operate/doctor/observations.ts";
 import { identityOf } from "../../operate/doctor/system.ts";
+import type { RootPassword } from "../../operate/running/root-password.ts";
+import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
+import type { Deployment } from "./deployment.ts";
 
 /** No message repeats the value of the flag: somebody may have put the token itself there. */
 export function tokenOf(call: Call): string | undefined {
@@ -52,4 +56,15 @@ function requireOneMilvus(seen: Observations, view: View | undefined): void {
       `--write needs one deployment, and ${seen.place} has several of Milvus`,
       "Run the doctor without --write.",
     );
+}
+
+/** Returns the root password in the file that `passwords` names. `--save` never sees that file. */
+export function readFilePassword(
+  { host }: Call,
+  { view, files }: Deployment,
+): RootPassword | undefined {
+  if (view?.passwords === undefined) return undefined;
+
+  const text = contentOf(host, host.paths.resolve(files.folder, view.passwords));
+  return text === undefined ? undefined : findRootPassword({ name: view.passwords, text });
 }

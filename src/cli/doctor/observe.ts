@@ -7,7 +7,6 @@ import { readStamp } from "../../compiler/emit/stamp.ts";
 import { isWithin } from "../../compiler/read/paths.ts";
 import { resolvedOf } from "../../compiler/read/value.ts";
 import type { View } from "../../compiler/read/view.ts";
-import { findRootPassword } from "../../operate/apply/passwords.ts";
 import { subjectOf } from "../../operate/doctor/analyse.ts";
 import { readDeletion } from "../../operate/doctor/collect/deletion.ts";
 import { observeEngine } from "../../operate/doctor/collect/engine.ts";
@@ -34,10 +33,9 @@ import { chooseProgram, programs } from "../../operate/running/docker/choice.ts"
 import { type Inspected, labelOf } from "../../operate/running/docker/objects.ts";
 import { isFromCheckout } from "../../operate/running/docker/origin.ts";
 import { logIn } from "../../operate/running/kubernetes/login.ts";
-import type { RootPassword } from "../../operate/running/root-password.ts";
 import { contentOf } from "../../review/repository/files/sources.ts";
 import { type Call, UsageError } from "../command.ts";
-import { tokenOf, writeIfSafe } from "./client.ts";
+import { readFilePassword, tokenOf, writeIfSafe } from "./client.ts";
 import {
   ambiguity,
   type Deployment,
@@ -196,14 +194,6 @@ async function onKubernetes(
     notLookedAt: [...collected.seen.notLookedAt, ...helm.gaps],
   };
   return { ...collected, seen, view };
-}
-
-/** The file stays out of the observations, so that `--save` cannot keep it. */
-function readFilePassword({ host }: Call, { view, files }: Deployment): RootPassword | undefined {
-  if (view?.passwords === undefined) return undefined;
-
-  const text = contentOf(host, host.paths.resolve(files.folder, view.passwords));
-  return text === undefined ? undefined : findRootPassword({ name: view.passwords, text });
 }
 
 function chooseContext(call: Call, deployments: readonly Deployment[]): string | undefined {

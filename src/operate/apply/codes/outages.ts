@@ -1,4 +1,4 @@
-/** The refusals of changes that would take a working Milvus down and then fail. `--allow CODE` overrides each of them. */
+/** The refusals of changes that would take a working Milvus down and then fail. `--allow CODE` overrides them. */
 
 export const outageRefusals = {
   "unschedulable-pod": {

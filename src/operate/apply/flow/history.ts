@@ -1,4 +1,4 @@
-/** Relates a run to the earlier ones: warns if it would undo a colleague's apply, and says how to get back after a failure. */
+/** Warns if a run would undo a colleague's apply, and says how to get back after a run has failed. */
 
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { pathWord } from "../../../base/text/shell.ts";
@@ -16,11 +16,14 @@ import type { Session } from "./session.ts";
 const notice = defineNotices({
   "missing-commit": {
     effect: "none",
-    text: message`this plan may undo someone else's work. The cluster was last applied on ${"revision"}, and your checkout doesn't contain that commit. Pull or merge it before you apply.`,
+    text: message`this plan may undo someone else's work.
+      The cluster was last applied on ${"revision"}, and your checkout doesn't contain that commit.
+      Pull or merge it before you apply.`,
   },
   "uncommitted-apply": {
     effect: "none",
-    text: message`this plan may undo changes that were never committed. The cluster was last applied on ${"revision"}, and your checkout doesn't have those changes.`,
+    text: message`this plan may undo changes that were never committed.
+      The cluster was last applied on ${"revision"}, and your checkout doesn't have those changes.`,
   },
 });
 

@@ -66,7 +66,9 @@ export async function checkLoadedReplicas(
     .map(
       ({ role, to }): Refusal => ({
         code: "stranded-replica",
-        reason: `a collection is loaded with ${needed} in-memory replicas, but ${role} would have only ${counted(to, "node")}`,
+        reason:
+          `a collection is loaded with ${needed} in-memory replicas, ` +
+          `but ${role} would have only ${counted(to, "node")}`,
         remedy: [
           `Each replica needs its own ${role}. Keep at least ${needed}, or first release the collection and load it`,
           `again with replica_number=${to}.`,

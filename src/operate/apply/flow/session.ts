@@ -57,9 +57,12 @@ export function reportRefusals(
   output.refusals(report.refusals);
 }
 
+const otherOptions = "allow|upgrade|rollback|move|delete-copy|set-root|dry-run|no-prune|yes";
 /** A command that names neither a file nor a cluster. */
-const bareCommand =
-  /\bmilvusc (?:apply|stop|destroy)(?=$|`| +#| --(?:allow|upgrade|rollback|move|delete-copy|set-root|dry-run|no-prune|yes)\b)/g;
+const bareCommand = new RegExp(
+  `\\bmilvusc (?:apply|stop|destroy)(?=$|\`| +#| --(?:${otherOptions})\\b)`,
+  "g",
+);
 
 /** Returns the advice with the user's file and options in each command, so that it works on the same cluster. */
 export function withSelection(advice: string, { selection }: Request): string {

@@ -52,7 +52,8 @@ import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
 const notice = defineNotices({
   "undone-rollback": {
     effect: "none",
-    text: message`this plan undoes a rollback. Someone rolled the Helm release back to revision ${"revision"}, so find out why before you apply.`,
+    text: message`this plan undoes a rollback.
+      Someone rolled the Helm release back to revision ${"revision"}, so find out why before you apply.`,
   },
   "unread-release-objects": {
     effect: "none",

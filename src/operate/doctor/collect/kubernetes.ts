@@ -33,7 +33,14 @@ import {
   readVolumes,
   selectMovableClaims,
 } from "./nodes.ts";
-import { containersOf, instanceNameOf, instanceOf, isStoppingMilvus } from "./pods.ts";
+import {
+  containersOf,
+  hasOnlyData,
+  instanceNameOf,
+  instanceOf,
+  isStoppingMilvus,
+  milvusRoleOf,
+} from "./pods.ts";
 import { findDriftedPolicies, listWrittenPolicies } from "./policies.ts";
 import { procedureInNamespace } from "./procedures.ts";
 import { routesOf, serviceAt, writtenFirst } from "./services.ts";
@@ -297,27 +304,8 @@ function placedContainersOf(
   }));
 }
 
-/** Returns whether only the PVCs of a release are left. The operator's MinIO stays too, scaled to zero. */
-function hasOnlyData(
-  workloads: readonly Workload[],
-  claims: readonly Pick<Pod, "metadata">[],
-  release: string | undefined,
-): boolean {
-  const isIdleStore = ({ metadata, spec }: Workload): boolean =>
-    spec?.replicas === 0 && !milvusRoleOf({ metadata, spec: spec.template?.spec });
-  const isOwnClaim = (claim: Pick<Pod, "metadata">): boolean =>
-    [release, `${release}-etcd`, `${release}-minio`].includes(instanceOf(claim));
-  return release !== undefined && workloads.every(isIdleStore) && claims.some(isOwnClaim);
-}
-
 function isHelms({ metadata }: Workload): boolean {
   return metadata.labels?.["app.kubernetes.io/managed-by"] === "Helm";
-}
-
-function milvusRoleOf(pod: Pod): string | undefined {
-  return containersOf(pod, 0)
-    .map(identityOf)
-    .find(({ role }) => role === "milvus")?.component;
 }
 
 /** The operator installs the stores of `NAME` as `NAME-etcd` and so on. Pods without such labels all count. */

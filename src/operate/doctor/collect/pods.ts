@@ -3,7 +3,7 @@
 import { parseQuantity } from "../../../compiler/model/quantity.ts";
 import { textAt } from "../../../compiler/read/node.ts";
 import type { View } from "../../../compiler/read/view.ts";
-import type { ContainerSpec, Metadata, Pod } from "../../running/kubernetes/kinds.ts";
+import type { ContainerSpec, Metadata, Pod, Workload } from "../../running/kubernetes/kinds.ts";
 import type { Container } from "../observations.ts";
 import { identityOf } from "../system.ts";
 import { timeOf } from "./session.ts";
@@ -130,4 +130,23 @@ function containerOf(
     exitCode: end?.exitCode,
     wasOutOfMemory: end?.reason === "OOMKilled" || undefined,
   };
+}
+
+export function milvusRoleOf(pod: Pod): string | undefined {
+  return containersOf(pod, 0)
+    .map(identityOf)
+    .find(({ role }) => role === "milvus")?.component;
+}
+
+/** Returns whether only the PVCs of a release are left. The operator's MinIO stays too, scaled to zero. */
+export function hasOnlyData(
+  workloads: readonly Workload[],
+  claims: readonly Pick<Pod, "metadata">[],
+  release: string | undefined,
+): boolean {
+  const isIdleStore = ({ metadata, spec }: Workload): boolean =>
+    spec?.replicas === 0 && !milvusRoleOf({ metadata, spec: spec.template?.spec });
+  const isOwnClaim = (claim: Pick<Pod, "metadata">): boolean =>
+    [release, `${release}-etcd`, `${release}-minio`].includes(instanceOf(claim));
+  return release !== undefined && workloads.every(isIdleStore) && claims.some(isOwnClaim);
 }

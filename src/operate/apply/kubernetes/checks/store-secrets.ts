@@ -17,7 +17,8 @@ import { isReady, isTerminating, parsePodSpec } from "./pods.ts";
 const notice = defineNotices({
   "changed-store-secret": {
     effect: "none",
-    text: message`${"reason"}. If Milvus or the store restarts, the store will reject Milvus. To restart both together, see "Change a Secret" in \`milvusc explain passwords\`.`,
+    text: message`${"reason"}. If Milvus or the store restarts, the store will reject Milvus.
+      To restart both together, see "Change a Secret" in \`milvusc explain passwords\`.`,
   },
   "store-secret": {
     effect: "none",

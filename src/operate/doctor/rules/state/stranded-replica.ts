@@ -13,7 +13,7 @@ export const strandedReplica = defineSystemRule({
   why:
     "Each in-memory replica needs its own query node, and in Milvus 2.6 and later its own streaming node. " +
     "A replica without one can't be loaded, and waiting doesn't help.",
-  help: "Add nodes until there is one for each replica, or release the collection and load it with a lower `replica_number`.",
+  help: "Add a node for each replica, or release the collection and load it with a lower `replica_number`.",
   source: "the doctor's own request",
   messages: {
     stranded: message`a collection has ${"replicas"} in-memory replicas, but ${"role"} has only ${"nodes"}`,
