@@ -5,7 +5,8 @@
  *
  * A folder comes from `helm pull --untar`, or is charts/milvus of the chart's repository. Needs `tar` for the latter.
  *
- * With Helm's path in MILVUSC_HELM, it also renders the charts, and records what their keys and the steps between them change.
+ * With Helm's path in MILVUSC_HELM, it also renders the charts, and records what their keys and the steps
+ * between them change.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { loadSource } from "./load-generator.mjs";

@@ -123,12 +123,14 @@ const modules: Readonly<Record<string, Allowed>> = {
       "src/base/version.ts",
       ...finding,
       "src/compiler/catalog/charts/store-policies.ts",
+      "src/review/changes/chart",
       "src/compiler/syntax",
       "src/compiler/rules",
       "src/compiler/emit",
       podFields,
     ],
   },
+  "src/review/changes/chart": { modules: [...reading, "src/compiler/catalog/charts"] },
   "src/operate/scripts": {
     modules: [
       "src/operate/running/kubernetes/labels.ts",

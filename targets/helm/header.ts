@@ -3,7 +3,6 @@
 import { groupBy } from "../../src/base/text/lists.ts";
 import { shellWord } from "../../src/base/text/shell.ts";
 import { chartName, chartRepository } from "../../src/compiler/catalog/charts/index.ts";
-import { usualHandoverSeconds } from "../../src/compiler/catalog/milvus/handover.ts";
 import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
 import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
@@ -236,12 +235,15 @@ export function drainFields(
   return { spec: { template: { spec: { containers: [{ name, lifecycle }] } } } };
 }
 
+/** The default grace period of a proxy and of the smallest nodes. */
+const sharedSeconds = 60;
+
 function gracePatches(layout: Installation): readonly WantedPatch[] {
   const roles = slotsOf(layout, "role").filter(
     ({ component }) => component.isStopSet || !layout.hasChartDefaults,
   );
   // Small roles share one time, and so one command. It must not depend on another role, or both would restart.
-  const least = layout.deployment.mode === "standalone" ? 0 : usualHandoverSeconds(0);
+  const least = layout.deployment.mode === "standalone" ? 0 : sharedSeconds;
   const bySeconds = groupBy(roles, ({ component }) =>
     component.isStopSet ? component.stopSeconds : Math.max(component.stopSeconds, least),
   );

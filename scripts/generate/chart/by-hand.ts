@@ -19,5 +19,8 @@ export const retaggedCharts: Readonly<Record<string, string>> = {
   "5.0.22": "2.6.18",
 };
 
-/** The charts whose keys are rendered one by one, which takes half a minute each. Other charts use the next of these. */
+/**
+ * The charts whose keys are rendered one by one, which takes half a minute each. Other charts use the next of
+ * these.
+ */
 export const chartsWithKeyEffects: readonly string[] = ["4.1.36", "4.2.58", "5.0.19"];

@@ -42,6 +42,8 @@ export interface FoundChange {
   readonly object: string;
   /** Each of them, if `object` lists several. */
   readonly objects?: readonly string[] | undefined;
+  /** The component whose containers are replaced. Its name is the same in every format. */
+  readonly component?: string;
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;

@@ -1,5 +1,6 @@
 /**
- * Without Helm, `diff` names the workloads whose pods the chart replaces. The edits are drawn from the chart's keys. The
+ * Without Helm, `diff` names the workloads whose pods the chart replaces. The edits are drawn from the chart's
+ * keys. The
  * table of effects was recorded on the chart's defaults with made-up values, so it has seen neither these bases nor
  * these values. `MILVUSC_COUNT` is the number of edits, and `MILVUSC_SEED` draws others.
  */

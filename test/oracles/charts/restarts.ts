@@ -82,7 +82,10 @@ function commonName(name: string): string {
     .replace(/(?<=node)-.*/, "");
 }
 
-/** A StatefulSet replaces one pod at a time. Brokers and proxies of Pulsar need no quorum, and its other tools no pod. */
+/**
+ * A StatefulSet replaces one pod at a time. Brokers and proxies of Pulsar need no quorum, and its other tools no
+ * pod.
+ */
 export function interrupts({ kind, metadata, spec }: Tree): boolean {
   if (/-(?:recovery|toolset|attu|cdc|exporter|manager)$/.test(metadata.name)) return false;
 

@@ -94,3 +94,29 @@ spec:
   const changes = await changesBetween(resource(""), resource(larger));
   expect(changes).toMatchObject([{ object: "pulsar.broker", rank }]);
 });
+
+test("a chart version that moves into a variable invents no other defaults", async () => {
+  const release = (version: string): string => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: milvus, namespace: milvus }
+spec:
+  chart: { spec: { chart: milvus, version: "${version}", sourceRef: { kind: HelmRepository, name: milvus } } }
+  values: { image: { all: { tag: v2.3.5 } } }`;
+
+  const changes = await changesBetween(release("4.1.13"), release("$CHART"));
+  expect(changes).toMatchObject([{ code: "changed-chart" }]);
+});
+
+test("more memory for the query nodes of a cluster file restarts only them on Helm", async () => {
+  const [before, after] = ["8Gi", "32Gi"].map((memory) => [
+    {
+      name: "a.mvs",
+      text: `cluster a distributed < milvus 2.6.27; querynode x2 { memory ${memory} } >`,
+    },
+  ]);
+  const [{ changes }] = (await diff(before, after, { targets: ["helm"] })).differences;
+  expect(changes.filter(({ rank }) => rank !== "restart")).toEqual([]);
+  expect(changes.filter(({ code }) => code === "rolling-restart")).toMatchObject([
+    { object: "queryNode" },
+  ]);
+});

@@ -1,4 +1,7 @@
-/** `diff` says what an edit costs: each smaller amount with both figures, and the pods that another chart may replace. */
+/**
+ * `diff` says what an edit costs: each smaller amount with both figures, and the pods that another chart may
+ * replace.
+ */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 

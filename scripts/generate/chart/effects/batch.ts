@@ -28,7 +28,10 @@ export function withValue(values: unknown, [[key, ...rest], value]: Assignment):
   return { ...map, [key]: withValue(map[key], [rest, value]) };
 }
 
-/** Returns the output of each job, or undefined if Helm fails on it. `folder` must be a copy, because it is written to. */
+/**
+ * Returns the output of each job, or undefined if Helm fails on it. `folder` must be a copy, because it is written
+ * to.
+ */
 export function renderJobs(
   folder: string,
   defaults: ValueMap,

@@ -119,7 +119,10 @@ export function isLongDefault(value: unknown): boolean {
   return typeof value === "object" && value !== null && Object.keys(value).length > 0;
 }
 
-/** Returns the targets that each probe changes. A probe on which Helm fails is repeated with values of another shape. */
+/**
+ * Returns the targets that each probe changes. A probe on which Helm fails is repeated with values of another
+ * shape.
+ */
 function runProbes(
   folder: string,
   section: Path,

@@ -10,7 +10,10 @@ export function podOf(section: readonly string[], file: string): string {
   return [...section, name].filter((part) => part !== "").join(".");
 }
 
-/** Returns what differs, as the targets of an effect: `pod:etcd`, `fixed:etcd`, `replicas:etcd`, or an object's kind. */
+/**
+ * Returns what differs, as the targets of an effect: `pod:etcd`, `fixed:etcd`, `replicas:etcd`, or an object's
+ * kind.
+ */
 export function compareOutputs(before: string, after: string, pod: string): readonly string[] {
   if (before === after) return [];
 

@@ -1,4 +1,7 @@
-/** Replaces the variables and the dot in an expression of a template with the values of the chart that they stand for. */
+/**
+ * Replaces the variables and the dot in an expression of a template with the values of the chart that they stand
+ * for.
+ */
 import type { Expression } from "./syntax.ts";
 
 export type Term =

@@ -11,7 +11,8 @@ export interface Requirement {
 export interface Effect {
   /**
    * `pod:NAME` for a pod template, `fixed:NAME` for an immutable field of its workload, `replicas:NAME` for their
-   * number, or the kind of another object. A name is a role such as `querynode`, or a section such as `pulsarv3.broker`.
+   * number, or the kind of another object. A name is a role such as `querynode`, or a section such as
+   * `pulsarv3.broker`.
    */
   readonly targets: readonly string[];
   readonly condition: readonly Requirement[];

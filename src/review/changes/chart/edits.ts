@@ -1,4 +1,7 @@
-/** Finds the values of a chart that differ between two sides, and what Helm would render differently because of each. */
+/**
+ * Finds the values of a chart that differ between two sides, and what Helm would render differently because of
+ * each.
+ */
 import type { Span } from "../../../base/text/source.ts";
 import { storeVariables } from "../../../compiler/catalog/charts/long-defaults.ts";
 import { isEmptyValue, isSame } from "../../../compiler/read/fields.ts";
@@ -86,7 +89,10 @@ function isChanged(sides: Sides, path: Path): boolean {
   return Boolean(hasLongDefault) || !isSameSetting(old, now, isListed);
 }
 
-/** Templates treat an empty value like a missing one, unless it is in a map that they copy whole, such as `nodeSelector`. */
+/**
+ * Templates treat an empty value like a missing one, unless it is in a map that they copy whole, such as
+ * `nodeSelector`.
+ */
 function isSameSetting(old: unknown, now: unknown, isListed: boolean): boolean {
   const isUnset = (value: unknown): boolean =>
     value === undefined || (isListed && (value === "" || isEmptyValue(value)));

@@ -1,4 +1,7 @@
-/** Gives each workload of a chart the edits that reach its pods, and splits Pulsar and Kafka into their StatefulSets. */
+/**
+ * Gives each workload of a chart the edits that reach its pods, and splits Pulsar and Kafka into their
+ * StatefulSets.
+ */
 import { type Fields, fieldsOf } from "../../../compiler/read/fields.ts";
 import { countOf } from "../../../compiler/read/kubernetes/objects.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";

@@ -67,6 +67,7 @@ export function describeReplacement(change: ComponentChange): FoundChange {
   return {
     object: namesOf(replaced),
     objects: replaced.map(({ name }) => name),
+    component: name,
     message: describeValues(change),
     consequence: "restarted",
     causes: [...values.flatMap(({ causes = [] }) => causes), ...causesOf(name, labels)],

@@ -33,10 +33,7 @@ export function findingsOf(
     const { difference, edits } = deployment;
     const accepted = (change: Change) => withAcceptance(session, trees, deployment, change);
     const compared = withHint(deployment, all, renders);
-    const restarts = renders.restartsOf(deployment);
-    // The table of effects only stands in for a render. It still knows better which line is the cause.
-    const hinted = restarts ? compared.filter((change) => !isRestart(change)) : compared;
-    const cause = compared.find(isRestart)?.at;
+    const { kept: hinted, missed } = checkRestarts(compared, renders.restartsOf(deployment));
     // A deleted template has not gone through the comparison that applies `allow`, so that is done here.
     const earlier = (difference.before ?? difference.after) ? hinted : hinted.map(accepted);
     const rendered = edits
@@ -45,7 +42,7 @@ export function findingsOf(
     const found = [
       ...unexplainedOf(deployment, all, renders),
       ...deployment.changes,
-      ...(restarts ?? []).map((change) => ({ ...change, at: cause ?? change.at })),
+      ...missed,
       ...renders.unforeseenChangesOf(deployment),
       ...rendered.flatMap(({ changes, at }) => changes.map((change) => ({ ...change, at }))),
     ];
@@ -66,6 +63,24 @@ export function findingsOf(
     const heading = isRevised && { note: undefined, rank: worstRank(changes) };
     return { ...difference, ...heading, changes, warnings: uniqueNotices(warnings) };
   });
+}
+
+/**
+ * Lets a render decide which pods restart. Where the table of effects agrees, its change is kept, because that names
+ * the key and the line that the user edited.
+ */
+function checkRestarts(
+  changes: readonly Change[],
+  rendered: readonly Change[] | undefined,
+): { readonly kept: readonly Change[]; readonly missed: readonly Change[] } {
+  if (rendered === undefined) return { kept: changes, missed: [] };
+
+  const isAmong = (others: readonly Change[], change: Change): boolean =>
+    others.some(({ code, component }) => code === change.code && component === change.component);
+  return {
+    kept: changes.filter((change) => !isRestart(change) || isAmong(rendered, change)),
+    missed: rendered.filter((change) => !isAmong(changes, change)),
+  };
 }
 
 function isProvidedSecret({ code, object }: Change, { sides }: EditedDeployment): boolean {
