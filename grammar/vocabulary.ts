@@ -297,11 +297,10 @@ export const statements = {
       },
     ),
   }),
-  "data-check": entry(
-    "whether Milvus starts only with stores that belong together. Helm and the operator have no data check",
-    "on | off",
-    { default: "on for Compose and Kubernetes manifests", example: "data-check off" },
-  ),
+  "data-check": entry("whether Milvus starts only with stores that belong together", "on | off", {
+    default: "on, except with `defaults chart`",
+    example: "data-check off",
+  }),
   authorization: entry("whether clients must log in to Milvus", "on | off", {
     default: "`off`",
     example: 'authorization on { root secret "milvus-root" }',

@@ -6,13 +6,20 @@ import { chartName, chartRepository } from "../../src/compiler/catalog/charts/in
 import { deploymentOf } from "../../src/compiler/emit/charts/groups.ts";
 import { claimSteps, nameLines } from "../../src/compiler/emit/charts/header.ts";
 import { type Installation, slotsOf } from "../../src/compiler/emit/charts/installation.ts";
+import {
+  describeStartScript,
+  startScriptSteps,
+} from "../../src/compiler/emit/charts/start-script.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
 import {
   changeLines,
   gitOpsLines,
   instructions,
 } from "../../src/compiler/emit/kubernetes/header.ts";
-import { passwordsSecretOf } from "../../src/compiler/emit/kubernetes/requirements.ts";
+import {
+  namespaceSteps,
+  passwordsSecretOf,
+} from "../../src/compiler/emit/kubernetes/requirements.ts";
 import { passwordLines, passwordSteps } from "../../src/compiler/emit/own-values/passwords.ts";
 import {
   applyFile,
@@ -30,7 +37,11 @@ export const objectsFile = "network-policies.yaml";
 
 export function leftOut(layout: Installation, contents: string, form: Form): string | undefined {
   const tool = gitOpsOf(layout.deployment, layout.target)?.tool;
-  const parts = [contents, tool && `the files for ${gitOpsNames[tool]}`].filter(Boolean);
+  const parts = [
+    describeStartScript(layout),
+    contents,
+    tool && `the files for ${gitOpsNames[tool]}`,
+  ].filter(Boolean);
   if (form !== "stream" || parts.length === 0) return undefined;
   return `Left out: ${parts.join(", ")}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`;
 }
@@ -49,7 +60,7 @@ export function valuesHeader(
     ...contextLines(context),
     ...passwordLines(layout),
     ...gitOpsLines(layout),
-    ...printSteps(listSteps(layout, omission ? "" : contents), context),
+    ...printSteps(listSteps(layout, omission ? "" : contents, form), context),
     ...(omission ? [omission] : []),
     ...retryLines(layout),
     ...changeLines(layout),
@@ -60,14 +71,21 @@ export function valuesHeader(
 }
 
 /** Returns the steps of an installation. `contents` says what the second file holds, and is empty without one. */
-export function listSteps(layout: Installation, contents: string): readonly InstallStep[] {
+export function listSteps(
+  layout: Installation,
+  contents: string,
+  form: Form = "files",
+): readonly InstallStep[] {
   const beside: InstallStep = {
     label: "Also",
     action: applyFile(objectsFile),
     why: `holds ${contents}`,
     file: objectsFile,
   };
+  const script = form === "stream" ? [] : startScriptSteps(layout);
+  const namespace = namespaceSteps(layout).map((step) => ({ ...step, why: "unless it exists" }));
   return [
+    ...(script.length === 0 ? [] : [...namespace, ...script]),
     ...passwordSteps(layout),
     ...passwordsSecretSteps(layout),
     ...claimSteps(layout),

@@ -17,6 +17,7 @@ import {
 } from "../../src/compiler/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
+import { startScriptFiles } from "../../src/compiler/emit/charts/start-script.ts";
 import {
   kubernetesSteps,
   prerequisiteLines,
@@ -70,6 +71,18 @@ const objectsOf = once((layout: Installation): readonly KubernetesObject[] => [
   ...monitoring(layout),
 ]);
 
+function objectsFiles(layout: Installation): readonly Artifact[] {
+  const objects = objectsOf(layout);
+  if (objects.length === 0) return [];
+
+  const header = [
+    `Holds what the chart lacks: ${contentsOf(objects)}.`,
+    `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
+  ];
+  const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
+  return [yamlFile(objectsFile, header, marked)];
+}
+
 export const helm: Target = {
   ...summary,
   supports: (input) => {
@@ -108,8 +121,7 @@ export const helm: Target = {
   },
   emit: (input, form: Form = "files"): readonly Artifact[] => {
     const layout = layoutOf(input);
-    const objects = objectsOf(layout);
-    const contents = contentsOf(objects);
+    const contents = contentsOf(objectsOf(layout));
     const main = yamlFile(
       valuesFile,
       valuesHeader(layout, contents, form),
@@ -118,17 +130,8 @@ export const helm: Target = {
     );
     if (form === "stream") return [main];
     const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
-    if (objects.length === 0) return [main, ...gitOpsFiles(layout, []), ...scripts];
-    const header = [
-      `Holds what the chart lacks: ${contents}.`,
-      `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
-    ];
-    const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
-    return [
-      main,
-      yamlFile(objectsFile, header, marked),
-      ...gitOpsFiles(layout, [objectsFile]),
-      ...scripts,
-    ];
+    const manifests = [...objectsFiles(layout), ...startScriptFiles(layout)];
+    const paths = manifests.map(({ path }) => path);
+    return [main, ...manifests, ...gitOpsFiles(layout, paths), ...scripts];
   },
 };

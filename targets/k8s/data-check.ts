@@ -1,6 +1,6 @@
 /** The data check on Kubernetes: its script and its record are ConfigMaps. */
 import { noted, type Yaml } from "../../src/compiler/emit/artifact.ts";
-import { checkScript } from "../../src/compiler/emit/data-check/script.ts";
+import { afreshName, checkScript } from "../../src/compiler/emit/data-check/script.ts";
 import type { Layout } from "../../src/compiler/emit/kubernetes/layout.ts";
 import {
   type KubernetesObject,
@@ -20,7 +20,6 @@ import type { Component, Deployment, Variable } from "../../src/compiler/model/s
 
 const recordName = "data-check";
 const scriptName = "data-check-script";
-const afreshName = "data-check-afresh";
 const [folder, file] = ["/data-check", "data-check.sh"];
 
 function hasCheck(deployment: Deployment): boolean {

@@ -177,6 +177,12 @@ function ofRole(plainLeaf: Leaf, subject: Subject): Leaf {
         : [],
     });
   if (key === "image") return imageLeaf(leaf, component, layout);
+  // A command of the user's replaces ours, and with it the start script.
+  if (key === "commands")
+    return {
+      ...opinionIf(layout.deployment.dataCheck !== "on", leaf),
+      yieldsTo: [[...rolesPath, key]],
+    };
   if (key === "port") return assumedIf(true, leaf);
   if (key === "serviceType")
     return assumedIf(true, opinionIf(!layout.options.choiceOf("service"), leaf));

@@ -17,6 +17,11 @@ import {
 } from "../../src/compiler/emit/charts/network.ts";
 import { autoscalers, budgets } from "../../src/compiler/emit/charts/scaling.ts";
 import { installationQuota, installationSize } from "../../src/compiler/emit/charts/size.ts";
+import {
+  startScriptFiles,
+  startScriptObjects,
+  startScriptSteps,
+} from "../../src/compiler/emit/charts/start-script.ts";
 import { contextLines } from "../../src/compiler/emit/header.ts";
 import {
   changeLines,
@@ -145,9 +150,13 @@ export const operator: Target = {
       ? (mergedValues(programValues(layout)) as Yaml)
       : resource(layout);
     const alone = (...more: readonly Yaml[]) =>
-      yamlFile(resourceFile, resourceHeader(layout, []), [main, ...more]);
-    if (form === "stream") return [alone(...objects)];
-    const scripts = [...restoreScript(layout), ...standbyScript(input.deployment, summary.name)];
+      yamlFile(resourceFile, resourceHeader(layout, [], form), [main, ...more]);
+    if (form === "stream") return [alone(...objects, ...startScriptObjects(layout))];
+    const scripts = [
+      ...startScriptFiles(layout),
+      ...restoreScript(layout),
+      ...standbyScript(input.deployment, summary.name),
+    ];
     if (objects.length === 0) return [alone(), ...scripts];
     const apply = printAction(applyFile(servicesFile), layout.context);
     const header = [
@@ -155,7 +164,7 @@ export const operator: Target = {
       `Apply in addition to the resource ${layout.name}: ${apply}`,
     ];
     return [
-      yamlFile(resourceFile, resourceHeader(layout, objects), [main]),
+      yamlFile(resourceFile, resourceHeader(layout, objects, form), [main]),
       yamlFile(servicesFile, header, objects),
       ...scripts,
     ];
@@ -167,6 +176,7 @@ export const operator: Target = {
 function listSteps(
   layout: Installation,
   beside: readonly KubernetesObject[],
+  form: Form = "files",
 ): readonly InstallStep[] {
   const { deployment, target, context } = layout;
   const needed = neededOperator(layout);
@@ -195,6 +205,7 @@ function listSteps(
     ...(externalOf(deployment, "objects") === undefined ? [] : [bucket]),
     ...passwordSteps(layout),
     ...claimSteps(layout),
+    ...(form === "stream" ? [] : startScriptSteps(layout)),
     {
       label: "Start",
       action: applyResource(resourceFile, passwordsOf(deployment, target)?.file, context),
@@ -206,12 +217,13 @@ function listSteps(
 function resourceHeader(
   layout: Installation,
   beside: readonly KubernetesObject[],
+  form: Form,
 ): readonly string[] {
   return [
     ...contextLines(layout.context),
     ...gitOpsLines(layout),
     ...passwordLines(layout),
-    ...printSteps(listSteps(layout, beside), layout.context),
+    ...printSteps(listSteps(layout, beside, form), layout.context),
     ...changeLines(layout),
     ...nameLines(layout),
     ...instructions(layout, `milvus ${layout.name}`),

@@ -1,5 +1,6 @@
 /** Which stores of a program can lose an acknowledged write if all their hosts lose power. */
 
+import { findStartScriptObstacle } from "../catalog/charts/start-script.ts";
 import { productOf } from "../catalog/products.ts";
 import {
   type Durability,
@@ -26,7 +27,12 @@ export function listUnsyncedStores(deployment: Deployment, target: string): Unsy
     listServersWithDisk(store, deployment)
       .flatMap(
         (server) =>
-          judgeServer(store, withDeployedVariables(server, deployment, target), target) ?? [],
+          judgeServer(
+            store,
+            withDeployedVariables(server, deployment, target),
+            deployment,
+            target,
+          ) ?? [],
       )
       .slice(0, 1),
   );
@@ -64,13 +70,14 @@ function withDeployedVariables(
 function judgeServer(
   store: Dependency,
   server: Component,
+  deployment: Deployment,
   target: string,
 ): UnsyncedStore | undefined {
   const durability = durabilityOf(store.product);
   if (durability === undefined) return undefined;
 
   if (durability.folder !== undefined) {
-    const obstacle = findObstacle(store, target);
+    const obstacle = findObstacle(store, deployment, target);
     return store.syncs && !obstacle ? undefined : { store, durability, server, obstacle };
   }
 
@@ -86,9 +93,13 @@ function judgeServer(
   return wrongSwitch && { store, durability, server, wrongSwitch };
 }
 
-function findObstacle({ placement }: Dependency, target: string): string | undefined {
+function findObstacle(
+  { placement }: Dependency,
+  deployment: Deployment,
+  target: string,
+): string | undefined {
   return placement === "inside" && hasChart(target)
-    ? "the installer decides the command of Milvus"
+    ? findStartScriptObstacle(deployment, target)
     : undefined;
 }
 

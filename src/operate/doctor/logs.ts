@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../base/text/lists.ts";
 import { harmlessTexts, signatures } from "../../compiler/catalog/signatures.ts";
+import { leadsToDataCheck } from "../../compiler/model/start-script.ts";
 import { dataCheckPrefix, verdictKindOf } from "./evidence/data-check.ts";
 import type { Container, LogEntry } from "./observations.ts";
 import { stopText } from "./system.ts";
@@ -16,8 +17,8 @@ function isWell({ state, health }: Container): boolean {
   return state === "running" && health === "healthy";
 }
 
-export function runsDataCheck({ command }: Container): boolean {
-  return command.some((word) => /data.check/.test(word));
+export function runsDataCheck({ command, variables }: Container): boolean {
+  return command.some((word) => /data.check/.test(word)) || leadsToDataCheck(variables.PATH);
 }
 
 /** How many lines to ask for. The cause of a crash comes before a dump of all threads. */

@@ -228,6 +228,8 @@ const Container = z.object({
   /** Of an object store: the IDs of the collections that have files in it. */
   collections: maybe(texts),
   hasBuckets: flag,
+  /** Its PATH leads to the start script, but no process of the data check runs. */
+  lacksDataCheck: flag,
   /** The folders that it gives to `chattr +S`, and whose writes the kernel does not sync all the same. */
   unsyncedFolders: maybe(texts),
   /** Of a member of MinIO: how many objects were compared, and of how many it has no part. */

@@ -71,6 +71,7 @@ const kinds = {
   "free-space": { effect: "none", text: message`the free space of ${"member"}` },
   "local-disk": { effect: "none", text: message`the local disk of ${"member"}` },
   memory: { effect: "none", text: message`the memory of ${"member"}` },
+  "running-data-check": { effect: "none", text: message`whether ${"member"} runs the data check` },
   "synced-writes": { effect: "none", text: message`whether ${"member"} syncs its writes` },
   "matching-stores": {
     effect: "none",

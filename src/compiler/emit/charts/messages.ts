@@ -13,7 +13,7 @@ export const subchartMessages = {
   unused: message`"${"setting"}" has no effect, because the cluster has no ${"what"}`,
   identity: message`the charts ignore "cluster-name", and name the queue after their release`,
   architecture: message`the chart's Kafka has no image for arm64, so it cannot start on these nodes`,
-  dataCheck: message`--target ${"target"} has no data check`,
+  dataCheck: message`the data check will not run, because ${"obstacle"}`,
   after: message`--target ${"target"} cannot enforce the start order in "after"`,
   stop: message`--target ${"target"} has no value for the time that ${"component"} gets to stop`,
   unlike: message`--target ${"target"} gives all groups the same ${"fields"}, but ${"other"} differs from ${"first"}`,

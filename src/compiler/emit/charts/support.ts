@@ -2,6 +2,7 @@
 
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
+import { findStartScriptObstacle } from "../../catalog/charts/start-script.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
@@ -28,11 +29,16 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
   checkClaims(layout, limits);
   checkStopPatch(layout, limits);
   checkAfter(layout, limits);
-  if (layout.deployment.dataCheck === "on") {
-    const help = "Remove `data-check on`, or use `--target k8s`.";
-    limits.dropped("dataCheck", ["dataCheck"], { target: layout.target }, help);
-  }
+  checkDataCheck(layout, limits);
   checkMetadata(layout, output, limits);
+}
+
+function checkDataCheck({ deployment, target }: Installation, limits: Reporter): void {
+  const obstacle = findStartScriptObstacle(deployment, target);
+  if (deployment.dataCheck !== "on" || obstacle === undefined) return;
+
+  const help = "Remove `data-check on`, or use `--target k8s`.";
+  limits.dropped("dataCheck", ["dataCheck"], { obstacle }, help);
 }
 
 /** The charts of etcd and Kafka need Bitnami's start scripts, and few releases have an image with them. */

@@ -11,6 +11,7 @@ import { lookSeconds, storeParts } from "../../model/data-check.ts";
 import type { Deployment } from "../../model/schema.ts";
 import findings from "./1-findings.sh?raw";
 import settings from "./2-settings.sh?raw";
+import chartSettings from "./2-settings-of-charts.sh?raw";
 import etcd from "./3-etcd.sh?raw";
 import objects from "./4-objects.sh?raw";
 import queue from "./5-queue.sh?raw";
@@ -19,12 +20,26 @@ import record from "./7-record.sh?raw";
 import verdict from "./8-verdict.sh?raw";
 import start from "./9-start.sh?raw";
 
-export const sources = [findings, settings, etcd, objects, queue, marks, record, verdict, start];
+export const sources = [
+  findings,
+  settings,
+  chartSettings,
+  etcd,
+  objects,
+  queue,
+  marks,
+  record,
+  verdict,
+  start,
+];
+
+/** The ConfigMap with which a user on Kubernetes accepts the stores as they are. */
+export const afreshName = "data-check-afresh";
 
 /** Where the script runs, with the names that its messages need. These are never users' free text. */
 export type CheckPlatform =
   | { readonly kind: "compose"; readonly service: string; readonly hasRecordFolder: boolean }
-  | { readonly kind: "k8s"; readonly namespace: string };
+  | { readonly kind: "k8s" | "chart"; readonly namespace: string };
 
 export function checkScript(deployment: Deployment, platform: CheckPlatform): string {
   const words: Readonly<Record<string, unknown>> = {
@@ -40,6 +55,7 @@ export function checkScript(deployment: Deployment, platform: CheckPlatform): st
 
 function partsOf(deployment: Deployment, platform: CheckPlatform): ReadonlySet<string> {
   const parts = new Set([platform.kind, ...storeParts(deployment)]);
+  if (platform.kind === "chart") parts.add("k8s");
   if (platform.kind === "compose") {
     parts.add(platform.hasRecordFolder ? "record-in-folder" : "record-in-volume");
     if (parts.has("lasting")) parts.add("held");

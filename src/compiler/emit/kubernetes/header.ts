@@ -8,9 +8,9 @@ import { listRequiredObjects } from "./requirements.ts";
 
 const changeLine =
   "Change: edit the program, and run `milvusc apply`. Like `milvusc build --out` and `milvusc diff`, it finds a " +
-  "change that would cut Milvus off from its data. Nothing in the cluster checks that.";
+  "change that would cut Milvus off from its data.";
 
-/** Returns the line for formats that cannot check at startup whether Milvus finds its data. */
+/** Returns the line for formats whose clusters keep no record of where the data is. */
 export function changeLines({ deployment, target }: Layout): readonly string[] {
   return gitOpsOf(deployment, target) ? [] : [changeLine];
 }

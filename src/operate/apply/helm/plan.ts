@@ -2,7 +2,6 @@
 
 import {
   chartFile,
-  objectsFile,
   patchCommand,
   patchesOf,
   type SetUpValue,
@@ -10,7 +9,6 @@ import {
 } from "../../../../targets/helm/header.ts";
 import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { type Installation, subchartName } from "../../../compiler/emit/charts/installation.ts";
-import { applyFile } from "../../../compiler/emit/steps.ts";
 import { isWithin } from "../../../compiler/model/value-keys.ts";
 import { type Fields, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
 import type { Change } from "../../../review/changes/kind.ts";
@@ -24,6 +22,7 @@ import { refuseOwnedClaims } from "../kubernetes/destruction.ts";
 import { type DiskPlan, planDisks, withDiskPlan } from "../kubernetes/disks/plan.ts";
 import { listRequests } from "../kubernetes/disks/requests.ts";
 import { readDowngrade } from "../kubernetes/downgrade.ts";
+import { planFiles } from "../kubernetes/files.ts";
 import { withAdditions } from "../kubernetes/foreign/additions.ts";
 import { installedFile } from "../kubernetes/installed-side.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
@@ -283,12 +282,14 @@ function chooseSetUp(
 }
 
 async function planSteps(
-  { built: { folder, view }, namespace, layout, seen, beside, applied }: Situation,
+  { built, namespace, layout, seen, beside, applied }: Situation,
   { rendering, setUp }: Decision,
   rendered: readonly KubeObject[],
   { going, closed, stopped, forgotten, unprotected }: ReleaseLeftovers,
   { patches }: PatchPlan,
 ): Promise<readonly Step[]> {
+  const { folder, view } = built;
+  const files = planFiles(built, applied.outdated);
   const { first, upgrade, last } = rendering
     ? await planUpgrade(namespace, { layout, view, folder, seen, rendered, unprotected, setUp })
     : noUpgrade;
@@ -302,11 +303,12 @@ async function planSteps(
   return [
     ...first,
     ...applied.steps.first,
+    ...files.first,
     ...deletionSteps(namespace, closed),
     ...stopSteps(namespace, running),
     ...awaitSteps(namespace, vanishing),
     ...upgrade,
-    ...(applied.differs ? [commandStep(applyFile(objectsFile), folder)] : []),
+    ...files.last,
     ...patches.map((patch) => commandStep(patchCommand(layout, patch))),
     ...applied.steps.afterApply,
     ...seen.live.flatMap((object) => wakeAutoscaled(namespace, object, [...rendered, ...beside])),

@@ -17,6 +17,7 @@ import { listOperatorDisks } from "./checks/storage.ts";
 import { planDisks, withDiskPlan } from "./disks/plan.ts";
 import { listOperatorRequests } from "./disks/requests.ts";
 import { readDowngrade } from "./downgrade.ts";
+import { planFiles } from "./files.ts";
 import { withAdditions } from "./foreign/additions.ts";
 import { NamespaceLock } from "./lock.ts";
 import { findOverlays } from "./manifests/find-overlays.ts";
@@ -98,9 +99,7 @@ async function readOperator(
   );
   const store = await planObjectStore(built, namespace, resource, running);
   const owners = live ? [] : otherInstallerRefusals(namespace, running);
-  const applyBeside = built.files
-    .slice(1, 2)
-    .map(({ path }) => commandStep(applyFile(path), built.folder));
+  const files = planFiles(built, applied.outdated);
 
   const plan: Installed = {
     before: written && [installedFile([written]), installedFile(applied.before.filter(isBeside))],
@@ -120,11 +119,12 @@ async function readOperator(
     ],
     steps: [
       ...applied.steps.first,
+      ...files.first,
       ...store.firstSteps,
       ...(applied.outdated.includes(resource)
         ? [resourceStep(built)]
         : (await judgeResource(namespace, live, running)).steps),
-      ...(applied.outdated.some(isBeside) ? applyBeside : []),
+      ...files.last,
       ...store.steps,
       ...remnants.steps,
       ...applied.steps.afterApply,

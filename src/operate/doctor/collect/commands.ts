@@ -110,6 +110,8 @@ export const insideCommands = {
   folderSpace: ["timeout", "2", "df", "-Pk", "--", "PATH…"],
   folderSize: ["timeout", "2", "du", "-sk", "--", "PATH"],
   mounts: ["cat", "/proc/self/mounts"],
+  /** A process can end before it is read, which is no failure. */
+  processes: ["sh", "-c", "cat /proc/[0-9]*/cmdline 2>/dev/null | tr -c '[:print:]' ' '"],
   attributes: ["lsattr", "-d", "PATH…"],
   list: ["ls", "-A", "--", "PATH…"],
   listWithTimes: ["ls", "-l", "--time-style=+%s", "--", "PATH…"],

@@ -7,6 +7,7 @@ import { type Diagnostic, isError } from "../../../base/diagnostics/diagnostic.t
 import { check } from "../../../compiler/compile.ts";
 import type { Target } from "../../../compiler/emit/target.ts";
 import type { OwnValues } from "../../../compiler/model/schema.ts";
+import { startScriptFile } from "../../../compiler/model/start-script.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { rules } from "../../../compiler/rules/index.ts";
 import { resolveProgram } from "../decompile.ts";
@@ -77,7 +78,8 @@ function tried(cluster: Statement, { view, target, old }: ExactPlan): Trial {
     .filter(isError)
     .filter(({ code }) => code !== "own-value-conflict");
   if (resolved === undefined || errors.length > 0) return { cluster, errors: errors.map(noteOf) };
-  const [, further] = target.emit(resolved);
+  // Only values that mount the start script lead to that file.
+  const [, further] = target.emit(resolved).filter(({ path }) => path !== startScriptFile);
   if (further !== undefined) return { cluster, errors: [{ what: `it would add ${further.path}` }] };
   return { cluster, split: target.split?.(resolved, old), errors: [] };
 }

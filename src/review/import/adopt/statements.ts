@@ -5,10 +5,12 @@ import { textOfSpan } from "../../../base/text/source.ts";
 import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { formatBytes, formatDuration, parseBytes } from "../../../compiler/model/quantity.ts";
 import type { Component } from "../../../compiler/model/schema.ts";
+import { leadsToDataCheck } from "../../../compiler/model/start-script.ts";
 import {
   entriesAt,
   flagAt,
   get,
+  itemsAt,
   leavesOf,
   textAt,
   type YamlNode,
@@ -60,6 +62,15 @@ export function used({ workloads, stores }: View): readonly Workload[] {
 /** The name under which a `target` block knows a workload. */
 export function memberOf({ product, component }: Workload): string | undefined {
   return product === "milvus" ? component : product;
+}
+
+/** Keeps the data check of files that milvusc has generated. `defaults chart` alone would leave its ConfigMap out. */
+export function dataCheck({ workloads }: View): Maybe {
+  const paths = workloads.flatMap(({ variables, node }) => [
+    variables.get("PATH")?.value.text,
+    ...itemsAt(node, "commands").map((word) => textAt(word)),
+  ]);
+  return paths.some(leadsToDataCheck) && statement("data-check on");
 }
 
 /** Keeps the order of updates: the chart starts the new pod first, unless the values say otherwise. */

@@ -10,6 +10,7 @@ import type { Adopter } from "../../import/adopt/adopter.ts";
 import { placements, podMetadata, spread } from "../../import/adopt/placement.ts";
 import {
   claims,
+  dataCheck,
   identity,
   mistyped,
   pairs,
@@ -88,6 +89,7 @@ function statements(draft: Draft): Maybe[] {
     settingAt("fullname-override", get(root, "fullnameOverride")),
   ];
   return [
+    dataCheck(view),
     textAt(port) !== "19530" && optional(settingAt("expose client", port)),
     mirror !== undefined && statement(`registry "docker.io" ${quoted(mirror)}`),
     statement("target helm", undefined, [

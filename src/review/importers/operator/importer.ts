@@ -9,7 +9,14 @@ import { showChanges } from "../../changes/procedures/passwords.ts";
 import type { Adopter, ProofFiles } from "../../import/adopt/adopter.ts";
 import { type LeafTest, withoutLeaves } from "../../import/adopt/compare.ts";
 import { placements, podMetadata, spread } from "../../import/adopt/placement.ts";
-import { claims, mistyped, pairs, settingAt, stopTimeout } from "../../import/adopt/statements.ts";
+import {
+  claims,
+  dataCheck,
+  mistyped,
+  pairs,
+  settingAt,
+  stopTimeout,
+} from "../../import/adopt/statements.ts";
 import type { Draft, Obstacle } from "../../import/draft.ts";
 import { type Maybe, optional, quoted, statement, word } from "../../import/statement.ts";
 import { clientRole, fixedSetting } from "../../import/statements/values.ts";
@@ -65,6 +72,7 @@ function statements(draft: Draft): Maybe[] {
   const role = clientRole(view);
   const client = get(components, role);
   return [
+    dataCheck(view),
     statement("target operator", undefined, [
       place.release?.kind === "known" && fixedSetting(draft, "name", place.release),
       place.namespace?.kind === "known" && fixedSetting(draft, "namespace", place.namespace),

@@ -1,6 +1,7 @@
 /** Sees whether the kernel really syncs the folders that a container gives to `chattr +S`, which fails in silence. */
 
 import { durabilityOf, listSyncedFolders } from "../../../../compiler/catalog/stores/durability.ts";
+import { commandVariable } from "../../../../compiler/model/start-script.ts";
 import { syncsFolders } from "../../../../compiler/read/cluster/sync.ts";
 import { isWithin } from "../../../../compiler/read/paths.ts";
 import type { View } from "../../../../compiler/read/view.ts";
@@ -42,7 +43,10 @@ export async function readFolderSync(
 /** A store runs `chattr` in its health check, which only the files show. */
 function listWantedFolders(container: Container, view: View | undefined): readonly string[] {
   const { product, role } = identityOf(container);
-  if (role !== "objects") return container.command.flatMap(listSyncedFolders);
+  if (role !== "objects")
+    return [container.variables[commandVariable] ?? [], container.command]
+      .flat()
+      .flatMap(listSyncedFolders);
 
   const store = storeOf(view, "objects");
   const server = view?.workloads.find((workload) => workload.product === product);

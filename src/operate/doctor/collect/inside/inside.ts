@@ -18,6 +18,7 @@ import { compareDisks, readHealStatus } from "./object-parts.ts";
 import { probeStores } from "./probe-stores.ts";
 import { readLocalDisk, readMemory } from "./read-room.ts";
 import type { Client } from "./rest-api.ts";
+import { readStartScript } from "./start-script.ts";
 
 /** What a collector returns. */
 export interface Collected {
@@ -79,6 +80,7 @@ export async function lookInside(
     compareContents(inside, etcd, view),
     ...withRole("milvus", "objects", "queue").map((one) => readDisks(inside, one)),
     ...withRole("milvus", "objects").map((server) => readFolderSync(inside, server, view)),
+    ...withRole("milvus").map((milvus) => readStartScript(inside, milvus)),
     ...asked,
   ]);
   if (etcd) etcd.etcd = { ...etcd.etcd, ...keys };

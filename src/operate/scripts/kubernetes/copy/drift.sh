@@ -59,7 +59,9 @@ objects_in() (
     helm:none) render_chart "$chart_version" "$1" ;;
     *) helm get manifest "$instance" --namespace "$namespace" ;;
   esac
-  for file in "$1/network-policies.yaml" "$1/services.yaml"; do [ ! -e "$file" ] || { echo --- && cat "$file"; }; done
+  for file in "$1/network-policies.yaml" "$1/services.yaml" "$1/start-script.yaml"; do
+    [ ! -e "$file" ] || { echo --- && cat "$file"; }
+  done
 )
 
 # in_format FILE FORMAT

@@ -1,0 +1,32 @@
+/** Where the Helm chart and the operator cannot run the start script, which has the data check and `sync on`. */
+
+import { hasChartDefaults } from "../../model/own-values.ts";
+import { dependencyOf } from "../../model/queries.ts";
+import type { Deployment } from "../../model/schema.ts";
+import { writtenChartOf } from "../../model/target-settings.ts";
+import { chartFor, chartNamed } from "./index.ts";
+
+/** Returns a clause that says why Milvus starts without the script, or undefined if it can have one. */
+export function findStartScriptObstacle(
+  deployment: Deployment,
+  target: string,
+): string | undefined {
+  const chartObstacle = target === "helm" ? findChartObstacle(deployment) : undefined;
+  if (chartObstacle !== undefined) return chartObstacle;
+
+  // An imported cluster must stay as it runs until the user asks for more.
+  return hasChartDefaults(deployment, target) && deployment.dataCheck !== "on"
+    ? "`defaults chart` leaves out the start script unless you add `data-check on`"
+    : undefined;
+}
+
+function findChartObstacle(deployment: Deployment): string | undefined {
+  const chart = chartNamed(writtenChartOf(deployment) ?? chartFor(deployment.milvusVersion));
+  if (!chart.reads("volumes")) return `chart ${chart.version} cannot mount a start script`;
+
+  // templates/woodpecker-statefulset.yaml indents the top-level `volumeMounts` as if they were containers.
+  const { product, placement } = dependencyOf(deployment, "queue");
+  return product === "woodpecker" && placement === "deployed"
+    ? "the chart cannot mount a start script if Woodpecker runs as a service"
+    : undefined;
+}
