@@ -1,7 +1,6 @@
 /** Where the data check is in the output. test/oracles/data-check.test.ts runs it against real stores. */
 import { execFileSync } from "node:child_process";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { milvusc } from "../support/command-line.ts";
 import { containerOf, documentsOf, Machine } from "../support/data-check.ts";
 
 const emitted = (body, target) => documentsOf(`cluster a ${body}`, target);
@@ -76,12 +75,6 @@ test("a user who is not root gets the record", () => {
 test.each(["compose", "k8s"])("`data-check off` leaves all of it out: %s", (target) => {
   const text = JSON.stringify(emitted("distributed < milvus 2.6.27; data-check off >", target));
   expect(text).not.toMatch(/data.check|"restart":true/i);
-});
-
-test.each(["helm", "operator"])("`data-check on` is a warning for %s", async (target) => {
-  const files = { "a.mvs": "cluster a standalone < milvus 2.6.27; data-check on >" };
-  const { exit, errors } = await milvusc(["build", "a.mvs", "--target", target], { files });
-  expect([exit, errors]).toEqual([0, expect.stringContaining("has no data check")]);
 });
 
 test("the script has only the parts that its cluster needs", () => {

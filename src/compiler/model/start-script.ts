@@ -14,7 +14,16 @@ export const startFolders = { checked: "/data-check", unchecked: "/start-script"
 /** Has the shell commands that replace `milvus run standalone`. As a variable, changing them restarts Milvus. */
 export const commandVariable = "MILVUSC_COMMAND";
 
+/** Returns whether a PATH, or the word `PATH=…` of a command, leads to a start script. */
+export function leadsToStartScript(path: string | undefined): boolean {
+  return Object.values<string | undefined>(startFolders).includes(firstFolderOf(path));
+}
+
 /** Returns whether a PATH, or the word `PATH=…` of a command, leads to a start script with the data check. */
 export function leadsToDataCheck(path: string | undefined): boolean {
-  return path?.replace(/^PATH=/, "").startsWith(`${startFolders.checked}:`) === true;
+  return firstFolderOf(path) === startFolders.checked;
+}
+
+function firstFolderOf(path: string | undefined): string | undefined {
+  return /^(?:PATH=)?([^:]*):/.exec(path ?? "")?.[1];
 }

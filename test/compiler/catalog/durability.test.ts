@@ -108,7 +108,7 @@ describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
     [`pulsar { sync off }, minio`, hasChart ? [] : ["pulsar"]],
     [`pulsar { variables { journalSyncData "false" } }, minio`, ["pulsar"]],
     [`rocksmq { sync off }, minio`, ["rocksmq"]],
-    [`rocksmq, minio`, hasChart ? ["rocksmq"] : []],
+    [`rocksmq, minio`, []],
     ...(hasChart
       ? []
       : [
@@ -147,7 +147,8 @@ describe.each(["compose", "k8s", "helm", "operator"])("%s", (target) => {
   });
 
   test("a `sync on` that cannot work is reported outside production too", async () => {
-    expect((await build(program(target, "rocksmq { sync on }"))).errors).toContain("mountOptions");
+    const imported = program(target, "rocksmq { sync on }", { block: "defaults chart" });
+    expect((await build(imported)).errors).toContain("mountOptions");
   });
 });
 

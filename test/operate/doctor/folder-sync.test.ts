@@ -22,6 +22,7 @@ test.each([
     name: "a-standalone-1",
     service: "standalone",
     image: "milvusdb/milvus:v2.5.27",
+    variables: {},
     command: ["bash", "-c", `chattr -R +S ${folder}\nexec milvus run standalone`],
   };
   const mounts = answer(`overlay / overlay rw 0 0\n/dev/sda /var/lib/milvus ext4 ${options} 0 0\n`);

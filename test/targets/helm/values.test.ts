@@ -144,7 +144,10 @@ describe("secrets", () => {
       'cluster a distributed < milvus 2.5.27; tls server { certificate secret "s" }; ' +
         'external etcd "e:2379" { tls on { certificate secret "c" } } >',
     );
-    expect(volumeMounts).toMatchObject([{ name: "secrets-1", mountPath: "/milvus/tls-etcd" }]);
+    expect(volumeMounts).toMatchObject([
+      { name: "secrets-1", mountPath: "/milvus/tls-etcd" },
+      { name: "start-script" },
+    ]);
     expect(proxy.volumeMounts).toMatchObject([{ name: "secrets-2", mountPath: "/milvus/tls" }]);
   });
 });

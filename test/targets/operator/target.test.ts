@@ -249,7 +249,9 @@ test("the Ingress for REST leads to the port of the operator's Service", () => {
       'authorization off; target k8s { ingress "a.example.com" { rest "b.example.com" } } >',
   );
   const others = emitted(one, operator).slice(1);
-  const ingress = others.flatMap(({ text }) => text.match(/service:\n +name: .*\n +port:\n.*/g));
+  const ingress = others.flatMap(
+    ({ text }) => text.match(/service:\n +name: .*\n +port:\n.*/g) ?? [],
+  );
   expect(ingress).toHaveLength(1);
   expect(ingress[0]).toContain("19530");
 });

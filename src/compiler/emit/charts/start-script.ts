@@ -48,10 +48,6 @@ const startScriptOf = once(({ deployment, target, client }: Installation) => {
   return { hasCheck, command, folder } satisfies StartScript;
 });
 
-export function hasStartScript(layout: Installation): boolean {
-  return startScriptOf(layout) !== undefined;
-}
-
 /** Returns the PATH that leads a role to the script. A role that may not connect to the object store has none. */
 export function startPathOf(role: Component, layout: Installation): string | undefined {
   const script = startScriptOf(layout);

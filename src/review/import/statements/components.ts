@@ -17,7 +17,7 @@ import { formatBytes, formatCpu, parseBytes } from "../../../compiler/model/quan
 import { isMilvus } from "../../../compiler/model/queries.ts";
 import { withRegistry } from "../../../compiler/model/registry.ts";
 import type { Component } from "../../../compiler/model/schema.ts";
-import { commandVariable, leadsToDataCheck } from "../../../compiler/model/start-script.ts";
+import { commandVariable, leadsToStartScript } from "../../../compiler/model/start-script.ts";
 import type { Value } from "../../../compiler/read/value.ts";
 import { known, resolvedOf } from "../../../compiler/read/value.ts";
 import { settingOf, type Variable, type View, type Workload } from "../../../compiler/read/view.ts";
@@ -242,7 +242,7 @@ function variable(
   if (typeof given === "object" || given === value.text) return undefined;
   if (name === "" || wiring.some((pattern) => pattern.test(name))) return undefined;
   if (isMilvus(plain)) {
-    if (name === commandVariable || leadsToDataCheck(value.text)) return undefined;
+    if (name === commandVariable || leadsToStartScript(value.text)) return undefined;
     const found = findKey(version, keyOfVariable(name, version)) ?? findKey(version, name);
     const isDecided = given !== undefined && correctionOf({ name, value: given }) === undefined;
     if (isDecided || (found && isReadBy(version, found.key))) return undefined;

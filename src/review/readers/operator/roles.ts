@@ -1,4 +1,5 @@
 /** The Milvus roles that the operator runs for a resource. */
+import { leadsToStartScript } from "../../../compiler/model/start-script.ts";
 import { plainWorkload } from "../../../compiler/read/cluster/cluster.ts";
 import { type Fields, fieldsOf, without } from "../../../compiler/read/fields.ts";
 import { claimOf, mountsOf, temporary } from "../../../compiler/read/kubernetes/mounts.ts";
@@ -118,7 +119,7 @@ function role(name: string, resource: Resource): Workload {
       })),
     ),
     image: own.value("image") ?? all.value("image") ?? known("milvusdb/milvus"),
-    command: commands.map((word) => expanded(word, variables)),
+    command: withoutStartScript(commands.map((word) => expanded(word, variables))),
     variables,
     mounts: [...ownDisk(resource), ...mountsOf(both("volumeMounts"), both("volumes"), resource)],
     // The operator's Service always has the management port.
@@ -199,4 +200,10 @@ function ownDisk(resource: Resource): readonly Mount[] {
   return [
     { ...claim, size: claim.size ?? known("5Gi"), isExternal: existing !== undefined, path, at },
   ];
+}
+
+/** The start script of milvusc changes no setting, so the command counts as the one that follows `env PATH=…`. */
+function withoutStartScript(command: Workload["command"]): Workload["command"] {
+  const [program, path] = command;
+  return program?.text === "env" && leadsToStartScript(path?.text) ? command.slice(2) : command;
 }
