@@ -65,3 +65,13 @@ test("an old checkpoint is a stuck flush, and a failed reservation may be the di
     firstLine("failed to reserve loading resource from caching layer: [resourceType=memory/disk]"),
   ).toMatch(/memory or on its local disk/);
 });
+
+test("a traceback in a file is explained like the same text in an argument", async () => {
+  const text = "Traceback (most recent call last):\nerrors resolving milvus:19530\n";
+  const files = { "error.log": text, "other.log": "all is well\n" };
+  expect(await milvusc(["explain", "error.log"], { files })).toMatchObject({
+    exit: 0,
+    output: explainLogLine(text),
+  });
+  expect((await milvusc(["explain", "other.log"], { files })).exit).toBe(2);
+});

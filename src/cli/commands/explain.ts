@@ -21,6 +21,7 @@ export const explain: Command = {
     "PAGE",
     "WORD…",
     "'LOG LINE'",
+    "LOG-FILE",
     "[FILE] CLUSTER.COMPONENT.SETTING",
     "[FILE] CLUSTER.config.KEY",
     "[FILE] CLUSTER.SETTING",
@@ -28,7 +29,8 @@ export const explain: Command = {
   about: [
     "Without arguments, lists the pages of the manual. For a name of both a statement and a page, such as " +
       "data-check, prints both. For other words, lists the recipes, headings and settings that have them " +
-      "or a synonym. For a line of a log or the error of a client, names the cause and the next step.",
+      "or a synonym. For a line of a log or the error of a client, names the cause and the next step. " +
+      "That text can also be in a file, or come from standard input with -.",
     "With a file and a path, shows the value and whether it is written in the file, a default " +
       "or derived from other values.",
     "Settings of a component: replicas (or members), cpu, memory, disk, gpu, image, " +
@@ -80,10 +82,18 @@ async function explainOperands(call: Call): Promise<number> {
     first.endsWith(".mvs") ||
     !["nothing", "directory"].includes(host.kindFollowingLinks(first));
   if (isFile && second !== undefined) return await explainPath(call, first, second);
+  const ofLogFile = isFile && !first.endsWith(".mvs") ? explainLogFile(call, first) : undefined;
+  if (ofLogFile !== undefined) return print(ofLogFile);
   const program = isFile || second !== undefined ? undefined : await programWith(call, first);
   if (program !== undefined) return await explainPath(call, program, first);
   const found = first === "-" || first.endsWith(".mvs") ? undefined : searchText(operands);
   if (found !== undefined) return print(found);
+  if (isFile && !first.endsWith(".mvs"))
+    throw new UsageError(
+      `milvusc knows none of the errors in ${first === "-" ? "standard input" : first}`,
+      "Run `milvusc doctor` in the folder of the deployment. To explain a value of a cluster file, add its path, " +
+        `as in \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
+    );
   if (isFile)
     throw new UsageError(
       "missing path of a value",
@@ -100,6 +110,11 @@ async function explainOperands(call: Call): Promise<number> {
     topicNames(),
     "The manual does not have it either. Run `milvusc explain --all` for a list of names.",
   );
+}
+
+function explainLogFile({ host }: Call, path: string): string | undefined {
+  const reading = path === "-" ? host.readInput() : host.read(path);
+  return reading.kind === "text" ? explainLogLine(reading.text) : undefined;
 }
 
 /** `external secrets` starts with a statement, but is a subject of the manual. */

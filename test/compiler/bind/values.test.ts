@@ -141,3 +141,9 @@ test.each([
 ])("the help for %s does not repeat the password", (guess) => {
   expect(findErrors(guess)[0].help).toMatch(/^Write (?!.*hunter2)/);
 });
+
+test("a guessed user for an application gets no statement that would replace root's password", () => {
+  const [{ help, fixes }, ...others] = findErrors("user rag { password secret rag-login }");
+  expect([fixes, others]).toEqual([[], []]);
+  expect(help).not.toContain("authorization");
+});

@@ -1,4 +1,4 @@
-/** Of an application's log, the doctor keeps only the errors about Milvus, and only the error of each line. */
+/** Of an application's log, the doctor keeps only the known phrases of errors about Milvus, and Milvus' address. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createApplicationLog } from "../../../src/operate/doctor/applications/log.ts";
@@ -20,7 +20,7 @@ const fixture = (name: string): readonly string[] =>
 
 test.each([
   ["python-untrusted.log", "python", "unable to get local issuer certificate"],
-  ["node-cert-name.log", "node", "does not match certificate's altnames"],
+  ["node-cert-name.log", "node", "ERR_TLS_CERT_ALTNAME_INVALID"],
   ["java-wrong-name.log", "java", "waiting_for_connection"],
 ])("%s shows its library and its cause, and no frame is kept", (name, library, cause) => {
   const result = digest(fixture(name));
@@ -32,6 +32,9 @@ test.each([
 test.each([
   'psycopg2.OperationalError: connection to server at "milvus-db" (10.0.0.3), port 5432 failed: Connection refused',
   "redis.exceptions.ConnectionError: Error 111 connecting to redis:6379. Connection refused.",
+  "Milvus search failed: [Errno 111] Connection refused",
+  "Searching vectors for: my VPN says connection refused",
+  "INFO question: what does auth check failure mean?",
   "Milvus is ready, but Redis is not: Connection refused",
   "Error: connect ECONNREFUSED 172.18.0.5:5432",
   "HTTPConnectionPool(host='milvus-minio', port=9000): Connection refused",
@@ -61,8 +64,5 @@ test("what the application has written around an error is dropped", () => {
       '{"user":"ada@example.com","error":"<MilvusException: (code=800, message=database not found[database=shop])>","query":"my illness"}\n' +
         "level=error user=ada milvus: dial tcp 10.0.0.2:19530: connect: connection refused query=illness",
     ),
-  ).toEqual([
-    "MilvusException: (code=800, message=database not found[database=shop])",
-    "dial tcp 10.0.0.2:19530: connect: connection refused",
-  ]);
+  ).toEqual(["database not found[", "Connection refused"]);
 });

@@ -1,9 +1,13 @@
 /** The doctor's line for each application. The saved observations are from real clients, with one mistake each. */
 import { readFileSync, writeFileSync } from "node:fs";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { clientErrors } from "../../../src/compiler/catalog/clients/errors.ts";
 import { doctor } from "../../../src/index.ts";
+import { createApplicationLog } from "../../../src/operate/doctor/applications/log.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { describeVerdict, verdictOf } from "../../../src/operate/doctor/verdict.ts";
+import { runs } from "../../generator/runs.ts";
 import { examine } from "./cluster.ts";
 import { clock } from "./milvus.ts";
 import { inspected } from "./support.ts";
@@ -104,18 +108,59 @@ describe("an error in the log", () => {
         log: [
           [99, refusal],
           [80, refusal],
+          [70, "listening"],
         ],
       },
       /^passed: .*only while Milvus was starting/,
     ],
     [
-      "was retried during a slow start",
+      "is all that it has logged since Milvus came up",
       {
         milvusAge: 900,
         State: running(901),
-        log: Array.from({ length: 100 }, (_, n) => [899 - 5 * n, refusal]),
+        log: [
+          [899, refusal],
+          [899, "startup failed"],
+        ],
       },
-      /^passed/,
+      /^unknown/,
+      "warning",
+    ],
+    [
+      "was a rejection, followed by other lines",
+      {
+        log: [
+          [75, wrongPassword],
+          [5, "POST /search 200"],
+        ],
+      },
+      /^unknown/,
+      "warning",
+    ],
+    [
+      "is a rejection that has repeated",
+      {
+        log: [
+          [60, wrongPassword],
+          [35, wrongPassword],
+          [5, "GET /health 200"],
+        ],
+      },
+      /^failed/,
+      "error",
+    ],
+    [
+      "is about a certificate, while Milvus was starting",
+      {
+        milvusAge: 100,
+        State: running(101),
+        log: [
+          [80, "vectors:19530: certificate has expired"],
+          [5, "GET /health 200"],
+        ],
+      },
+      /^unknown/,
+      "warning",
     ],
     [
       "may still be retried",
@@ -132,6 +177,7 @@ describe("an error in the log", () => {
       "came long before its crash",
       { State: { ...crashed(), StartedAt: time(2000) }, log: [[900, refusal]] },
       /^unknown/,
+      "warning",
     ],
     [
       "is about another database",
@@ -179,15 +225,73 @@ test("an application with the address of MinIO gets that of Milvus", async () =>
 
 test("a crashed application of another project gets the edit and the command for its own file", async () => {
   const NetworkSettings = { Networks: { shop_default: { Aliases: ["app"] } } };
-  const { finding } = await judge({ project: "shop", State: crashed(), NetworkSettings });
+  const env = [`MILVUS_URI=http://${inspected("standalone", "").Name.replace("/", "")}:19530`];
+  const { finding } = await judge({ project: "shop", env, State: crashed(), NetworkSettings });
   expect(finding.code).toBe("misdirected-client");
   expect(finding.help).toMatch(/networks: \[default, milvus\].*name: work_default, external: true/);
   expect(finding.commands).toEqual([
-    "docker compose -p shop -f /shop/compose.yaml up -d --no-deps app",
+    "docker compose -p shop -f /shop/compose.yaml up -d --no-deps --force-recreate app",
   ]);
 
-  const old = await judge({ project: "shop", State: crashed(30 * 86_400), NetworkSettings });
+  const old = await judge({ project: "shop", env, State: crashed(30 * 86_400), NetworkSettings });
   expect(old.line).toBeUndefined();
+});
+
+test.each([address, "MILVUS_URI=http://localhost:19530"])(
+  "another project's application with %s may mean a Milvus of its own, and is left alone",
+  async (variable) => {
+    const NetworkSettings = { Networks: { shop_default: { Aliases: ["app"] } } };
+    const result = await judge({
+      project: "shop",
+      env: [variable],
+      State: crashed(),
+      NetworkSettings,
+    });
+    expect([result.line, result.finding]).toEqual([undefined, undefined]);
+  },
+);
+
+test("no text around or inside a known phrase reaches the report or the saved observations", async () => {
+  const phrases = Object.values(clientErrors).flatMap(({ ownTexts = [], commonTexts = [] }) => [
+    ...ownTexts,
+    ...commonTexts,
+  ]);
+  const lead = fc.constantFrom(
+    "",
+    "dial tcp ",
+    "UNAVAILABLE: ",
+    "<MilvusException: (code=2, ",
+    "server on ",
+  );
+  const joint = fc.constantFrom(" ", ": ", "=", ":4711 ", "[", ", ");
+  await fc.assert(
+    fc.asyncProperty(
+      lead,
+      joint,
+      fc.shuffledSubarray(phrases, { minLength: phrases.length }),
+      async (before, between, shuffled) => {
+        const log = shuffled.map((phrase) => [
+          21,
+          `standalone:19530 ${before}foxglove${between}${phrase.replaceAll("…", " foxglove ")}${between}foxglove`,
+        ]);
+        // The observations keep only the last few errors, so the reader also gets each line alone.
+        for (const [age, text] of log) {
+          const reader = createApplicationLog([{ host: "standalone", port: 19530 }]);
+          reader.add(`${time(age)} ${text}`);
+          expect(reader.result().log.map((entry) => entry.text.includes("foxglove"))).toEqual([
+            false,
+          ]);
+        }
+
+        const { seen, diagnostics, applications, finding } = await judge({ State: crashed(), log });
+        expect(finding).toBeDefined();
+        expect(printObservations(seen) + JSON.stringify([diagnostics, applications])).not.toContain(
+          "foxglove",
+        );
+      },
+    ),
+    runs(30),
+  );
 });
 
 test("the saved observations have no login, no other variable and no other line", async () => {

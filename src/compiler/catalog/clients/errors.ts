@@ -249,7 +249,8 @@ const table = {
     fact: "the client cannot resolve the host name that it has for Milvus",
     help:
       "Use the name of Milvus' service, and put both containers on one network. Docker knows that name only while " +
-      "Milvus runs. From another namespace of Kubernetes, write SERVICE.NAMESPACE.",
+      "Milvus runs. From another namespace of Kubernetes, write SERVICE.NAMESPACE. " +
+      "An application on the host, outside any container, uses the published port, such as 127.0.0.1:19530.",
     commonTexts: [
       "errors resolving",
       "DNS resolution failed",

@@ -156,10 +156,18 @@ function openStoresOn(network: Network, { stores, workloads }: View): readonly W
 }
 
 /** Whether milvusc has made the network for the stores. `backend` is not internal if something must connect out. */
-function isForStores({ key, isInternal }: Network, { root }: View): boolean {
-  const declaration = get(root, "networks", key);
+function isForStores(network: Network, view: View): boolean {
+  const { key, isInternal } = network;
+  const declaration = get(view.root, "networks", key);
+  const storeNames = view.stores.flatMap((store) => store.workloads);
+  const hasStore = view.workloads.some(
+    (one) => storeNames.includes(one.name) && isOn(one, network),
+  );
   return (
-    (isInternal || key === "backend") && declaration !== undefined && isEmitted(declaration.at)
+    hasStore &&
+    (isInternal || key === "backend") &&
+    declaration !== undefined &&
+    isEmitted(declaration.at)
   );
 }
 

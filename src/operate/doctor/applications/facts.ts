@@ -6,6 +6,8 @@ const texts = z.array(z.string());
 export const ApplicationFacts = z.object({
   /** The client library that its log shows. */
   library: z.optional(z.enum(["python", "node", "java", "go"])),
+  /** The time of the last line of its log. */
+  lastLineAt: z.optional(z.number()),
   /** The variables that concern Milvus and are not empty, but whose values are not kept or not known. */
   hiddenVariables: texts,
   /** It may have further variables, as from a Secret. */

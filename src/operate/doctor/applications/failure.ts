@@ -1,29 +1,30 @@
 /** Finds an application's latest error about Milvus, and what it says about the present. */
 
-import { type ClientErrorKind, clientErrors } from "../../../compiler/catalog/clients/errors.ts";
+import type { ClientErrorKind } from "../../../compiler/catalog/clients/errors.ts";
 import { findClientError, rankOf } from "../../../compiler/catalog/clients/match.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import type { Dial } from "../../../compiler/rules/applications/dials.ts";
 import type { Container, LogEntry } from "../observations.ts";
 import { type System, startSeconds } from "../system.ts";
+import { findDial } from "./log.ts";
 import { listFronts } from "./sides.ts";
 
 export interface Failure {
   readonly kind: ClientErrorKind;
+  /** The phrase from our table of errors that the log contained. */
+  readonly phrase: string;
   readonly entry: LogEntry;
   /** The address that the client has named. */
   readonly dial: Dial | undefined;
   /**
-   * - `current`: it has ended the application, or nothing suggests that it has passed.
-   * - `recent`: the application has outlived it, and may have dealt with it.
-   * - `old`: that was long ago, or before Milvus' last start.
-   * - `early`: it has ended the application while Milvus was down or starting.
-   * - `waiting`: it may be due to Milvus' start, and the application may still be retrying.
-   * - `overcome`: it was due to that start, and has stopped.
+   * - `fatal`: the application crashed, with this error as its last words.
+   * - `repeating`: the error has repeated since Milvus came up, last within two minutes.
+   * - `overcome`: it only failed to connect before Milvus came up, and has logged other lines since.
+   * - `undecided`: the log does not show whether the application works now.
    */
-  readonly standing: "current" | "recent" | "old" | "early" | "waiting" | "overcome";
-  /** Milvus may not have been ready then. */
-  readonly mayBeEarly: boolean;
+  readonly standing: "fatal" | "repeating" | "overcome" | "undecided";
+  /** It is a failure to connect, from before Milvus came up. */
+  readonly isEarly: boolean;
 }
 
 /** What clients get while Milvus is down or starting. */
@@ -34,23 +35,14 @@ const transientKinds: readonly ClientErrorKind[] = [
   "closed",
   "no-connection",
 ];
-/** These fail one request. PyMilvus logs them also if the application catches them, and then creates the database. */
-const singleRequestKinds: readonly ClientErrorKind[] = [
-  "no-rights",
-  "no-database",
-  "too-large",
-  "old-server",
-  "unimplemented",
-];
 
 /** Java logs a failed lookup ten seconds before it gives up, and a program takes a while to exit. */
 const attemptSeconds = 15;
 /** A container that has just been restarted may not have failed again yet. */
 const youngSeconds = 60;
-const quietSeconds = 30;
-/** With much data, Milvus needs longer than `startSeconds`. */
-const slowStartSeconds = 900;
-const [hourSeconds, daySeconds] = [3600, 86_400];
+/** A request that began before Milvus was ready can fail this much later. */
+const requestSeconds = 30;
+const recentSeconds = 120;
 
 /** Whether it has ended by itself, with an error. 137 and 143 come from `stop`. */
 export function hasCrashed({ state, exitCode = 0, wasOutOfMemory }: Container): boolean {
@@ -74,7 +66,7 @@ export function findFailure(
     .filter(({ last }) => last >= since)
     .flatMap((entry) => {
       const match = findClientError(entry.text);
-      return match ? { kind: match.kind, entry } : [];
+      return match ? { kind: match.kind, phrase: match.text, entry } : [];
     });
 
   const latest = Math.max(...errors.map(({ entry }) => entry.last));
@@ -82,97 +74,73 @@ export function findFailure(
   const [error] = attempt.toSorted((one, other) => rankOf(one.kind) - rankOf(other.kind));
   if (error === undefined) return undefined;
 
-  const timing = timeFailure(container, error, workload, system);
+  const isEarly = (logged: LoggedError): boolean =>
+    isBeforeMilvus(container, logged, workload, system);
+  const timing = { isEarly: isEarly(error), areAllEarly: errors.every(isEarly) };
+  const addresses = attempt.flatMap(({ entry }) => findDial(entry.text) ?? []);
   return {
     ...error,
-    dial: findDial(attempt.map(({ entry }) => entry.text).join("\n")),
+    // Behind a proxy on localhost, gRPC's line names the proxy, and the SDK's line names Milvus.
+    dial: addresses.at(-1),
     standing: standingOf(container, error, timing, system),
-    mayBeEarly: timing !== "apart",
+    isEarly: timing.isEarly,
   };
 }
 
-/** gRPC names the address that it has tried, which may be a proxy's. The SDKs name the one that they were given. */
-function findDial(text: string): Dial | undefined {
-  const [, host, port] =
-    /(?:server on |errors resolving |target dns:|resolution failed for )([\w.-]+):(\d+)/.exec(
-      text,
-    ) ??
-    /\b(127\.0\.0\.1|localhost):(19530)\b/.exec(text) ??
-    [];
-  return host === undefined ? undefined : { host: host.toLowerCase(), port: Number(port) };
-}
-
 type LoggedError = Pick<Failure, "kind" | "entry">;
-
-/** How an error relates to Milvus' start. */
-type Timing = "during" | "perhaps" | "apart";
-
-/** Only Kubernetes tells when Milvus became ready. An engine tells when its container was started. */
-function timeFailure(
-  container: Container,
-  { kind, entry }: LoggedError,
-  workload: Workload | undefined,
-  system: System,
-): Timing {
-  if (!transientKinds.includes(kind)) return "apart";
-
-  const fronts = listFronts(system);
-  const start = startOfMilvus(system);
-  const readyAt = Math.max(...fronts.map((front) => front.readyAt ?? 0)) || undefined;
-  const end = readyAt === undefined ? start + startSeconds : readyAt + quietSeconds;
-  const isSlowStart = entry.first <= end && entry.last <= start + slowStartSeconds;
-  const hasOutlivedSlowStart = isSlowStart && !hasCrashed(container) && isQuiet(entry, system);
-  if (entry.last > end && !hasOutlivedSlowStart) return "apart";
-
-  const { restarts, createdAt, startedAt = 0 } = container;
-  const ownStart = restarts > 0 ? createdAt : startedAt;
-  if (readyAt !== undefined) return ownStart <= readyAt ? "during" : "apart";
-  if (ownStart < start || kind === "starting") return "during";
-
-  const waitsForMilvus = workload?.waitsFor?.some(
-    ({ workload: name, until }) =>
-      until === "healthy" && fronts.some(({ service }) => service === name),
-  );
-  if (waitsForMilvus) return "apart";
-  return ownStart < start + 5 || outageKinds.includes(kind) ? "during" : "perhaps";
-}
 
 function startOfMilvus(system: System): number {
   return Math.max(...listFronts(system).map(({ startedAt = 0 }) => startedAt));
 }
 
-/** Whether an error has stayed away for longer than the pauses between its retries. */
-function isQuiet({ first, last, count }: LogEntry, { at }: System): boolean {
-  return at - last > Math.max(quietSeconds, (3 * (last - first)) / count);
+/** Returns the time from which clients must be able to connect. Only Kubernetes tells when Milvus became ready. */
+export function findTimeOfReadiness(system: System): number {
+  const readyAt = Math.max(...listFronts(system).map((front) => front.readyAt ?? 0));
+  return readyAt > 0 ? readyAt + requestSeconds : startOfMilvus(system) + startSeconds;
+}
+
+function isBeforeMilvus(
+  { restarts, createdAt, startedAt = 0 }: Container,
+  { kind, entry }: LoggedError,
+  workload: Workload | undefined,
+  system: System,
+): boolean {
+  if (!transientKinds.includes(kind) || entry.last > findTimeOfReadiness(system)) return false;
+
+  const fronts = listFronts(system);
+  const ownStart = restarts > 0 ? createdAt : startedAt;
+  const upAt = Math.max(...fronts.map(({ readyAt, startedAt = 0 }) => readyAt ?? startedAt));
+  if (ownStart <= upAt || kind === "starting") return true;
+
+  const hasWaited = workload?.waitsFor?.some(
+    ({ workload: name, until }) =>
+      until === "healthy" && fronts.some(({ service }) => service === name),
+  );
+  if (hasWaited || fronts.some(({ readyAt }) => readyAt !== undefined)) return false;
+  // Compose starts both within seconds. For a later client, the vaguer kinds may well be a failed TLS handshake.
+  return ownStart < upAt + 5 || outageKinds.includes(kind);
 }
 
 function standingOf(
   container: Container,
   { kind, entry }: LoggedError,
-  timing: Timing,
+  { isEarly, areAllEarly }: { readonly isEarly: boolean; readonly areAllEarly: boolean },
   system: System,
 ): Failure["standing"] {
-  const { state, endedAt = system.at } = container;
-  const isLastWord = endedAt - entry.last < attemptSeconds;
-  const isAnswer = clientErrors[kind].stage !== "connection";
-  const isOutdated = entry.last < startOfMilvus(system);
+  const { state, startedAt = 0, endedAt = system.at, application } = container;
+  const isLastWord = hasCrashed(container) && endedAt - entry.last < attemptSeconds;
+  const hasEndedLastRun = isYoungAfterRestart(container, system.at) && entry.last < startedAt;
+  // A restart policy gets an application past an early failure.
+  if (state === "exited" ? isLastWord : !isEarly && (isLastWord || hasEndedLastRun)) return "fatal";
 
-  if (state === "exited" && hasCrashed(container)) {
-    if (!isLastWord) return timing === "during" ? "overcome" : "old";
-    return timing === "during" || (isOutdated && !isAnswer) ? "early" : "current";
-  }
-  if (state === "exited") {
-    if (timing !== "apart") return "overcome";
-    return isLastWord ? "recent" : "old";
-  }
+  // One failure is often logged on several lines at once.
+  const hasRepeated = entry.last - entry.first > 1;
+  const upAt = transientKinds.includes(kind) ? findTimeOfReadiness(system) : startOfMilvus(system);
+  const isRecent = entry.last > upAt && system.at - entry.last < recentSeconds;
+  if (state !== "exited" && hasRepeated && isRecent) return "repeating";
 
-  const hasStopped = state === "running" && isQuiet(entry, system);
-  if (timing !== "apart") return timing === "during" && hasStopped ? "overcome" : "waiting";
-  if (state === "restarting") return isLastWord ? "current" : "old";
-
-  const isTransient = transientKinds.includes(kind);
-  if (isOutdated || system.at - entry.last > (isTransient ? hourSeconds : daySeconds)) return "old";
-  const wasRetried = entry.last - entry.first > 1;
-  const mayHavePassed = hasStopped && (isTransient || wasRetried);
-  return singleRequestKinds.includes(kind) || mayHavePassed ? "recent" : "current";
+  // Later lines may be mere health checks, so they excuse no other error.
+  const hasGoneOn =
+    (application?.lastLineAt ?? 0) > Math.max(entry.last + 1, startOfMilvus(system));
+  return areAllEarly && hasGoneOn ? "overcome" : "undecided";
 }

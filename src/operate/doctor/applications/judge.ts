@@ -6,6 +6,7 @@ import { once } from "../../../base/text/once.ts";
 import { type ClientErrorKind, clientErrors } from "../../../compiler/catalog/clients/errors.ts";
 import { findClientError } from "../../../compiler/catalog/clients/match.ts";
 import { isOwnHost } from "../../../compiler/model/hosts.ts";
+import { get } from "../../../compiler/read/node.ts";
 import type { Workload } from "../../../compiler/read/view.ts";
 import { entranceAt } from "../../../compiler/rules/applications/address.ts";
 import { type Dial, dialsIn } from "../../../compiler/rules/applications/dials.ts";
@@ -23,7 +24,7 @@ import { type Diagnosis, failed, type Outcome, passed, unknown } from "../diagno
 import { ago } from "../evidence/evidence.ts";
 import type { Container } from "../observations.ts";
 import { identityOf, isServing, type System } from "../system.ts";
-import { type Failure, findFailure, hasCrashed } from "./failure.ts";
+import { type Failure, findFailure, findTimeOfReadiness, hasCrashed } from "./failure.ts";
 import {
   describeApplication,
   describeMilvus,
@@ -52,6 +53,9 @@ export interface Judgement extends Outcome {
 }
 
 const loginFaults: readonly Fault["kind"][] = ["anonymous", "loginless", "password", "storeLogin"];
+const rejections: readonly ClientErrorKind[] = ["no-login", "wrong-login", "login"];
+/** PyMilvus prints this for a rejected login too. */
+const [pyMilvusPhrase] = clientErrors["no-connection"].ownTexts ?? [];
 
 /** Returns one judgement for each service or workload, the worst first. None while no proxy or standalone runs. */
 export const judgeApplications = once((system: System): readonly Judgement[] => {
@@ -88,7 +92,7 @@ function describeClient(container: Container, milvus: Milvus, system: System): C
   const failure = findFailure(container, workload, system);
 
   const written = dialsIn(application.variables);
-  const logged = failure?.standing === "old" ? undefined : failure?.dial;
+  const logged = failure?.dial;
   const isLogged = ({ host, port = logged?.port }: Dial): boolean =>
     (host === logged?.host || (isOwnHost(host) && isOwnHost(logged?.host ?? ""))) &&
     port === logged?.port;
@@ -120,7 +124,7 @@ function dialsOtherServer({ application, milvus, dials }: Client): boolean {
 function judge(client: Client, system: System): Judgement {
   const { application, milvus, dials, failure } = client;
   const faults = applicationFaults(application, milvus, dials);
-  const isFailing = failure?.standing === "current" || failure?.standing === "recent";
+  const isFailing = failure !== undefined && !failure.isEarly;
 
   const explaining = faults.filter((fault) =>
     isFailing ? explains(fault, failure) : isCertain(fault, client),
@@ -136,7 +140,7 @@ function judge(client: Client, system: System): Judgement {
       : { ...failed(text), client, severity: "error", faults: all };
   }
 
-  const judgement = failure && judgeFailure(client, failure, system);
+  const judgement = failure && judgeFailure(client, failure, faults, system);
   return { client, ...(judgement ?? judgeSilence(client, faults, system)) };
 }
 
@@ -147,7 +151,7 @@ function describeFault({ kind, params }: Fault): string {
 /** An answer of Milvus refutes a wrong address, and most failures to connect refute a wrong login. */
 function explains({ kind, isCertain }: Fault, failure: Failure): boolean {
   const { stage } = clientErrors[failure.kind];
-  const isPyMilvusLine = failure.kind === "no-connection" && /server on/.test(failure.entry.text);
+  const isPyMilvusLine = failure.phrase === pyMilvusPhrase;
   if (loginFaults.includes(kind)) return isPyMilvusLine;
   if (failure.kind === "unimplemented") return kind === "port";
   if (failure.kind.includes("certificate")) return false;
@@ -177,14 +181,19 @@ function isCertain(fault: Fault, client: Client): boolean {
 
 /** Services that share one `.env` have a variable without using it, and DNS may know a short name. */
 function isPerhapsUnused({ kind, variable = "" }: Fault, { workload, failure }: Client): boolean {
-  const isShared = workload?.variables.get(variable)?.isShared === true;
+  // The `env_file` of an including project is not read, so a variable that its YAML lacks comes from there.
+  const written = workload?.variables.get(variable);
+  const isShared = written
+    ? written.isShared === true
+    : get(workload?.node, "env_file") !== undefined;
   return failure === undefined && (isShared || kind === "unknown");
 }
 
 /** Returns undefined if the failure says nothing about the present. */
 function judgeFailure(
   client: Client,
-  { kind, entry, standing }: Failure,
+  { kind, entry, standing, isEarly }: Failure,
+  faults: readonly Fault[],
   system: System,
 ): Omit<Judgement, "client"> | undefined {
   const { name } = client.application;
@@ -196,14 +205,19 @@ function judgeFailure(
 
   const guess = guessCause(client);
   const cause = guess ? `probably, ${clientErrors[guess].fact}` : fact.replace(/\. .*/, "");
-  if (standing === "waiting")
+  const isLoginConfirmed =
+    rejections.includes(kind) && faults.some((fault) => loginFaults.includes(fault.kind));
+  const isFailing = (standing !== "undecided" || isLoginConfirmed) && !dialsOtherServer(client);
+  if (isFailing) {
+    const text = isEarly
+      ? `${name} gave up before Milvus was ready`
+      : `${name} cannot use Milvus: ${cause}`;
+    return { ...failed(text), severity: "error" };
+  }
+
+  if (isEarly && system.at < findTimeOfReadiness(system))
     return unknown(`${name} failed to connect ${when}, perhaps because Milvus was still starting`);
-  if (standing === "old") return unknown(`${name} failed ${when}: ${cause}`);
-  if (standing === "recent" || dialsOtherServer(client))
-    return { ...unknown(`${name} failed ${when}: ${cause}`), severity: "warning" };
-  if (standing === "early")
-    return { ...failed(`${name} gave up before Milvus was ready`), severity: "error" };
-  return { ...failed(`${name} cannot use Milvus: ${cause}`), severity: "error" };
+  return { ...unknown(`${name} failed ${when}: ${cause}`), severity: "warning" };
 }
 
 /** Returns what is left of the causes of an error that has several, once the variables have shown no fault. */
@@ -215,7 +229,7 @@ export function guessCause(client: Client): ClientErrorKind | undefined {
 
   // Java and Go print the same for each failed handshake, and a plain client sees only that Milvus hangs up.
   const mayBeHandshake = failure.kind === "closed" || failure.kind === "no-connection";
-  if (!mayBeHandshake || failure.mayBeEarly || !milvus.hasTls) return undefined;
+  if (!mayBeHandshake || failure.isEarly || !milvus.hasTls) return undefined;
   if (failure.kind === "closed") return "missing-tls";
   if (dial.scheme !== "https") return undefined;
 
@@ -230,8 +244,7 @@ export function guessCause(client: Client): ClientErrorKind | undefined {
 function judgeSilence(client: Client, faults: readonly Fault[], system: System): Outcome {
   const { container, application, dials, failure } = client;
   const { name } = application;
-  // Many applications have their login in a file.
-  const doubt = faults.find(({ kind }) => kind !== "loginless");
+  const [doubt] = faults;
   if (doubt) return unknown(`${describeFault(doubt)}. Its log does not confirm a fault`);
   if (dialsOtherServer(client))
     return unknown(`${name} connects to ${dials[0]?.host}, which may be another Milvus`);

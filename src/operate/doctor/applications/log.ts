@@ -1,8 +1,10 @@
-/** Reduces an application's log to its errors about Milvus. The rest can hold its users' data, and is never kept. */
+/**
+ * Reduces an application's log to its errors about Milvus. Any part of a line can hold its users' data, so an error is
+ * kept as the phrase from our own table, with Milvus' address if the line names it.
+ */
 
 import { type ClientMatch, findClientError } from "../../../compiler/catalog/clients/match.ts";
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { isOwnHost } from "../../../compiler/model/hosts.ts";
 import type { Dial } from "../../../compiler/rules/applications/dials.ts";
 import type { LogEntry } from "../observations.ts";
 import type { ApplicationFacts } from "./facts.ts";
@@ -18,7 +20,7 @@ type Library = ApplicationFacts["library"];
 
 /** What a frame or a message of each SDK has. `pymilvus.model` calls embedding services. C# has no peculiarity. */
 const sdkMarks: readonly (readonly [RegExp, Library])[] = [
-  [/\bpymilvus[./](?!model)/, "python"],
+  [/\bpymilvus[./](?!model)|<MilvusException: /, "python"],
   [/milvus2-sdk-node|\(retried \d+ times, \d+ms\)/, "node"],
   [/\bio\.milvus\./, "java"],
   [/milvus-io\/milvus|\bmilvusclient\./, "go"],
@@ -30,10 +32,8 @@ const grpcWords = /details ?[=:]|UNAVAILABLE|rpc ?error|RpcException|StatusRunti
 const otherServers =
   /postgres|psycopg|mysql|redis|mongo|elastic|qdrant|weaviate|chroma|amqp|kafka|minio|etcd|ollama|openai|otlp/i;
 
-/** How the libraries begin an error. It ends with its quotation, or where the application adds a field. */
-const errorStart =
-  /\w+Exception: \(code|(?:UN[A-Z]{5,}|INTERNAL|PERMISSION_DENIED|DEADLINE_EXCEEDED): |TypeError: |dial tcp|curl: \(/g;
-const errorEnd = /\\n|\\?"|[|>}]|,? [\w.]+=|\(retried/;
+/** An application logs its users' questions at these levels, and a question may quote an error. */
+const routineLevel = /^.{0,60}?\b(?:INFO|DEBUG)\b|"?level"?[=:] ?"?(?:info|debug)\b/;
 
 interface Line {
   readonly at: number;
@@ -50,7 +50,7 @@ interface Traceback {
 export interface ApplicationLog {
   /** Takes a line that starts with the time, as `logs --timestamps` prints it. */
   add(line: string): void;
-  result(): { readonly log: LogEntry[]; readonly library: Library };
+  result(): { readonly log: LogEntry[] } & Pick<ApplicationFacts, "library" | "lastLineAt">;
 }
 
 /** `dials` are the addresses of Milvus in its variables. */
@@ -60,6 +60,7 @@ export function createApplicationLog(dials: readonly Dial[]): ApplicationLog {
   let previous = "";
   let isInPythonFrames = false;
   let library: Library;
+  let lastLineAt: number | undefined;
 
   return {
     add(line) {
@@ -77,21 +78,25 @@ export function createApplicationLog(dials: readonly Dial[]): ApplicationLog {
       current.hasSdk ||= sdk !== undefined;
       library = sdk?.[1] ?? library;
 
+      const at = Date.parse(line.slice(0, gap)) / 1000;
+      if (Number.isNaN(at)) return;
+      lastLineAt = Math.max(lastLineAt ?? 0, at);
+
       const match = findClientError(text);
-      const at = match && Date.parse(line.slice(0, gap)) / 1000;
-      if (match && at && current.errors.push({ at, text, match }) === 1) tracebacks.push(current);
+      if (match && current.errors.push({ at, text, match }) === 1) tracebacks.push(current);
     },
     result() {
       const lines = tracebacks.flatMap(({ errors, hasSdk }) =>
         errors.filter((line) => isAboutMilvus(line, hasSdk, dials)),
       );
-      return { log: groupLines(lines), library };
+      return { log: groupLines(lines, dials), library, lastLineAt };
     },
   };
 }
 
-/** `Connection refused` may be about any server, so the line or its traceback must show that it is about Milvus. */
+/** `Connection refused` may be about any server, so it counts only with an SDK's frames or with Milvus' address. */
 function isAboutMilvus({ text, match }: Line, hasSdk: boolean, dials: readonly Dial[]): boolean {
+  if (!hasSdk && routineLevel.test(text)) return false;
   if (match.isOwn || (hasSdk && grpcWords.test(text))) return true;
 
   const error = text.slice(Math.max(0, match.start - longestLead), match.end + longestTail);
@@ -100,31 +105,37 @@ function isAboutMilvus({ text, match }: Line, hasSdk: boolean, dials: readonly D
   if (isDialled || ports.some(([, port]) => Number(port) === clientPort)) return true;
   if (ports.length > 0 || otherServers.test(error)) return false;
 
-  const words = error.toLowerCase().split(/[^\w./-]+|\.(?!\w)/);
-  const hosts = dials.map(({ host }) => host).filter((host) => !isOwnHost(host));
-  return hasSdk || ["milvus", "milvusexception", ...hosts].some((name) => words.includes(name));
+  const unresolved = /(?:host:?|HostException:|getaddrinfo \w+|lookup) '?([\w.-]*\w)/.exec(
+    error,
+  )?.[1];
+  return hasSdk || (match.kind === "unknown-host" && dials.some(({ host }) => host === unresolved));
 }
 
-function groupLines(lines: readonly Line[]): LogEntry[] {
+function groupLines(lines: readonly Line[], dials: readonly Dial[]): LogEntry[] {
   const groups = new Map<string, LogEntry>();
   for (const line of lines) {
-    const text = excerptOf(line);
-    const key = text.replace(/\d+/g, "0");
-    const { count = 0, first = line.at } = groups.get(key) ?? {};
-    groups.delete(key);
-    groups.set(key, { level: "error", text, count: count + 1, first, last: line.at });
+    const dial = findDial(line.text);
+    const isOfMilvus = dial?.port === clientPort || dials.some(({ host }) => host === dial?.host);
+    const text = describeError(line.match.text, isOfMilvus ? dial : undefined);
+    const { count = 0, first = line.at } = groups.get(text) ?? {};
+    groups.delete(text);
+    groups.set(text, { level: "error", text, count: count + 1, first, last: line.at });
   }
   return [...groups.values()].slice(-mostEntries);
 }
 
-/** Returns the error alone. The application may have written a user's name before it, or a query after it. */
-function excerptOf({ text, match }: Line): string {
-  const lead = text.slice(Math.max(0, match.start - longestLead), match.start);
-  const opening = lead.slice([...lead.matchAll(errorStart)].at(-1)?.index ?? lead.length);
+/** Returns the text in which an error is saved and shown. `findClientError` and `findDial` can read it again. */
+export function describeError(phrase: string, dial: Dial | undefined): string {
+  return dial === undefined ? phrase : `${phrase} (server on ${dial.host}:${dial.port})`;
+}
 
-  const [tail = ""] = text.slice(match.end).split(errorEnd, 1);
-  // Whole words only, because the part of a password would not be recognized and removed.
-  const shortTail =
-    tail.length > longestTail ? tail.slice(0, longestTail).replace(/\S*$/, "…") : tail;
-  return `${opening}${text.slice(match.start, match.end)}${shortTail}`.trim();
+/** Returns the address that the client was given. gRPC also names the one that it has tried, which may be a proxy's. */
+export function findDial(text: string): Dial | undefined {
+  const [, host, port] =
+    /(?:server on |errors resolving |target dns:|resolution failed for )([\w.-]+):(\d{1,5})\b/.exec(
+      text,
+    ) ??
+    /\b(127\.0\.0\.1|localhost):(19530)\b/.exec(text) ??
+    [];
+  return host === undefined ? undefined : { host: host.toLowerCase(), port: Number(port) };
 }

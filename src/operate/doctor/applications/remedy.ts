@@ -8,6 +8,7 @@ import { apply, type RemedyStep, tool, toolStep } from "../remedies.ts";
 import type { System } from "../system.ts";
 import { hasCrashed } from "./failure.ts";
 import type { Client } from "./judge.ts";
+import { describeError } from "./log.ts";
 
 export function describeEvidence({ container, dials, failure }: Client, system: System): string[] {
   const { name, variables, exitCode, endedAt } = container;
@@ -15,32 +16,43 @@ export function describeEvidence({ container, dials, failure }: Client, system: 
   const settings = Object.entries(variables)
     .filter(([variable]) => addresses.includes(variable))
     .map(([variable, value]) => `${variable}=${value}`);
-  const { entry } = failure ?? {};
 
   return [
     ...(settings.length > 0 ? [`${name} has ${settings.join(" and ")}`] : []),
-    ...(entry ? [`${name} logged ${ago(entry.last, system)}:`, entry.text] : []),
+    ...(failure
+      ? [
+          `${name} logged ${ago(failure.entry.last, system)}:`,
+          describeError(failure.phrase, failure.dial),
+        ]
+      : []),
     ...(hasCrashed(container) ? [`it exited ${ago(endedAt, system)} with code ${exitCode}`] : []),
   ];
 }
 
 /**
  * Returns the step that replaces the application's container, and no other. `milvusc apply` leaves an application
- * alone, and without `--no-deps`, Compose would also replace a Milvus whose file has changed.
+ * alone, and without `--no-deps`, Compose would also replace a Milvus whose file has changed. Without
+ * `--force-recreate`, it would do nothing after a change to a mounted file.
  */
 export function replaceApplication(client: Client, system: System): readonly RemedyStep[] {
   const { container, workload } = client;
   const { project, service, application, pod } = container;
   if (pod) return restartApplication(client, system);
 
-  const [step] = apply(system, "--no-deps", service);
+  const [step] = apply(system, "--no-deps", "--force-recreate", service);
   if (step && workload) return [step];
   if (project === undefined || !application?.composeFiles?.length) return [];
 
   const { composeFiles: files, envFiles = [] } = application;
   const compose = composeCommand({ tool: tool(system), project, files, envFiles });
-  const command = `${compose} up -d --no-deps ${shellWord(service)}`;
+  const command = `${compose} up -d --no-deps --force-recreate ${shellWord(service)}`;
   return [{ command, effect: project === system.place ? "replaces" : "none" }];
+}
+
+/** Returns the step that gives the application a new start, with the variables of its file if it has one. */
+export function startApplicationAgain(client: Client, system: System): readonly RemedyStep[] {
+  const steps = replaceApplication(client, system);
+  return steps.length > 0 ? steps : restartApplication(client, system);
 }
 
 export function restartApplication({ container }: Client, system: System): readonly RemedyStep[] {

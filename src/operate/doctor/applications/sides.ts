@@ -88,7 +88,7 @@ function listEntrances(front: Member, rest: readonly number[], system: System): 
   const networks = front.networks.toSorted((one, other) => isBackend(one) - isBackend(other));
   return networks.map((network) => {
     const aliases = network.aliases.filter((alias) => alias !== name && alias !== service);
-    const names = [...aliases, service, name, ...(network.address ? [network.address] : [])];
+    const names = [service, ...aliases, name, ...(network.address ? [network.address] : [])];
     const hosts = [...new Set(names.map((host) => host.toLowerCase()))];
     const entrance = { server: nameOf(front), hosts, ports, metricsPort, published };
     if (!namelessNetworks.includes(network.name))

@@ -136,11 +136,11 @@ async function observeNamespace(session: Session, namespace: Namespace): Promise
     chosen.map(async ({ container, variables, ...flags }) => {
       const facts = { namespace: namespace.name, ...flags };
       const reduced = asApplication(container, variables, undefined, facts);
-      const { log, library } = await readLog(session, reduced, namespace.name);
+      const { log, ...logged } = await readLog(session, reduced, namespace.name);
       const otherHosts = serviceNames && selectMentioned(serviceNames, { ...reduced, log });
       return asApplication({ ...container, log }, variables, undefined, {
         ...facts,
-        library,
+        ...logged,
         otherHosts,
       });
     }),
@@ -208,7 +208,7 @@ async function readLog(session: Session, container: Container, namespace: string
   const options = { onLine: reader.add };
   const ended = await session.run(kubernetesCommands.logsIn, values, options);
   session.note(subject("log", { member: container.name }), ended);
-  if (ended.status !== 0) return { log: undefined, library: undefined };
+  if (ended.status !== 0) return { log: undefined };
 
   // The plain log is that of the last run, until the next one starts. That may have been since the pods were listed.
   const mayHaveRestarted =

@@ -1,6 +1,7 @@
 /** Finds the applications of a Milvus on Docker or Podman, and reads their logs. It runs nothing in them. */
 
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
+import { hostMachine } from "../../../compiler/rules/applications/settings.ts";
 import { readToEnd, timeOfLine } from "../../running/docker/damaged-log.ts";
 import { type Inspected, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { ApplicationFacts } from "../applications/facts.ts";
@@ -15,7 +16,7 @@ import {
   selectMentioned,
   variablesOf,
 } from "../applications/variables.ts";
-import { namesOf } from "../evidence/clients.ts";
+import { namesOf, sharesLoopback } from "../evidence/clients.ts";
 import type { Container } from "../observations.ts";
 import { subject } from "../skipped-checks.ts";
 import { identityOf, isBalancer, servesClients } from "../system.ts";
@@ -30,7 +31,10 @@ const mostUnnamed = 20;
 /** Other projects leave crashed containers behind. */
 const rememberedSeconds = 7 * 86_400;
 
-/** Returns the containers of other projects that may use this Milvus. */
+/**
+ * Returns the containers of other projects that are meant to use this Milvus. An address such as `milvus:19530` or
+ * `localhost:19530` is no evidence of that, because the other project may have a Milvus of its own that is stopped.
+ */
 export function selectOutsideApplications(
   others: readonly Container[],
   own: readonly Container[],
@@ -44,11 +48,11 @@ export function selectOutsideApplications(
   const dialsUs = (client: Container): boolean =>
     dialsOf(client).some((dial) => {
       const { host, port } = dial;
-      if (meansHostPort(dial)) return isPublished(port);
+      if (meansHostPort(dial))
+        return isPublished(port) && (host === hostMachine || sharesLoopback(client));
 
-      // Another Milvus may have the same service name.
       const isTaken = others.some((one) => namesOf(one).includes(host));
-      return !isTaken && fronts.some((front) => namesOf(front).includes(host));
+      return !isTaken && fronts.some((front) => isUniqueName(host, front));
     });
   const isBesideUs = ({ networks }: Container): boolean =>
     networks.some(
@@ -65,6 +69,13 @@ export function selectOutsideApplications(
     if (hasOwnMilvus(other) || isServer(other)) return false;
     return dialsUs(other) || isBesideUs(other);
   });
+}
+
+/** Whether only this container can have the name: it is the container's own, or an alias with its project's name. */
+function isUniqueName(host: string, container: Container): boolean {
+  const isQualified =
+    host === container.name.toLowerCase() || host.startsWith(`${container.project}-`);
+  return isQualified && namesOf(container).includes(host);
 }
 
 /** Returns the containers whose logs are read in any case, and those that can wait for a doubt about the cluster. */
@@ -107,9 +118,9 @@ export async function readApplicationLog(
   session.note(subject("log", { member: container.service }), ended);
   if (ended.status !== 0) return;
 
-  const { log, library } = reader.result();
+  const { log, ...facts } = reader.result();
   container.log = log;
-  container.application = { hiddenVariables: [], library };
+  container.application = { hiddenVariables: [], ...facts };
 }
 
 /** Returns what the observations keep of a container outside the cluster. `neighbours` are all but Milvus' own. */
@@ -128,6 +139,7 @@ export function reduceApplication(
   const pathsIn = (label: string) => labelOf(raw, `project.${label}`)?.split(",").filter(Boolean);
   const facts: Omit<ApplicationFacts, "hiddenVariables"> = {
     library: container.application?.library,
+    lastLineAt: container.application?.lastLineAt,
     composeFiles: pathsIn("config_files"),
     envFiles: pathsIn("environment_file"),
   };

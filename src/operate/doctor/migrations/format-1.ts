@@ -66,8 +66,16 @@ export function migrateFormat1(saved: z.infer<typeof Format1>): Observations {
   const ranOutOfTime =
     saved.ranOutOfTime ?? notLookedAt.some(({ why }) => why.endsWith("did not answer in time"));
 
+  // They lack the time of an application's last log line, and took a running application to have gone on.
+  const withLastLine = (container: Container): Container =>
+    container.application && container.state === "running"
+      ? { ...container, application: { lastLineAt: saved.at, ...container.application } }
+      : container;
+
   return {
     ...saved,
+    ...(saved.containers && { containers: saved.containers.map(withLastLine) }),
+    ...(saved.outsiders && { outsiders: saved.outsiders.map(withLastLine) }),
     observationsVersion: 2,
     ranOutOfTime,
     notLookedAt: notLookedAt.map(({ what, why }) => ({ ...recognize(what, containers), why })),

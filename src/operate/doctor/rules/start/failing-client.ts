@@ -8,6 +8,7 @@ import {
   describeReplacement,
   replaceApplication,
   restartApplication,
+  startApplicationAgain,
 } from "../../applications/remedy.ts";
 import { listFronts } from "../../applications/sides.ts";
 import { logs, type RemedyStep } from "../../remedies.ts";
@@ -58,18 +59,16 @@ function advise(client: Client, failure: Failure, system: System): Remedy {
   const kind = guess ?? failure.kind;
   const { help, causes } = clientErrors[kind];
   const restart = restartApplication(client, system);
-  if (failure.standing === "early")
+  if (failure.isEarly && failure.standing === "fatal")
     return { help: `Start it again. ${adviseOnWaiting(client, system)}`, commands: restart };
 
   if (kind === "no-rights")
     return { help: `${help} Then restart the application.`, commands: restart };
 
-  // If only Milvus is changed, `up` leaves a running application as it is.
-  const isRunningOnEngine = client.container.state === "running" && !client.container.pod;
   if (kind === "no-database" || kind === "old-server")
     return {
       help: `${help} Then start the application again.`,
-      commands: [...replaceApplication(client, system), ...(isRunningOnEngine ? restart : [])],
+      commands: startApplicationAgain(client, system),
     };
 
   const edit = adviseOnEdit(client, kind) ?? (causes ? undefined : help);
@@ -123,12 +122,12 @@ function adviseOnEdit(client: Client, kind: ClientErrorKind): string | undefined
   return advice.help || `Make its code connect to ${advice.url}.`;
 }
 
-function adviseOnSearch(client: Client, { mayBeEarly }: Failure, system: System): Remedy {
+function adviseOnSearch(client: Client, { isEarly }: Failure, system: System): Remedy {
   const { container, application, milvus, dials } = client;
   const { url } = adviseAddress(application, milvus, dials[0]) ?? {};
 
   const sentences = [
-    mayBeEarly && "Milvus may have been starting then, so first restart the application.",
+    isEarly && "Milvus may have been starting then, so first restart the application.",
     url &&
       `Check that its code connects to ${url}${milvus.requiresLogin ? ", with the right login" : ""}.`,
     container.pod &&
@@ -138,6 +137,6 @@ function adviseOnSearch(client: Client, { mayBeEarly }: Failure, system: System)
   const place = container.application?.namespace ?? system.place;
   return {
     help: sentences.filter(Boolean).join(" "),
-    commands: [logs({ ...system, place }, container), ...restartApplication(client, system)],
+    commands: [logs({ ...system, place }, container), ...startApplicationAgain(client, system)],
   };
 }

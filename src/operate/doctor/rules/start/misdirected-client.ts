@@ -106,6 +106,5 @@ function isFileRight({ application, milvus, workload }: Client, { dial }: Fault)
   const isReplaced =
     dial.variable !== undefined || dials.some(({ variable }) => isChanged(variable));
 
-  const remaining = applicationFaults(written, milvus, isReplaced ? dials : [dial]);
-  return remaining.every(({ kind }) => kind === "loginless");
+  return applicationFaults(written, milvus, isReplaced ? dials : [dial]).length === 0;
 }
