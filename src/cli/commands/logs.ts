@@ -33,6 +33,10 @@ export const logs: Command = {
   run: async (call) => {
     const { showLogs } = await import("../apply/logs.ts");
     const { createUser } = await import("../../base/host/user.ts");
-    return await showLogs(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
+    return await showLogs(
+      call,
+      createMachine(call.host.variable("PATH") ?? "", call.host.tools),
+      createUser(),
+    );
   },
 };

@@ -23,6 +23,10 @@ export const status: Command = {
   run: async (call) => {
     const { showStatus } = await import("../apply/status.ts");
     const { createUser } = await import("../../base/host/user.ts");
-    return await showStatus(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
+    return await showStatus(
+      call,
+      createMachine(call.host.variable("PATH") ?? "", call.host.tools),
+      createUser(),
+    );
   },
 };

@@ -21,6 +21,10 @@ export const stop: Command = {
   run: async (call) => {
     const { stopProgram } = await import("../apply/run.ts");
     const { createUser } = await import("../../base/host/user.ts");
-    return await stopProgram(call, createMachine(call.host.variable("PATH") ?? ""), createUser());
+    return await stopProgram(
+      call,
+      createMachine(call.host.variable("PATH") ?? "", call.host.tools),
+      createUser(),
+    );
   },
 };
