@@ -25,8 +25,13 @@ import {
 import { compilerFor, openProgram } from "../../operate/scripts/upgrade/program.ts";
 import { renderJson, renderMarkdown, renderPretty } from "../../operate/scripts/upgrade/render.ts";
 import { findBasicObstacle } from "../../operate/scripts/upgrade/rolling.ts";
+import { originalsIn } from "../../review/changes/files/folder.ts";
+import { pinsFor } from "../../review/changes/migrations/changed-meanings.ts";
+import { readEarlierClusters } from "../../review/changes/migrations/migrate.ts";
 import type { OutputLocation, TargetEntry } from "../../review/changes/platform.ts";
+import { buildCommand } from "../../review/changes/shell.ts";
 import { destinationsOf } from "../../review/guard/destinations.ts";
+import { readFolder } from "../../review/repository/files/folders.ts";
 import { contentOf, Sources, standardInput } from "../../review/repository/files/sources.ts";
 import { targetEntries } from "../../review/targets.ts";
 import {
@@ -123,6 +128,9 @@ async function printUpgrade(call: Call): Promise<number> {
   const [cluster] = selectClusters(resolved, name);
   if (cluster.deployment.milvusVersion === to)
     return await refuse(call, await editedAlready(call, cluster, target));
+  const ofDefaults = await refuseChangedDefaults(call, cluster, target, location);
+  if (ofDefaults) return await refuse(call, ofDefaults);
+
   const plan =
     lineNamed(lineName(to)) === undefined
       ? unknownSeries(to)
@@ -144,6 +152,25 @@ async function printUpgrade(call: Call): Promise<number> {
         );
   if ("reason" in plan) return await refuse(call, plan);
   return call.has("script") ? await writeScript(call, plan) : print(call, plan);
+}
+
+/** The script replaces the files without comparing them, so it would bring in new defaults unasked. */
+async function refuseChangedDefaults(
+  { host, value }: Call,
+  cluster: Resolved,
+  target: TargetEntry,
+  { rebuild }: OutputLocation,
+): Promise<Refusal | undefined> {
+  const files = originalsIn(readFolder(host, rebuild.out, value("root")));
+  const ofTarget = files.filter((snapshot) => snapshot.target === target.name);
+  const earlier = await readEarlierClusters(ofTarget, [cluster]);
+  if (earlier.every((deployed) => pinsFor(deployed, cluster).length === 0)) return undefined;
+
+  const build = buildCommand(rebuild.files, { ...rebuild.options, out: [rebuild.out] });
+  return {
+    reason: `cluster "${cluster.deployment.name}" relies on defaults that have changed since it was deployed`,
+    help: `Before you upgrade Milvus, run \`${build}\`, which explains your choices.`,
+  };
 }
 
 /** Returns the options that choose the cluster. */

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { firstRelease, programs } from "../../compat/releases.ts";
+import { firstRelease, frozenFiles, lastRelease, programs } from "../../compat/releases.ts";
 import { milvuscOn } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { built, diffOn, distributed } from "./support.ts";
@@ -153,4 +153,27 @@ test("Pulsar keeps its claims, and a child does not inherit the pins of its pare
     exit: 0,
     changes: [],
   });
+});
+
+test("`upgrade` plans nothing until the changed defaults are settled", async () => {
+  const host = createMemoryHost({ files: frozenFiles(lastRelease, "standalone") });
+  host.writeFile("main.mvs", host.files()["main.mvs"].replace(/expose client .*/, ""));
+  const old = host.files()["compose/compose.yaml"];
+  host.writeFile("compose/compose.yaml", old.replace("127.0.0.1:19530:", "19530:"));
+
+  const words = ["main.mvs", "--target", "compose", "--out", "compose"];
+  const upgrade = () => milvuscOn(host, ["upgrade", ...words, "--to", "2.6.24"]);
+  expect(await upgrade()).toMatchObject({ exit: 1, output: "" });
+
+  expect((await milvuscOn(host, ["build", ...words, "--fix", "--force"])).exit).toBe(0);
+  const planned = await upgrade();
+  expect(planned.exit, planned.errors).toBe(0);
+});
+
+test("earlier files that only another folder has need their pins too", async () => {
+  const host = createMemoryHost({ files: frozenFiles(lastRelease, "one-line") });
+  const words = ["build", "main.mvs", "--target", "compose", "--out", "elsewhere"];
+  const { exit, errors } = await milvuscOn(host, words);
+  expect([exit, errors]).toEqual([1, expect.stringContaining("error[changed-meaning]")]);
+  expect((await milvuscOn(host, [...words, "--new-cluster"])).exit).toBe(0);
 });

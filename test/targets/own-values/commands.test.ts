@@ -80,7 +80,7 @@ test.each([
 ])("diff says what the operator makes of an edit of %s", async (old, now, expected) => {
   const { edit, milvusc } = await builtRepository(`cluster p distributed <
     milvus 2.6.27; storage etcd(3) { cpu 1 }; authorization on; config { log.level warn };
-    target operator { out "out"; defaults chart } >`);
+    allow default-root-password "a test"; target operator { out "out"; defaults chart } >`);
   edit("cluster.mvs", old, now);
   expect(await milvusc("diff", "cluster.mvs", "--against", "HEAD")).toContain(expected);
 });
