@@ -59,7 +59,10 @@ describe("a child", () => {
 describe("images", () => {
   const images = (own) =>
     milvusc(["images", "p.mvs", "--target", "helm"], {
-      files: { "p.mvs": program({ settings: "chart 5.0.19" }), "own.yaml": own },
+      files: {
+        "p.mvs": program({ statements: "authorization off", settings: "chart 5.0.19" }),
+        "own.yaml": own,
+      },
     });
 
   test("names a value whose image only the chart knows", async () => {
@@ -70,7 +73,7 @@ describe("images", () => {
 
   test("lists an own image, and says nothing of values that start no container", async () => {
     const own =
-      "tei: { image: { repository: example.com/tei, tag: v1 } }\nservice: { port: 19530 }";
+      "tei: { image: { repository: example.com/tei, tag: v1 } }\ningress: { enabled: true }";
     expect(await images(own)).toMatchObject({
       output: expect.stringContaining("example.com/tei:v1\n"),
       errors: "",
