@@ -240,7 +240,8 @@ export function droppedSections(
   const dropped = products.flatMap((product) => {
     const path = ["spec", "dependencies", dependencyFields[product] ?? "", "inCluster", "values"];
     while (path.length > 1 && !valueAt(before, path)) path.pop();
-    return valueAt(after, path) ? [] : path.join(".");
+    // A resource may have no `spec` at all.
+    return valueAt(before, path) && !valueAt(after, path) ? path.join(".") : [];
   });
   return [...new Set(dropped)].filter(
     (one) => !dropped.some((other) => other.startsWith(`${one}.`)),

@@ -49,6 +49,15 @@ test.each([
   expect((await diff(now, old, "--fail-on", "access")).exit).toBe(0);
 });
 
+test("another name for the project's own network opens nothing, but joining a shared one does", async () => {
+  const alone = compose.replace(/ {2}app:.*/s, "");
+  const exitWith = async (network: string): Promise<number> =>
+    (await diff(alone, `${alone}networks: {default: ${network}}`, "--fail-on", "access")).exit;
+
+  expect(await exitWith("{name: vectors}")).toBe(0);
+  expect(await exitWith("{name: shared, external: true}")).toBe(1);
+});
+
 test("the heading and the last line say so", async () => {
   const lines = (await diff(closed, opened)).output.trim().split("\n");
   expect([lines[0], lines.at(-1)]).toEqual(["a, k8s: opens access", "result: opens access"]);

@@ -1,7 +1,7 @@
 /** The real Kustomize and Helm on the copies that `diff` makes. Nothing here names a remote. */
 import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
 import { renderIn, resource } from "../support/rendering.ts";
 import { createRepository } from "../support/repository.ts";
 import { findRenderers } from "./renderers.ts";
@@ -51,6 +51,36 @@ patchesStrategicMerge:
     expect((await render()).join()).toMatch(/^(?:outage|restart) [\w-]+$/);
     edit("prod/kustomization.yaml", "rootPath: files", "rootPath: other");
     expect(await render()).toContain("data moved-objects");
+  });
+
+  test("a base is judged with the component that Flux adds to it", async () => {
+    const flux = createRepository();
+    const patch =
+      '[{ "op": "replace", "path": "/spec/config/minio/bucketName", "value": "fixed" }]';
+    flux.write("base/milvus.yaml", resource("first"));
+    flux.write("base/kustomization.yaml", "resources: [milvus.yaml]\n");
+    flux.write(
+      "part/kustomization.yaml",
+      "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n" +
+        `patches: [{ target: { kind: Milvus }, patch: '${patch}' }]\n`,
+    );
+    const installation = (name: string, more = ""): string =>
+      "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n" +
+      `metadata: { name: ${name} }\nspec:\n  path: ./base\n${more}`;
+    flux.write("flux/prod.yaml", installation("prod", "  components: [../part]\n"));
+    flux.commit();
+    vi.stubEnv("PATH", `${searched}:${process.env.PATH}`);
+    const gate = () => flux.milvusc("diff", ".", "--against", "HEAD", "--fail-on", "data");
+
+    flux.edit("base/milvus.yaml", "first", "second");
+    expect(await gate()).toMatch(/^0 /);
+
+    flux.write("flux/staging.yaml", installation("staging"));
+    flux.commit();
+    flux.edit("base/milvus.yaml", "second", "third");
+    expect(await gate()).toMatch(/^1 /);
+    vi.unstubAllEnvs();
+    flux.remove(".");
   });
 
   test("Helm renders a chart with a random password, a local dependency and an archive", async () => {

@@ -37,7 +37,7 @@ export function explainEmptyRun(host: Host, ref: string): string | undefined {
   return range.base === range.tip ? "the range has no commit, so nothing was compared" : undefined;
 }
 
-/** Returns the report of a run that passes: a line for what is refused, stops Milvus, opens access, or was not compared. */
+/** Returns the report of a run that passes: a line for each notable change, and for what was not compared. */
 export function briefReport(
   call: Call,
   { differences, files = [], omitted = [] }: Outcome,

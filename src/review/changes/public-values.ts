@@ -32,13 +32,18 @@ const publicFields = anyOf(String.raw`
   cloudProvider tenant brokerList heapOpts autoCompactionMode cap_add cap_drop security_opt network_mode aliases`);
 
 /** A field whose name ends like this holds an amount, if its value looks like one. */
-const amountField =
-  /(?:cpus?|memory|gpu|storage|size|limit|reservation|replicas|count|ports?|published|seconds|timeout|interval|period|retries|threshold|retention|hours|bytes|age|backups|length|surge|available|user|group|percentage|value|weight|skew|soft|hard)$/i;
+const amountField = new RegExp(
+  "(?:cpus?|memory|gpu|storage|size|limit|reservation|replicas|count|ports?|published|seconds|timeout|interval|" +
+    "period|retries|threshold|retention|hours|bytes|age|backups|length|surge|available|user|group|percentage|" +
+    "value|weight|skew|soft|hard)$",
+  "i",
+);
 const amount = /^-?\d+(?:\.\d+)?(?:[a-zA-Z]{1,2}|%)?$|^(?:\d+[hms])+$/;
 
 /** In these sections, users choose the names, so the name of a field says nothing about its value. */
-const namedByUser =
-  /^(?:env|environment|extraEnv\w*|data|stringData|binaryData|configData|config|conf|USER_YAML|extraConfigFiles|args|options|driver_opts|\w*(?:[aA]nnotations|[lL]abels))$|[._]ya?ml$/;
+const namedByUser = anyOf(String.raw`
+  env environment extraEnv\w* data stringData binaryData configData config conf extraConfigFiles args options
+  driver_opts \w*[aA]nnotations \w*[lL]abels USER_YAML .*[._]ya?ml`);
 
 /** These sections have only labels of nodes and pods, or the mounts and ports of a container. */
 const publicSections = /^(?:nodeSelector|matchLabels|selector|volumes|ports)$/;

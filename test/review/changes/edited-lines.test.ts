@@ -102,3 +102,8 @@ test("two clusters may use one etcd and one MinIO service, but not one folder ea
   expect(await warningsWith("second")).toEqual([]);
   expect(await warningsWith("milvus")).toHaveLength(1);
 });
+
+test("an unchanged resource without a `spec` drops no section", async () => {
+  const files = { "a.yaml": "{apiVersion: milvus.io/v1beta1, kind: Milvus, metadata: {name: a}}" };
+  expect(await changesOf(files, {})).toEqual([]);
+});

@@ -200,6 +200,12 @@ test("the annotations that protect the chart's claims restart nothing", async ()
   expect(new Set(codes)).toEqual(new Set(["restart updated-in-place"]));
 });
 
+test("a Namespace that leaves the files puts data at risk, despite its annotations", async () => {
+  const inNamespace = (words: string): string => S(`target k8s { namespace ${words} }`);
+  const { data } = await edited(inNamespace("shop"), inNamespace("shop existing"), "k8s");
+  expect(data).toEqual(["pruned-namespace"]);
+});
+
 describe("allow data-left-behind", () => {
   const allow = 'allow data-left-behind for etcd "copied in March"';
   const pulsar = 'allow data-left-behind for pulsar " why: 已复制 "';

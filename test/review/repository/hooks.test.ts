@@ -572,3 +572,11 @@ describe("the hook build", () => {
     expect(await runHook("build")).toMatch(/^1 .*Run `milvusc build a\/cluster.mvs`/s);
   });
 });
+
+test("the diff hook mentions wider access, and stops it with --fail-on access", async () => {
+  commit({ "compose.yaml": compose });
+  stage({ "compose.yaml": compose.replace("127.0.0.1:19530:19530", "19530:19530") });
+
+  expect(await runHook("diff")).toMatch(/^0 .*opens access/);
+  expect(await runHook("diff", "--fail-on", "data,access")).toMatch(/^1 .*opens access/);
+});

@@ -30,7 +30,9 @@ export const ignoredPulsarTenant = defineRule({
     ignored: message`Milvus ${"version"} ignores "${"key"}" and uses "${"used"}" instead`,
   },
   examples: {
-    wrong: `distributed < milvus 2.6.8; allow known-vulnerability "test"; storage pulsar; config { pulsar.namespace "search" } >`,
+    wrong:
+      'distributed < milvus 2.6.8; allow known-vulnerability "test"; storage pulsar; ' +
+      'config { pulsar.namespace "search" } >',
     right: 'distributed < milvus 2.6.27; storage pulsar; config { pulsar.namespace "search" } >',
   },
   check({ deployment, report }) {

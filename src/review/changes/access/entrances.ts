@@ -32,7 +32,7 @@ function findRoute(workload: Workload, view: View): Span | undefined {
     .find((route) => listBackends(route).some((name) => workload.hosts.includes(name)));
   if (written !== undefined || !workload.isInstalled) return get(written, "metadata", "name")?.at;
 
-  // The chart has one switch for Milvus at the top of its values. The operator has a section in the role, and no switch.
+  // The chart has one switch for Milvus at the top of its values. For the operator, a section in the role is enough.
   const hasOwnSwitch = view.chart === undefined || !servesClients(workload);
   const ingress = get(hasOwnSwitch ? workload.node : view.root, "ingress");
   const isOn = flagAt(ingress, "enabled") ?? (view.chart === undefined && servesClients(workload));

@@ -12,8 +12,8 @@ export type Peer =
       readonly labels: readonly string[];
     }
   | { readonly kind: "range"; readonly cidr: string; readonly except: readonly string[] }
-  /** A Docker network or a Compose service. */
-  | { readonly kind: "named"; readonly text: string };
+  /** A Docker network or a Compose service. `isOwnNetwork` means that the project itself creates the network. */
+  | { readonly kind: "named"; readonly text: string; readonly isOwnNetwork?: boolean };
 
 /** The first and the last TCP port, or the name of a port whose number the files do not show. */
 export type Ports = readonly [number, number] | string;

@@ -142,7 +142,11 @@ function listNetworkPeers(workload: Workload, view: View, other: View): readonly
     !(showsApplications || isInternal || key === "frontend" || key === "backend");
   const networks = workload.networks.filter(mayHaveStrangers).map((network): Peer => {
     const name = currentText(network.name);
-    return { kind: "named", text: `each container on the network ${name}` };
+    return {
+      kind: "named",
+      text: `each container on the network ${name}`,
+      isOwnNetwork: !externalNames.includes(name),
+    };
   });
 
   return [...applications, ...networks];

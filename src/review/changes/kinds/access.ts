@@ -11,6 +11,7 @@ import {
   describePeer,
   describePorts,
   type ExtraGrant,
+  type Peer,
   subtractGrants,
 } from "../access/grants.ts";
 import { readGrants } from "../access/table.ts";
@@ -59,13 +60,23 @@ function findAccessChanges(
       object,
       message: `${verb} access to ${destination}${describeScope(grant, verb)}`,
       causes: guessCauses(grant, comparison.after.target),
-      ...(verb === "gains" && { at: grant.at, opensAccess: grant.direction === "ingress" }),
+      ...(verb === "gains" && { at: grant.at, opensAccess: opensAccess(grant, comparison) }),
       ...(verb === "loses" &&
         group.some((one) => isOfMilvus(one) && !cutsOffMilvus(one, comparison)) && {
           gaps: [notice("outbound-connections")],
         }),
     };
   });
+}
+
+/** If the project's own network only gets another name, the same containers are on it. */
+function opensAccess({ direction, peer, key }: ExtraGrant, comparison: Comparison): boolean {
+  const isOwnNetwork = (other: Peer): boolean =>
+    other.kind === "named" && other.isOwnNetwork === true;
+  const isRenamed =
+    isOwnNetwork(peer) &&
+    compareAccess(comparison).loses.some((lost) => lost.key === key && isOwnNetwork(lost.peer));
+  return direction === "ingress" && !isRenamed;
 }
 
 function describeOthers({ direction, peer, unaffected }: ExtraGrant, verb: Verb): string {

@@ -4,11 +4,6 @@
  */
 
 import { listed, uniqueBy } from "../../../base/text/lists.ts";
-import {
-  firstWithPulsarTenant,
-  ignoredPulsarKeys,
-  ignoresPulsarTenant,
-} from "../../../compiler/catalog/milvus/pulsar-tenant.ts";
 import { isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import {
@@ -34,6 +29,7 @@ import {
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
 import { describeReplacement } from "./outage.ts";
+import { explainIgnoredTenant } from "./pulsar-tenant.ts";
 import { seriesUpgrade, versionOf } from "./versions.ts";
 import { reboundClaims } from "./volumes.ts";
 
@@ -178,27 +174,6 @@ const movedQueue = defineChange({
       return { ...stored, helpForProgram };
     }),
 });
-
-/** Explains why another Milvus version alone moves the queue. */
-function explainIgnoredTenant(
-  { before, after }: Comparison,
-  names: readonly string[],
-): Partial<FoundChange> | undefined {
-  const [wasIgnored, isIgnored] = [before, after].map((view) =>
-    ignoresPulsarTenant(versionOf(view) ?? firstWithPulsarTenant),
-  );
-  const isOnlyTenant = names.length > 0 && names.every((name) => name in ignoredPulsarKeys);
-  if (wasIgnored === isIgnored || !isOnlyTenant) return undefined;
-
-  const remedy = wasIgnored
-    ? `To keep the messages, remove ${listed(names)} from your settings.`
-    : `To keep the messages, use Milvus ${firstWithPulsarTenant} or later.`;
-  return {
-    help: `Milvus 2.6.0 to 2.6.8 ignore Pulsar's tenant and namespace, and always use \`public/default\`. ${remedy}`,
-    causes: [["milvusVersion"]],
-    at: after.milvus.at,
-  };
-}
 
 const reboundVolume = {
   why: "Docker cannot change a volume. Compose keeps the old one, or offers to delete it with its data.",

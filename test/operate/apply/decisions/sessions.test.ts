@@ -103,6 +103,19 @@ test("--fail-on finds drift, and applies only what is milder", async () => {
   });
 });
 
+test("--fail-on access refuses a plan that opens Milvus to more people", async () => {
+  const world = model.copy();
+  world.edit(edited("standalone { memory 6Gi }"));
+  expect((await report(world, "--dry-run", "--fail-on=refused,access")).exit).toBe(0);
+
+  world.edit(edited("authorization off", { block: "service load-balancer" }));
+  expect(await report(world, "--yes", "--fail-on=refused,access")).toMatchObject({
+    exit: 1,
+    codes: ["exceeded-rank"],
+    changed: [],
+  });
+});
+
 test.each(["json", "markdown"])("--format %s has the plan, and no secret", async (format) => {
   const world = model.copy();
   world.edit(
