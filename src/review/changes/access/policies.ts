@@ -141,6 +141,11 @@ function selectsOnlyCluster(requirements: readonly Requirement[], view: View): b
   if (requirements.length === 0 || view.neighbours.filter(isApplication).some(isSelected))
     return false;
 
+  // The jobs that set up Pulsar have no such label, but their names start with that of the release.
+  const ownJob = `job-name=${resolvedOf(view.place.release)}-`;
+  const isOwnJob = (labels: readonly string[]) => labels.some((label) => label.startsWith(ownJob));
+  if (listAlternatives(requirements).every(isOwnJob)) return true;
+
   const instance = requirements.filter(({ key }) => key === instanceLabel || key === "release");
   return view.workloads.some((workload) =>
     selectsPods(instance.length > 0 ? instance : requirements, workload, view),
