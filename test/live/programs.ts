@@ -137,7 +137,7 @@ export function lifePrograms(version, target, folder = "/tmp/etcd") {
     newer: program(version),
     olderMoved: program(previousPatch(version), `; ${move}`),
     newerMoved,
-    replicated: newerMoved.replace(", minio", ", minio(4)"),
+    replicated: newerMoved.replace(", minio", ", minio(4) { sync on; heal on }"),
   };
 }
 

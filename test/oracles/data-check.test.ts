@@ -789,7 +789,7 @@ function troubles() {
   ])(
     "files are denied beside %s, and the store's health is %s",
     async ([queue, status, verdict], { cluster, expect }) => {
-      cluster.program = `standalone < milvus 2.6.27; storage ${queue}, minio(4) >`;
+      cluster.program = `standalone < milvus 2.6.27; storage ${queue}, minio(4) { sync off; heal off } >`;
       await cluster.used();
       await cluster.restore({ objects: {} });
       const before = await cluster.copy();

@@ -175,7 +175,9 @@ function testTarget(server, target) {
     const store = { k8s: "etcd", helm: "shop-etcd", operator: "shop-minio" }[target];
     const template = target === "operator" ? "export" : "data";
     const sized = (size) =>
-      `storage ${target === "operator" ? "minio(4)" : "etcd"} { disk ${size} }`;
+      target === "operator"
+        ? `storage woodpecker, minio(4) { sync on; heal on; disk ${size} }`
+        : `storage etcd { disk ${size} }`;
     const storageClass = await create("/apis/storage.k8s.io/v1/storageclasses", {
       provisioner: "example.com/test",
     });

@@ -13,7 +13,7 @@ const metadata = ["pod", "service", "serviceaccount", "deployment", "statefulset
 
 const everything = (milvus: string, queue: string) => `cluster p distributed < milvus ${milvus}
   proxy x2..4 { cpu 1 }; querynode x2..8 ${own.replace("{", "{ cpu 1; memory 8Gi;")}
-  storage etcd(3) ${own}, minio(4) ${own}, ${queue} ${own}
+  storage etcd(3) ${own}, minio(4) ${own}, minio { sync on; heal on }, ${queue} ${own}
   config { common.security.superUsers ${text} }; authorization off
   target k8s {
     namespace apps; service load-balancer; user-ids assigned; clients namespace shop
