@@ -21,8 +21,8 @@ mkdir -p ${subPath}
 for entry in * .[!.]*; do
   case $entry in ${subPath} | lost+found | .snapshot | .zfs) continue ;; esac
   [ -e "$entry" ] || continue
-  # SeaweedFS can't have used a folder that it may not write to.
-  [ ! -d "$entry" ] || [ -w "$entry" ] || continue
+  # Leave other people's folders. SeaweedFS must never start without filerldb2, which has the names of its objects.
+  [ ! -d "$entry" ] || [ -w "$entry" ] || [ "$entry" = filerldb2 ] || continue
   if [ -e "${subPath}/$entry" ]; then
     echo "The PVC has both $entry and ${subPath}/$entry, so it holds two sets of data. Remove the set that you don't need."
     exit 1
