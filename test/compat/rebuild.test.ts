@@ -45,9 +45,19 @@ function volumesIn(files, target) {
     ]);
 }
 
-/** Whether Woodpecker keeps its log in the object store. A restart of that store can then lose rows. */
-function usesWoodpecker(program) {
-  return !/^[^/\n]*\b(?:pulsar|kafka|rocksmq)\b/m.test(program);
+/** Whether Woodpecker keeps its log in an object store with several replicas, whose restart can lose rows. */
+function hasUnsafeLog(program) {
+  const hasOtherQueue = /^[^/\n]*\b(?:pulsar|kafka|rocksmq)\b/m.test(program);
+  return !hasOtherQueue && /^[^/\n]*\b(?:minio|silo)\((?!1\))/m.test(program);
+}
+
+/** Returns the stores that no update may restart: a single etcd, a chart's etcd, and a store with an unsafe log. */
+function undisturbedStores(program, stores) {
+  const isUndisturbed = (name) =>
+    /minio|silo|storage/.test(name)
+      ? hasUnsafeLog(program)
+      : name === "etcd" && !(stores.etcd.spec?.replicas > 1);
+  return Object.fromEntries(Object.entries(stores).filter(([name]) => isUndisturbed(name)));
 }
 
 describe.each(programs)("$name of $release", ({ release, files }) => {
@@ -76,8 +86,11 @@ describe.each(programs)("$name of $release", ({ release, files }) => {
       const stores = storesIn(files, target);
       for (const name of [/etcd/, /minio|storage/, /pulsar/])
         if (name.test(files["main.mvs"])) expect(Object.keys(stores).join()).toMatch(name);
-      if (usesWoodpecker(files["main.mvs"]))
-        expect(storesIn(ran.files, target), "a store would restart").toEqual(stores);
+      if (hasUnsafeLog(files["main.mvs"]))
+        expect(
+          undisturbedStores(files["main.mvs"], storesIn(ran.files, target)),
+          "a store would restart",
+        ).toEqual(undisturbedStores(files["main.mvs"], stores));
     }
     expect((await milvuscOn(host, [...build, "--check"])).exit).toBe(0);
   });
@@ -104,7 +117,7 @@ const ofLastRelease = [
 ];
 
 test.each(ofLastRelease)(
-  "$name of the last release, $target: no store restarts, and the other release is named once",
+  "$name of the last release, $target: only stores with a new default restart, and the other release is named once",
   async ({ files, target, source, out }) => {
     const host = createMemoryHost({ files });
     const build = ["build", source, "--target", target, "--out", out];
@@ -114,7 +127,9 @@ test.each(ofLastRelease)(
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
     expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
-    expect(storesIn(built.files, target, out)).toEqual(storesIn(files, target, out));
+    expect(undisturbedStores(files[source], storesIn(built.files, target, out))).toEqual(
+      undisturbedStores(files[source], storesIn(files, target, out)),
+    );
 
     const pointer = /milvusc explain changelog/g;
     const hasChanged = Object.keys(files).some(

@@ -131,7 +131,11 @@ describe("a login in .env that the store would refuse: passwords", () => {
 
   test.each([
     [`minio ${secret}`, "KEYS_ACCESSKEY=milvus\nKEYS_SECRETKEY=abcde\n", "password of minio has 5"],
-    [`rocksmq, minio(4) ${secret}`, "KEYS_ACCESSKEY=ab\nKEYS_SECRETKEY=12345678\n", "user of minio has 2"],
+    [
+      `rocksmq, minio(4) ${secret}`,
+      "KEYS_ACCESSKEY=ab\nKEYS_SECRETKEY=12345678\n",
+      "user of minio has 2",
+    ],
     [
       `silo ${secret}`,
       "KEYS_SECRETKEY=12345678\nexport KEYS_SECRETKEY='abcde' # new\n",

@@ -57,6 +57,11 @@ const lostKeys = [
     /\.(?:defaultRetention(?:TimeInMinutes|SizeInMB)|logRetentionBytes)$/,
     "the queue keeps the chart's retention, whatever its disk",
   ],
+  [
+    /«pulsar-chart|storage «/,
+    /\.(?:additionalCommand|RETENTION_SCRIPT|MINIO_FS_OSYNC)$|kafka\.(?:inCluster\.values\.)?command$/,
+    "syncing and the longer retention after a stop are opinions",
+  ],
   [/kafka«\(3/, /\.kafka\.producer\.socket\.timeout\.ms$/, "corrected defaults are an opinion"],
   [/kafka«/, /\.transactionStateLog/, "Milvus uses no transactions"],
   [
@@ -71,9 +76,9 @@ const lostKeys = [
   ],
 ];
 
-/** These change only network policies. */
+/** These change only network policies, or turn off what `defaults chart` leaves out anyway. */
 const withoutEffect =
-  /«from watchers|from watchers \{ pod-label|«address first|«network-policies off/;
+  /«from watchers|from watchers \{ pod-label|«address first|«network-policies off|«(?:sync|heal) off/;
 
 test.each([helm, operator])(
   "$name",

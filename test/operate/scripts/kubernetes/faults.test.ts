@@ -126,7 +126,12 @@ test("a move goes on from another checkout while a StatefulSet is gone", long, a
 
 test.each([
   ["etcd(3), minio", "unpack", { rows: "et" }, /differs from its source/],
-  ["woodpecker, etcd, minio(4) { sync on; heal on }", "from_spare", { rows: "mi", reason: "Error" }, /error: /],
+  [
+    "woodpecker, etcd, minio(4) { sync on; heal on }",
+    "from_spare",
+    { rows: "mi", reason: "Error" },
+    /error: /,
+  ],
 ])("%s: a bad copy into the new replicas", long, async (stores, failing, fault, message) => {
   const { team, cluster, folder } = await prepared(program("", stores), true);
   cluster.podFault = (task) => (task === failing ? fault : undefined);

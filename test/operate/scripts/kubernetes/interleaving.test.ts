@@ -15,7 +15,10 @@ const jobs = {
   "an older edit": [(team) => team.move(program(), largeMinio), "sh move.sh"],
   "a built edit": [(team) => team.move(fastEtcd, fastEtcd), "sh move.sh"],
   "etcd(3)": [(team) => team.move(program("", "etcd(3), minio")), "sh move.sh"],
-  "minio(4)": [(team) => team.move(program("", "woodpecker, etcd, minio(4) { sync on; heal on }")), "sh move.sh"],
+  "minio(4)": [
+    (team) => team.move(program("", "woodpecker, etcd, minio(4) { sync on; heal on }")),
+    "sh move.sh",
+  ],
   upgrade: [(team) => team.upgrade(), "sh copy.sh"],
 };
 const pairs = [
