@@ -15,7 +15,7 @@ import type { BoundDependency, DeployContext } from "./context.ts";
 
 /**
  * Returns whether the store has `sync on`, as written or by default. A store with `holdsUnsafeLog` has no default,
- * because turning it on would restart the store's replicas under Woodpecker. `missing-store-choice` asks for the setting.
+ * because turning it on would restart the store's replicas under Woodpecker. `missing-store-choice` reports that.
  */
 export function readSync(
   { record }: DeployContext,

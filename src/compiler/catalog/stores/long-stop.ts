@@ -81,8 +81,21 @@ export function printStandalonePulsarExtension(dataFolder: string): string {
 
 export const pulsarBrokerExtension = printExtension(zookeeperHeartbeat, pulsarAges);
 
+const chartKafkaCommand = "exec /scripts/setup.sh";
+
 /** The start script of the charts' Kafka 3.1, which lacks `kafkaDelay`. It ends with the chart's own command. */
-export const chartKafkaScript = `${printExtension(printFileHeartbeat("/bitnami/kafka"), bitnamiKafkaAges)}exec /scripts/setup.sh`;
+export const chartKafkaScript = [
+  printExtension(printFileHeartbeat("/bitnami/kafka"), bitnamiKafkaAges),
+  chartKafkaCommand,
+].join("");
+
+/** Returns whether a command is that script, from any release. The script doesn't change where Kafka keeps data. */
+export function isChartKafkaScript(command: string): boolean {
+  return (
+    command.includes("/bitnami/kafka/milvusc-heartbeat") &&
+    command.endsWith(`\nfi\n${chartKafkaCommand}`)
+  );
+}
 
 /** The values of each chart with which the script would clash, or could not work. */
 const clashingKeys: Readonly<Record<string, readonly string[]>> = {
@@ -95,7 +108,7 @@ function sectionOf(product: string, target: string): KeyPath {
   return [product === "pulsar" ? "pulsarv3" : product];
 }
 
-/** Returns whether Helm or the operator starts the queue with the script. It gives way to overrides and `defaults chart`. */
+/** Returns whether the chart's queue runs the script, which gives way to overrides and `defaults chart`. */
 export function chartExtendsRetention(
   { product, image }: Component,
   deployment: Deployment,

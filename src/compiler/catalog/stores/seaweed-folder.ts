@@ -11,7 +11,7 @@ export const seaweedFolder = {
 
 /**
  * Returns the script that creates the subfolder, and moves into it what an older release, a restore or a data migration
- * has put at the top. Each rename is atomic, and SeaweedFS only starts after the last, so the script can be interrupted.
+ * has put at the top. It can be interrupted, because each rename is atomic and SeaweedFS only starts after the last.
  */
 export function printFolderPreparation(volume: string): string {
   const { subPath } = seaweedFolder;

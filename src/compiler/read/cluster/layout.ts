@@ -2,6 +2,7 @@
  * Rare settings that decide where a deployed store finds its data. They become names of the store, so changing or
  * dropping one moves the data.
  */
+import { isChartKafkaScript } from "../../catalog/stores/long-stop.ts";
 import { flagAt, leavesOf, spanOfNode, textAt, type YamlNode } from "../node.ts";
 import { isWithin } from "../paths.ts";
 import { known, type Value } from "../value.ts";
@@ -53,6 +54,7 @@ function chartNames(values: YamlNode | undefined): readonly Name[] {
     const isOff =
       text === "" ||
       node.value === false ||
+      (key === "command" && isChartKafkaScript(text)) ||
       (/gateway\./.test(key) && !flagAt(values, path[0] ?? "", "enabled"));
     const isMoved = chartKeys.some(([pattern, standard]) => pattern.test(key) && text !== standard);
     return isMoved && !isOff ? [[key, known(text, spanOfNode(node))]] : [];

@@ -20,7 +20,7 @@ function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
   const alternative = "To leave Woodpecker afterwards, see `milvusc explain drain`.";
   const queuePin: Pin = {
     path: [["storage woodpecker"]],
-    why: "the cluster would have no message queue, because Woodpecker is no longer the default for a replicated object store",
+    why: "the cluster would have no message queue, because a replicated object store no longer has a default one",
     alternative,
   };
   const settingPins = listUnchosenSettings(pinned, store, [target.name]).map(
