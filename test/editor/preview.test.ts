@@ -94,7 +94,11 @@ test("a cluster that the target cannot deploy still has a picture", async () => 
 
 test("files are those of one cluster and target", async () => {
   const { files } = await ask(text, (one) => filesFor(one, "large", "helm"));
-  expect(files.map(({ path }) => path)).toEqual(["values.yaml", "network-policies.yaml"]);
+  expect(files.map(({ path }) => path)).toEqual([
+    "values.yaml",
+    "network-policies.yaml",
+    "start-script.yaml",
+  ]);
   const wrong = await ask(text.replace("minio(4)", "rustfs"), (one) =>
     filesFor(one, "large", "helm"),
   );

@@ -43,7 +43,8 @@ test("a program that never had a cluster is still a mistake", async () => {
 
 test.each(["helm", "operator"])("%s: each object of the files is deleted", async (target) => {
   const { old, stop } = await removed(target, cluster(`${backup}; monitor`));
-  const objects = parseAllDocuments(old["network-policies.yaml"] ?? old["services.yaml"])
+  const objects = [old["network-policies.yaml"] ?? old["services.yaml"], old["start-script.yaml"]]
+    .flatMap((text) => parseAllDocuments(text))
     .map((document) => document.toJS())
     .map(({ kind, metadata }) => `${kind.toLowerCase()}/${metadata.name}`);
   expect(objects).toContain("cronjob/backup");

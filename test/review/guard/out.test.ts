@@ -72,6 +72,7 @@ describe("a plain build", () => {
         "cluster.mvs",
         "deploy/dev/compose.yaml",
         "deploy/prod/network-policies.yaml",
+        "deploy/prod/start-script.yaml",
         "deploy/prod/values.yaml",
       ]
     `);

@@ -96,8 +96,10 @@ export class Team {
   }
 
   #fillChart(folder, otherFile) {
-    const path = join(folder, "deploy", otherFile);
-    if (existsSync(path)) kubectl(this.cluster, ["apply", "-f", path]);
+    for (const file of [otherFile, "start-script.yaml"]) {
+      const path = join(folder, "deploy", file);
+      if (existsSync(path)) kubectl(this.cluster, ["apply", "-f", path]);
+    }
     this.cluster.pvc("data-a-etcd-0").rows = "etcd rows";
     this.cluster.pvc("a-minio").rows = "minio rows";
   }
