@@ -6,6 +6,7 @@
 import { contentHash } from "../../src/base/text/hash.ts";
 import { pathWord } from "../../src/base/text/shell.ts";
 import { roleFields } from "../../src/compiler/emit/charts/slots.ts";
+import { startScriptName } from "../../src/compiler/model/start-script.ts";
 import { valueAt, valueEntries } from "../../src/compiler/model/value-keys.ts";
 import { dependencyFields, deploymentSuffixes, loginVariables, unsetSource } from "./names.ts";
 
@@ -126,13 +127,16 @@ function inPods(role: string, field: string, { name, before, after }: Update): r
   return [{ what, verb: "patch", kind: "Deployment", names, options }];
 }
 
-/** Without the entries of unset.ts, which only overwrite earlier ones. */
+/**
+ * Without the entries of unset.ts, which only overwrite earlier ones, and without the optional volume of the start
+ * script, which only `commands` uses.
+ */
 function withEffect(items: unknown): unknown {
   if (!Array.isArray(items)) return items;
   const isUnset = (item: unknown): boolean =>
     at(item, "valueFrom", "configMapKeyRef").name === unsetSource ||
     (String(at(item).name).startsWith("secrets-") && "emptyDir" in at(item));
-  return items.filter((item) => !isUnset(item));
+  return items.filter((item) => !isUnset(item) && at(item).name !== startScriptName);
 }
 
 function deleted(names: readonly string[], key = "name"): readonly Fields[] | undefined {

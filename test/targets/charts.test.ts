@@ -233,7 +233,9 @@ describe("helm", () => {
     expect(text).toMatch(
       /patch deployment .*r-milvus-querynode.*"terminationGracePeriodSeconds":60}/,
     );
-    expect(built(helm, backup, "", "stream").text).toContain("Left out: network policies, backups");
+    expect(built(helm, backup, "", "stream").text).toContain(
+      "Left out: the data check, network policies, backups",
+    );
   });
 
   test("names no public repository if all images come from a registry", () => {

@@ -122,7 +122,7 @@ test("the operator gets a deployment group for each group, and one for the nodes
     },
     { name: "cold", replicas: -1, extraEnv: [{ name: label, value: "cold" }] },
   ]);
-  expect(objects.flatMap(({ spec }) => spec.scaleTargetRef?.name ?? [])).toEqual([
+  expect(objects.flatMap(({ spec }) => spec?.scaleTargetRef?.name ?? [])).toEqual([
     "a-milvus-querynode-cold-0",
     "a-milvus-querynode-cold-1",
   ]);

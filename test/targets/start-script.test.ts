@@ -105,6 +105,7 @@ test.each(["argo-cd", "flux"])("the folder for %s includes the ConfigMap", async
 });
 
 test.each([
+  ["a cloud identity", 'milvus 2.6.27; external s3 "s3.test:443" { bucket box }', "standalone"],
   ["an old chart", "milvus 2.4.23", "standalone"],
   ["Woodpecker as a service", "milvus 3.0.3; storage woodpecker(4), minio", "distributed"],
 ])("with %s, Helm has no script, and `data-check on` is reported", async (_, body, mode) => {

@@ -72,7 +72,6 @@ describe("a plain build", () => {
         "cluster.mvs",
         "deploy/dev/compose.yaml",
         "deploy/prod/network-policies.yaml",
-        "deploy/prod/start-script.yaml",
         "deploy/prod/values.yaml",
       ]
     `);

@@ -3,6 +3,7 @@
 import { podSettings } from "../../../../grammar/pod-fields.ts";
 import { groupBy, uniqueBy } from "../../../base/text/lists.ts";
 import { findStartScriptObstacle } from "../../catalog/charts/start-script.ts";
+import { storeParts } from "../../model/data-check.ts";
 import { gitOpsOf } from "../../model/gitops.ts";
 import type { IrPath } from "../../model/origins.ts";
 import type { Component } from "../../model/schema.ts";
@@ -34,8 +35,12 @@ export function checkSubcharts(layout: Installation, output: Output, limits: Rep
 }
 
 function checkDataCheck({ deployment, target }: Installation, limits: Reporter): void {
-  const obstacle = findStartScriptObstacle(deployment, target);
-  if (deployment.dataCheck !== "on" || obstacle === undefined) return;
+  if (deployment.dataCheck !== "on") return;
+
+  const obstacle = storeParts(deployment).includes("objects")
+    ? findStartScriptObstacle(deployment, target)
+    : "it can only read an S3 store with access keys";
+  if (obstacle === undefined) return;
 
   const help = "Remove `data-check on`, or use `--target k8s`.";
   limits.dropped("dataCheck", ["dataCheck"], { obstacle }, help);
