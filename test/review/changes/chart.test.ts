@@ -27,6 +27,7 @@ test.each([
   ["", "etcd: { podManagementPolicy: OrderedReady }", "refused", []],
   ["", "etcd: { persistence: { size: 10240Mi } }", "nothing", []],
   ["", "externalS3: { host: s3.example.com }", "nothing", []],
+  ["", "novel: 1, x-shared: { pool: a }", "nothing", []],
   ["", "log: { level: info }", "nothing", []],
   ["", "minio: { resources: null }", "restart", ["minio"]],
   ["", 'proxy: { nodeSelector: { spot: "" } }', "restart", ["proxy"]],

@@ -109,7 +109,7 @@ describe("in hand-written files", () => {
       `image: { all: { tag: v2.6.27 } }\nqueryNode:\n  replicas: 2\n  ${tag}\n`;
     const [old, now] = ["low", "high"].map((name) => values(`runtimeClassName: ${name}`));
     expect(await diff(old, now, [], "yaml")).toMatch(
-      /queryNode: runtime class low -> high {2}\(new\.yaml:4:/,
+      /queryNode: queryNode.runtimeClassName low -> high {2}\(new\.yaml:4:/,
     );
   });
 

@@ -84,7 +84,7 @@ function findRecord({ chart, isNamed, isOfOperator }: Release, path: Path): stri
 
 /** Returns the targets that a change of the key reaches with these values. Undefined if that is not known. */
 export function findTargets(release: Release, path: Path): readonly string[] | undefined {
-  const { chart, ignored, isOfOperator } = release;
+  const { chart, ignored, isNamed, isOfOperator } = release;
   const record = findRecord(release, path);
   if (record !== undefined || isUnlisted(path)) {
     const effects = findKeyEffects(record ?? listRecordedCharts(chart.keysOf)[0] ?? "", path);
@@ -92,7 +92,11 @@ export function findTargets(release: Release, path: Path): readonly string[] | u
   }
 
   const isIgnored = ignored.some((start) => start.every((key, depth) => key === path[depth]));
-  return isOfOperator || (isIgnored && isKnownChart(chart)) ? [] : undefined;
+  // Such a key only holds YAML anchors.
+  const isExtension = /^(?:x-|[_.])/.test(path[0] ?? "");
+  return isOfOperator || isExtension || ((isNamed || isIgnored) && isKnownChart(chart))
+    ? []
+    : undefined;
 }
 
 /** Returns the targets of the effects whose conditions the values meet. */

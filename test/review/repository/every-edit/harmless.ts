@@ -14,11 +14,13 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
   ansible: [
     [/\w+ playbook.yaml 0.tasks.0.name/, "the name of a task is only printed"],
     [/\w+ playbook.yaml .*chart_repo_url/, otherSource],
-    [/add playbook.yaml .*values.novel/, unread],
+    [/add playbook.yaml .*values.(minio.)?novel/, unread],
   ],
   "application-set": [
     [/change set.yaml apiVersion/, version],
     [/add set.yaml spec.generators.0.list.elements.0.novel/, unread],
+    [/add set.yaml .*valuesObject.(minio.)?novel/, unread],
+    [/delete set.yaml spec.template.spec.destination.server/, refused],
     [/add set.yaml spec.generators.0.(list.)?novel/, refused],
   ],
   argo: [
