@@ -8,7 +8,10 @@ export const lastChangeOfMeaning = "0.19.0";
 
 /** Returns the release of milvusc that wrote a file. */
 export function releaseOfStamp(stamp: Stamp): string {
-  return isFormat1(stamp) ? "0.1.0" : stamp.toolVersion;
+  if (isFormat1(stamp)) return "0.1.0";
+
+  // Release 0.2 has the second format of the header, but still called itself 0.1.0.
+  return stamp.toolVersion === "0.1.0" ? "0.2.0" : stamp.toolVersion;
 }
 
 /** Returns whether a default has changed its meaning since the file was written. */
