@@ -8,6 +8,8 @@ export class Milvus {
   password: string | undefined;
   /** Whether `root:Milvus` has ever been a login. */
   wasPublic = false;
+  /** Milvus before 2.4.7 ignores the variable with the password. */
+  readsPassword = true;
   /** Undefined while it does not run. A pod keeps the values of its start. */
   variables;
   #revision;
@@ -57,7 +59,8 @@ export class Milvus {
     if (revision !== this.#revision) this.variables = variables && Object.fromEntries(variables);
     this.#revision = revision;
 
-    if (this.variables) this.password ??= this.variables[passwordVariable] ?? "Milvus";
+    const configured = this.readsPassword ? this.variables?.[passwordVariable] : undefined;
+    if (this.variables) this.password ??= configured ?? "Milvus";
     this.wasPublic ||= this.needsLogin && this.password === "Milvus";
   }
 

@@ -259,3 +259,27 @@ test("an upgrade with a copy generates no secret", async () => {
   const said = await expectRefusal(world, "missing-secret", "--upgrade", "copy");
   expect(said).toContain("does not generate secrets");
 });
+
+describe.each(["compose", "k8s"])("Milvus 2.3.5 on %s ignores the root password", (target) => {
+  const old = (statements: string): string => program(target, statements, { version: "2.3.5" });
+  function createOld(statements: string) {
+    const world = new World(old(statements));
+    return { world, milvus: Object.assign(new Milvus(world, target), { readsPassword: false }) };
+  }
+
+  test("so the first run sets it, and the second changes nothing", async () => {
+    const { world, milvus } = createOld(generatedRoot);
+    await succeed(world);
+    expect(milvus.stored).toBeDefined();
+    expect(milvus.password).toBe(milvus.stored);
+    expect((await succeed(world)).steps).toEqual([]);
+  });
+
+  test("so a running cluster gets it before the login is turned on", async () => {
+    const { world, milvus } = createOld("");
+    await succeed(world);
+    world.edit(old(generatedRoot));
+    await succeed(world);
+    expect(milvus).toMatchObject({ password: milvus.stored, needsLogin: true, wasPublic: false });
+  });
+});
