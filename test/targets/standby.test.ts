@@ -10,10 +10,13 @@ import { targets } from "../../targets/all.ts";
 import { emitted } from "../generator/compiled.ts";
 import { compileText, described } from "../support/compile.ts";
 
+const exposed = (body: string): string =>
+  body.includes("expose client") ? "" : "expose client 19530";
 const east = (body = "", mode = "standalone") =>
-  `cluster east ${mode} < milvus 2.6.27; host "east.example.com"; ${body} >\n`;
+  `cluster east ${mode} < milvus 2.6.27; host "east.example.com"; ${exposed(body)}; ${body} >\n`;
 const west = (body = "", block = "") =>
-  `cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of east ${block}; ${body} >\n`;
+  `cluster west distributed < milvus 2.6.27; host "west.example.com"; ${exposed(body)}
+  standby-of east ${block}; ${body} >\n`;
 const targetNamed = (name) => targets.find((one) => one.name === name);
 
 function filesOf(text, target, index = 0) {

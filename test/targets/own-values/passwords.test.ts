@@ -84,7 +84,7 @@ const userFile = (security) =>
   `extraConfigFiles: {user.yaml: "common: {security: {${security}}}"}\n`;
 const own = { "own.yaml": userFile("authorizationEnabled: true") };
 const withRoot = (statements = "") =>
-  program(`${rootKey}; values "own.yaml"`, `authorization on; ${statements}`);
+  program(`${rootKey}; values "own.yaml"`, `authorization on { management open }; ${statements}`);
 
 test.each([
   ["defaultRootPassword: hunter222", "in common.security.authorizationEnabled"],
