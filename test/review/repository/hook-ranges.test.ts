@@ -190,7 +190,7 @@ describe("a commit", () => {
     const options = ["--fail-on", "refused", "--target", target];
     const ingress = 'ingress "m.example.com" { tls secret cert }';
     stage(["namespace milvus }", `namespace milvus; ${ingress} }\n  authorization off`]);
-    expect(await runHook("diff", {}, ...options)).toBe("0 ");
+    expect(await runHook("diff", {}, ...options)).toMatch(/^0 prod: opens access/);
 
     stage(["secret s3", "secret cert"]);
     expect(await runHook("diff", {}, ...options)).toMatch(/^1 .*Secret cert: must exist/s);
