@@ -108,6 +108,7 @@ export const harmless: Readonly<Record<string, readonly (readonly [RegExp, reaso
       "Milvus' objects are named after the release and its own chart",
     ],
     [/\w+ Chart.yaml dependencies.0.repository/, otherSource],
+    [/add values(-prod)?.yaml milvus.(minio|cluster|pulsarv3).novel/, unread],
     [/add values(-prod)?.yaml (search.|milvus.)?novel/, unread],
     [/\w+ values.yaml web.\w+/, application],
   ],
