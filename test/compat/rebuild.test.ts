@@ -126,7 +126,8 @@ test.each(ofLastRelease)(
     const fixed = createMemoryHost({ files: { ...files, [source]: built.files[source] } });
     const compared = await milvuscOn(fixed, ["diff", out, source, "--target", target]);
 
-    expect(Object.keys(built.files).sort()).toEqual(Object.keys(files).sort());
+    const addedFiles = ["helm", "operator"].includes(target) ? [`${out}/start-script.yaml`] : [];
+    expect(Object.keys(built.files).sort()).toEqual([...Object.keys(files), ...addedFiles].sort());
     expect(undisturbedStores(files[source], storesIn(built.files, target, out))).toEqual(
       undisturbedStores(files[source], storesIn(files, target, out)),
     );

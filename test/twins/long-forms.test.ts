@@ -146,8 +146,8 @@ test.each([
   ["open-management-port", child(open, ""), "authorization on { management closed }"],
   [
     "known-data-loss",
-    cluster(`${mirror}; environment production; storage etcd(3)`),
-    "{ version 3.5.35 }",
+    cluster(`${mirror}; environment production; storage etcd(3) { version 3.5.25 }`),
+    "version 3.5.35",
   ],
   [
     "unmirrored-image",

@@ -53,7 +53,7 @@ export const topologyFaults: readonly Fault[] = [
   {
     name: "members of the object store do not divide",
     code: "invalid-erasure-set",
-    follows: moreNames,
+    follows: { ...moreNames, "unsupported-healing": "the script needs a single erasure set" },
     inject: (subject) =>
       dependencyOf(subject, "objects")?.product === "minio"
         ? counted(subject, "objects", 17)
@@ -64,7 +64,7 @@ export const topologyFaults: readonly Fault[] = [
     code: "invalid-erasure-set",
     follows: {
       ...moreNames,
-      "manual-healing": "several members must heal, whatever their number",
+      "missing-store-choice": "several members need a queue, whatever their number",
       "workload-exceeds-disk": "fewer members hold less",
       "unsafe-woodpecker-store": "no number of members suits Woodpecker",
     },

@@ -198,6 +198,7 @@ export const versionFaults: readonly Fault[] = [
         ? added(subject, "target helm { «chart 4.2.58» }")
         : undefined,
     follows: {
+      "known-data-loss": "the chart's etcd only counts where the target is named",
       "open-management-port": "who reaches the port is known where the target is named",
       "short-stop-timeout": "only manifests and Helm need a longer time for the handover",
       "unsupported-by-helm": "its limits are checked where the target is named",

@@ -39,11 +39,7 @@ test.each(programs)("one patch solves %j", async (text) => {
   const diagnostics = patched.diagnostics.filter(
     ({ severity, message }) => severity !== "note" && !message.includes("for 1 loaded copy"),
   );
-  // Under a chart, only a mount option makes RocksMQ sync, and no statement sets that.
-  const left = /rocksmq.*(?:helm|operator)/s.test(text)
-    ? /^warning\[unsynced-store\] rocksmq.*$/
-    : /^$/;
-  expect(described({ diagnostics }), patched.sources[0].text).toMatch(left);
+  expect(described({ diagnostics }), patched.sources[0].text).toBe("");
 });
 
 test.each(["standalone", "distributed"])(
@@ -82,12 +78,6 @@ test("the patch is not advised for a file that also has a cluster for developmen
 test("a cluster that keeps Woodpecker is still told to name it", () => {
   const text = 'cluster a distributed < milvus 2.6.27; allow single-member "one host" >';
   expect(described(compileText(text, { checkAs: "production" }))).toContain("[missing-queue]");
-});
-
-test("the note about etcd's image keeps the members of a child", () => {
-  const text = "cluster b < milvus 2.6.27; storage etcd(3) > cluster a distributed extends b < >";
-  const { diagnostics } = compileText(text, { checkAs: "production" });
-  expect(diagnostics.find(({ code }) => code === "known-data-loss").help).toContain("etcd(3) {");
 });
 
 const patch = (text, ...words) =>

@@ -5,6 +5,7 @@ import { listUnsyncedStores, type UnsyncedStore } from "../../survival/power-cut
 import { withoutObjects } from "../examples.ts";
 import { atVariable, edit, fixAt, storeHead, withSettings, write } from "../fixes.ts";
 import { type DeploymentContext, defineRule, message, type RulePlace } from "../rule.ts";
+import { isUnchosen } from "../survival/missing-store-choice.ts";
 import { serversOf } from "../view-queries.ts";
 
 const messages = {
@@ -39,6 +40,7 @@ export const unsyncedStore = defineRule({
     for (const store of deployment.dependencies) {
       const finding = unsynced.find((candidate) => candidate.store === store);
       if (finding?.durability.loss === undefined) continue;
+      if (store.kind === "objects" && isUnchosen("sync", context, targets)) continue;
 
       const isAskedFor = store.syncs && written(["dependencies", store.kind, "syncs"]);
       report("unsynced", {

@@ -5,6 +5,7 @@ import { counterexamples } from "../../survival/failures.ts";
 import { topologyOf } from "../../survival/topology.ts";
 import { edit, fixAt, withSettings } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
+import { isUnchosen } from "./missing-store-choice.ts";
 import { judgedTargets } from "./wording.ts";
 
 const byHand =
@@ -30,9 +31,10 @@ export const manualHealing = defineRule({
     goal: message`"survive" holds only if you heal ${"store"} by hand whenever a node was away`,
   },
   examples: { wrong: example("; heal off"), right: example("") },
-  check({ deployment, targets, environment, written, report }) {
+  check(context) {
+    const { deployment, targets, environment, written, report } = context;
     const store = deployment.components.find(({ product }) => isLikeMinio(product));
-    if (store === undefined || store.count === 1) return;
+    if (store === undefined || store.count === 1 || isUnchosen("heal", context, targets)) return;
     if (judgedTargets(targets).every((target) => healsOn(store, deployment, target))) return;
 
     const { name, product, count } = store;

@@ -1,6 +1,6 @@
 import { textOfSpan } from "../../../base/text/source.ts";
 import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
-import { replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
+import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
 import type { IrPath, Resolved } from "../../model/origins.ts";
 import { hasChartDefaults } from "../../model/own-values.ts";
 import type { Dependency } from "../../model/schema.ts";
@@ -75,11 +75,24 @@ export function listUnchosenSettings(
 ): readonly ("sync" | "heal")[] {
   if (targets.every((target) => hasChartDefaults(deployment, target))) return [];
 
-  const isUnchosen = (path: IrPath): boolean => origins.get(path)?.kind === "default";
+  const isDefault = (path: IrPath): boolean => origins.get(path)?.kind === "default";
   const server = deployment.components.find((component) => component.product === product);
   const canHeal = server && findHealObstacle(server, deployment, targets) === undefined;
   return [
-    ...(isUnchosen(["dependencies", "objects", "syncs"]) ? (["sync"] as const) : []),
-    ...(canHeal && isUnchosen(["components", product, "heals"]) ? (["heal"] as const) : []),
+    ...(isDefault(["dependencies", "objects", "syncs"]) ? (["sync"] as const) : []),
+    ...(canHeal && isDefault(["components", product, "heals"]) ? (["heal"] as const) : []),
   ];
+}
+
+/** Returns whether the object store's setting is left to this rule, so that no other rule needs to ask for it. */
+export function isUnchosen(
+  setting: "sync" | "heal",
+  cluster: Resolved,
+  targets: readonly string[],
+): boolean {
+  const { dependencies, allowances } = cluster.deployment;
+  const store = findUnsafeLogStore(dependencies);
+  if (store === undefined || allowances.some(({ code }) => code === missingStoreChoice.code))
+    return false;
+  return listUnchosenSettings(cluster, store, judgedTargets(targets)).includes(setting);
 }

@@ -19,7 +19,7 @@ import type { Deployment } from "../../model/schema.ts";
 import { writtenChartOf } from "../../model/target-settings.ts";
 import { currentText } from "../../read/value.ts";
 import type { View, Workload } from "../../read/view.ts";
-import { edit, rebuildAdvice, storeHead, withSettings, write } from "../fixes.ts";
+import { rebuildAdvice, write } from "../fixes.ts";
 import { defineRule, type Environment, message } from "../rule.ts";
 import type { YamlExample } from "../yaml-examples.ts";
 import { imageSetting } from "./image-changes.ts";
@@ -148,7 +148,7 @@ export const knownDataLoss = defineRule({
     wrong: "storage seaweedfs { version 4.18 }",
     right: "storage seaweedfs { version 4.44 }",
   },
-  check({ deployment, environment, targets, written, place, report }) {
+  check({ deployment, environment, targets, written, report }) {
     const finding = milvusFinding(deployment.milvusVersion, environment);
     if (finding) {
       const help = finding.help + rebuildAdvice(deployment);
@@ -181,22 +181,11 @@ export const knownDataLoss = defineRule({
             )
           : seaweedAdvisory(image, false);
       if (known === undefined) continue;
-      if (known.fixedImage === undefined) {
-        report(product, { ...known.finding, at });
-        continue;
-      }
 
-      const words = written(["components", name]);
-      const statement = storeHead(deployment, product, words, place([]));
-      const setting = imageSetting(product, known.fixedImage, deployment);
-      const help = isWritten
-        ? known.finding.help
-        : `Make a backup, and write \`${statement} { ${setting} }\`.`;
-      const addImage = edit(`write \`${statement} { ${setting} }\``, (cluster) =>
-        withSettings(cluster, [{ statement, words, setting }]),
-      );
-      const fixes = isWritten ? [write(setting)] : addImage(place([]));
-      report(product, { ...known.finding, help, at, fixes });
+      // No default image has a known bug, so the cluster file names this one.
+      const { finding, fixedImage } = known;
+      const fixes = fixedImage ? [write(imageSetting(product, fixedImage, deployment))] : [];
+      report(product, { ...finding, at, fixes });
     }
   },
   yaml: {
