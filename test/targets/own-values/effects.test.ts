@@ -15,6 +15,7 @@ const lostKeys = [
     /^Service \w+-milvus-client$/,
     "the operator's own Service serves clients, and gets the change",
   ],
+  [any, /[.-]start-script$|\.MILVUSC_COMMAND$/, "only `data-check on` asks for the start script"],
   [/«memory|«standby-of/, /^patches$/, "only `stop-timeout` asks for a patch"],
   [any, /milvusc\/config$|etcd\.endpoints$/, "`build` prints a command in their place"],
   [any, /^spec\.components\.env\./, "`build` prints the command that removes a variable"],

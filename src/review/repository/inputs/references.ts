@@ -1,5 +1,6 @@
 /** Finds the references to ConfigMaps, Secrets and PVCs in a Kubernetes object or in Helm values. */
 
+import { startScriptName } from "../../../compiler/model/start-script.ts";
 import { entriesAt, get, textAt, type YamlNode } from "../../../compiler/read/node.ts";
 import { keyWeight } from "../../changes/harmless.ts";
 import type { Weigh } from "./input.ts";
@@ -21,7 +22,10 @@ const naming =
   /(?:secret|configmap|claim|volume)(?:name|s)?$|(?:secret|configmap)(?:key)?ref$|^chartRef$|CM$/i;
 
 export function referencesIn(node: YamlNode): readonly ObjectReference[] {
-  return referencesBelow(node, [], undefined);
+  // The start script of milvusc follows from the values, and decides nothing about where the data is.
+  return referencesBelow(node, [], undefined).filter(
+    ({ name }) => !name.endsWith(`-${startScriptName}`),
+  );
 }
 
 function referencesBelow(
