@@ -71,7 +71,10 @@ export function defineCodes<const T extends CodeTable>(table: T): T {
 
 /** Where a diagnostic is reported, with labels, fixes and overrides. `asksNothing` counts only for a note. */
 export interface Place
-  extends Pick<Diagnostic, "seen" | "commands" | "asksNothing" | "openPort" | "deadPort"> {
+  extends Pick<
+    Diagnostic,
+    "seen" | "commands" | "asksNothing" | "openPort" | "deadPort" | "advisedStatement"
+  > {
   readonly at: Span;
   readonly params?: Values;
   readonly label?: string;
@@ -116,6 +119,7 @@ export function diagnosticOf(
     code,
     severity,
     message: fillMessage(definition.messages[variant] as Message, place.params),
+    variant,
     params: place.params,
     primary: place.at,
     primaryLabel: place.label,
@@ -125,6 +129,7 @@ export function diagnosticOf(
     ...(dataWarning && { dataWarning }),
     ...(place.asksNothing && severity === "note" && { asksNothing: true }),
     ...(place.harm && place.harm !== "none" && severity !== "note" && { harm: place.harm }),
+    ...(place.advisedStatement && { advisedStatement: place.advisedStatement }),
     ...(place.openPort && { openPort: place.openPort }),
     ...(place.deadPort && { deadPort: place.deadPort }),
     ...(place.seen && { seen: place.seen, commands: place.commands ?? [] }),

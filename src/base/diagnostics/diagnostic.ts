@@ -46,6 +46,8 @@ export interface Diagnostic {
   readonly severity: Severity;
   /** Lower case, one line, no full stop. */
   readonly message: string;
+  /** Which message of the code this is. */
+  readonly variant?: string | undefined;
   /** The values that were filled into `message`. Code that needs one reads it here, and never searches the text. */
   readonly params?: Readonly<Record<string, string | number>> | undefined;
   readonly primary: Span;
@@ -83,6 +85,8 @@ export interface Diagnostic {
   readonly subjects?: readonly string[] | undefined;
   /** Only while checking: the name of the cluster that has the finding, which may be about a line of its parent. */
   readonly cluster?: Span | undefined;
+  /** Only while binding: the statement that `help` advises instead of what the user wrote. */
+  readonly advisedStatement?: string | undefined;
   /** Only while binding: the words that the user has to write anew, and whether `help` has all that replaces them. */
   readonly covers?: { readonly span: Span; readonly isAnswered: boolean } | undefined;
 }

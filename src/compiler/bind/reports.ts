@@ -14,7 +14,7 @@ import { asciiOf } from "../syntax/full-width.ts";
 import { quoted } from "../syntax/tokens.ts";
 import type { BindReport } from "./diagnostics.ts";
 import { correctAddresses } from "./dictionary/addresses.ts";
-import { helpForArguments } from "./dictionary/arguments.ts";
+import { adviseOnArguments } from "./dictionary/arguments.ts";
 import { ownValues } from "./dictionary/question.ts";
 import { zeroReplicas } from "./dictionary/topics/sizes.ts";
 import { shapes } from "./dictionary/topics/topic.ts";
@@ -95,7 +95,7 @@ export function reportWrongValue(
     report("invalid-value", "wrong", {
       at,
       params: { found: text, expected: argumentTypes[argument.type] },
-      help: helpForArguments(statement),
+      ...adviseOnArguments(statement),
       fixes,
     });
 }
@@ -125,7 +125,7 @@ export function reportWrongArguments(
     report("invalid-arguments", "missing", {
       at: joinSpans(written.name.span, last),
       params: { name, usages },
-      help: helpForArguments(written) ?? exampleOf(entry) ?? describeArguments(entry),
+      ...(adviseOnArguments(written) ?? { help: exampleOf(entry) ?? describeArguments(entry) }),
     });
     return;
   }
@@ -133,7 +133,7 @@ export function reportWrongArguments(
   const found = value.text.text;
   if (match.kind === "word") {
     // The nearest spelling can mean something else: `spread node` is not `spread zone`.
-    const help = helpForArguments(written);
+    const advice = adviseOnArguments(written);
     // `and` would only go on with a list that is complete.
     const isSurplus = match.words.join() === "and";
     report("invalid-arguments", isSurplus ? "guess" : "word", {
@@ -146,8 +146,8 @@ export function reportWrongArguments(
             ? describeForms(entry)
             : match.words.join(" or "),
       },
-      help,
-      fixes: help ? [] : nearestFix(value.span, suggestWord(found, match.words)),
+      ...advice,
+      fixes: advice ? [] : nearestFix(value.span, suggestWord(found, match.words)),
     });
     return;
   }
@@ -180,7 +180,7 @@ export function reportWrongArguments(
   report("invalid-arguments", "surplus", {
     at: outside?.at ?? value.span,
     params: { found: outside?.name ?? found, usages },
-    help: helpForArguments(written) ?? surplusHelp(name, entry, group),
+    ...(adviseOnArguments(written) ?? { help: surplusHelp(name, entry, group) }),
     fixes: outside?.fixes ?? [],
   });
 }

@@ -11,6 +11,7 @@ import { lineName, stableVersion } from "../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
+import type { Advice } from "./dictionary/advice.ts";
 import { nearestWord, translate } from "./dictionary/index.ts";
 import { describeKeysWith } from "./dictionary/milvus-keys.ts";
 import { blockKindOf, innerEntries, type Surroundings } from "./dictionary/question.ts";
@@ -40,7 +41,7 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   const isPlain = isTypo || isTooMany || (isProduct && lacksOnlyStorage(written, scope));
   const translated = isPlain
     ? undefined
-    : helpForForeignName(written, scope, similar === undefined);
+    : adviseOnForeignName(written, scope, similar === undefined);
   const near = isTypo || (translated === undefined && !isTooMany) ? similar : undefined;
   // `version` and `etcd` may also be words of a block whose bracket is missing.
   const fixes = nearestFix(span, near).map((fix) => (other === undefined ? fix : tentative(fix)));
@@ -49,14 +50,19 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
       tentative(safeFix(`write \`storage ${text}\``, { span: before(span), text: "storage " })),
     );
   const help =
-    translated ??
+    translated?.help ??
     (near !== undefined
       ? undefined
       : isProduct
         ? `List dependencies in \`storage\`, e.g. \`storage ${text}\`.`
         : `${knownHere(scope.known)} ${isTooMany ? ownSettings : describeOtherWays(text, scope)}`);
-  const place = { at: span, params: { owner: scope.owner ?? "", name: text }, fixes, help };
-  report("unknown-statement", scope.owner === undefined ? "statement" : "setting", place);
+  report("unknown-statement", scope.owner === undefined ? "statement" : "setting", {
+    at: span,
+    params: { owner: scope.owner ?? "", name: text },
+    fixes,
+    help,
+    advisedStatement: translated?.advisedStatement,
+  });
 }
 
 /** A translation costs more than the rest of an error, and nobody reads that many. */
@@ -98,8 +104,8 @@ export function reportBlock(
   { span, entries: [written] }: ast.Block,
   surroundings: Surroundings,
 ): void {
-  const help = written && translate({ ...surroundings, word: written.name.text, written })?.help;
-  report("unknown-statement", "block", { at: span, params: { owner }, help });
+  const advice = written && translate({ ...surroundings, word: written.name.text, written });
+  report("unknown-statement", "block", { at: span, params: { owner }, ...advice });
 }
 
 export function reportUnknownTarget(
@@ -124,17 +130,17 @@ export function intendedName(text: string, { owner }: Scope): string {
   return (owner === undefined ? own(otherNames, text) : undefined) ?? text;
 }
 
-/** Returns the help text for a name from another tool, such as Compose's `depends_on`. */
-function helpForForeignName(
+/** Returns the advice for a name from another tool, such as Compose's `depends_on`. */
+function adviseOnForeignName(
   written: ast.Entry,
   { surroundings }: Scope,
   mayGuess: boolean,
-): string | undefined {
+): Advice | undefined {
   const word = written.name.text;
-  if (webUiName.test(word)) return webUiHint(surroundings.client);
-  const help = translate({ ...surroundings, word, written })?.help;
-  const near = help === undefined && mayGuess ? nearestWord(word) : undefined;
-  return near === undefined ? help : translate({ ...surroundings, word: near, written })?.help;
+  if (webUiName.test(word)) return { help: webUiHint(surroundings.client) };
+  const advice = translate({ ...surroundings, word, written });
+  const near = advice === undefined && mayGuess ? nearestWord(word) : undefined;
+  return near === undefined ? advice : translate({ ...surroundings, word: near, written });
 }
 
 function before({ source, start }: Span): Span {

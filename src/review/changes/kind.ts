@@ -47,6 +47,10 @@ export interface FoundChange {
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;
+  /** The values that `message` shows, such as `memory 8Gi -> 4Gi`. */
+  readonly shownValues?: readonly string[];
+  /** What differs in the replaced containers, as in `ComponentChange.what`. */
+  readonly changedLabels?: readonly string[] | undefined;
   /** Values such as `memory 8Gi -> 4Gi`. If the line of the restart shows them, this change needs no line. */
   readonly restates?: readonly string[];
   /** Overrides `ChangeKind.rank`, if that depends on how the component's containers are replaced. */

@@ -17,6 +17,7 @@ import {
 } from "../../compiler/model/value-keys.ts";
 import type { View } from "../../compiler/read/view.ts";
 import type { OldAndNewViews } from "./allow.ts";
+import { configurationLabels } from "./changed-values.ts";
 import type { Change } from "./kind.ts";
 
 const notice = defineNotices({
@@ -36,12 +37,12 @@ interface EditedKey {
 
 /**
  * The position of the own value that caused a change. `places` says where each own value is written. The edited key
- * that the change's message mentions is taken as the cause. A message about the configuration points at an edited key
+ * that the change's message mentions is taken as the cause. A change of the configuration points at an edited key
  * of Milvus' configuration. For any other message, an own value is blamed only if all candidates are own values.
  * Undefined if another statement of the program may be the cause.
  */
 export function spanOfCausingOwnValue(
-  { object, message }: Change,
+  { object, message, changedLabels = [] }: Change,
   places: OwnPlaces,
   [before, after]: OldAndNewViews,
 ): Span | undefined {
@@ -54,7 +55,7 @@ export function spanOfCausingOwnValue(
     ({ path, value }) => words.includes(path.at(-1) ?? "") || words.includes(String(value)),
   );
   // The configuration is under `extraConfigFiles` in Helm values, and under `spec.config` for the operator.
-  const configurationEdit = words.includes("configuration")
+  const configurationEdit = changedLabels.some((label) => configurationLabels.includes(label))
     ? edits.find(({ path }) => path[0] === userFilePath[0] || path[1] === "config")
     : undefined;
   const cause =

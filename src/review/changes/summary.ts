@@ -9,7 +9,7 @@ export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
     restates.length > 0 &&
     other.rank === rank &&
     other.objects?.includes(object) === true &&
-    restates.every((text) => other.message.includes(text));
+    restates.every((text) => other.shownValues?.includes(text));
 
   return changes
     .filter((change) => !changes.some((other) => isShownBy(change, other)))
@@ -32,9 +32,9 @@ export function summarize(changes: readonly Change[]): string {
     code === "reduced-resources" ? object : [],
   );
   const lines = withoutRepeats(changes);
-  const isReduction = ({ code, objects = [], message }: Change): boolean =>
+  const isReduction = ({ code, objects = [], shownValues = [] }: Change): boolean =>
     code === "reduced-resources" ||
-    (message.includes(" -> ") && objects.some((object) => reduced.includes(object)));
+    (shownValues.length > 0 && objects.some((object) => reduced.includes(object)));
   const others = partsOf(lines.filter((change) => !isReduction(change)));
   const reductions = partsOf(lines.filter(isReduction));
   return [...reductions, joinFirstFew(others, "; ")].filter(Boolean).join("; ");

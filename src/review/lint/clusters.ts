@@ -130,7 +130,14 @@ export function checkTemplate(
 ): readonly Diagnostic[] {
   const view = reader.read(files, plan).value;
   const found = view ? checkClusters({ ...view, clusters: 1 }, reader, plan) : [];
-  return found.filter(({ message, primary }) => !/\$\{|\{\{/.test(message + textOfSpan(primary)));
+  return found.filter(
+    (finding) => !/\$\{|\{\{/.test([...valuesIn(finding), textOfSpan(finding.primary)].join()),
+  );
+}
+
+/** Returns the values that were filled into the message of a finding. */
+function valuesIn({ params = {} }: Diagnostic): readonly string[] {
+  return Object.values(params).map(String);
 }
 
 /**
@@ -143,14 +150,17 @@ export function mergeRepeats(
 ): readonly Diagnostic[] {
   const names = (view?.workloads ?? []).map(({ name }) => name).sort((a, b) => b.length - a.length);
   const groups = groupBy(diagnostics, (one) => {
-    const { code, severity, harm, message, help, primary, component = "" } = one;
+    const { code, variant, severity, harm, message, help, primary, component = "" } = one;
     const isOfRole = roleNames.includes(component) && component !== "standalone";
+    const values = valuesIn(one);
     const subject = isError(one)
-      ? names.find((name) => ` ${message} `.includes(` ${name} `))
+      ? names.find((name) => values.some((value) => value.split(" ").includes(name)))
       : undefined;
     if (isOfRole && subject === undefined) return [code, severity, message].join(" ");
-    if (subject !== undefined)
-      return JSON.stringify([code, message.replace(subject, ""), help, textOfSpan(primary)]);
+    if (subject !== undefined) {
+      const otherValues = values.join("\n").replace(subject, "");
+      return JSON.stringify([code, variant, otherValues, help, textOfSpan(primary)]);
+    }
     const isOfField = code === unknownField.code || code === invalidField.code;
     return isError(one) || isOfField ? JSON.stringify([code, severity, harm, message, help]) : one;
   });

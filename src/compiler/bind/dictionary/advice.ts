@@ -9,8 +9,13 @@ export interface Answer {
   readonly notes: readonly string[];
 }
 
-export interface Translation {
+export interface Advice {
   readonly help: string;
+  /** The statement that `help` advises, unless it only explains. */
+  readonly advisedStatement?: string | undefined;
+}
+
+export interface Translation extends Advice {
   /** Our statement, if it can be written in the place of the word. */
   readonly inPlace?: string;
 }
@@ -35,9 +40,10 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   }
   const statement = merged(paths.map((path) => path.slice(shared)));
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
-  if (shared === question.around.length) return { help: `Write ${rest}`, inPlace: statement };
+  if (shared === question.around.length)
+    return { help: `Write ${rest}`, advisedStatement: statement, inPlace: statement };
   const block = shared === 0 ? "the cluster" : `\`${paths[0]?.[shared - 1]}\``;
-  return { help: `Directly in ${block}, write ${rest}` };
+  return { help: `Directly in ${block}, write ${rest}`, advisedStatement: statement };
 }
 
 function isForAllTargets([block, setting = ""]: StatementPath): boolean {

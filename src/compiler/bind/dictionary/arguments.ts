@@ -3,6 +3,7 @@ import { type Entry, own } from "../../../../grammar/entry.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { types } from "../evaluate.ts";
 import { matchForms } from "../forms.ts";
+import type { Advice } from "./advice.ts";
 import {
   authorizationSwitch,
   everyEffect,
@@ -62,21 +63,22 @@ export function rightHead(name: string, entry: Entry, question: Question): strin
 }
 
 /** For a setting in its right block. */
-export function helpForArguments(written: ast.Entry): string | undefined {
+export function adviseOnArguments(written: ast.Entry): Advice | undefined {
   const word = written.name.text;
   const values = ownValues(written).join(" ");
   if (word === "credentials" && /^env\b/.test(values)) {
     const [, user = "USER_VARIABLE", password = "PASSWORD_VARIABLE"] =
       /^env ([A-Z_][A-Z\d_]*) (?:env )?([A-Z_][A-Z\d_]*)$/.exec(values) ?? [];
-    return `Write \`credentials { access-key env ${user}; secret-key env ${password} }\`.`;
+    return advise(`credentials { access-key env ${user}; secret-key env ${password} }`);
   }
   if (word === "credentials" && /^(?:iam|irsa|role|(?:workload-)?identity)\b/i.test(values))
-    return (
-      "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host. " +
-      'To give the pods an IAM role, write `target k8s { identity aws "ROLE" }`.'
-    );
+    return {
+      help:
+        "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host. " +
+        'To give the pods an IAM role, write `target k8s { identity aws "ROLE" }`.',
+    };
   if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
-    return `Write \`survive ${values.replace(/^\w+/, "host")}\`.`;
+    return advise(`survive ${values.replace(/^\w+/, "host")}`);
 
   const question = { ...surroundingsIn(undefined), word, written };
   const isTaint = word === "tolerate" && /=|NoSchedule|NoExecute|Equal/.test(values);
@@ -86,5 +88,10 @@ export function helpForArguments(written: ast.Entry): string | undefined {
   const lacksPort = word === "service" && plainWord(values) === "nodeport";
   const isKnown = isTaint || isLabel || isReference || isTopology || lacksPort;
   const statement = isKnown ? corrections[word]?.(question) : undefined;
-  return statement && `Write \`${statement}\`.${isTaint ? ` ${everyEffect}` : ""}`;
+  return statement ? advise(statement, isTaint ? [everyEffect] : []) : undefined;
+}
+
+function advise(statement: string, notes: readonly string[] = []): Advice {
+  const help = `Write \`${statement}\`.`;
+  return { help: [help, ...notes].join(" "), advisedStatement: statement };
 }

@@ -12,6 +12,8 @@ import { findBlock } from "../dictionary/topics/topic.ts";
 import type { Phrase, Reading } from "./phrases.ts";
 import { type BindPlainly, correctValues } from "./trial.ts";
 
+export const partialAnswerNote = "That leaves out a part of this statement.";
+
 /** Returns valid statements that say what the guess says. Undefined if none of it is understood, apart from counts. */
 export function answerReading(
   reading: Reading,
@@ -31,7 +33,7 @@ export function answerReading(
     .filter(([head], _, all) => head !== "expose client PORT" || all.length === 1);
   const notes = [...answers.values()].flatMap((answer) => answer?.notes ?? []);
   // An unread word may be a password, so it is not named.
-  if (!isWhole) notes.push("That leaves out a part of this statement.");
+  if (!isWhole) notes.push(partialAnswerNote);
 
   // Each cluster has these components, and `external` or `off` stands in place of the statement.
   const needsStatement = (name: string) =>

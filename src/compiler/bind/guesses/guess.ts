@@ -90,9 +90,9 @@ function readValues(attempt: Attempt, span: Span): Guess | undefined {
     (isCompound ? answerValues({ ...question, word }, [...parts, ...values]) : undefined);
   if (error === undefined || answer === undefined) return undefined;
 
-  const { help } = adviceFor(withBlockKept(answer, attempt), question);
+  const { help, advisedStatement } = adviceFor(withBlockKept(answer, attempt), question);
   return {
-    error: { ...error, help, fixes: [], covers: { span, isAnswered: true } },
+    error: { ...error, help, advisedStatement, fixes: [], covers: { span, isAnswered: true } },
     keywords: listKeywords(answer),
   };
 }
@@ -140,26 +140,25 @@ function hasGoodError({ written, scope, errors }: Attempt): boolean {
   const word = written.name.text;
   const values = written.items.flatMap((item) => item.values);
   if (lookUp(scope, word) === undefined) {
-    if (findTopic(word)?.takesComponents || /^logs?$/.test(word)) return false;
+    if (findTopic(word)?.takesComponents || /^(?:logs?|all)$/.test(word)) return false;
     const isRow =
       termsFor(word).length > 0 &&
       !findTopic(word) &&
       !findComponent(word) &&
       !/^services?$|^all$/.test(word);
     // The dictionary knows the structure of Kubernetes' blocks.
-    const help =
-      (isRow || innerEntries(written).length > 0) &&
-      translate({ ...scope.surroundings, word, written })?.help;
-    return typeof help === "string" && !help.includes("…");
+    if (!isRow && innerEntries(written).length === 0) return false;
+    const advice = translate({ ...scope.surroundings, word, written });
+    return advice !== undefined && !advice.advisedStatement?.includes("…");
   }
 
   if (hasSkippedWords(written) || values.some(({ members }) => members && /\D/.test(members.text)))
     return false;
   if (written.items.length === 0) return true;
   // A wrong value of a right statement, such as `memory 4096`. A word or a sign in it shows a guess.
-  const isTypo = ({ code, fixes, help, primary }: Diagnostic) =>
+  const isTypo = ({ code, fixes, help, advisedStatement, primary }: Diagnostic) =>
     (code === "unknown-statement" && (help !== undefined || !/^(?:expose|milvus)$/.test(word))) ||
-    help?.startsWith("Write `") ||
+    advisedStatement !== undefined ||
     (code === "invalid-value" &&
       (fixes.length > 0 || !mayBeGuess(word, textOfSpan(primary), scope))) ||
     (code === "invalid-arguments" &&

@@ -20,8 +20,11 @@ export function withLastHelp(
     word !== written.name.text && termsFor(word).some((term) => term.write && !term.in);
   const question = { ...surroundings, word };
   const answer = isForeignWord ? answerTo(question) : undefined;
-  if (answer !== undefined)
-    return { ...error, help: adviceFor(withBlockKept(answer, { written, scope }), question).help };
+  if (answer !== undefined) {
+    const whole = withBlockKept(answer, { written, scope });
+    const { help, advisedStatement } = adviceFor(whole, question);
+    return { ...error, help, advisedStatement };
+  }
 
   const blocks = surroundings.around.flatMap(({ name, values: [first] }) =>
     name === "target" && first ? [name, first.text.text] : name,

@@ -6,6 +6,7 @@ import type * as ast from "../../syntax/ast.ts";
 import type { Answer } from "../dictionary/advice.ts";
 import { settingsOf } from "../dictionary/index.ts";
 import { innerEntries, plainWord, valueText } from "../dictionary/question.ts";
+import { partialAnswerNote } from "./answers.ts";
 import type { Attempt } from "./report.ts";
 import { isKeyword } from "./words.ts";
 
@@ -33,7 +34,7 @@ export function withBlockKept(answer: Answer, { written, scope }: Statement): An
 
 /** Returns the error with a help that the cluster's target accepts, and that names what its statement leaves out. */
 export function withWholeHelp(error: Diagnostic, { written, scope }: Statement): Diagnostic {
-  if (!error.help?.match(/^(?:Directly in .*?, write|Write) `/)) return error;
+  if (error.help === undefined || error.advisedStatement === undefined) return error;
 
   const help = forTargets(error.help, written, scope.surroundings.targets);
   const fixes = help.startsWith(error.help) ? error.fixes : [];
@@ -41,7 +42,7 @@ export function withWholeHelp(error: Diagnostic, { written, scope }: Statement):
   const dropped = listDropped(written, help);
   if (dropped.length === 0) return { ...error, help, fixes };
 
-  const rest = help.replace(" That leaves out a part of this statement.", "");
+  const rest = help.replace(` ${partialAnswerNote}`, "");
   return { ...error, fixes, help: `${rest} That leaves out ${listed(dropped)}.` };
 }
 

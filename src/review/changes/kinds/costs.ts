@@ -66,8 +66,8 @@ function shown(amount: number, resource: Resource): string {
   return resource === "cpu" ? formatCpu(Math.round(amount * 1000)) : formatBytes(Math.ceil(amount));
 }
 
-/** Clauses such as `memory limit from 8Gi to 4Gi`. */
-function reductions(old: Amounts, now: Amounts): readonly string[] {
+/** Returns clauses such as `memory limit from 8Gi to 4Gi`, by what is reduced. */
+function reductions(old: Amounts, now: Amounts): Record<Resource | "heap", readonly string[]> {
   const clause = (what: string, resource: Resource, from: number, to: number): string[] =>
     to < from ? [`${what} from ${shown(from, resource)} to ${shown(to, resource)}`] : [];
 
@@ -81,11 +81,11 @@ function reductions(old: Amounts, now: Amounts): readonly string[] {
       ...(isCopy ? [] : clause(`${what} request`, resource, ...requests)),
     ];
   };
-  return [
-    ...ofResource("memory", "memory"),
-    ...clause("heap", "memory", old.heap, now.heap),
-    ...ofResource("cpu", "CPU"),
-  ];
+  return {
+    memory: ofResource("memory", "memory"),
+    heap: clause("heap", "memory", old.heap, now.heap),
+    cpu: ofResource("cpu", "CPU"),
+  };
 }
 
 const reducedResources = defineChange({
@@ -105,11 +105,12 @@ const reducedResources = defineChange({
         const now = change.after.find(({ name }) => name === old.name);
         if (now === undefined || now.isTask) return [];
 
-        const clauses = reductions(amountsOf(old), amountsOf(now));
+        const { memory, heap, cpu } = reductions(amountsOf(old), amountsOf(now));
+        const clauses = [...memory, ...heap, ...cpu];
         if (clauses.length === 0) return [];
 
-        const resource = clauses[0]?.startsWith("CPU") ? "cpu" : "memory";
-        const isOfContainer = !clauses.join().includes("heap");
+        const resource = memory.length + heap.length > 0 ? "memory" : "cpu";
+        const isOfContainer = heap.length === 0;
         return {
           object: now.name,
           message: clauses.join(", "),

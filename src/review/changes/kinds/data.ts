@@ -282,10 +282,11 @@ export const recreatedStore = defineChange({
         );
       const change = components.find(({ replaced }) => replaced.some(losesData));
       if (change === undefined) return [];
-      const { object, message, causes } = describeReplacement(change);
+      const { object, message, causes, changedLabels } = describeReplacement(change);
       return {
         object: contentsOf(before),
         message: `${object} has no disk and is recreated (${message})`,
+        changedLabels,
         causes: [...causes, ["dependencies", kind]],
         at: after.at,
         store: after.product,

@@ -91,6 +91,7 @@ const unsafeStoreRestart = defineChange({
       .map((change) => ({
         ...describeReplacement(change),
         message: "its members restart in turn under Woodpecker's log",
+        shownValues: [],
         consequence: "restarted in turn under Woodpecker's log",
       }));
   },

@@ -68,15 +68,19 @@ export function describeReplacement(change: ComponentChange): FoundChange {
     object: namesOf(replaced),
     objects: replaced.map(({ name }) => name),
     component: name,
-    message: describeValues(change),
+    ...describeValues(change),
+    changedLabels: labels,
     consequence: "restarted",
     causes: [...values.flatMap(({ causes = [] }) => causes), ...causesOf(name, labels)],
     at: values.find(({ at }) => at !== undefined)?.at ?? after[0]?.at,
   };
 }
 
-/** Returns a clause such as `memory 8Gi -> 16Gi, mounts changed`. */
-function describeValues({ what, values = [] }: ComponentChange): string {
+/** Returns a clause such as `memory 8Gi -> 16Gi, mounts changed`, and the values that fit into it. */
+function describeValues({
+  what,
+  values = [],
+}: ComponentChange): Pick<FoundChange, "message" | "shownValues"> {
   const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
   const named = [
     ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
@@ -84,9 +88,13 @@ function describeValues({ what, values = [] }: ComponentChange): string {
   ];
 
   const all = [...shown, ...named];
-  if (all.length === 0) return "replaced";
-  if (all.length > 4) return `${all.slice(0, 3).join(", ")} and ${all.length - 3} more changed`;
-  return all.join(", ") + (named.length > 0 ? " changed" : "");
+  if (all.length === 0) return { message: "replaced" };
+  if (all.length > 4)
+    return {
+      message: `${all.slice(0, 3).join(", ")} and ${all.length - 3} more changed`,
+      shownValues: shown.slice(0, 3),
+    };
+  return { message: all.join(", ") + (named.length > 0 ? " changed" : ""), shownValues: shown };
 }
 
 const replacedTogether = defineChange({
@@ -317,6 +325,7 @@ const stalledSearches = defineChange({
       .map((change) => ({
         ...describeReplacement(change),
         message: "searches stall while it is replaced",
+        shownValues: [],
         consequence: "searches stall",
       })),
 });

@@ -35,7 +35,8 @@ export function withoutStepOfTool(change: Change, { after }: Comparison): Change
     };
   }
   // PVCs and the namespace are never pruned.
-  if (change.code === "left-in-place" && !/claim|pvc|namespace/i.test(change.object))
+  const isKept = change.objects?.some((name) => /^(?:PersistentVolumeClaim|Namespace) /.test(name));
+  if (change.code === "left-in-place" && !isKept)
     return {
       ...automatic,
       message: `is removed if ${gitOpsNames[tool]} prunes`,
