@@ -1,4 +1,5 @@
 /** Hands the cluster of `apply`, `stop` or `destroy` to src/operate/apply/flow/, and reports how the run ended. */
+import type { Verdict } from "../../base/diagnostics/verdict.ts";
 import type { Machine } from "../../base/host/machine.ts";
 import type { User } from "../../base/host/user.ts";
 import { applyCluster } from "../../operate/apply/flow/apply.ts";
@@ -12,21 +13,20 @@ import {
   renderMarkdownReport,
 } from "../../operate/apply/report.ts";
 import { Failure, Interruption } from "../../operate/running/tools.ts";
-import { type Call, exitCodes, retyped } from "../command.ts";
+import { type Call, exitCodeOf, retyped } from "../command.ts";
 import { tokenOf } from "../doctor/client.ts";
 import { withPrograms } from "../selection.ts";
 import { type Computer, interruptedCode, openCluster } from "./open.ts";
 import { Output } from "./output.ts";
 import { chooseProcedure, createBuilder, createDoctor, readRequest } from "./request.ts";
 
-const exitCodeByOutcome: Readonly<Record<Outcome, number>> = {
-  planned: exitCodes.success,
-  unchanged: exitCodes.success,
-  applied: exitCodes.success,
-  refused: exitCodes.errors,
-  declined: exitCodes.errors,
-  failed: exitCodes.errors,
-  interrupted: interruptedCode,
+const verdicts: Readonly<Record<Exclude<Outcome, "interrupted">, Verdict["outcome"]>> = {
+  planned: "passed",
+  unchanged: "passed",
+  applied: "passed",
+  refused: "failed",
+  declined: "failed",
+  failed: "failed",
 };
 
 /** Returns the exit code of `milvusc apply`. */
@@ -94,7 +94,8 @@ async function runSession(
 
   const render = format === "json" ? renderJsonReport : renderMarkdownReport;
   if (format !== "pretty") call.host.writeOutput(render(report, (text) => output.hide(text)));
-  return exitCodeByOutcome[report.outcome];
+  if (report.outcome === "interrupted") return interruptedCode;
+  return exitCodeOf({ outcome: verdicts[report.outcome] });
 }
 
 /** Returns whether `--fix` has edited the cluster file to keep the installed cluster as it is. */

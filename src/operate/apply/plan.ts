@@ -1,6 +1,6 @@
 /** Compares what is installed with the new files, as `diff` compares two sets of files, and makes one plan of it. */
 
-import { uniqueNotices } from "../../base/diagnostics/notice.ts";
+import { renderNotice, uniqueNotices } from "../../base/diagnostics/notice.ts";
 import { isAtLeast } from "../../compiler/catalog/version.ts";
 import type { YamlFile } from "../../compiler/read/node.ts";
 import { allowancesOf, usedUpHelp } from "../../review/changes/allow.ts";
@@ -134,7 +134,7 @@ export async function planOf(built: Built, installed: Installed): Promise<Plan> 
       ...(history ? describeHistory(history) : []),
       ...(presence === "none" && history?.existing.length ? warnAfterStop(built) : []),
       ...installed.notes,
-      ...(caveat ? [caveat] : []),
+      ...(caveat ? [renderNotice(caveat)] : []),
       ...remindOfAllows(built, usesAllow),
     ],
     fields,

@@ -1,5 +1,11 @@
 /** Ends a run of `apply`: decides whether it has succeeded, and prints the doctor's report and the next step. */
 
+import {
+  defineNotices,
+  message,
+  type Notice,
+  renderNotice,
+} from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";
 import { renderReport, renderSummary } from "../../doctor/report.ts";
@@ -19,6 +25,13 @@ import {
   type Start,
 } from "./searches.ts";
 import { type Session, withSelection } from "./session.ts";
+
+const notice = defineNotices({
+  "released-collections": {
+    effect: "none",
+    text: message`This is no longer loaded: ${"collections"}. Check that a client has released or dropped it.`,
+  },
+});
 
 const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` again.";
 const deletionAdvice =
@@ -65,12 +78,15 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
   if (hasEnded && isHealthy(diagnosis)) {
     const render = isUnchanged ? renderSummary : renderReport;
     // The list of containers says nothing new when all are ready.
-    const caveats = [caveat, warnOfReleased(before, diagnosis)].filter(Boolean).join(" ");
-    output.print(render({ ...diagnosis, containers: [] }, output.style, caveats || undefined));
+    const caveats = [caveat, warnOfReleased(before, diagnosis)].filter(
+      (found) => found !== undefined,
+    );
+    const closing = caveats.map(renderNotice).join(" ") || undefined;
+    output.print(render({ ...diagnosis, containers: [] }, output.style, closing));
     return success;
   }
   output.print(renderReport(diagnosis, output.style));
-  if (caveat) output.error(`warning: ${caveat}\n`);
+  if (caveat) output.error(`warning: ${renderNotice(caveat)}\n`);
 
   const service = describeService(diagnosis);
   if (hasEnded && diagnosis.status === "unseen") {
@@ -135,12 +151,12 @@ function describeEarlierLoads(before: Diagnosis | undefined, after: Diagnosis): 
 }
 
 /** Clients release and drop collections at any time, so this is no failure. */
-function warnOfReleased(before: Diagnosis | undefined, after: Diagnosis): string | undefined {
+function warnOfReleased(before: Diagnosis | undefined, after: Diagnosis): Notice | undefined {
   const { loaded, isComplete } = after.collections ?? {};
   const released = before?.collections?.loaded.filter((name) => !loaded?.includes(name)) ?? [];
   if (!isComplete || released.length === 0) return undefined;
 
-  return `This is no longer loaded: ${nameSome(released)}. Check that a client has released or dropped it.`;
+  return notice("released-collections", { collections: nameSome(released) });
 }
 
 function nameSome(names: readonly string[]): string {

@@ -1,5 +1,6 @@
 /** Finds the protections that a run turns off. An old commit is enough to do that. */
 
+import { defineNotices, message, type Notice } from "../../../base/diagnostics/notice.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { managementKeys } from "../../../compiler/catalog/keys/renamed.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
@@ -14,6 +15,13 @@ import type { Refusal } from "../codes/index.ts";
 import { isUsedUp } from "./allows.ts";
 import type { Summary } from "./format.ts";
 import type { History } from "./history.ts";
+
+const notice = defineNotices({
+  "dropped-protections": {
+    effect: "none",
+    text: message`This run turns off ${"protections"}. ${"effects"}`,
+  },
+});
 
 const managementPort = "the protection of port 9091";
 
@@ -99,11 +107,14 @@ export function refuseDroppedProtections(
   ];
 }
 
-/** Returns the sentences that the plan and the last line of the run have. Undefined if nothing is turned off. */
-export function warnOfDroppedProtections(history: History | undefined): string | undefined {
+/** Returns the warning for the plan and for the last line of the run, or undefined if nothing is turned off. */
+export function warnOfDroppedProtections(history: History | undefined): Notice | undefined {
   const dropped = history ? findDroppedProtections(history) : [];
   if (dropped.length === 0) return undefined;
 
   const effects = dropped.map((protection) => consequences[protection]);
-  return [`This run turns off ${listed(dropped)}.`, ...effects].join(" ");
+  return notice("dropped-protections", {
+    protections: listed(dropped),
+    effects: effects.join(" "),
+  });
 }
