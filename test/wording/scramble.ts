@@ -6,9 +6,18 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import { parseAst } from "vitest/node";
 import { compiledTemplates, onlyVersion, shared } from "../../scripts/bundle.mjs";
+import type { applyProgram, destroyProgram } from "../../src/cli/apply/run.ts";
 import type { run } from "../../src/cli/run.ts";
 
-export type Run = typeof run;
+export interface Bundle {
+  readonly run: typeof run;
+  readonly applyProgram: typeof applyProgram;
+  readonly destroyProgram: typeof destroyProgram;
+}
+
+const entryPoint = `
+  export { run } from "./src/cli/run.ts";
+  export { applyProgram, destroyProgram } from "./src/cli/apply/run.ts";`;
 
 /** A node of the syntax tree. Its other fields depend on its type. */
 // biome-ignore lint/suspicious/noExplicitAny: the walk below visits nodes of every type
@@ -25,10 +34,10 @@ const messageNames = new Set(
   ),
 );
 
-export async function bundleTwice(): Promise<{ original: Run; scrambled: Run }> {
+export async function bundleTwice(): Promise<{ original: Bundle; scrambled: Bundle }> {
   const { outputFiles } = await build({
     ...shared,
-    entryPoints: ["src/cli/run.ts"],
+    stdin: { contents: entryPoint, resolveDir: "." },
     format: "cjs",
     platform: "node",
     write: false,
@@ -40,11 +49,11 @@ export async function bundleTwice(): Promise<{ original: Run; scrambled: Run }> 
   return { original: load(code), scrambled: load(scrambleMessages(code)) };
 }
 
-function load(code: string): Run {
+function load(code: string): Bundle {
   const folder = mkdtempSync(join(tmpdir(), "milvusc-wording-"));
   try {
     writeFileSync(join(folder, "run.cjs"), code);
-    return createRequire(import.meta.url)(join(folder, "run.cjs")).run;
+    return createRequire(import.meta.url)(join(folder, "run.cjs"));
   } finally {
     rmSync(folder, { recursive: true });
   }

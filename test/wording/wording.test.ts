@@ -1,17 +1,21 @@
 /** Rewording a message changes no exit code, no code, no impact level and no order of findings. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { firstRelease, lastRelease, programs } from "../compat/releases.ts";
+import { examples } from "../operate/apply/refusals/all.ts";
+import { type Example, setUp } from "../operate/apply/refusals/example.ts";
+import { program, targets } from "../operate/apply/world.ts";
 import { savedNames, savedText } from "../operate/doctor/support.ts";
 import { rankedEdits } from "../review/changes/ranked-edits.ts";
 import { listFiles } from "../support/fixture.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
-import { bundleTwice, type Run } from "./scramble.ts";
+import { type Bundle, bundleTwice } from "./scramble.ts";
 
 type Files = Readonly<Record<string, string>>;
 
 const { original, scrambled } = await bundleTwice();
 
-async function runIn(run: Run, words: readonly string[], files: Files) {
+async function runIn({ run }: Bundle, words: readonly string[], files: Files) {
   const host = createMemoryHost({ files });
   const exit = await run(words, host);
   return { exit, ...host.written, files: host.files() };
@@ -20,9 +24,7 @@ async function runIn(run: Run, words: readonly string[], files: Files) {
 const decidingFields = ["code", "severity", "rank", "status", "outcome", "condition", "safe"];
 
 /** Returns the exit code, and all that the output says apart from its words. */
-async function decisionsOf(run: Run, words: readonly string[], files: Files) {
-  const { exit, output, errors } = await runIn(run, words, files);
-
+function decisionsIn({ exit, output, errors }: { exit: number; output: string; errors: string }) {
   const fields: string[] = [];
   if (output.startsWith("{"))
     JSON.parse(output, (key, value) => {
@@ -33,15 +35,20 @@ async function decisionsOf(run: Run, words: readonly string[], files: Files) {
 
   // For people, the order shows in the labels of findings and warnings, and in the headings of `diff`.
   const labels = (output + errors).match(
-    /^(?:(?:error|warning|note)(?:\[[\w-]+\])?:|(?:outage|refused|data at risk|rolling restart)$)/gm,
+    /^(?:(?:error|warning|note)(?:\[[\w-]+\])?:|(?:outage|refused|data at risk|rolling restart| {2}code: .*)$)/gm,
   );
   return { exit, fields, labels };
 }
 
-async function expectSameDecisions(words: readonly string[], files: Files): Promise<void> {
+async function decisionsOf(bundle: Bundle, words: readonly string[], files: Files) {
+  return decisionsIn(await runIn(bundle, words, files));
+}
+
+async function expectSameDecisions(words: readonly string[], files: Files) {
   const expected = await decisionsOf(original, words, files);
   expect(expected.exit).not.toBe(70);
   expect(await decisionsOf(scrambled, words, files), words.join(" ")).toEqual(expected);
+  return expected;
 }
 
 function foldersIn(kind: string): [string, Files][] {
@@ -57,8 +64,8 @@ function foldersIn(kind: string): [string, Files][] {
 
 test("the messages are scrambled", async () => {
   const files = { "a.mvs": "cluster a standalone < querynod x2 >" };
-  const firstLine = async (run: Run) =>
-    (await runIn(run, ["check", "a.mvs"], files)).errors.split("\n")[0];
+  const firstLine = async (bundle: Bundle) =>
+    (await runIn(bundle, ["check", "a.mvs"], files)).errors.split("\n")[0];
   expect(await firstLine(original)).toMatch(/^error\[[\w-]+\]: (?!zz )/);
   expect(await firstLine(scrambled)).toMatch(/^error\[[\w-]+\]: zz /);
 });
@@ -72,9 +79,25 @@ test.each(["valid", "invalid", "hand-written", "inputs"].flatMap(foldersIn))(
 );
 
 test.each(foldersIn("hand-written"))("the fixes of %s", async (_, files) => {
-  const fixedBy = async (run: Run) =>
-    (await runIn(run, ["check", ".", "--fix-yaml", "--unsafe-fixes"], files)).files;
+  const fixedBy = async (bundle: Bundle) =>
+    (await runIn(bundle, ["check", ".", "--fix-yaml", "--unsafe-fixes"], files)).files;
   expect(await fixedBy(scrambled)).toEqual(await fixedBy(original));
+});
+
+test("check of invalid guesses", async () => {
+  const lines = readFileSync("test/compiler/bind/guesses.txt", "utf8").trim().split("\n");
+  const guesses = [
+    ...lines.map((line) => line.split("  ⇒  ")[0]),
+    // These have a right statement with wrong arguments.
+    "survive node",
+    "storage minio { credentials env USER PASSWORD }; target k8s { }",
+    "target k8s { service NodePort }",
+  ];
+  const files = guesses.map((guess, index) => [
+    `${index}.mvs`,
+    `cluster a${index} distributed < ${guess} >`,
+  ]);
+  await expectSameDecisions(["check", ".", "--format=json"], Object.fromEntries(files));
 });
 
 test.each(savedNames)("doctor of %s", async (name) => {
@@ -84,7 +107,6 @@ test.each(savedNames)("doctor of %s", async (name) => {
 
 describe("diff", () => {
   const words = ["diff", "old.mvs", "new.mvs", "--fail-on=outage"];
-  const targets = ["compose", "k8s", "helm", "operator"];
 
   test.each(
     rankedEdits.map((edit, index) => ({ ...edit, target: targets[index % targets.length] })),
@@ -103,5 +125,60 @@ describe("diff", () => {
       "refused",
     ]);
     await expectSameDecisions(words, files);
+  });
+});
+
+describe.each(programs.filter(({ release }) => [firstRelease, lastRelease].includes(release)))(
+  "build over $name of $release",
+  ({ files }) => {
+    const withConfig = (setting: string): Files => ({
+      ...files,
+      "main.mvs": files["main.mvs"].replace(/>\s*$/, `\nconfig { ${setting} }\n>\n`),
+    });
+
+    test.each(targets)("on %s", async (target) => {
+      const words = ["build", "main.mvs", `--target=${target}`, `--out=${target}`, "--fix"];
+      // Reworded comments change the generated files, so both builds get a change to report.
+      const harmless = await expectSameDecisions(words, withConfig("proxy.maxNameLength 128"));
+      expect(harmless.exit).toBe(0);
+
+      const refused = await expectSameDecisions(words, withConfig("etcd.rootPath elsewhere"));
+      expect(refused.labels).toContain("error[data-left-behind]:");
+    });
+  },
+);
+
+describe("apply", () => {
+  type Situation = Pick<Example, "installed" | "program" | "prepare" | "command">;
+
+  async function expectSameOutcome(situation: Situation) {
+    const [name, ...words] = (situation.command ?? "apply --yes").split(" ");
+    const decide = async (bundle: Bundle) => {
+      const world = await setUp({ code: "", when: "", ...situation });
+      world.commands = bundle;
+      const result = await world[name](name === "apply" ? [...words, "--format=json"] : words);
+      return { ...decisionsIn(result), changed: result.changed };
+    };
+
+    const expected = await decide(original);
+    expect(await decide(scrambled)).toEqual(expected);
+    return expected;
+  }
+
+  test.each(targets)("the plan of a restart on %s", async (target) => {
+    const { fields } = await expectSameOutcome({
+      installed: program(target, "standalone { memory 8Gi }"),
+      program: program(target, "standalone { memory 4Gi }"),
+      command: "apply --dry-run",
+    });
+    expect(fields).toContain("code=reduced-resources");
+  });
+
+  test.each([...examples])("the refusal %s", async (code, [example]) => {
+    const { fields, labels } = await expectSameOutcome(example);
+    // `destroy` has no JSON format.
+    expect([...fields, ...(labels ?? [])]).toContainEqual(
+      expect.stringMatching(`code(?:=|: )${code}$`),
+    );
   });
 });

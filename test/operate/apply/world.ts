@@ -50,6 +50,8 @@ export class World {
   startScript;
   /** The owner and mode of files, by absolute path. All others are open to everybody. */
   owners = {};
+  /** The test of wording replaces these with another build. */
+  commands = { applyProgram, destroyProgram };
   #processId = 100;
 
   constructor(text, files = {}) {
@@ -84,11 +86,11 @@ export class World {
 
   /** `answer` is what the user types, or a function that returns it. Without it, there is no terminal. */
   apply(words = ["--yes"], answer = undefined) {
-    return this.#run(apply, applyProgram, words, answer);
+    return this.#run(apply, this.commands.applyProgram, words, answer);
   }
 
   destroy(words, answer = undefined) {
-    return this.#run(destroy, destroyProgram, words, answer);
+    return this.#run(destroy, this.commands.destroyProgram, words, answer);
   }
 
   stop(words = ["--yes"]) {
