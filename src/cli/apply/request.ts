@@ -21,6 +21,8 @@ import { tokenOf } from "../doctor/client.ts";
 import { observe } from "../doctor/observe.ts";
 import { procedureOptions, repeatOptions, repeatSelection } from "./options.ts";
 
+const thoroughSeconds = 180;
+
 export function readRequest(call: Call): Request {
   return {
     procedure: chooseProcedure(call),
@@ -85,7 +87,9 @@ export function createDoctor(call: Call, machine: Machine, installer: Installer)
       await analyse(await observe(callWith(paths), machine, { ...quiet, logs, seconds, reach })),
 
     async diagnoseProgram(scope) {
-      const listener = { ...quiet, logs: "needed", ...(scope?.asksAll && { reach }) } as const;
+      // Asking every collection takes longer than the usual sample.
+      const thorough = scope?.asksAll && { reach, seconds: thoroughSeconds };
+      const listener = { ...quiet, logs: "needed", ...thorough } as const;
       try {
         return await analyse(await observe(retyped(call, { options }), machine, listener));
       } catch (error) {

@@ -7,6 +7,7 @@ import type { Container } from "../../doctor/observations.ts";
 import { identityOf } from "../../doctor/system.ts";
 import { type Workload as Controller, kinds, type Pod } from "../../running/kubernetes/kinds.ts";
 import { isWorkload } from "../../running/kubernetes/objects.ts";
+import { parseObjects } from "../../running/kubernetes/reader.ts";
 import type { Namespace } from "../kubernetes/namespace.ts";
 import { managerLabel } from "../kubernetes/pruning/ownership.ts";
 import {
@@ -19,7 +20,13 @@ import {
 
 /** Returns the cluster's workloads with their pods, after a single call of kubectl. */
 export async function readNamespaceComponents(namespace: Namespace, view: View): Promise<Running> {
-  const objects = await namespace.list("deployments,statefulsets,pods,services");
+  // `namespace.list` would also fetch the managed fields, which double the size of the answer.
+  const command = namespace.kubectl(
+    "get",
+    "deployments,statefulsets,pods,services",
+    "--output=json",
+  );
+  const objects = parseObjects(command, await namespace.tools.read(command));
   const ofKind = (name: string) => objects.filter(({ kind }) => kind === name);
   const allPods = ofKind("Pod")
     .map((object) => kinds.pod.parse(object))
