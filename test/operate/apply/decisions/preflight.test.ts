@@ -83,11 +83,11 @@ test.each([
   [{ memory: "5Gi", replicas: 13, tolerations: [{ operator: "Exists" }] }, undefined],
   [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "have room for 13"],
   [{ cpu: "2", replicas: 2 }, "`cpu 1..2` requests 1"],
-  [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi"],
+  [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi", true],
   [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
-  [{ nodeSelector: { pool: "large" } }, "do not tolerate large"],
-  [{ nodeSelector: { pool: "none" } }, "none is labelled pool=none"],
-])("a node for %j", (after, problem) => {
+  [{ nodeSelector: { pool: "large" } }, "do not tolerate large", true],
+  [{ nodeSelector: { pool: "none" } }, "none is labelled pool=none", true],
+])("a node for %j", (after, problem, isRefused = false) => {
   const node = (pool, memory, taints) => ({
     kind: "Node",
     metadata: { name: pool, labels: { pool } },
@@ -98,7 +98,9 @@ test.each([
     node("small", "8Gi"),
     node("large", "64Gi", [{ key: "large", effect: "NoSchedule" }]),
   ];
-  expect(checkNodes(situation({}, after, ...nodes)).warnings.map(renderNotice)).toEqual(
+  const { warnings, refusals = [] } = checkNodes(situation({}, after, ...nodes));
+  expect(refusals.map(({ code }) => code)).toEqual(isRefused ? ["unschedulable-pod"] : []);
+  expect([...warnings.map(renderNotice), ...refusals.map(({ reason }) => reason)]).toEqual(
     problem ? [expect.stringContaining(problem)] : [],
   );
 });

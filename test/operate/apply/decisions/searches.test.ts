@@ -4,8 +4,10 @@ import { Output } from "../../../../src/cli/apply/output.ts";
 import { Timeout } from "../../../../src/operate/apply/carry-out.ts";
 import { conclude } from "../../../../src/operate/apply/flow/conclusion.ts";
 import { Failure, Interruption } from "../../../../src/operate/running/tools.ts";
+import { compileText } from "../../../support/compile.ts";
 import { createMemoryHost } from "../../../support/memory-host.ts";
 
+const [resolved] = compileText("cluster shop standalone < milvus 2.6.27 >").resolved;
 const collections = { loaded: ["a", "c"], loading: [], incomplete: [], isComplete: true };
 const ready = {
   status: "ready",
@@ -45,7 +47,8 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
     host,
     request: { selection: [] },
     report: {},
-    built: { files: [], folder: "deploy" },
+    built: { files: [], folder: "deploy", resolved },
+    planned: { request: { sources: { listClusterFiles: () => [] } } },
     installer: { doctorOptions: {} },
     output: new Output(host, []),
     doctor: { diagnose: (_paths, _logs, seconds) => doctor(time, seconds) },
@@ -136,12 +139,12 @@ test("a fault during a load gets one minute, and then the edit is suspect", asyn
     time <= 200 ? loading : withError(loading, "out-of-memory"),
   );
   expect(result).toMatchObject({ outcome: "failed", time: 261 });
-  expect(result.said).toContain("undo the edit");
+  expect(result.said).toContain("undo your change");
 });
 
 test.each([
   ["out-of-memory", "this fault before the edit too"],
-  ["full-disk", "undo the edit"],
+  ["full-disk", "undo your change"],
 ])("a lack of memory after the error %s leads to: %s", async (earlier, advice) => {
   const before = withError(ready, earlier);
   const { outcome, said } = await finish(() => withError(loading, "out-of-memory"), { before });
