@@ -125,7 +125,7 @@ function literalsIn(node: Node): Node[] {
   }
 }
 
-/** Adds a word at the start, and rotates the letters. Code in backticks stays, because it is not a matter of wording. */
+/** Adds a word at the start, and rotates the letters. Code in backticks is not wording, so it stays. */
 function scrambleLiteral(literal: Node, code: string) {
   const bounds: number[] = [literal.start + 1];
   for (const { start, end } of literal.expressions ?? [])

@@ -11,10 +11,10 @@ import { lineName, stableVersion } from "../catalog/version.ts";
 import type * as ast from "../syntax/ast.ts";
 import type { Scope } from "./bound.ts";
 import type { BindReport } from "./diagnostics.ts";
-import type { Advice } from "./dictionary/advice.ts";
 import { nearestWord, translate } from "./dictionary/index.ts";
 import { describeKeysWith } from "./dictionary/milvus-keys.ts";
 import { blockKindOf, innerEntries, type Surroundings } from "./dictionary/question.ts";
+import type { Advice } from "./dictionary/term.ts";
 import { matchForms } from "./forms.ts";
 import { otherNames, otherTargets, webUiHint, webUiName } from "./hints.ts";
 

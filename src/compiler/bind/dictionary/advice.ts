@@ -2,17 +2,11 @@
 import { groupBy } from "../../../base/text/lists.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
 import type { Question } from "./question.ts";
-import type { StatementPath } from "./term.ts";
+import type { Advice, StatementPath } from "./term.ts";
 
 export interface Answer {
   readonly paths: readonly StatementPath[];
   readonly notes: readonly string[];
-}
-
-export interface Advice {
-  readonly help: string;
-  /** The statement that `help` advises, unless it only explains. */
-  readonly advisedStatement?: string | undefined;
 }
 
 export interface Translation extends Advice {

@@ -3,7 +3,6 @@ import { type Entry, own } from "../../../../grammar/entry.ts";
 import type * as ast from "../../syntax/ast.ts";
 import { types } from "../evaluate.ts";
 import { matchForms } from "../forms.ts";
-import type { Advice } from "./advice.ts";
 import {
   authorizationSwitch,
   everyEffect,
@@ -22,7 +21,7 @@ import {
   valuesOf,
   valueText,
 } from "./question.ts";
-import { asValue } from "./term.ts";
+import { type Advice, asValue } from "./term.ts";
 
 /** Each returns undefined for arguments that it does not recognize. */
 const corrections: Readonly<Record<string, (question: Question) => string | undefined>> = {
