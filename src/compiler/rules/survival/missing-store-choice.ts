@@ -42,13 +42,13 @@ export const missingStoreChoice = defineRule({
     const at = ["dependencies", "objects"] as const;
 
     if (origins.get(["dependencies", "queue"])?.kind === "default") {
-      const keptSettings = missing.length > 0 ? `, and give ${store} \`${blockWith("off")}\`` : "";
       report("queue", {
         at,
         params: { store },
         help:
           `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`. ` +
-          `If the cluster is already running, keep its queue: add \`storage woodpecker\`${keptSettings}.`,
+          "If the cluster is already running, it must keep Woodpecker: run `milvusc build --fix` over its " +
+          "existing output, or add the statements from `milvusc explain drain`.",
         fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
       });
     } else if (missing.length > 0) {
