@@ -522,8 +522,10 @@ test("no files import each other in a cycle", () => {
   );
   for (let before = 0; before !== left.size; ) {
     before = left.size;
+    // A file of a cycle both imports another that is left, and is imported by one.
+    const imported = new Set([...left.values()].flat());
     for (const [path, imports] of left)
-      if (!imports.some((one) => left.has(one))) left.delete(path);
+      if (!imported.has(path) || !imports.some((one) => left.has(one))) left.delete(path);
   }
   expect([...left.keys()]).toEqual([]);
 });

@@ -9,6 +9,7 @@ import {
 } from "../../../compiler/rules/applications/login.ts";
 import { proxyVariable } from "../../../compiler/rules/applications/proxy.ts";
 import { hostMachine, type Variables } from "../../../compiler/rules/applications/settings.ts";
+import { sharesLoopback } from "../evidence/clients.ts";
 import type { Container } from "../observations.ts";
 import { identityOf } from "../system.ts";
 import type { ApplicationFacts } from "./facts.ts";
@@ -31,9 +32,9 @@ export function dialsOf(container: Container): readonly Dial[] {
   return dialsIn(variablesOf(container));
 }
 
-/** Whether a port that Milvus publishes may be what this address means. */
-export function meansHostPort({ host }: Dial): boolean {
-  return isOwnHost(host) || host === hostMachine;
+/** Whether this address leads the container to the ports of its host. */
+export function reachesHost(container: Container, { host }: Dial): boolean {
+  return host === hostMachine || (isOwnHost(host) && sharesLoopback(container));
 }
 
 export function namesMilvus(variables: Variables): boolean {

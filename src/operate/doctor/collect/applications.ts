@@ -1,7 +1,6 @@
 /** Finds the applications of a Milvus on Docker or Podman, and reads their logs. It runs nothing in them. */
 
 import { clientPort } from "../../../compiler/catalog/milvus/roles.ts";
-import { hostMachine } from "../../../compiler/rules/applications/settings.ts";
 import { readToEnd, timeOfLine } from "../../running/docker/damaged-log.ts";
 import { type Inspected, isOneOff, labelOf } from "../../running/docker/objects.ts";
 import type { ApplicationFacts } from "../applications/facts.ts";
@@ -11,12 +10,12 @@ import {
   asApplication,
   dialsOf,
   isServer,
-  meansHostPort,
   passwordsOf,
+  reachesHost,
   selectMentioned,
   variablesOf,
 } from "../applications/variables.ts";
-import { namesOf, sharesLoopback } from "../evidence/clients.ts";
+import { namesOf } from "../evidence/clients.ts";
 import type { Container } from "../observations.ts";
 import { subject } from "../skipped-checks.ts";
 import { identityOf, isBalancer, servesClients } from "../system.ts";
@@ -48,8 +47,7 @@ export function selectOutsideApplications(
   const dialsUs = (client: Container): boolean =>
     dialsOf(client).some((dial) => {
       const { host, port } = dial;
-      if (meansHostPort(dial))
-        return isPublished(port) && (host === hostMachine || sharesLoopback(client));
+      if (reachesHost(client, dial)) return isPublished(port);
 
       const isTaken = others.some((one) => namesOf(one).includes(host));
       return !isTaken && fronts.some((front) => isUniqueName(host, front));
