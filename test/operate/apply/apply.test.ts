@@ -49,7 +49,7 @@ describe.each(targets)("%s", (target) => {
     const text = program(target, "querynode x2 { memory 8Gi }", { mode: "distributed" });
     const { errors: printed } = await milvuscOn(new World(text).host, ["build"]);
     const commands = printed.match(
-      /(?<=^ +(?:By hand|Once|Start|Also|Then): +(?:cd deploy && )?)(?!cd )\S.*?(?= {2}#|$)/gm,
+      /(?<=^ +(?:By hand|Before(?=: kubectl apply)|Once|Start|Also|Then): +(?:cd deploy && )?)(?!cd )\S.*?(?= {2}#|$)/gm,
     );
 
     const { exit, output, steps } = await new World(text).apply();
