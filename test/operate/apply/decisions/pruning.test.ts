@@ -27,7 +27,9 @@ describe.each(["k8s", "helm", "operator"])("ownership on %s", async (target) => 
     emit(`storage ${queue}; ${everything}`, { target, mode: "distributed", block: waysIn[index] }),
   );
   const objects = (await Promise.all(programs)).flat();
-  const both = [...objects, ...objects.map(unmarked)];
+  // No release wrote the start script without a mark.
+  const older = objects.filter(({ metadata }) => !metadata.name.endsWith("-start-script"));
+  const both = [...objects, ...older.map(unmarked)];
   const listOwn = (all, owner = ownerOf(target)) =>
     all.filter((object) => decideOwnership(object, owner) === "own").map(titleOf);
 
