@@ -323,7 +323,11 @@ test("a hook that empties the bucket is refused where data exists", async () => 
 test.each([
   ["", 0, "storage etcd(3)"],
   ["storage etcd(3), woodpecker, minio(4) { sync on; heal on }", 0, "storage etcd(3)"],
-  ["storage etcd(3), woodpecker, minio(4) { sync on; heal on }", 1, "storage minio(4)"],
+  [
+    "storage etcd(3), woodpecker, minio(4) { sync on; heal on }",
+    1,
+    "storage woodpecker, minio(4) { sync on; heal on }",
+  ],
 ])(
   "the stores of %j, scaled to %d, start again with all their members",
   async (stores, replicas, other) => {

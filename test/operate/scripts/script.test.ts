@@ -85,11 +85,7 @@ test("a later build leaves the script alone", async () => {
 
 test.each([
   [program("standalone { memory 8Gi }"), 0, "there are no commands that move data"],
-  [
-    program("storage woodpecker, minio(4) { sync on; heal on }", "b"),
-    1,
-    "this change needs steps by hand",
-  ],
+  [program("storage minio(4)", "b"), 1, "this change needs steps by hand"],
 ])("without commands there is no script: %s", async (text, exit, reason) => {
   const ran = await scripted(before, text);
   expect([ran.exit, ran.files["move.sh"]]).toEqual([exit, undefined]);

@@ -21,15 +21,9 @@ const second = (name) => program("expose client 19531", name);
 
 export const moves = {
   "another folder": [program(""), program('target compose { data all "./my disk" }')],
-  "more members": [
-    program(""),
-    program("storage etcd(3), woodpecker, minio(4) { sync on; heal on }"),
-  ],
+  "more members": [program(""), program("storage etcd(3), minio(4)")],
   "another object store": [program(""), program("storage seaweedfs")],
-  "fewer members": [
-    program("storage etcd(3), woodpecker, minio(4) { sync on; heal on }"),
-    program(""),
-  ],
+  "fewer members": [program("storage etcd(3), minio(4)"), program("")],
   "another name": [program(""), program("target compose { data-check-script file }", "b-c")],
   "files in another folder": [program("") + second("x"), program("", "b") + second("x")],
   "two clusters": [

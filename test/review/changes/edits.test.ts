@@ -154,7 +154,7 @@ test.each(["k8s", "helm", "operator"])(
   "on %s, the size and class of PVCs replace no pod",
   async (target) => {
     const disks = (size) =>
-      `storage etcd { disk ${size} }, woodpecker, minio(4) { sync on; heal on; disk ${size} }`;
+      `storage etcd { disk ${size} }, minio(4) { sync on; heal on; disk ${size} }`;
     for (const queue of ["woodpecker", "pulsar", "kafka"]) {
       const after = `${disks("200Gi")}, ${queue}; target k8s { storage-class fast }`;
       const { codes } = await edited(S(`${disks("100Gi")}, ${queue}`), S(after), target);

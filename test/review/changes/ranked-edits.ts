@@ -158,7 +158,7 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(D('storage etcd { «variables { ETCD_FORCE_NEW_CLUSTER "true" }» }'), "outage"),
   edit(
     D(
-      'storage woodpecker, minio(8) { sync on; heal on; «variables { MINIO_ERASURE_SET_DRIVE_COUNT "4" }» }',
+      'storage woodpecker, minio(8) { sync on; heal off; «variables { MINIO_ERASURE_SET_DRIVE_COUNT "4" }» }',
     ),
     "data",
   ),

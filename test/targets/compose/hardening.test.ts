@@ -13,7 +13,7 @@ test.each([
   ["storage minio", "mirror.example.com/bitnami/minio:2024.12.18", false],
   ["storage minio { variables { MINIO_USERNAME store } }, minio", minio, false],
   ["storage rocksmq, minio(4)", minio, true],
-  ["storage woodpecker, minio(4) { sync on; heal on }", minio, false],
+  ["storage woodpecker, minio { sync on; heal on }, minio(4)", minio, false],
   ["storage etcd", "quay.io/coreos/etcd:v3.5.35", true],
   ["storage etcd", `mirror.example.com:5000/quay/coreos/etcd:v3.5.25${digest}`, true],
   ["storage etcd", "quay.io/coreos/etcd:v3.5.25-ours", false],

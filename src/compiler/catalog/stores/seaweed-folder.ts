@@ -24,7 +24,7 @@ for entry in * .[!.]*; do
   # Leave other people's folders. SeaweedFS must never start without filerldb2, which has the names of its objects.
   [ ! -d "$entry" ] || [ -w "$entry" ] || [ "$entry" = filerldb2 ] || continue
   if [ -e "${subPath}/$entry" ]; then
-    echo "The PVC has both $entry and ${subPath}/$entry, so it holds two sets of data. Remove the set that you don't need."
+    echo "The PVC has $entry and ${subPath}/$entry, so it has two sets of data. Remove the one you don't need."
     exit 1
   fi
   mv -- "$entry" ${subPath}/

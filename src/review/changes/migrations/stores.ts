@@ -59,7 +59,7 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
         ["version", oldRelease],
       ],
       why: `etcd would change from ${oldRelease} to ${release}, which your registry may not have`,
-      alternative: `To get the bug fixes, copy that image to ${etcd.image}, and add \`version ${release}\` to etcd's block.`,
+      alternative: `To update etcd, mirror ${etcd.image}, and add \`version ${release}\` to its block.`,
     },
   ];
 }

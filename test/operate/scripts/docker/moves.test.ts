@@ -318,9 +318,7 @@ test("with own names, data-check.yaml is replaced with compose.yaml, and kept wi
 
 test("each MinIO is asked with its own login", async () => {
   const login = 'credentials { access-key "operator"; secret-key "test-password-1" }';
-  const script = (
-    await moveOf(plain, program(`storage woodpecker, minio(4) { sync on; heal on; ${login} }`))
-  ).old["move.sh"];
+  const script = (await moveOf(plain, program(`storage minio(4) { ${login} }`))).old["move.sh"];
   expect(script.match(/ 9000 MINIO_ROOT_USER MINIO_ROOT_PASSWORD/g)).toHaveLength(2);
   expect(script).toContain('reach old "$OLD_URL" "$OLD_USER" "$OLD_PASSWORD"');
   expect(script).not.toMatch(/test-password-1|minioadmin/);
@@ -368,12 +366,7 @@ test.each([
     "two steps",
   ],
   ["members keep their names", program("storage etcd(3)"), program("storage etcd(5)"), "two steps"],
-  [
-    "MinIO grows in another project",
-    program(""),
-    program("storage woodpecker, minio(4) { sync on; heal on }", "b"),
-    "two steps",
-  ],
+  ["MinIO grows in another project", program(""), program("storage minio(4)", "b"), "two steps"],
   [
     "the version changes too",
     program(""),
@@ -384,13 +377,13 @@ test.each([
   [
     "a store has no disk",
     program("storage etcd { disk off }"),
-    program("storage etcd { disk off }, woodpecker, minio(4) { sync on; heal on }"),
+    program("storage etcd { disk off }, minio(4)"),
     "with a backup",
   ],
   [
     "the bucket changes too",
     program(""),
-    program("storage woodpecker, minio(4) { sync on; heal on }; config { minio.bucketName other }"),
+    program("storage minio(4); config { minio.bucketName other }"),
     "with a backup",
   ],
 ])("there are no commands to copy if %s", async (_, before, after, advice) => {
