@@ -39,7 +39,10 @@ test("each whole answer compiles", () => {
     const choices = answer.startsWith("authorization")
       ? '; allow default-root-password "a test"'
       : "; authorization off";
-    return findErrors(answer + rest + choices).map(({ message }) => `${answer}: ${message}`);
+    // The guess already had `minio(4)`. A queue in the answer would replace the one that a running cluster uses.
+    const queue = answer.startsWith("storage minio(4)") ? "; storage kafka" : "";
+    const body = answer + rest + choices + queue;
+    return findErrors(body).map(({ message }) => `${answer}: ${message}`);
   });
   expect(errors).toEqual([]);
 });
