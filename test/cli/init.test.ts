@@ -71,8 +71,8 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
       hasGoal &&
       target !== "k8s" &&
       (target === "helm"
-        ? /cannot delay a drain.*only prefers to spread minio,.*gets to stop.*long stop.*: 4 notes; not checked: .*\n$/s
-        : /cannot delay a drain.*only prefers to spread minio,.*long stop.*: 3 notes; not checked: .*\n$/s);
+        ? /etcd 3.*cannot delay a drain.*only prefers to spread minio,.*gets to stop.*: 4 notes; not checked: .*\n$/s
+        : /etcd 3.*cannot delay a drain.*only prefers to spread minio,.*: 3 notes; not checked: .*\n$/s);
     expect(text.match(/stop-timeout 30m/g) ?? []).toHaveLength(
       hasGoal && target !== "operator" ? 2 : 0,
     );
