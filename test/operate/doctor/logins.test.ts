@@ -1,7 +1,7 @@
 /** Which login the doctor uses, where it sends it, and what it reports of it. */
 import { expect, test } from "vitest";
 import { normalizeKey } from "../../../src/compiler/catalog/configuration.ts";
-import { symbolic } from "../../../src/compiler/read/value.ts";
+import { known, symbolic } from "../../../src/compiler/read/value.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { readRootPassword } from "../../../src/operate/running/root-password.ts";
 import { milvusc } from "../../support/command-line.ts";
@@ -106,7 +106,8 @@ test.each([
   const value = symbolic({ kind: "secret", name: "root", key: "password" });
   const settings = new Map([[normalizeKey("common.security.defaultRootPassword"), { value }]]);
   const getSecret = async () => ({ status: 0, output: "", errors: "", ...answer });
-  expect(await readRootPassword({ settings }, getSecret)).toEqual({
+  const view = { milvus: known("2.6.27"), workloads: [], settings };
+  expect(await readRootPassword(view, getSecret)).toEqual({
     source: "the Secret root",
     ...expected,
   });

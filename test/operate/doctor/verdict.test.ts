@@ -10,6 +10,7 @@ import { conclude } from "../../../src/operate/apply/flow/conclusion.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { parseObservations } from "../../../src/operate/doctor/parse.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { compileText } from "../../support/compile.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
 import { distribute, examine } from "./cluster.ts";
 import { collection } from "./milvus.ts";
@@ -83,6 +84,8 @@ const lastLineOf = (text: string): string => text.trimEnd().split("\n").at(-1);
 const runDoctor = (text: string, gate: string) =>
   milvusc(["doctor", "--from", "seen.json", gate], { files: { "seen.json": text } });
 
+const [resolved] = compileText("cluster shop standalone < milvus 2.6.27 >").resolved;
+
 /** Returns how `apply` ends if the doctor keeps seeing this. */
 async function endApply(text: string, isUnchanged: boolean) {
   const [host, diagnosis] = [createMemoryHost(), await doctor(text)];
@@ -91,7 +94,8 @@ async function endApply(text: string, isUnchanged: boolean) {
     host,
     request: { selection: [] },
     report: {},
-    built: { files: [], folder: "deploy" },
+    built: { files: [], folder: "deploy", resolved },
+    planned: { request: { sources: { listClusterFiles: () => [] } } },
     installer: { doctorOptions: {} },
     output: new Output(host, []),
     doctor: { diagnose: () => diagnosis },
