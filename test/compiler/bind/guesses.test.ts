@@ -36,9 +36,7 @@ test("each whole answer compiles", () => {
     // The help says that the other components need a network too.
     const rest = answer.includes("members") ? "; network rest { members all }" : "";
     // These choices are the user's, so the answer leaves them open.
-    const choices = answer.startsWith("authorization")
-      ? '; allow default-root-password "a test"'
-      : "; authorization off";
+    const choices = answer.startsWith("authorization") ? "" : "; authorization off";
     // The guess already had `minio(4)`. A queue in the answer would replace the one that a running cluster uses.
     const queue = answer.startsWith("storage minio(4)") ? "; storage kafka" : "";
     const body = answer + rest + choices + queue;

@@ -16,11 +16,12 @@ export interface Translation extends Advice {
 
 export function adviceFor(answer: Answer, question: Question): Translation {
   const notes = new Set(answer.notes);
+  const complete = withRootPassword(answer.paths, question);
   // A second `storage etcd` would say nothing.
-  const needed = answer.paths.filter(
+  const needed = complete.filter(
     (path) => !question.stores.some((store) => path.join() === `storage ${store}`),
   );
-  const paths = needed.length > 0 ? needed : answer.paths;
+  const paths = needed.length > 0 ? needed : complete;
   if (paths.length === 0) return { help: [...notes].join(" ") };
   const shared = Math.min(...paths.map((path) => sharedBlocks(path, question)));
   for (const path of shared === 0 ? paths : []) {
@@ -38,6 +39,15 @@ export function adviceFor(answer: Answer, question: Question): Translation {
     return { help: `Write ${rest}`, advisedStatement: statement, inPlace: statement };
   const block = shared === 0 ? "the cluster" : `\`${paths[0]?.[shared - 1]}\``;
   return { help: `Directly in ${block}, write ${rest}`, advisedStatement: statement };
+}
+
+/** An answer that turns authorization on needs `root` to compile. Other words may add to a block that has it. */
+function withRootPassword(paths: Answer["paths"], { word }: Question): Answer["paths"] {
+  const own = paths.filter(([head]) => head === "authorization on");
+  const needsRoot = own.length > 0 && !own.some(([, setting]) => setting?.startsWith("root "));
+  return needsRoot && word.toLowerCase().startsWith("auth")
+    ? [...paths, ["authorization on", "root secret NAME"]]
+    : paths;
 }
 
 function isForAllTargets([block, setting = ""]: StatementPath): boolean {

@@ -89,7 +89,7 @@ function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[
     if (setting && isClosed && isWithin(setting.words, cluster.nameSpan))
       report("unused-setting", "management", {
         at: setting.words,
-        help: "Write `authorization on`, or remove `management`.",
+        help: "Remove `management`, or turn authorization on and set `root` in its block.",
       });
     return [];
   }
