@@ -40,15 +40,15 @@ export function ownImageNotes(versions: readonly ClusterVersion[]): readonly str
 
 /** Returns the notes for the step from one version to the next. */
 export function changeNotes(
-  { resolved: before }: ClusterVersion,
-  { resolved, reasons }: ClusterVersion,
+  { resolved: before, view: oldView }: ClusterVersion,
+  { resolved, view, reasons }: ClusterVersion,
   platform: Platform,
 ): readonly string[] {
   const { deployment } = resolved;
   return [
     ...documentationNote(before.deployment, deployment, platform),
     ...roleNotes(before.deployment, deployment),
-    ...imageNotes(before.deployment, deployment),
+    ...imageNotes(oldView, view),
     ...digestNotes(before.deployment, deployment),
     ...fileOwnerNotes(before.deployment, deployment, platform),
     ...keyNotes(before.deployment, deployment),
@@ -103,12 +103,15 @@ function roleNotes(before: Deployment, after: Deployment): readonly string[] {
   });
 }
 
-/** Lists the images that change, apart from Milvus itself. */
-function imageNotes(before: Deployment, after: Deployment): readonly string[] {
-  const moved = after.components.flatMap(({ name, group, product, image }) => {
-    const old = before.components.find((one) => one.name === name);
-    const isMoved = old !== undefined && old.image !== image && product !== "milvus";
-    return isMoved ? [`${group} ${releaseOf(image)}`] : [];
+/** Lists the images that change, apart from Milvus itself. A view also has the images that a chart chooses. */
+function imageNotes(before: View, after: View): readonly string[] {
+  const moved = after.workloads.flatMap(({ name, component, product, image }) => {
+    // Helpers such as the data check have no product, and follow the image of Milvus.
+    if (product === undefined || product === "milvus") return [];
+
+    const old = before.workloads.find((one) => one.name === name)?.image;
+    const isMoved = old && image && old.text !== image.text;
+    return isMoved ? [`${component} ${releaseOf(image.text)}`] : [];
   });
   return moved.length === 0 ? [] : [`Other images change, too: ${listed([...new Set(moved)])}.`];
 }
