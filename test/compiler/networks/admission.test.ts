@@ -117,7 +117,7 @@ test.each([
   ['external etcd "[2001:db8::1]:2379"; target compose { }', /^warning: .* no IPv6/],
   ["expose client 19530 and [::]:19530", /^error: host port 19530 is published twice/],
   ['standalone { variables { PROXY_HTTP_PORT "9091" } }', /^error: REST uses port 9091/],
-  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^error: REST uses port 9091/],
+  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^warning: REST uses port 9091/],
   [
     "cluster prod distributed < milvus 2.6.27; storage kafka; expose proxy.metrics 127.0.0.1:9091; target k8s { } >",
     /^note: the WebUI shows kafka/,

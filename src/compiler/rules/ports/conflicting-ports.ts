@@ -1,4 +1,5 @@
-import { findKey, isReadBy } from "../../catalog/configuration.ts";
+import { findKey, isReadBy, normalizeKey } from "../../catalog/configuration.ts";
+import { valuesByKey } from "../../catalog/data-names.ts";
 import { valueInRole } from "../../catalog/listeners.ts";
 import { clientPort } from "../../catalog/milvus/roles.ts";
 import { isAtLeast } from "../../catalog/version.ts";
@@ -42,11 +43,15 @@ export const conflictingPorts = defineRule({
     // Left to `unavailable-config-key`.
     if (known && !isReadBy(deployment.milvusVersion, known)) return;
 
+    // A variable's default only applies where the variable is not set, so the cluster may well start.
+    const value = valuesByKey({ ...deployment, components: [serving] }).get(normalizeKey(restKey));
+    const isDefault = typeof value === "object" && value.some((part) => typeof part !== "string");
     report("rest", {
       at: keyPath(context, restKey),
       fixes: [writeWithin("use port 8080 for REST", String(restPort), "8080")],
       component: serving.name,
       params: { port: restPort, component: nameOf(serving.name), endpoint: taken.name },
+      ...(isDefault && { severity: "warning", harm: "start" }),
     });
   },
   yaml: {
