@@ -35,7 +35,11 @@ test("a downgrade is found by the main header, if the image does not tell its ve
   expect(JSON.stringify(result)).toContain('"older-milvus"');
 });
 
-test.each(["storage pulsar, minio(4), etcd(3); proxy x2", "storage minio(4), etcd(3)", ""])(
+test.each([
+  "storage pulsar, minio(4), etcd(3); proxy x2",
+  "storage woodpecker, minio(4) { sync on; heal on }, etcd(3)",
+  "",
+])(
   "the Compose file has its defaults once, and its declarations before the script: %s",
   async (body) => {
     const [{ text }] = await filesOf("compose", body);

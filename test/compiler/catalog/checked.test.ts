@@ -16,8 +16,8 @@ test("no line inherits its days from the line before", () => {
 });
 
 test("each advisory belongs to a line, and so has its day", () => {
-  const fixed = new Set(lines.flatMap(({ fixes }) => Object.keys(fixes)));
-  expect([...fixed].sort()).toEqual(Object.keys(advisories).sort());
+  const listed = lines.flatMap(({ fixes, listedUpTo }) => Object.keys({ ...fixes, ...listedUpTo }));
+  expect([...new Set(listed)].sort()).toEqual(Object.keys(advisories).sort());
 });
 
 test.each(tools)("$file uses $name $version", ({ file, version }) => {
