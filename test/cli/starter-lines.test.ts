@@ -28,8 +28,9 @@ describe.each(starters)("%s, %s, %s", (target, mode, environment) => {
   const text = starter(mode, target, "shop", environment).replace(/^ *\/\/.*\n/gm, "");
 
   test("a finding leads to each raw setting", async () => {
-    const settings = text.match(rawSetting);
-    expect(settings.length).toBeGreaterThan(0);
+    const settings = text.match(rawSetting) ?? [];
+    // The defaults are all that a standalone instance needs in production.
+    expect(settings.length === 0).toBe(mode === "standalone" && environment === "production");
 
     const usual = await judge(text);
     for (const setting of settings.filter((candidate) => !isChoice(candidate, text))) {

@@ -22,7 +22,7 @@ test.each([
   [distributed, "3.0.6", "kafka", "pulsar", true, false],
   [distributed, "3.0.6", "pulsar", "woodpecker(3)", true, false],
   [distributed, "3.0.6", "pulsar", "pulsar(3)", false, false],
-  [distributed, "3.0.6", "pulsar", "woodpecker, minio(4)", true, false],
+  [distributed, "3.0.6", "pulsar", "woodpecker, minio(4) { sync on; heal on }", true, false],
   [standalone, "3.0.6", "rocksmq, embedded-etcd", "woodpecker, embedded-etcd", true, false],
 ])("reason and way of change %#", async (cluster, version, from, to, isStored, canSwitch) => {
   const output = await compared(...change(cluster, version, from, to));
