@@ -632,5 +632,8 @@ test.each([
 ])("a record %s does not pass for none", async (_, record, expected) => {
   const world = stop(await installed(program("k8s")));
   world.kubernetes.patch(recordTitle, { data: { record } });
-  expect(await verdict(world, program("k8s", "", { version: "2.6.26" }))).toMatch(expected);
+
+  // Without `clients all`, the record of an earlier release would first stop with changed-meaning.
+  const older = program("k8s", "", { version: "2.6.26", block: "clients all" });
+  expect(await verdict(world, older)).toMatch(expected);
 });
