@@ -1,7 +1,7 @@
 /** Runs a command line, handles all exceptions and returns the exit code. */
 import { withOneLineNames } from "../base/host/broken-names.ts";
 import { confine } from "../base/host/confine.ts";
-import { GitError, type Host, HostError } from "../base/host/host.ts";
+import { GitFailure, type Host, HostError } from "../base/host/host.ts";
 import { version } from "../index.ts";
 import { NoProgramsError } from "../review/repository/files/sources.ts";
 import { parseArguments, unknownName } from "./arguments.ts";
@@ -70,7 +70,7 @@ async function runConfined(command: Command, asked: Call): Promise<number> {
     if (exitCode !== exitCodes.success) tools?.explainFailures();
     return exitCode;
   } catch (error) {
-    if (error instanceof GitError) tools?.recordFailure();
+    if (error instanceof GitFailure) tools?.recordFailure();
     tools?.explainFailures();
     throw error;
   }

@@ -85,6 +85,16 @@ test("a command doesn't warn about a tool that it never starts", async () => {
   expect(printed).not.toContain(join(pinned, "kubectl"));
 });
 
+test("the shortened PATH is named if Git fails, but not if a commit is unknown", async () => {
+  fs.mkdirSync(pinned, { recursive: true });
+  expect(await run(["check", "--against", "mian"], createHost())).toBe(1);
+  expect(printed).not.toContain("MILVUSC_TRUSTED_PATH");
+
+  write(".git/config", "[broken");
+  expect(await run(["check", "--against", "mian"], createHost())).toBe(1);
+  expect(printed).toContain(`MILVUSC_TRUSTED_PATH=${pinned}`);
+});
+
 test("the search for an including file skips a link out of the checkout, which apply still can't read", () => {
   write(join(home, "outside.yml"), "include: [deploy/compose.yaml]\n");
   write("stack.yml", "include: [deploy/compose.yaml]\n");

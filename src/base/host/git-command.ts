@@ -1,5 +1,5 @@
 /** Runs Git, and tells its answers from its failures. A failure is never taken for an empty answer. */
-import { GitError, type GitResult, type Host } from "./host.ts";
+import { GitError, GitFailure, type GitResult, type Host } from "./host.ts";
 
 export interface GitQuery {
   readonly input?: string;
@@ -16,7 +16,7 @@ const foreignPath = /is outside repository|is in submodule|is beyond a symbolic 
 export function askGit(host: Host, words: readonly string[], query: GitQuery = {}): string {
   const { input = "", options = [], mayFindNothing = false } = query;
   const result = host.runGit([...options, ...words], input);
-  if (result === undefined) throw new GitError("git is not installed, so no commit can be read");
+  if (result === undefined) throw new GitFailure("git is not installed, so no commit can be read");
   if (result.status === 0) return result.output;
   const isEmpty = mayFindNothing && result.status === 1 && errorLinesOf(result).length === 0;
   if (isEmpty || foreignPath.test(result.errors)) return "";
@@ -55,9 +55,9 @@ function errorLinesOf({ errors }: GitResult): readonly string[] {
   return errors.split(/\r?\n/).filter((line) => !/^$|^(?:warning|hint): | trace: /.test(line));
 }
 
-function failureOf([command]: readonly string[], result: GitResult): GitError {
+function failureOf([command]: readonly string[], result: GitResult): GitFailure {
   const lines = errorLinesOf(result);
   const reason =
     lines.find((line) => line.startsWith("fatal: ")) ?? lines[0] ?? `exit code ${result.status}`;
-  return new GitError(`\`git ${command}\` failed: ${reason.replace(/^(?:fatal|error): /, "")}`);
+  return new GitFailure(`\`git ${command}\` failed: ${reason.replace(/^(?:fatal|error): /, "")}`);
 }

@@ -19,6 +19,9 @@ export class HostError extends Error {
 /** Git has failed, so its answer is unknown. */
 export class GitError extends HostError {}
 
+/** Git itself is missing or has failed, unlike when it answers that a commit does not exist. */
+export class GitFailure extends GitError {}
+
 /** An invalid command line: exit code 2. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
