@@ -3,6 +3,7 @@
  * of names is needed, and `.env` or a mounted file counts like a manifest.
  */
 import type { Files } from "../../base/host/host.ts";
+import { oncePerText } from "../../base/text/once.ts";
 import type { Load } from "../../base/text/source.ts";
 import { isProjectFile } from "../lint/diagnostics.ts";
 import type { LintResult } from "../lint/lint.ts";
@@ -16,6 +17,8 @@ export class Scope {
   readonly #mains: ReadonlySet<string>;
   /** The paths that were looked for, by the file that refers to them. */
   readonly #references = new Map<string, Set<string>>();
+
+  readonly #realPath = oncePerText((path) => this.#files.realPath(path) ?? path);
 
   /** `mains` are the main files of deployments that count in any case. */
   constructor(files: Files, paths: readonly string[], mains: readonly string[] = []) {
@@ -35,7 +38,7 @@ export class Scope {
   /** Whether the path, as it is written in the file `from`, is a changed file or a folder that holds one. */
   overlaps(from: string, written: string): boolean {
     const path = this.#files.paths.resolve(this.#absolute(from), "..", written);
-    return [path, this.#files.realPath(path) ?? path].some(
+    return [path, this.#realPath(path)].some(
       (place) =>
         this.covers(place) || [...this.#covered].some((one) => isInside(this.#files, one, place)),
     );
@@ -52,17 +55,23 @@ export class Scope {
   addReference(from: string, to: string): void {
     const [referrer, path] = [this.#absolute(from), this.#absolute(to)];
     const references = this.#references.get(referrer) ?? new Set();
-    this.#references.set(referrer, references.add(path).add(this.#files.realPath(path) ?? path));
+    this.#references.set(referrer, references.add(path).add(this.#realPath(path)));
   }
 
   /** Returns a loader that notes each request, also that for a missing file. */
   recording(load: Load): Load {
+    // Each deployment looks for the same files in the folders above it, such as a helmfile.
+    const missing = new Map<string, ReturnType<Load>>();
     return (file, from) => {
+      const path = this.#files.paths.resolve(this.#realPath(this.#absolute(from.name)), "..", file);
       this.addReference(
         from.name,
         this.#files.paths.resolve(this.#absolute(from.name), "..", file),
       );
-      return load(file, from);
+
+      const loaded = missing.get(path) ?? load(file, from);
+      if ("problem" in loaded) missing.set(path, loaded);
+      return loaded;
     };
   }
 
