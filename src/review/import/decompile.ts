@@ -4,6 +4,7 @@
  */
 
 import { compareText, groupBy } from "../../base/text/lists.ts";
+import { once } from "../../base/text/once.ts";
 import type { SourceFile, Span } from "../../base/text/source.ts";
 import { withoutGroup } from "../../compiler/catalog/milvus/groups.ts";
 import { roleNames } from "../../compiler/catalog/products.ts";
@@ -90,7 +91,7 @@ export function decompile(read: View, plan: DecompilePlan): Decompiled {
     ...headsOf(others),
     ...access,
   ]);
-  const plain = resolveProgram(joinCluster(outline, file).source, view).resolved[0]?.deployment;
+  const plain = resolveCached(joinCluster(outline, file).source, view).resolved[0]?.deployment;
   const cluster =
     plain === undefined
       ? outline
@@ -133,17 +134,37 @@ function withSortedRoles(view: View): View {
 /** Findings about the result call each component as the view does, unless several workloads stand for it. */
 export function resolveProgram(
   source: SourceFile,
-  { workloads }: View,
+  view: View,
   knownCodes: readonly string[] = [],
 ): Resolution {
-  const names = new Map<string, string>();
-  for (const [component, [only, second]] of groupBy(workloads, (one) => one.component))
-    if (only && !second) names.set(component, only.name);
+  return withNames(resolveAlone(source, knownCodes), view);
+}
+
+const resolutionsByText = once((_yamlFile: SourceFile) => new Map<string, Resolution>());
+
+/**
+ * Returns what `resolveProgram` does, but its spans may belong to an earlier source with the same text. Trying other
+ * chart versions and trying fixes write the same text for a YAML file again and again.
+ */
+export function resolveCached(source: SourceFile, view: View): Resolution {
+  const resolutions = resolutionsByText(view.root.at.source);
+  const resolution = resolutions.get(source.text) ?? resolveAlone(source, []);
+  resolutions.set(source.text, resolution);
+  return withNames(resolution, view);
+}
+
+function resolveAlone(source: SourceFile, knownCodes: readonly string[]): Resolution {
   const load = () => ({ problem: "missing", text: "" }) as const;
-  const { resolved, diagnostics } = resolve([source], {
+  return resolve([source], {
     load,
     knownCodes: [...knownCodes, "invalid-version", "default-root-password"],
   });
+}
+
+function withNames({ resolved, diagnostics }: Resolution, { workloads }: View): Resolution {
+  const names = new Map<string, string>();
+  for (const [component, [only, second]] of groupBy(workloads, (one) => one.component))
+    if (only && !second) names.set(component, only.name);
   return { resolved: resolved.map((one) => ({ ...one, names })), diagnostics };
 }
 

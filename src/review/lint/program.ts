@@ -15,7 +15,7 @@ import { fileRules } from "../../compiler/rules/file-rules.ts";
 import { rules } from "../../compiler/rules/index.ts";
 import { isCopiedKey, likelyVersion } from "../../compiler/rules/view-queries.ts";
 import type { LintContext, ViaProgram, Wording } from "../../compiler/rules/yaml.ts";
-import { type Decompiled, decompile, resolveProgram } from "../import/decompile.ts";
+import { type Decompiled, decompile, resolveCached } from "../import/decompile.ts";
 import { originalPort } from "../import/statements/ports.ts";
 import { ledBy, unrepresented, withoutDefaults, withValuesAsVariables } from "./decompiled.ts";
 
@@ -127,7 +127,7 @@ function checkAs(context: LintContext, version: string): RuleResult {
   const leaders = uniqueBy(view.workloads, (one) =>
     one.product === "milvus" ? one.component : one.name,
   );
-  const resolution = resolveProgram(program.source, { ...view, workloads: leaders });
+  const resolution = resolveCached(program.source, { ...view, workloads: leaders });
   const resolved = resolution.resolved.map((one) => withoutDefaults(one, view));
   const { diagnostics } = check(
     { ...resolution, resolved },
