@@ -75,7 +75,9 @@ describe("commands", () => {
     );
     expect(
       listed.map((line) =>
-        line.replace(/^(?:docker|systemctl|loginctl|kubectl|helm) /, "").replaceAll("'", ""),
+        line
+          .replace(/^(?:docker|systemctl|loginctl|kubectl|helm) /, "")
+          .replace(/(['"])(.*?)\1/g, "$2"),
       ),
     ).toEqual(all.map((words) => words.join(" ")));
   });
