@@ -25,6 +25,7 @@ import { readErrors } from "../changes/files/versions.ts";
 import type { Findings } from "../changes/verdict.ts";
 import { type Inventory, type InventoryItem, inventoryOf } from "./deployments/inventory.ts";
 import { type JudgedChanges, judgeChangedFiles } from "./edits/account.ts";
+import { withoutInstalledPolicies } from "./edits/installed-policies.ts";
 import { newExclusions, treesOfCommit, treesOfFolders } from "./edits/trees.ts";
 import { filesInMemory } from "./files/memory.ts";
 import { type Compared, compare, compareDeleted, compareNew } from "./pairs/compare.ts";
@@ -87,11 +88,12 @@ export async function compareAll(
   const folders = session.cluster === undefined ? ([old.folder, now.folder] as const) : undefined;
   const warnings = [...rest.warnings, ...newExclusions(trees)];
   const judged = await judgeChangedFiles(session, trees, differences, folders);
+  const reported = judged.differences.map((one) => withoutInstalledPolicies(one, trees[0]));
   return {
     ...rest,
     warnings,
     ...judged,
-    differences: withoutChangesOfPrograms(withoutRepeatedChanges(judged.differences)),
+    differences: withoutChangesOfPrograms(withoutRepeatedChanges(reported)),
   };
 }
 

@@ -89,6 +89,24 @@ describe.each(Object.entries(handWritten))(
       expect(await review()).toBe("passes");
     });
 
+    test("the switch locks out clients if the network policies were not installed before", async () => {
+      const withoutPolicies = Object.entries(files).map(([name, text]) => [
+        name,
+        text.replace("network-policies.yaml", "start-script.yaml"),
+      ]);
+      const { edit, milvusc, writeAll } = await createProject({
+        ...Object.fromEntries(withoutPolicies),
+        "cluster.mvs": programWith(""),
+      });
+      edit("cluster.mvs", "milvus;", `milvus; gitops ${tool}`);
+      await milvusc("build");
+
+      writeAll(replacement);
+      expect(await milvusc("diff", ".", "--against", "main", "--format", "json")).toContain(
+        '"code": "locked-out-clients"',
+      );
+    });
+
     test("build does not advise apply", async () => {
       expect((await start()).firstBuild).toMatch(/commit and push\n$/);
     });
