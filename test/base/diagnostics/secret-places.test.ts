@@ -137,7 +137,7 @@ const validProgramCommands = [
 
 test("each command is tried, or reads no secret", () => {
   const tried = [...programCommands, ...validProgramCommands].map(([name]) => name);
-  const triedBelow = ["import", "doctor", "apply", "destroy"];
+  const triedBelow = ["import", "doctor", "apply", "status", "logs", "stop", "destroy"];
   // test/cli/lsp.test.ts has the language server.
   expect(Object.keys(commands).filter((name) => ![...tried, ...triedBelow].includes(name))).toEqual(
     ["init", "lsp", "completion"],
@@ -299,9 +299,15 @@ test.each(targets)("each place in the plans for %s", async (target) => {
   world.edit((await emit(target, 2)).text);
   for (const format of reportFormats)
     runs.push(await world.apply(["--dry-run", "--format", format]));
-  runs.push(await world.destroy(["--dry-run"]));
+  const inspections = [
+    await world.status(),
+    await world.status(["--format", "json"]),
+    await world.logs(),
+    await world.stop(["--dry-run"]),
+  ];
+  runs.push(...inspections, await world.destroy(["--dry-run"]));
 
-  expect(runs[0].exit, runs[0].said).toBe(0);
+  for (const { exit, said } of [runs[0], ...inspections]) expect(exit, said).toBe(0);
   expect(runs.flatMap(({ said }) => leaksIn(said))).toEqual([]);
 });
 
