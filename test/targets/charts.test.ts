@@ -84,7 +84,7 @@ describe.each([helm, operator])("$name", (target) => {
   test("asks for one certificate with both host names", () => {
     const { sections, objects } = built(
       target,
-      "",
+      "authorization off",
       'ingress "m.test" { tls secret t; rest "r.test" }; annotate ingress proxy "cert-manager.io/issuer" "le"; annotate ingress proxy "a/b" "c"',
     );
     const ingress = sections.ingress ?? sections.proxy.ingress;
@@ -100,7 +100,7 @@ describe.each([helm, operator])("$name", (target) => {
   test("gives Traefik a Service for each protocol", () => {
     const { objects, text } = built(
       target,
-      "",
+      "authorization off",
       'ingress "m.test" { class traefik; rest "r.test" }',
     );
     expect(text).toContain("serversscheme: h2c");
@@ -196,7 +196,11 @@ describe.each([helm, operator])("$name", (target) => {
 describe("helm", () => {
   test("keeps its Service on the port that the chart's Attu dials", () => {
     expect(built(helm, "expose client 443").main.service.port).toBe(443);
-    const { main, objects } = built(helm, "attu; expose client 443", "service load-balancer");
+    const { main, objects } = built(
+      helm,
+      "attu; expose client 443; authorization off",
+      "service load-balancer",
+    );
     expect(main.service).toEqual({ type: "ClusterIP", port: 19530 });
     expect(find(objects, "Service", "p-milvus-client").spec).toMatchObject({
       type: "LoadBalancer",
@@ -249,7 +253,7 @@ describe("operator", () => {
   test("publishes only the client port, also on standard output", () => {
     const { sections, objects } = built(
       operator,
-      "expose client 443",
+      "expose client 443; authorization off",
       "service node-port 31000",
       "stream",
     );
@@ -277,8 +281,14 @@ describe("operator", () => {
   });
 
   test("has a command for what it cannot overwrite", () => {
-    const before = built(operator, 'proxy { variables { OWN "1" } }', 'ingress "m.test"').main;
-    expect(leftovers(before, built(operator, "").main).map(({ command }) => command)).toEqual([
+    const before = built(
+      operator,
+      'proxy { variables { OWN "1" } }; authorization off',
+      'ingress "m.test"',
+    ).main;
+    expect(
+      leftovers(before, built(operator, "authorization off").main).map(({ command }) => command),
+    ).toEqual([
       expect.stringMatching(
         /^kubectl --namespace p patch deployment p-milvus-proxy .*"OWN","\$patch":"delete"/,
       ),
