@@ -159,10 +159,10 @@ describe("a release of Flux or Argo CD", () => {
       expect(await diff(path)).toMatch(/^1 .*etcd\(1\).* becomes etcd\(3\)/s);
   });
 
-  test("says that it does not compare the templates of another chart", async () => {
+  test("says that the effect of a chart without a record is unknown", async () => {
     edit(flux, "5.0.19", "5.0.25");
     expect(await diff()).toMatch(
-      /^0 .*\nwarning: chart 5.0.19 becomes 5.0.25: its templates are not compared/s,
+      /^0 .*\noutage\n {2}chart: the effect of changing the chart from 5.0.19 to 5.0.25 is unknown\n/s,
     );
     edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
     commit();
