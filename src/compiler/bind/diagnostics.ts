@@ -205,7 +205,7 @@ export const bindCodes = defineCodes({
       rest: message`"${"component"}" has no separate port for REST`,
     },
     examples: {
-      wrong: "cluster a standalone < milvus 2.6.27; expose minio.consol 9001 >",
+      wrong: "cluster a standalone < milvus 2.6.27; expose minio.consol 127.0.0.1:9001 >",
       right: "cluster a standalone < milvus 2.6.27; expose minio.console 127.0.0.1:9001 >",
     },
   },

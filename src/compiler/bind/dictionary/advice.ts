@@ -1,5 +1,6 @@
 /** Puts the statements and notes of an answer into one help. */
 import { groupBy } from "../../../base/text/lists.ts";
+import { locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
 import type { Question } from "./question.ts";
 import type { Advice, StatementPath } from "./term.ts";
@@ -41,13 +42,16 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   return { help: `Directly in ${block}, write ${rest}`, advisedStatement: statement };
 }
 
-/** An answer that turns authorization on needs `root` to compile. Other words may add to a block that has it. */
-function withRootPassword(paths: Answer["paths"], { word }: Question): Answer["paths"] {
+/** An answer that turns authorization on needs `root` to compile, unless another answer supplies the password. */
+function withRootPassword(paths: Answer["paths"], { word, written }: Question): Answer["paths"] {
   const own = paths.filter(([head]) => head === "authorization on");
-  const needsRoot = own.length > 0 && !own.some(([, setting]) => setting?.startsWith("root "));
-  return needsRoot && word.toLowerCase().startsWith("auth")
-    ? [...paths, ["authorization on", "root secret NAME"]]
-    : paths;
+  if (own.length === 0 || !/^auth/i.test(word)) return paths;
+
+  const neighbours = (written && locate(written.span)?.scope.entries) ?? [];
+  const hasPassword =
+    own.some(([, setting]) => setting?.startsWith("root ")) ||
+    neighbours.some(({ name }) => /password|^root/i.test(name.text));
+  return hasPassword ? paths : [...paths, ["authorization on", "root secret NAME"]];
 }
 
 function isForAllTargets([block, setting = ""]: StatementPath): boolean {
