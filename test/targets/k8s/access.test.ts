@@ -108,6 +108,7 @@ test("`network-policies off` writes none", () => {
 });
 
 describe("routes", () => {
+  const routed = (settings: string, body = "") => objects(settings, `authorization off; ${body}`);
   const tls = "tls server { certificate secret t }";
   const ingress = (name = "nginx") =>
     `ingress "g.example.com" { class ${name}; tls secret x; rest "r.example.com" }`;
@@ -116,14 +117,14 @@ describe("routes", () => {
   const nginx = "nginx.ingress.kubernetes.io";
 
   test("use TLS towards a Milvus that has it", () => {
-    const all = objects(ingress(), tls);
+    const all = routed(ingress(), tls);
     expect(annotated(all, `${nginx}/backend-protocol`)).toEqual(["GRPCS", "HTTPS"]);
     expect(find(all, "Service", "proxy").spec.ports.map((one: Tree) => one.appProtocol)).toEqual([
       "https",
       "https",
     ]);
     expect(
-      annotated(objects(ingress("alb"), tls), "alb.ingress.kubernetes.io/backend-protocol"),
+      annotated(routed(ingress("alb"), tls), "alb.ingress.kubernetes.io/backend-protocol"),
     ).toEqual(["HTTPS", "HTTPS"]);
   });
 
@@ -133,12 +134,12 @@ describe("routes", () => {
     ["traefik", "", "h2c"],
   ])("of class %s have the protocol on the Service", (name, body, value) => {
     expect(
-      Object.values(find(objects(ingress(name), body), "Service", "proxy").metadata.annotations),
+      Object.values(find(routed(ingress(name), body), "Service", "proxy").metadata.annotations),
     ).toEqual([value, "k8s/p:Service/p/proxy"]);
   });
 
   test("of Traefik do not use HTTP/2 for REST", () => {
-    const all = objects(ingress("traefik"));
+    const all = routed(ingress("traefik"));
     const { name } = find(all, "Ingress", "proxy-rest").spec.rules[0].http.paths[0].backend.service;
     expect(find(all, "Service", name).metadata.annotations).toEqual(mark);
   });
@@ -146,13 +147,13 @@ describe("routes", () => {
   test("pass mutual TLS through, unless the controller has a client certificate", () => {
     const mutual = "tls mutual { certificate secret t; ca secret c }";
     const key = `${nginx}/ssl-passthrough`;
-    expect(annotated(objects(ingress(), mutual), key)).toEqual(["true", "true"]);
+    expect(annotated(routed(ingress(), mutual), key)).toEqual(["true", "true"]);
     const own = `${ingress()}; annotate ingress proxy "${nginx}/proxy-ssl-secret" "p/client"`;
-    expect(annotated(objects(own, mutual), key)).toEqual([undefined, undefined]);
+    expect(annotated(routed(own, mutual), key)).toEqual([undefined, undefined]);
   });
 
   test("get one certificate for both host names from cert-manager", () => {
-    const all = objects(
+    const all = routed(
       `${ingress()}; annotate ingress proxy "cert-manager.io/cluster-issuer" "le"`,
     );
     expect(annotated(all, "cert-manager.io/cluster-issuer")).toEqual(["le", undefined]);
@@ -162,12 +163,12 @@ describe("routes", () => {
   });
 
   test("accept requests as large as Milvus does", () => {
-    const all = objects(ingress(), "config { proxy.grpc.serverMaxRecvSize 536870912 }");
+    const all = routed(ingress(), "config { proxy.grpc.serverMaxRecvSize 536870912 }");
     expect(annotated(all, `${nginx}/proxy-body-size`)).toEqual(["512m", "512m"]);
   });
 
   test("of a Gateway verify the certificate of Milvus", () => {
-    const all = objects('gateway "g.example.com" { parent edge; ca configmap corp }', tls);
+    const all = routed('gateway "g.example.com" { parent edge; ca configmap corp }', tls);
     expect(find(all, "BackendTLSPolicy", "proxy").spec).toEqual({
       targetRefs: [{ group: "", kind: "Service", name: "proxy" }],
       validation: {
@@ -179,7 +180,7 @@ describe("routes", () => {
 });
 
 test("the header names the hosts for which backups verify the certificate", () => {
-  const body = `tls server { certificate secret t }; backup "0 2 * * *" { to ${s3} }`;
+  const body = `authorization off; tls server { certificate secret t }; backup "0 2 * * *" { to ${s3} }`;
   const text = streamOf(clusterWith("service load-balancer", body));
   expect(text).toContain("https://proxy-inside:8080");
   expect(text).toMatch(/^# .*valid for proxy and proxy-inside/m);
