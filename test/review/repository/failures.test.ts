@@ -4,6 +4,7 @@ import { chmodSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createNodeHost } from "../../../src/base/host/node.ts";
+import { trustedPath } from "../../../src/base/host/programs.ts";
 import { run } from "../../../src/cli/run.ts";
 import { withoutNoise } from "../../../src/review/repository/render/noise.ts";
 import { createRepository } from "../../support/repository.ts";
@@ -49,6 +50,8 @@ async function runIn(folder, words, answer = (real) => real()) {
 test.each([".", "db/moved.yaml", "app/compose.yaml", "c.mvs"])(
   "diff %s is an error if any one call of Git fails",
   async (path) => {
+    // After a failure of Git, milvusc would also name the folders that npm has added to the PATH.
+    vi.stubEnv("PATH", trustedPath(process.env.PATH ?? "", []));
     const { top, git, write, move, commit } = committed({
       "db/milvus.yaml": resource,
       "app/compose.yaml": compose,
