@@ -167,6 +167,7 @@ const notes: Readonly<Record<string, "gap" | "advice">> = {
   "short-stop-timeout": "gap",
   "unchecked-statement": "gap",
   "unexposed-rest": "advice",
+  "unknown-patch": "advice",
   "unpaused-backup": "advice",
   "unsent-alerts": "advice",
   "unused-qps": "advice",

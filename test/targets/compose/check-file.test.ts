@@ -167,8 +167,11 @@ test("an update from 0.3 names the command that removes the old containers of th
   });
   expect(output).toContain(line);
   expect(output).not.toContain("add `--remove-orphans`");
-  const built = await milvusc(["build", "main.mvs", "--target", "compose", "--out", "compose"], {
-    files,
-  });
+  const built = await milvusc(
+    ["build", "main.mvs", "--target", "compose", "--out", "compose", "--fix"],
+    {
+      files,
+    },
+  );
   expect(built.errors).toContain(line);
 });
