@@ -267,7 +267,10 @@ function sampleOf(target: TargetName, mode: string, parts: readonly Part[]): Sam
 
   const values = all("values").join("\n");
   const block = [...all("block"), ...(values ? ['values "own.yaml"'] : [])].join("; ");
-  const body = ["milvus 2.6.27", ...all("body"), `target ${target} { ${block} }`].join("; ");
+  // A way in from outside needs a choice, and a login already is one.
+  const hasLogin = all("body").some((text) => text.startsWith("authorization on"));
+  const statements = all("body").filter((text) => !hasLogin || text !== "authorization off");
+  const body = ["milvus 2.6.27", ...statements, `target ${target} { ${block} }`].join("; ");
   const files = Object.assign(
     {},
     ...parts.map((part) => part.files),
