@@ -17,7 +17,11 @@ async function emitted(program: string): Promise<string> {
 describe("the standalone", () => {
   test("has under 120 lines of text without the data check, and one block for logging", async () => {
     const text = await emitted(standalone("data-check off"));
-    expect(text.match(/^.+$/gm)?.length).toBeLessThanOrEqual(118);
+    const unsynced = await emitted(standalone("data-check off; storage minio { sync off }"));
+    const countLines = (file: string) => file.split("\n").filter(Boolean).length;
+    expect(countLines(unsynced)).toBeLessThanOrEqual(118);
+    // By default, one variable makes MinIO sync its writes.
+    expect(countLines(text)).toBe(countLines(unsynced) + 1);
     expect(text.match(/logging:/g)).toHaveLength(1);
     expect(text).toMatch(/# As in the official Compose file.*\n.*seccomp:unconfined/);
   });
