@@ -1,12 +1,14 @@
 /** `build` and `diff` agree, and what they find depends on the body of the old files alone. */
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
+import { toolVersion } from "../../src/base/version.ts";
 import { emittedFor } from "../../src/compiler/emit/emitted.ts";
+import { produce } from "../../src/compiler/emit/produce.ts";
 import { isSame } from "../../src/compiler/read/fields.ts";
 import { diff } from "../../src/index.ts";
 import { ranks } from "../../src/review/changes/kind.ts";
 import { targets } from "../../targets/all.ts";
-import { compileProgram, emitted, isAccepted, isSupported } from "../generator/compiled.ts";
+import { compileProgram, isAccepted, isSupported } from "../generator/compiled.ts";
 import { soleCluster } from "../generator/program.ts";
 import { runs } from "../generator/runs.ts";
 import { printProgram } from "../generator/tree.ts";
@@ -165,7 +167,8 @@ test("a program does not differ from its files, and each change of them is repor
       for (const target of targets.filter(
         (one) => isSupported(one, old) && isSupported(one, now),
       )) {
-        const files = emitted(old, target).map(({ path, text }) => ({ name: path, text }));
+        const written = produce(old, target, { toolVersion });
+        const files = written.map(({ path, text }) => ({ name: path, text }));
         const [same, changed] = await Promise.all(
           texts.map((text) => diff(files, [{ name: "main.mvs", text }])),
         );

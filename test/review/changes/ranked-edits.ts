@@ -97,7 +97,7 @@ export const rankedEdits: readonly RankedEdit[] = [
   edit(D("querynode x«4|6»"), "restart"),
   edit(D("querynode x«3|2»"), "outage"),
   edit(D("querynode x«1|2»"), "restart"),
-  edit(D("«authorization on { root secret r }»"), "outage"),
+  edit(D('«authorization on; allow default-root-password "a test"»'), "outage"),
   edit(D("«tls server { certificate secret t }»"), "refused", [
     "compose",
     "outage",
