@@ -1,3 +1,4 @@
+import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
 import { findUnsafeLogStore, replicatedQueueFor } from "../../catalog/stores/woodpecker-log.ts";
@@ -46,9 +47,10 @@ export const missingStoreChoice = defineRule({
         at,
         params: { store },
         help:
-          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`. ` +
           "If the cluster is already running, it must keep Woodpecker: run `milvusc build --fix` over its " +
-          "existing output, or add the statements from `milvusc explain drain`.",
+          "existing output, or add the statements from `milvusc explain drain`. " +
+          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`.`,
+        dataWarning: dataWarnings.otherStore,
         fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
       });
     } else if (missing.length > 0) {
