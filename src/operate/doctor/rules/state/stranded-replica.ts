@@ -7,7 +7,7 @@ import { milvusOf, type System } from "../../system.ts";
 export const strandedReplica = defineSystemRule({
   code: "stranded-replica",
   severity: "error",
-  effect: "none",
+  effect: "replaces",
   summary: "a collection is loaded with more in-memory replicas than there are nodes",
   symptoms: ["after scaling down, a query node doesn't stop, or a replica never finishes loading"],
   why:
