@@ -1,4 +1,4 @@
-/** Messages that only a newer Milvus, a folder or an unusual object store causes. `UPDATE=1` overwrites them. */
+/** Messages that only a newer Milvus, a folder or an unusual setup causes. `UPDATE=1` overwrites them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
@@ -22,6 +22,22 @@ cluster bare standalone <
   milvus 2.6.27
   storage kafka, silo(4) { heal on; image "pgsty/silo:RELEASE.2026-09-16T00-00-00Z-distroless" }
   target k8s { }
+>
+`,
+  "unprotected.mvs": `cluster early standalone < milvus 3.0.1; authorization on { root secret root }; target k8s { } >
+cluster keyless standalone <
+  milvus 2.6.27
+  external s3 "s3.example.com:443" { bucket vectors }
+  data-check on
+  target operator { }
+>
+cluster imported standalone <
+  milvus 2.6.27
+  environment production
+  authorization on { root secret root }
+  workload { vectors 1M; dim 768 }
+  storage rocksmq, minio(4) { credentials secret store }
+  target helm { defaults chart }
 >
 `,
   "compose.yaml": `services:

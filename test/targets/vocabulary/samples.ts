@@ -45,9 +45,10 @@ export const subjects: readonly (readonly [statement: string, subject: string, t
       ] as const,
   ),
   ["roles", "milvus", cluster("proxy x2; roles { @ }; %", "distributed")],
-  ...["etcd(3)", "minio", "minio(4)", "kafka(3)", "pulsar", "pulsar(3)", "rustfs"].map(
+  ...["etcd(3)", "minio", "kafka(3)", "pulsar", "pulsar(3)", "rustfs"].map(
     (one) => ["storage", one.replace(/\(.*/, ""), cluster(`storage ${one} { @ }; %`)] as const,
   ),
+  ["storage", "minio", cluster("storage rocksmq, minio(4) { @ }; %")],
   ["storage", "woodpecker", cluster("storage woodpecker(4) { @ }; %", "distributed", "3.0.6")],
   ["attu", "attu", cluster("attu { @ }; expose attu 127.0.0.1:3000; %")],
   ["backup", "backup", cluster(`${backup("@")}; %`)],
@@ -310,7 +311,7 @@ const others: Readonly<Record<string, string>> = {
     "pulsar-limits": "pulsar-limits «off|on»",
     zookeepers: "«zookeepers 5»",
   }),
-  ...inBlock(`${tls};`, {
+  ...inBlock(`authorization off; ${tls};`, {
     "gateway ca": 'gateway "g.example.com" { parent a; ca «system|configmap corp» }',
   }),
   ...inBlock('external gcs "storage.googleapis.com:443" { bucket data };', {
