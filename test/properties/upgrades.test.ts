@@ -6,7 +6,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isAtLeast, lineName, lineOf, lines } from "../../src/compiler/catalog/version.ts";
+import {
+  hasFeature,
+  isAtLeast,
+  lineName,
+  lineOf,
+  lines,
+} from "../../src/compiler/catalog/version.ts";
 import { check, resolve } from "../../src/compiler/compile.ts";
 import type { Target } from "../../src/compiler/emit/target.ts";
 import { dataLine } from "../../src/compiler/model/data-line.ts";
@@ -99,7 +105,13 @@ function checkStops(stops: readonly ClusterVersion[], target: Target): void {
       expect(isAtLeast(from ?? "", lineOf(to ?? "").upgrade?.from ?? "")).toBe(true);
     expect(dataLine(after.deployment)).toBe(dataLine(before.deployment));
     const { changes } = compareViews(stops[index].view, view, loaded.get(target.name).platform);
-    expect(changes.filter(({ rank }) => rank === "data" || rank === "refused")).toEqual([]);
+    // Milvus before 2.4.7 ignores `root`, and the files do not show whether anybody has set the password since.
+    const [couldSet, canSet] = [from, to].map((version) =>
+      hasFeature(version ?? "", "rootPassword"),
+    );
+    const needsPassword = after.deployment.rootPassword !== undefined && !couldSet && canSet;
+    const blocking = changes.filter(({ rank }) => rank === "data" || rank === "refused");
+    expect(blocking.map(({ code }) => code)).toEqual(needsPassword ? ["first-start-setting"] : []);
   }
 }
 
