@@ -63,6 +63,8 @@ const lostKeys = [
     /\.(?:additionalCommand|RETENTION_SCRIPT|MINIO_FS_OSYNC)$|kafka\.(?:inCluster\.values\.)?command$/,
     "syncing and the longer retention after a stop are opinions",
   ],
+  [/«sync off/, /\.MINIO_FS_OSYNC$/, "`defaults chart` only syncs with `sync on`"],
+  [/«heal off/, /\.(?:HEAL_SCRIPT|extraArgs)$/, "`defaults chart` only heals with `heal on`"],
   [/kafka«\(3/, /\.kafka\.producer\.socket\.timeout\.ms$/, "corrected defaults are an opinion"],
   [/kafka«/, /\.transactionStateLog/, "Milvus uses no transactions"],
   [
