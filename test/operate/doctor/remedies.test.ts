@@ -142,3 +142,15 @@ test("no pod without a claim is deleted", async () => {
   minio.mounts = [];
   expect((await analyse(seen)).diagnostics[0].commands).toEqual([]);
 });
+
+test("a pod without the data check is not restarted before data without a claim is exported", async () => {
+  const seen = JSON.parse(savedText("0.4/ready.kubernetes"));
+  const milvus = seen.containers.find(({ service }) => service === "standalone");
+  const readHelp = async () =>
+    (await analyse(seen)).diagnostics.find(({ code }) => code === "unchecked-data").help;
+
+  milvus.lacksDataCheck = true;
+  expect(await readHelp()).toMatch(/^Run /);
+  milvus.mounts = [];
+  expect(await readHelp()).toMatch(/^First export/);
+});

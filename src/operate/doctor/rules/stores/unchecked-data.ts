@@ -24,6 +24,7 @@ export const uncheckedData = defineSystemRule({
         at: serviceSpanOf(unprotected),
         seen: [`${nameOf(unprotected)} started Milvus without the start script`],
         params: { who: nameOf(unprotected) },
+        effect: "replaces",
         help:
           `Run \`kubectl apply -f ${startScriptFile}\` in the output folder, and then restart the Milvus pods. ` +
           "If your own Helm values set `volumes` or `volumeMounts`, they must repeat the generated entries.",
