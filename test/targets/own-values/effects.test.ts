@@ -64,7 +64,11 @@ const lostKeys = [
     "syncing and the longer retention after a stop are opinions",
   ],
   [/«sync off/, /\.MINIO_FS_OSYNC$/, "`defaults chart` only syncs with `sync on`"],
-  [/«heal off/, /\.(?:HEAL_SCRIPT|extraArgs)$/, "`defaults chart` only heals with `heal on`"],
+  [
+    /«heal off|minio\(4\) \{ «image/,
+    /\.(?:HEAL_SCRIPT|extraArgs)$/,
+    "`defaults chart` only heals with `heal on`",
+  ],
   [/kafka«\(3/, /\.kafka\.producer\.socket\.timeout\.ms$/, "corrected defaults are an opinion"],
   [/kafka«/, /\.transactionStateLog/, "Milvus uses no transactions"],
   [
