@@ -65,8 +65,8 @@ test.each([
 });
 
 test("a finding that the project file accepts stays", async () => {
-  const text = programOf("expose minio 9000");
-  const project = "allow:\n  - { code: exposed-store, reason: a lab }\n";
+  const text = programOf("expose standalone.metrics 9091");
+  const project = "allow:\n  - { code: exposed-metrics, reason: a lab }\n";
   expect(await fixAll(text, { ".milvusc.yaml": project })).toMatchObject({
     exit: 0,
     files: { "a.mvs": text },
