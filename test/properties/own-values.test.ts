@@ -46,8 +46,14 @@ test("what `check` found in the values, it finds in the program", patience, asyn
     const old = await check([{ name: "values.yaml", text: values }], { ...place, environment });
     const now = await check([{ name: "cluster.mvs", text }], { environment });
 
+    // The default root password would stop the build, so import writes that finding into the file as an `allow`.
+    const strict = text.replace(/^ *allow default-root-password .*\n/m, "");
+    const allowed = (await check([{ name: "cluster.mvs", text: strict }], { environment })).filter(
+      ({ code }) => code === "default-root-password",
+    );
+
     const isFound = (wanted) =>
-      now.some(({ code }) => [wanted, programCodes[wanted]].includes(code));
+      [...now, ...allowed].some(({ code }) => [wanted, programCodes[wanted]].includes(code));
     const findings = old.filter(
       ({ severity, code }) => severity !== "note" && !settled.includes(code),
     );
