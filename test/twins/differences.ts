@@ -8,7 +8,7 @@ export const trueDifferences = [
   },
   {
     twins: /Silo as a product/,
-    scenarios: /unsafe-woodpecker-store|moved-objects/,
+    scenarios: /unsafe-woodpecker-store|missing-store-choice|moved-objects/,
     marks: /^-note\[unsupported-by-compose\]/,
     why: "With an `image`, several members under Woodpecker stay without hardening, since a restart can lose rows.",
   },
