@@ -1,6 +1,5 @@
 /** The revisions of a Helm release, as `helm history` prints them. */
 import * as z from "zod/mini";
-import type { Ended } from "../../../base/host/machine.ts";
 
 const revision = z.object({
   revision: z.number(),
@@ -39,7 +38,13 @@ export function withoutNullValues(output: string): string {
 }
 
 /** Returns true only if Helm says that there is no such release. Any other failure says nothing about it. */
-export function isReleaseAbsent({ status, errors }: Ended): boolean {
+export function isReleaseAbsent({
+  status,
+  errors,
+}: {
+  readonly status: number | string;
+  readonly errors: string;
+}): boolean {
   return status === 1 && /^Error: release: not found$/m.test(errors);
 }
 
