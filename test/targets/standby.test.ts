@@ -126,7 +126,8 @@ describe.each(targets.map(({ name }) => name))("%s", (target) => {
 });
 
 test("an upgrade plan says which cluster goes first", () => {
-  const stop = { resolved: compileText(east() + west()).resolved[0], reasons: [] };
+  const [resolved] = compileText(east() + west()).resolved;
+  const stop = { resolved, view: { workloads: [] }, reasons: [] };
   expect(changeNotes(stop, stop, platform).join()).toContain("upgrade the current standby first");
 });
 
