@@ -1,5 +1,6 @@
 /** `milvusc explain`: describes statements, diagnostic codes and the origins of values, and prints the manual. */
 
+import type { Reading } from "../../base/host/host.ts";
 import { productNames } from "../../compiler/catalog/products.ts";
 import { unknownName } from "../arguments.ts";
 import { type Call, type Command, exitCodes, rootOption, UsageError } from "../command.ts";
@@ -82,13 +83,19 @@ async function explainOperands(call: Call): Promise<number> {
     first.endsWith(".mvs") ||
     !["nothing", "directory"].includes(host.kindFollowingLinks(first));
   if (isFile && second !== undefined) return await explainPath(call, first, second);
-  const ofLogFile = isFile && !first.endsWith(".mvs") ? explainLogFile(call, first) : undefined;
+  const log = isFile && !first.endsWith(".mvs") ? readLog(call, first) : undefined;
+  const ofLogFile = log?.kind === "text" ? explainLogLine(log.text) : undefined;
   if (ofLogFile !== undefined) return print(ofLogFile);
   const program = isFile || second !== undefined ? undefined : await programWith(call, first);
   if (program !== undefined) return await explainPath(call, program, first);
   const found = first === "-" || first.endsWith(".mvs") ? undefined : searchText(operands);
   if (found !== undefined) return print(found);
-  if (isFile && !first.endsWith(".mvs"))
+  if (log !== undefined && log.kind !== "text")
+    throw new UsageError(
+      `cannot read ${first} as text`,
+      "Save the traceback as a UTF-8 text file.",
+    );
+  if (log !== undefined)
     throw new UsageError(
       `milvusc knows none of the errors in ${first === "-" ? "standard input" : first}`,
       "Run `milvusc doctor` in the folder of the deployment. To explain a value of a cluster file, add its path, " +
@@ -112,9 +119,8 @@ async function explainOperands(call: Call): Promise<number> {
   );
 }
 
-function explainLogFile({ host }: Call, path: string): string | undefined {
-  const reading = path === "-" ? host.readInput() : host.read(path);
-  return reading.kind === "text" ? explainLogLine(reading.text) : undefined;
+function readLog({ host }: Call, path: string): Reading {
+  return path === "-" ? host.readInput() : host.read(path);
 }
 
 /** `external secrets` starts with a statement, but is a subject of the manual. */
