@@ -102,6 +102,7 @@ function configure(selection, nodeOptions = []) {
       testTimeout: 60_000,
       ...selection,
       expect,
+      update: process.env.UPDATE === "1",
       coverage: {
         include: ["{src,grammar,targets}/**/*.ts"],
         exclude: ["**/generated/**"],
