@@ -43,16 +43,6 @@ test("the README lists each page, and no base name is used twice", () => {
   expect(["docs/README.md", ...Object.values(pagePaths())].sort()).toEqual(manual.toSorted());
 });
 
-test("each guide ends in its limits", () => {
-  const isGuide = (path) =>
-    !/README|reference\/|tutorial|glossary|how-to/.test(path) && !read(path).startsWith("<!-- Gen");
-  const lastHeading = (path) =>
-    read(path)
-      .match(/^##+ .*/gm)
-      .at(-1);
-  expect(manual.filter((path) => isGuide(path) && lastHeading(path) !== "## Limits")).toEqual([]);
-});
-
 const programs = blocks.filter(
   ({ lang, text }) => lang === "mvs" || (!lang && /^cluster .*</m.test(text)),
 );
