@@ -49,7 +49,7 @@ test("--fix says why it leaves a fix", async () => {
   const { errors } = await milvusc(["check", "--fix"], {
     files: { "a.mvs": "cluster a standalone < >" },
   });
-  expect(errors).toContain("--fix skips this, because");
+  expect(errors).toContain("--fix skips this because");
 });
 
 test.each([

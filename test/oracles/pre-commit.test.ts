@@ -169,7 +169,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     const passed = await hooked("", "--all-files");
     expect(passed.isGood, lastOf(passed, 30)).toBe(true);
     expect(passed.output).toMatch(/^milvusc check \(YAML\)\.+Passed$/m);
-    expect(passed.output).toMatch(/warning\[unmounted-data\].*= risk: can lose data/s);
+    expect(passed.output).toMatch(/warning\[unmounted-data\].*= risk: may cause data loss/s);
     expect(passed.output).not.toMatch(/no-milvus|third_party|missing-restart-policy|tmpl/);
     const alone = await hooked("", "--files", "charts/wiki/values.tmpl.yaml");
     expect([alone.isGood, alone.output.includes("no-milvus")]).toEqual([true, false]);

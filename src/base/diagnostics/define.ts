@@ -139,7 +139,8 @@ export function diagnosticOf(
 
 /** A fix that replaces the span with the text. */
 export function writeFix(span: Span, text: string, safe = true): Fix {
-  return { title: `write \`${text}\``, safe, edits: [{ span, text }] };
+  const verb = span.start === span.end ? "add" : "use";
+  return { title: `${verb} \`${text}\``, safe, edits: [{ span, text }] };
 }
 
 export function safeFix(title: string, ...edits: { span: Span; text: string }[]): Fix {

@@ -47,7 +47,7 @@ function joined(group: readonly Diagnostic[]): Diagnostic {
   const kinds = new Map<string | undefined, Diagnostic>();
   for (const one of group) if (!kinds.has(one.fixes[0]?.title)) kinds.set(one.fixes[0]?.title, one);
   const labels = [...kinds.values()].slice(1);
-  const title = kinds.size === 1 ? first.fixes[0]?.title : "use the syntax of this language";
+  const title = kinds.size === 1 ? first.fixes[0]?.title : "convert to cluster file syntax";
   const edits = group.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
   return {
     ...first,

@@ -38,7 +38,7 @@ export function confine(host: Host, permissions: Permissions): Host {
     if (refusal === undefined) return undefined;
     if (isStrict) throw errorOf(refusal);
 
-    warnOnce(`${refusal.reason}, so it is not read\n${refusal.remedy}`);
+    warnOnce(`${refusal.reason}, so milvusc won't read it\n${refusal.remedy}`);
     return refusal.reason;
   };
   const readable = (folder: string): string => {
@@ -136,7 +136,7 @@ class LinkGuard {
       if (repository !== undefined && this.#isIgnored(link, repository)) continue;
 
       return {
-        reason: `the link ${oneLine(paths.relative(cwd, link))} leads out of the checkout`,
+        reason: `the symbolic link ${oneLine(paths.relative(cwd, link))} points outside the checkout`,
         remedy:
           this.#remedyFor(link, checkout, real, repository !== undefined) +
           this.#untrackingHint(link, repository),
@@ -173,13 +173,13 @@ class LinkGuard {
     const canWiden = this.#takesRoot && root && staysInside(host, real, [root]);
 
     const ways = [
-      ...(hasGit ? ["keep it out of Git with .gitignore"] : []),
+      ...(hasGit ? ["add it to .gitignore"] : []),
       ...(canWiden
         ? [`add \`--root ${pathWord(host.paths.relative(host.cwd, root) || ".")}\``]
         : []),
-      ...(!canWiden && link.endsWith(".mvs") ? ["name it on the command line"] : []),
+      ...(!canWiden && link.endsWith(".mvs") ? ["pass it on the command line"] : []),
     ];
-    const copy = "Remove the link, or put a copy of its target in its place.";
-    return ways.length === 0 ? copy : `${copy} If you trust it, ${ways.join(", or ")}.`;
+    const copy = "Remove the link, or replace it with a copy of its target.";
+    return ways.length === 0 ? copy : `${copy} If you trust the link, ${ways.join(", or ")}.`;
   }
 }

@@ -16,7 +16,8 @@ const foreignPath = /is outside repository|is in submodule|is beyond a symbolic 
 export function askGit(host: Host, words: readonly string[], query: GitQuery = {}): string {
   const { input = "", options = [], mayFindNothing = false } = query;
   const result = host.runGit([...options, ...words], input);
-  if (result === undefined) throw new GitFailure("git is not installed, so no commit can be read");
+  if (result === undefined)
+    throw new GitFailure("git is not installed, so milvusc can't read any commits");
   if (result.status === 0) return result.output;
   const isEmpty = mayFindNothing && result.status === 1 && errorLinesOf(result).length === 0;
   if (isEmpty || foreignPath.test(result.errors)) return "";

@@ -112,8 +112,8 @@ export function requireCommit(host: Host, ref: string): string {
   // A shallow clone usually has only one branch, and a plain fetch would add no other.
   const advice = isShallow(host)
     ? "This clone is shallow: run `git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*'`."
-    : "Run `git fetch` if it exists elsewhere.";
-  throw new GitError(`Git has no commit, branch or tag "${ref}" here. ${advice}`);
+    : "If it only exists on a remote, run `git fetch`.";
+  throw new GitError(`this repository has no commit, branch or tag "${ref}". ${advice}`);
 }
 
 /** The path from the current folder, as Git writes it. */

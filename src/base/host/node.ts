@@ -311,7 +311,8 @@ function givePrivateFile(file: string, old: Stats | undefined): void {
   try {
     if (made.uid !== uid || made.gid !== gid) fs.chownSync(file, uid, gid);
   } catch {
-    if (old !== undefined && made.uid !== uid) throw new HostError("its owner would change");
+    if (old !== undefined && made.uid !== uid)
+      throw new HostError("replacing it would change its owner");
   }
 }
 
@@ -326,7 +327,7 @@ function keepOwnerAndMode(file: string, { uid, gid, mode }: Stats): void {
     try {
       fs.chownSync(file, uid, gid);
     } catch {
-      throw new HostError("its owner and group would change");
+      throw new HostError("replacing it would change its owner and group");
     }
   // Restore the mode, because both the umask and `chown` can clear permission bits.
   if (made.mode !== mode) fs.chmodSync(file, mode);

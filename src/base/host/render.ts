@@ -126,7 +126,8 @@ function blobsOf(
   const blobs = new Map<CopiedFile, Buffer>();
   if (wanted.length === 0) return blobs;
   const names = wanted.map((file) => path.relative(".", file.path).replaceAll(path.sep, "/"));
-  if (names.some((name) => /[\r\n]/.test(name))) throw new HostError("a name has a line break");
+  if (names.some((name) => /[\r\n]/.test(name)))
+    throw new HostError("a file name contains a line break");
   const result = runProgram("git", ["cat-file", "--batch", "--follow-symlinks"], {
     env: process.env,
     checkouts: untrusted,
@@ -141,7 +142,7 @@ function blobsOf(
     const start = status === 0 ? stdout.indexOf("\n", offset) + 1 : 0;
     const [, size] =
       (start > 0 && / blob (\d+)\n$/.exec(stdout.toString("utf8", offset, start))) || [];
-    if (size === undefined) throw new HostError("a file of the commit cannot be read");
+    if (size === undefined) throw new HostError("a file in the commit cannot be read");
     blobs.set(file, stdout.subarray(start, start + Number(size)));
     offset = start + Number(size) + 1;
   }

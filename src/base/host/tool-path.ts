@@ -21,7 +21,7 @@ export function createToolWatcher(
       const file = findRefusedProgram(tool, searched(), checkouts);
       if (file === undefined) return;
       warnOnce(
-        `${oneLine(file)} is not started, because a commit could replace it\n` +
+        `milvusc won't run ${oneLine(file)}, because anyone who can commit to this checkout could replace it\n` +
           describeTrust(host, host.paths.dirname(file)),
       );
     },
@@ -32,8 +32,8 @@ export function createToolWatcher(
       const folders = hasFailure ? listRefusedFolders(searched(), checkouts) : [];
       if (folders[0] === undefined) return;
       warnOnce(
-        `milvusc ran your tools without ${oneLine(folders.join(", "))} in the PATH, ` +
-          "because a commit could add programs there\n" +
+        `milvusc removed ${oneLine(folders.join(", "))} from PATH when it ran other tools, ` +
+          "because anyone who can commit to this checkout could add programs there\n" +
           `A tool that needs a plugin or helper from there will fail. ${describeTrust(host, folders[0])}`,
       );
     },

@@ -15,12 +15,13 @@ import { findReplaced } from "./repeats.ts";
 
 /** A statement for another cluster is left out, as in "write `ingress off` in a child". */
 const advisedStatement =
-  /\b(?:write|add|use|set) `([^` ]+ [^`]+)`(?!(?: or `[^`]+`)? in(?:to)? (?!`|the (?!cluster)|this |its ))/gi;
-const saysReplace = /\bto replace your|\binstead of|\bin place of/;
+  /\b(?:write|add|use|set) `([^` ]+ [^`]+)`(?!(?: or `[^`]+`)? (?:to an? |in(?:to)? (?!`|the (?!cluster)|this |its )))/gi;
+const saysReplace = /\b(?:to replace|replacing|replaces) (?:your|any)|\binstead of|\bin place of/;
+const namedBlock = /(?<=the block of `)[\w-]+|(?<=the `)[\w-]+(?=[^`]*` block)/;
 /** No block takes these, and an error in each block around the diagnostic would be slow to make. */
 const clusterStatement = /^(?:storage|target|config) /;
 
-/** Returns the diagnostics, with "(replaces your …)" after each such statement of a help. */
+/** Returns the diagnostics, with "(replacing your …)" after each such statement of a help. */
 export function withReplacements(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   // Many clusters get the same advice.
   const bodies = new Map<string, Body | undefined>();
@@ -42,7 +43,7 @@ export function withReplacements(diagnostics: readonly Diagnostic[]): readonly D
       for (const bound of replaced) mentioned.add(bound);
       return replaced.length === 0
         ? words
-        : `${words} (replaces your ${listed(replaced.map(nameStatement))})`;
+        : `${words} (replacing your ${listed(replaced.map(nameStatement))})`;
     });
     return completed === help ? diagnostic : { ...diagnostic, help: completed };
   });
@@ -58,7 +59,7 @@ function listReplaced(
 
   // A setting belongs into the innermost block around the diagnostic that takes it, unless the help names another.
   const around = clusterStatement.test(statement) ? [] : listHeads(locate(primary));
-  const [, block = ""] = /the block of `([\w-]+)/.exec(help) ?? [];
+  const [block = ""] = namedBlock.exec(help) ?? [];
   const heads = around.some((head) => head.startsWith(block)) ? around : [];
   const paths = [...heads.map((_, outer) => heads.slice(0, heads.length - outer)), []];
   const advice = paths.map((path) => bindText(nested([...path, statement]))).find(Boolean);

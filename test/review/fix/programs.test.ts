@@ -61,7 +61,7 @@ test.each([
   const text = programOf(body);
   const { files, errors } = await fixAll(text, around);
   expect(files["a.mvs"]).toBe(text);
-  expect(errors).toMatch(new RegExp(`--fix skips this, because .*${reason}`));
+  expect(errors).toMatch(new RegExp(`--fix skips this because .*${reason}`));
 });
 
 test("a finding that the project file accepts stays", async () => {

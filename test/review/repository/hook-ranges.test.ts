@@ -230,7 +230,7 @@ describe("the Action", () => {
     });
     expect(onPush("main", "1".repeat(40))).toEqual({
       isGood: false,
-      text: expect.stringContaining("Git has no commit"),
+      text: expect.stringContaining("has no commit"),
     });
     expect(onPush("main", nothing).text).toContain("compared nothing");
   });

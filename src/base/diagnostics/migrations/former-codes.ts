@@ -146,8 +146,8 @@ export const renamedCodes: ReadonlyMap<string, string> = new Map([
 
 /** Maps each code that is never reported to the reason. */
 export const removedCodes: ReadonlyMap<string, string> = new Map([
-  ["held-start-order", "the start order is derived from the start dependencies"],
-  ["networked-shares", "which components reach each other is derived from the networks"],
+  ["held-start-order", "milvusc derives the startup order from the dependencies"],
+  ["networked-shares", "milvusc works out from the networks which components can reach each other"],
   ["rotated-logs", "logs are rotated by default"],
   ["waited-dependencies", "components always wait for their dependencies"],
 ]);

@@ -18,7 +18,7 @@ export function untriedStatus(fix: Fix): string | undefined {
 }
 
 export function skippedStatus(reason: string): string {
-  return `--fix skips this, because ${reason}`;
+  return `--fix skips this because ${reason}`;
 }
 
 export interface ShownFix {
@@ -37,11 +37,11 @@ export function shownFix(fix: Fix, diagnostic: Diagnostic, preview: readonly str
     return { title, preview: [] };
   const text = textInTitle(fix);
   const isInPreview = text !== undefined && preview.some((line) => line.includes(text));
-  return { title: isInPreview ? "write this" : title, preview };
+  return { title: isInPreview ? "apply this change" : title, preview };
 }
 
 function textInTitle({ title }: Fix): string | undefined {
-  return /^write `([^`]+)`$/.exec(title)?.[1];
+  return /^(?:write|use|add) `([^`]+)`$/.exec(title)?.[1];
 }
 
 function isInHelp(fix: Fix, diagnostic: Diagnostic): boolean {

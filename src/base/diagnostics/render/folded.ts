@@ -31,7 +31,7 @@ export function renderShortened({ brief, folded }: Shortened, style: PrettyStyle
     ]),
     ...headingsOf(worstFirst(folded), placesOf, style),
   ];
-  const hint = paint(style, "quiet", "`milvusc check --verbose` shows these in full.");
+  const hint = paint(style, "quiet", "For details, run `milvusc check --verbose`.");
   return `${lines.join("\n")}${folded.length > 0 ? `. ${hint}` : ""}\n`;
 }
 
@@ -90,7 +90,7 @@ function listedUpTo(words: readonly string[], most: number): string {
 function otherKeysOf(group: readonly Diagnostic[]): string {
   const quoted = group.map((finding) => quotedKey.exec(withoutSecrets(finding).message)?.[0]);
   const keys = [...new Set(quoted)].slice(1).filter((key) => key !== undefined);
-  return keys.length === 0 ? "" : `; also ${listedUpTo(keys, mostKeys)}`;
+  return keys.length === 0 ? "" : `; the same applies to ${listedUpTo(keys, mostKeys)}`;
 }
 
 function placesOf(group: readonly Diagnostic[]): string {

@@ -22,7 +22,7 @@ export type { PrettyStyle } from "./style.ts";
 /** The maximum number of edits to preview per fix. That is enough to understand the fix. */
 const shownEdits = 30;
 
-const harms = { data: "can lose data", start: "can stop the start or a connection" };
+const harms = { data: "may cause data loss", start: "may cause startup or connection failures" };
 
 /** Renders all diagnostics, the worst first, with a summary at the end. Empty if there are none. */
 export function renderPretty(
