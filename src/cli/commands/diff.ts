@@ -4,10 +4,10 @@ import { renderNotice } from "../../base/diagnostics/notice.ts";
 import { isMerging, isUnborn } from "../../base/host/git.ts";
 import { withTrackedFiles } from "../../base/host/git-tracked.ts";
 import { escaped } from "../../base/text/markdown.ts";
+import { noteOf } from "../../review/changes/headings.ts";
 import { ranks } from "../../review/changes/kind.ts";
 import {
   acceptanceLine,
-  noteOf,
   notFollowedClause,
   perhapsInputsLine,
   renderJson,

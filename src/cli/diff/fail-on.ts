@@ -1,6 +1,7 @@
 /** The option `--fail-on` of `diff` and `apply`. */
+
+import { titles, titleWithoutRestart } from "../../review/changes/headings.ts";
 import { type Limit, ranks } from "../../review/changes/kind.ts";
-import { titles, titleWithoutRestart } from "../../review/changes/render.ts";
 import type { Call, Option } from "../command.ts";
 
 /** The ranks that `--fail-on` accepts. */

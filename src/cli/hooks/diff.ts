@@ -5,13 +5,9 @@ import type { Host } from "../../base/host/host.ts";
 import { groupBy } from "../../base/text/lists.ts";
 import { pathWord, shellWord } from "../../base/text/shell.ts";
 import type { Difference } from "../../review/changes/difference.ts";
+import { nameRank, withAccess } from "../../review/changes/headings.ts";
 import { type Change, isAtLeastRank, ranks } from "../../review/changes/kind.ts";
-import {
-  nameRank,
-  notFollowedClause,
-  perhapsInputsLine,
-  withAccess,
-} from "../../review/changes/render.ts";
+import { notFollowedClause, perhapsInputsLine } from "../../review/changes/render.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import { type Call, retyped } from "../command.ts";
 import { outcomeOf } from "../diff/engine.ts";

@@ -6,8 +6,9 @@ import { oneLine } from "../../base/text/lines.ts";
 import { counted } from "../../base/text/lists.ts";
 import { worstRank } from "../../review/changes/compare.ts";
 import { type Difference, followSteps } from "../../review/changes/difference.ts";
+import { headlineOf, nameCluster } from "../../review/changes/headings.ts";
 import { type Limit, ranks, reaches } from "../../review/changes/kind.ts";
-import { acceptanceLine, headlineOf, sectionsOf } from "../../review/changes/render.ts";
+import { acceptanceLine, sectionsOf } from "../../review/changes/render.ts";
 import { describeResult } from "../../review/changes/verdict.ts";
 import type { Outcome } from "../../review/repository/pipeline.ts";
 import type { Call } from "../command.ts";
@@ -30,8 +31,7 @@ export function renderRefusal(call: Call, outcome: Outcome, base: string | undef
 
   const style = styleOf(call.host, call.host.output);
   const heading =
-    paint(style, "strong", `${worst.cluster}, ${worst.target}: `) +
-    paint(style, "error", headlineOf(worst));
+    paint(style, "strong", `${nameCluster(worst)}: `) + paint(style, "error", headlineOf(worst));
   const warnings = outcome.warnings.map((warning) => `warning: ${renderNotice(warning)}`);
   const remedy = worst.procedure || worst.removal ? "the steps" : "the whole report";
 
@@ -75,7 +75,7 @@ function describeChanges(difference: Difference): readonly string[] {
 function nameOthers(others: readonly Difference[]): readonly string[] {
   const names = others
     .slice(0, mostClusters)
-    .map((other) => `${other.cluster}, ${other.target}: ${headlineOf(other)}`);
+    .map((other) => `${nameCluster(other)}: ${headlineOf(other)}`);
   const more = others.length > mostClusters ? [`and ${others.length - mostClusters} more`] : [];
   return names.length === 0 ? [] : [`also ${[...names, ...more].join("; ")}`];
 }

@@ -32,6 +32,7 @@ import {
   sourcesOf,
   withoutFiles,
 } from "./files/snapshot.ts";
+import { newClusterNote } from "./headings.ts";
 import { canApply } from "./installers.ts";
 import { findKeptNodes } from "./kept-nodes.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
@@ -181,7 +182,7 @@ async function compareCluster(
   const now = await sideOf(before ? withStandInChart(after, before) : after);
   const missing = `no Milvus found${now.whyUnreadable ? `: ${now.whyUnreadable}` : ""}`;
   if (before === undefined)
-    return { ...plain, note: now.value ? "new" : missing, diagnostics: now.diagnostics };
+    return { ...plain, note: now.value ? newClusterNote : missing, diagnostics: now.diagnostics };
   const old = await sideOf(withStandInChart(before, after));
   if (old.value === undefined || now.value === undefined) {
     const [problem] = [...old.diagnostics, ...now.diagnostics];

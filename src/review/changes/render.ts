@@ -10,21 +10,15 @@ import { counted, groupBy, listed } from "../../base/text/lists.ts";
 import { escaped, fenced } from "../../base/text/markdown.ts";
 import { unexplainedCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
+import { accessSectionTitle, headlineOf, nameCluster, nameSection, titles } from "./headings.ts";
 import { describeKeptNodes } from "./kept-nodes.ts";
-import { type Change, isAtLeastRank, type Rank, ranks } from "./kind.ts";
+import { type Change, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
 import type { Step } from "./step.ts";
 import { withoutRepeats } from "./summary.ts";
 import { describeTotals } from "./totals.ts";
 
-export const titles: Readonly<Record<Rank, string>> = {
-  nothing: "nothing changes",
-  restart: "rolling restart",
-  outage: "outage",
-  refused: "refused",
-  data: "data at risk",
-};
 const tones: Readonly<Record<Rank, Tone>> = {
   nothing: "fix",
   restart: "fix",
@@ -32,28 +26,6 @@ const tones: Readonly<Record<Rank, Tone>> = {
   refused: "warning",
   data: "error",
 };
-
-/** The title of the rank `restart` if no container is replaced, as for a new Service or a further replica. */
-export const titleWithoutRestart = "no interruption";
-
-/** Returns the heading for those of the changes that have this rank. */
-export function nameRank(rank: Rank, changes: readonly Change[]): string {
-  const restarts = changes.some((change) => change.rank === rank && change.replacesContainers);
-  return rank === "restart" && !restarts ? titleWithoutRestart : titles[rank];
-}
-
-export const accessTitle = "opens access";
-
-/** Returns the title of a heading or of the last line, which also says if one of the changes opens access. */
-export function withAccess(title: string, changes: readonly Change[]): string {
-  if (!changes.some(({ opensAccess }) => opensAccess)) return title;
-  return title === titleWithoutRestart ? accessTitle : `${title}; ${accessTitle}`;
-}
-
-/** Returns what follows the name of the cluster in its heading. */
-export function headlineOf({ note, rank, changes }: Difference): string {
-  return withAccess(note ?? nameRank(rank, changes), changes);
-}
 
 function stepsOf({ procedure, removal }: Difference): readonly Step[] {
   return [...(procedure ? [procedure] : []), ...(removal ? removalSteps(removal) : [])];
@@ -80,15 +52,6 @@ export function notFollowedClause(files: readonly ReportedFile[]): string | unde
   return all.length === 0 ? undefined : `${counted(all.length, "file")} not followed${example}`;
 }
 
-/** What the heading says in place of the rank. `unchanged` is the result of `titleOfUnchanged`. */
-export function noteOf({ rank, changes }: Difference, unchanged: string): string | undefined {
-  if (rank === "nothing") return unchanged;
-  const isAccepted =
-    isAtLeastRank(rank, "refused") &&
-    changes.every((one) => one.rank !== rank || one.allowed !== undefined);
-  return isAccepted ? `${titles[rank]}, accepted` : undefined;
-}
-
 /**
  * The lines that say how to accept a risk to data. They are omitted for shared data, which no copy makes safe, for
  * an edit with an unknown effect, which needs another `allow`, and if the change's help says it.
@@ -101,10 +64,9 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
     !/allow `?data-left-behind/.test(help);
   return all.some(({ changes }) => changes.some(needsAcceptance))
     ? [
-        "If you have copied the data or do not need it, accept the change: " +
-          "see `milvusc explain data-left-behind`.",
-        'If the cluster never ran, nothing is lost. Say so in `allow data-left-behind "REASON"`, with a reason ' +
-          "that you haven't used before.",
+        "If you've copied the data, don't need it, or never started the cluster, accept the change with " +
+          '`allow data-left-behind "REASON"`.',
+        "Use a reason that you haven't used before. For details, see `milvusc explain data-left-behind`.",
       ]
     : [];
 }
@@ -164,7 +126,7 @@ export function prettyDifference(
   style: PrettyStyle,
   details: readonly string[] = [],
 ): string {
-  const { cluster, target, rank } = one;
+  const { rank } = one;
   const opensAccess = one.changes.some((change) => change.opensAccess);
   const tone = opensAccess && rank !== "data" ? "warning" : tones[rank];
   const title = paint(style, tone, headlineOf(one));
@@ -172,9 +134,9 @@ export function prettyDifference(
     (style.columns === undefined ? [text] : wrap(text, Math.max(30, style.columns - 4))).map(
       (line) => `    ${line}`,
     );
-  const sections = sectionsOf(one).flatMap(({ title, tone, lines }) => [
+  const sections = titledSections(one, details).flatMap(({ title, tone, lines }) => [
     "",
-    paint(style, tone, title),
+    ...(title === undefined ? [] : [paint(style, tone, title)]),
     ...lines.flatMap(({ text, place, remarks: all }) => [
       `  ${text}${place === undefined ? "" : paint(style, "quiet", `  (${place})`)}`,
       ...all.flatMap(remarks),
@@ -185,7 +147,7 @@ export function prettyDifference(
     one,
     (text) => `${paint(style, "warning", "warning")}: ${text}`,
   );
-  const heading = paint(style, "strong", `${cluster}, ${target}: `) + title;
+  const heading = paint(style, "strong", `${nameCluster(one)}: `) + title;
   const list = paragraph(details.map((line) => `  ${line}`));
 
   const body = [...list, ...sections, ...steps];
@@ -224,9 +186,8 @@ function paragraph(lines: readonly string[]): readonly string[] {
 export function renderMarkdown(all: readonly Difference[]): string {
   return all
     .map((one) => {
-      const { cluster, target } = one;
-      const sections = sectionsOf(one).flatMap(({ title, lines }) => [
-        `\n**${title}**\n`,
+      const sections = titledSections(one).flatMap(({ title, lines }) => [
+        title === undefined ? "" : `\n**${title}**\n`,
         ...lines.map(({ text, place, remarks }) =>
           [
             `* ${escaped(place === undefined ? text : `${text} (${place})`)}`,
@@ -239,7 +200,7 @@ export function renderMarkdown(all: readonly Difference[]): string {
         ...fenced("sh", commands),
       ]);
       const [urgent, warnings] = splitWarnings(one, (text) => `\n**warning:** ${withCode(text)}`);
-      const heading = `### ${escaped(cluster)}, ${target}: ${withCode(headlineOf(one))}`;
+      const heading = `### ${escaped(nameCluster(one))}: ${withCode(headlineOf(one))}`;
       const sizes = [describeKeptNodes(one.keptNodes), describeTotals(one.size)]
         .filter((lines) => lines.length > 0)
         .flatMap((lines) => ["", ...fenced("text", lines)]);
@@ -285,9 +246,16 @@ interface ChangeLine {
 }
 
 interface Section {
-  readonly title: string;
+  readonly title: string | undefined;
   readonly tone: Tone;
   readonly lines: readonly ChangeLine[];
+}
+
+/** A single section needs no title if it directly follows a heading that states its rank. */
+function titledSections(one: Difference, details: readonly string[] = []): readonly Section[] {
+  const sections = sectionsOf(one);
+  const isSaid = sections.length === 1 && details.length === 0 && one.note === undefined;
+  return isSaid ? sections.map((section) => ({ ...section, title: undefined })) : sections;
 }
 
 /** Groups the output lines by rank, worst first. Changes that only open access come before the harmless ones. */
@@ -298,8 +266,8 @@ export function sectionsOf({ changes }: Difference): readonly Section[] {
     const openings = rank === "restart" ? own.filter(({ opensAccess }) => opensAccess) : [];
     const others = own.filter((change) => !openings.includes(change));
     return [
-      { title: accessTitle, tone: "warning", lines: linesOf(openings) },
-      { title: nameRank(rank, changes), tone: tones[rank], lines: linesOf(others) },
+      { title: accessSectionTitle, tone: "warning", lines: linesOf(openings) },
+      { title: nameSection(rank, changes), tone: tones[rank], lines: linesOf(others) },
     ];
   });
   return sections.filter(({ lines }) => lines.length > 0);
@@ -327,7 +295,7 @@ function lineOf(group: readonly Change[], isExplainedBelow: boolean): ChangeLine
     remarks:
       reason === undefined
         ? [...(explains ? [first.why] : []), ...(first.help === undefined ? [] : [first.help])]
-        : [`Allowed: ${reason}`],
+        : [`Accepted with \`allow\`: ${reason}`],
   };
 }
 

@@ -12,14 +12,9 @@ import { type Verdict, verdictFrom } from "../../base/diagnostics/verdict.ts";
 import { counted, listed } from "../../base/text/lists.ts";
 import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
+import { nameRank, titles, withAccess } from "./headings.ts";
 import { type Change, type Limit, reaches } from "./kind.ts";
-import {
-  nameRank,
-  notFollowedClause,
-  titles,
-  warningsBesidesUnread,
-  withAccess,
-} from "./render.ts";
+import { notFollowedClause, warningsBesidesUnread } from "./render.ts";
 import type { ReportedFile } from "./reported.ts";
 
 const notice = defineNotices({

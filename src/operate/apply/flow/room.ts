@@ -4,7 +4,7 @@ import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { idleBytes } from "../../../compiler/catalog/sizing/load.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
-import { noteOf, titles } from "../../../review/changes/render.ts";
+import { noteOf, titles } from "../../../review/changes/headings.ts";
 import { copiesOf, roomOfCopy } from "../../../review/changes/room.ts";
 import { withRoomEffects } from "../../../review/changes/room-effects.ts";
 import type { Diagnosis } from "../../doctor/diagnosis.ts";

@@ -7,6 +7,7 @@
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { asDeleted, type Difference } from "../../changes/difference.ts";
+import { newClusterNote } from "../../changes/headings.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { chartInputs } from "../inputs/charts.ts";
 import { templatesIn } from "../inputs/inputs.ts";
@@ -146,7 +147,7 @@ function templateDeployment(
     before: undefined,
     after: undefined,
     rank: "nothing",
-    note: sides[0].subjects.length === 0 ? "new" : undefined,
+    note: sides[0].subjects.length === 0 ? newClusterNote : undefined,
     changes: [],
     warnings: [],
     unread: sides[0].subjects.length === 0 ? [] : [notice("unevaluated-template", { cluster })],

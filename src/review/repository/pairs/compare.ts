@@ -13,6 +13,7 @@ import { asDeleted, type Difference } from "../../changes/difference.ts";
 import { isBelowHandWritten } from "../../changes/files/neighbours.ts";
 import type { YamlFolder } from "../../changes/files/snapshot.ts";
 import { compareVersions } from "../../changes/files/versions.ts";
+import { newClusterNote } from "../../changes/headings.ts";
 import { targetEntries } from "../../targets.ts";
 import type { InventoryItem } from "../deployments/inventory.ts";
 import { folderText, sourceFrom } from "../files/folders.ts";
@@ -61,7 +62,7 @@ export async function compareNew(
   { side, path }: InventoryItem,
 ): Promise<Compared> {
   const { value, diagnostics } = await compare(session, { before: [], after: side, name: path });
-  return { value: value.map((one) => ({ ...one, note: "new" })), diagnostics };
+  return { value: value.map((one) => ({ ...one, note: newClusterNote })), diagnostics };
 }
 
 export async function compareDeleted(
