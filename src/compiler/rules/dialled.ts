@@ -31,7 +31,7 @@ export function dialledHosts({ view, stores, roles: [role] }: LintContext): read
     const address =
       store.addresses.find((value) => hostsOf(value).some(isOwnHost)) ?? store.addresses[0];
     const host = hostsOf(address).find(isOwnHost) ?? hostsOf(address)[0] ?? "";
-    const what = store.kind === "objects" ? "its object store" : store.product;
+    const what = store.kind === "objects" ? "the object store" : store.product;
     return { role, store, address, host, what };
   });
 }

@@ -57,12 +57,12 @@ export function remove(what: string, safety?: Safety): FixMaker {
 
 /** Replaces the reported span with `text`. */
 export function write(text: string, safety?: Safety): FixMaker {
-  return edit(`write \`${text}\``, (words) => replaced(words, text), safety);
+  return edit(`use \`${text}\``, (words) => replaced(words, text), safety);
 }
 
 /** Replaces the statement's name and keeps its arguments. */
 export function rename(name: string, safety?: Safety): FixMaker {
-  return edit(`write \`${name}\``, (words) => renamed(words, name), safety);
+  return edit(`use \`${name}\``, (words) => renamed(words, name), safety);
 }
 
 /** Replaces the last occurrence of `text` in the reported span. */
@@ -76,7 +76,7 @@ export function writeWithin(title: string, text: string, by: string, safety?: Sa
 
 /** Adds statements to a cluster. The reported span must be the cluster's name. */
 export function addStatements(...statements: readonly string[]): FixMaker {
-  return edit(`write \`${statements.join("; ")}\``, (name) => withStatements(name, ...statements));
+  return edit(`add \`${statements.join("; ")}\``, (name) => withStatements(name, ...statements));
 }
 
 export function append(title: string, text: string): FixMaker {
@@ -176,7 +176,7 @@ export function onVersion(
     ({ name }) => within(written(["components", name, "image"]), milvusVersion) ?? [],
   );
   const edits = [at, ...images].map((span) => ({ span, text: version }));
-  return [unsafeFix(`write \`milvus ${version}\``, ...edits)];
+  return [unsafeFix(`use \`milvus ${version}\``, ...edits)];
 }
 
 /** Returns the images of Milvus that a new `milvus` would not change: those with a tag of their own, or a digest. */
@@ -197,7 +197,7 @@ export function rebuildAdvice(deployment: Deployment): string {
   const images = listFixedImages(deployment).map((image) => `"${image}"`);
   return images.length === 0
     ? ""
-    : ` \`milvus\` alone does not change the image: also rebuild or replace ${listed(images)}.`;
+    : ` Changing the \`milvus\` version won't change the image, so also rebuild or replace ${listed(images)}.`;
 }
 
 /** Returns `x6` for six replicas. A range stays one, as `x6..8`, so that the role keeps its autoscaler. */
@@ -211,9 +211,9 @@ export function replicasText(
 
 /** Publishes on the loopback address, which other machines cannot reach. */
 export function onLoopback({ address, port }: Publication): FixMaker {
-  const title = "publish it on 127.0.0.1";
+  const title = "publish the port on 127.0.0.1 only";
   const obstacle =
-    address === "0.0.0.0" ? undefined : `the address ${address} is chosen on purpose`;
+    address === "0.0.0.0" ? undefined : `the address ${address} was chosen on purpose`;
   return address === undefined
     ? writeWithin(title, String(port), `127.0.0.1:${port}`)
     : guarded(writeWithin(title, address, "127.0.0.1"), { obstacle });

@@ -7,18 +7,23 @@ import type { Resolved } from "../model/origins.ts";
 import { closedPorts } from "./unsafe-fixes.ts";
 
 const newStores =
-  "The patch changes the stores. If the cluster has data, see `milvusc explain moving-data` before you apply it.";
+  "These fixes change the data stores. If the cluster already has data, read " +
+  "`milvusc explain moving-data` before you apply them.";
 const newLogins =
-  "The patch names passwords that you must provide, also to clients: see `milvusc explain passwords`.";
-const newSizes = "The patch needs more CPU or memory.";
-const newDisks = "The patch enlarges disks. For existing ones, see `milvusc explain disks`.";
-const newReplicas = "The patch adds replicas, which need CPU and memory.";
+  "These fixes refer to passwords that you must provide, and that your " +
+  "clients will need too. See `milvusc explain passwords`.";
+const newSizes = "With these fixes, the cluster needs more CPU or memory.";
+const newDisks =
+  "These fixes enlarge disks. If the disks already exist, see `milvusc explain disks`.";
+const newReplicas = "These fixes add replicas, which need more CPU and memory.";
 const closedManagement =
-  "The patch protects port 9091, which affects the web UI and backups: see `milvusc explain security`.";
+  "These fixes protect port 9091, which affects the web UI and backups. See `milvusc explain security`.";
 const longStops =
-  "The patch lets a stopping node wait 30 minutes for a successor: see `milvusc explain stopping`.";
+  "With these fixes, a Milvus node that is shutting down can wait up to 30 minutes for " +
+  "another node to take over. See `milvusc explain stopping`.";
 const pins =
-  "The patch pins today's defaults. A running cluster must keep the version and queue that it has.";
+  "These fixes pin the current defaults. If the cluster is already running, make " +
+  "sure that they match its Milvus version and message queue.";
 
 /**
  * What the first fix of each code does to a cluster that runs. The fixes are applied in this order: first what
@@ -36,7 +41,10 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["missing-store-choice", newStores],
   ["unsafe-woodpecker-store", newStores],
   ["ephemeral-data", newStores],
-  ["known-data-loss", "The patch upgrades a store. If the cluster has data, make a backup first."],
+  [
+    "known-data-loss",
+    "These fixes upgrade a data store. If the cluster already has data, make a backup first.",
+  ],
   ["single-replica", newReplicas],
   ["missing-authorization", newLogins],
   ["default-root-password", newLogins],
@@ -54,10 +62,19 @@ const consequences: ReadonlyMap<string, string> = new Map([
   ["workload-exceeds-disk", newDisks],
   ["small-etcd-disk", newDisks],
   ["short-stop-timeout", longStops],
-  ["unsynced-store", "The patch makes stores sync, which slows writes."],
-  ["few-channels", "The patch adds channels, which cannot be removed later."],
-  ["enabled-introspection", "The patch turns off the debug endpoint. Check who uses it."],
-  ["disabled-data-check", "The patch turns on the data check: see `milvusc explain data-check`."],
+  [
+    "unsynced-store",
+    "These fixes make the data stores sync each write to disk, which slows writes down.",
+  ],
+  ["few-channels", "These fixes add channels, which can't be removed later."],
+  [
+    "enabled-introspection",
+    "These fixes turn off the debug endpoint. Check that nobody still uses it.",
+  ],
+  [
+    "disabled-data-check",
+    "These fixes turn on milvusc's startup data check. See `milvusc explain data-check`.",
+  ],
 ]);
 
 export function isInProductionPatch({ code, fixes }: Diagnostic): boolean {
@@ -73,7 +90,7 @@ export function namesOtherEnvironment({ deployment, origins }: Resolved): boolea
 export function withProductionFix(diagnostic: Diagnostic, cluster: Resolved): Diagnostic {
   if (namesOtherEnvironment(cluster)) {
     const { name, environment } = cluster.deployment;
-    const obstacle = `${name} has \`environment ${environment}\``;
+    const obstacle = `cluster "${name}" has \`environment ${environment}\``;
     const fixes = diagnostic.fixes.map(({ warning: _, ...fix }) =>
       fix.safe ? fix : { ...fix, obstacle },
     );

@@ -29,10 +29,10 @@ import { withUnsafeFix } from "./unsafe-fixes.ts";
 export const ruleCodes = defineCodes({
   "unused-allow": {
     severity: "warning",
-    summary: "an `allow` matches no diagnostic",
-    why: "Either the problem is gone, or it is an error here, and `allow` cannot suppress errors.",
-    help: "Remove it.",
-    messages: { unused: message`this "allow ${"code"}" matches no diagnostic` },
+    summary: "an `allow` statement doesn't suppress any finding",
+    why: "Either the problem has been fixed, or it's an error here, and `allow` can't suppress errors.",
+    help: "Remove the `allow` statement.",
+    messages: { unused: message`\`allow ${"code"}\` doesn't suppress any finding` },
     examples: {
       wrong: 'cluster a standalone < milvus 2.6.27; allow unpinned-version "a trial" >',
       right: "cluster a standalone < milvus 2.6.27 >",
@@ -40,11 +40,11 @@ export const ruleCodes = defineCodes({
   },
   "former-code": {
     severity: "note",
-    summary: "an `allow` names a code of an earlier release",
-    background: "The statement still works. Diagnostics and the manual use the current names.",
+    summary: "an `allow` statement uses a code from an earlier milvusc release",
+    background: "The statement still works, but messages and the manual use the current codes.",
     messages: {
-      renamed: message`"${"code"}" is now named "${"current"}"`,
-      removed: message`"${"code"}" is no longer reported: ${"reason"}`,
+      renamed: message`the code "${"code"}" has been renamed to "${"current"}"`,
+      removed: message`milvusc no longer reports "${"code"}": ${"reason"}`,
     },
     examples: {
       wrong: 'cluster a standalone < allow pinned-milvus-version "a trial" >',

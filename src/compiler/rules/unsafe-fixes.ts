@@ -6,32 +6,33 @@ import type { Diagnostic } from "../../base/diagnostics/diagnostic.ts";
 import type { Deployment } from "../model/schema.ts";
 import { lossesOf } from "./storage/losses.ts";
 
-export const closedPorts = "The patch closes ports. Check who uses them.";
+export const closedPorts = "These fixes close ports. Check that no client still needs them.";
 
 /** The warning for the first fix of each code, unless the rule has a more exact one. */
 const warnings: ReadonlyMap<string, string> = new Map([
   [
     "unavailable-image",
-    "The patch replaces an image. If the cluster has data, make a backup first.",
+    "These fixes replace an image. If the cluster already has data, make a backup first.",
   ],
   [
     "known-vulnerability",
-    "The patch upgrades Milvus, which promises no way back. Make a backup first.",
+    "These fixes upgrade Milvus, and you may not be able to downgrade afterwards. Make a backup first.",
   ],
   [
     "attu-version-mismatch",
-    "The patch changes Attu, which may then not fit another Milvus that you open in it.",
+    "These fixes change the Attu version, which may then not work with other Milvus instances that you open in it.",
   ],
   [
     "manual-healing",
-    "The patch turns on healing: a member is then ready only when it has caught up.",
+    "These fixes turn on healing, so an object store replica will only " +
+      "become ready after it has caught up with the others.",
   ],
   ["exposed-console", closedPorts],
   ["exposed-metrics", closedPorts],
   ["exposed-store", closedPorts],
   [
     "short-start-period",
-    "The patch gives Milvus more time to start, so a failed start shows later.",
+    "These fixes give Milvus more time to start, so a failed startup will take longer to show.",
   ],
 ]);
 
@@ -45,7 +46,8 @@ export function withUnsafeFix(diagnostic: Diagnostic, deployment: Deployment): D
   const { warning = usual, ...offer } = fix;
   const obstacle =
     fix.obstacle ??
-    (loss && `${loss.group} has no volume for its data, which a new container would lose`);
+    (loss &&
+      `${loss.group} has no volume for its data, so recreating its container would lose that data`);
 
   const first = obstacle ? { ...offer, obstacle } : { ...offer, warning, step: 0 };
   return { ...diagnostic, fixes: [first, ...others] };

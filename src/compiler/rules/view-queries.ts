@@ -188,7 +188,7 @@ export function randomPortsOf(
         openPort: target,
         component,
         params: { service: "random host port", name, field: "ports" },
-        help: `Write \`127.0.0.1::${target}\`, or remove the entry from \`ports\`.`,
+        help: `Change the entry in \`ports\` to \`127.0.0.1::${target}\`, or remove it.`,
       }));
   });
 }

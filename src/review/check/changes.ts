@@ -134,9 +134,9 @@ function formerDeploymentNote(host: Host, name: string, revision: string): Diagn
   if (text === undefined || readStamp(text) !== undefined) return undefined;
 
   return uncheckedNote({
-    why: `it was a deployment of Milvus in ${revision}, and no longer counts as one`,
+    why: `it deployed Milvus in ${revision}, but milvusc no longer recognizes it as a Milvus deployment`,
     at: spanOf({ name, text }, 0, 0),
-    help: "If you did not mean that, look for a misspelled key or image in your edit.",
+    help: "If that isn't what you intended, check your change for a misspelled key or image name.",
   });
 }
 
@@ -154,9 +154,11 @@ function relatedRequest(request: CheckRequest): CheckRequest {
   const { host, paths, flags } = request;
   for (const path of paths) {
     if (host.kindOf(path) === "nothing")
-      throw new UsageError(`cannot read ${path}: no such file or folder`);
+      throw new UsageError(`couldn't read ${path}: no such file or folder`);
     if (!isInside(host, host.paths.resolve(host.cwd, path), host.cwd))
-      throw new UsageError(`--related searches the current folder, and ${path} is outside it`);
+      throw new UsageError(
+        `\`--related\` only searches the current folder, and ${path} is outside it`,
+      );
   }
 
   // With `--merge`, the user has said what the deployment is. But a hook names all other changed files too.

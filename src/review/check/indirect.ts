@@ -69,7 +69,7 @@ async function withTemplate(
   if (first === undefined) {
     const isOtherChart = results.some((result) => isPart(result) && result.isOtherChart);
     const [failure] = failed;
-    const why = `${isOtherChart ? "it is not Milvus' own, and " : ""}${failure?.why}`;
+    const why = `${isOtherChart ? "it isn't the official Milvus chart, and " : ""}${failure?.why}`;
     const note = failure ? chartNote(source, { ...failure, why }, tree) : templateNote(source);
 
     // The rules that hold for any values have already run on a template that is valid YAML.
@@ -194,6 +194,6 @@ function failureNote(
 
 function chartNote(anchor: SourceFile, failure: FailedRender, tree: Tree): Diagnostic {
   const folder = pathWord(tree.nameOf(failure.folder));
-  const help = `Check what the chart makes with your values: \`helm template ${folder} | milvusc check -\`.`;
+  const help = `To check the chart with your values, run \`helm template ${folder} | milvusc check -\`.`;
   return failureNote({ ...failure, anchor }, "this chart was", help);
 }

@@ -62,13 +62,13 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
       return { ...place, why: "the project file has `render: false`", isDeclined: true };
 
     // A chart is checked with the values that are known. The base of an overlay is checked anyway.
-    const lack = missingInput && `${tool} cannot be given the input from ${missingInput}`;
+    const lack = missingInput && `milvusc can't give ${tool} the input from ${missingInput}`;
     if (lack && tool !== "helm") return { ...place, why: lack };
 
     const rendered = renderOne(renderer, side, { ...root, folder: tree.nameOf(folder) });
     if ("unavailable" in rendered)
       return lack && rendered.hasFailed
-        ? { ...place, why: `${lack}, and fails without it` }
+        ? { ...place, why: `${lack}, and ${tool} fails without it` }
         : { ...place, why: rendered.unavailable, hasFailed: rendered.hasFailed };
 
     // A name that ends in kustomization.yaml would make the readers take the output for one.
@@ -82,7 +82,10 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
 
     const view = results.find(({ state }) => state === "checked")?.view;
     if (view === undefined)
-      return { ...place, why: lack || `the output of ${tool} shows no Milvus that can be read` };
+      return {
+        ...place,
+        why: lack || `milvusc found no readable Milvus deployment in the output of ${tool}`,
+      };
 
     // Kustomize drops comments, and Helm those of values.
     const allows = [...rendered.loaded].flatMap((path) => allowsInText(tree.source(path)));
@@ -101,7 +104,7 @@ export function createRenderCheck(tree: Tree, run: YamlRun): RenderCheck {
       .map((finding) => inRepository(finding, tree, root, place.anchor, manifests));
     const at = spanOf(place.anchor, 0, 0);
     const notes = lack
-      ? noteOf([{ why: `${lack}, so the chart has only the other values`, at }])
+      ? noteOf([{ why: `${lack}, so the chart was rendered with the other values only`, at }])
       : [];
     return {
       ...place,

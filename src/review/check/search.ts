@@ -38,8 +38,9 @@ export async function checkFolder(folder: SelectedFolder, run: CheckRun): Promis
   const ignored = programsIn(path, sources, projects);
   if (ignored.length + sources.diagnostics.length > 0) return { programs: sources.open(ignored) };
   throw new UsageError(
-    `no .mvs files in ${path}, and no YAML file that deploys Milvus`,
-    "Name a file to see why it does not count. The search leaves out what .gitignore and .milvusc.yaml exclude.",
+    `found no cluster files (.mvs) in ${path}, and no YAML files that deploy Milvus`,
+    "To see why a file wasn't recognized, pass it by name. The search skips " +
+      "files that .gitignore or .milvusc.yaml excludes.",
   );
 }
 

@@ -47,7 +47,7 @@ export function unreadResult({
   isOversized,
 }: FileListing["closed"][number]): LintResult {
   const source = { name: path, text: "" };
-  const exclusion = "If it has no Milvus, add it to `exclude` in .milvusc.yaml.";
+  const exclusion = "If it has nothing to do with Milvus, add it to `exclude` in .milvusc.yaml.";
   const help = isOversized
     ? `Move the documents that deploy Milvus into a smaller file. ${exclusion}`
     : exclusion;
@@ -84,15 +84,17 @@ export function chartAbove(path: string, host: Host): string | undefined {
 }
 
 function chartNote(chart: string, group: readonly LintResult[], cause: Diagnostic): Diagnostic {
-  const why = group.every(isTemplate) ? "they are templates" : "the chart is not Milvus' own";
-  const help = `Check what the chart makes: \`helm template ${chart} | milvusc check -\`.`;
-  const what = `this file and ${group.length - 1} more of its chart were`;
+  const why = group.every(isTemplate)
+    ? "they are templates"
+    : "it isn't the official Milvus Helm chart";
+  const help = `To check the rendered chart, run \`helm template ${chart} | milvusc check -\`.`;
+  const what = `this file and ${group.length - 1} more in the same chart were`;
   return uncheckedNote({ why, at: cause.primary, help }, what);
 }
 
 function folderNote(group: readonly LintResult[], cause: Diagnostic): Diagnostic {
   const more = group.length - 1;
-  const what = more > 0 ? `this file and ${more} more in its folder were` : undefined;
+  const what = more > 0 ? `this file and ${more} more in the same folder were` : undefined;
   const why = more > 0 ? "they are templates" : cause.message.replace(/^(?:this|the) file/, "it");
   return uncheckedNote({ why, at: cause.primary, help: cause.help }, what);
 }
@@ -104,13 +106,13 @@ export function templateNote(source: SourceFile): Diagnostic {
 
   if (source.name.endsWith(".tf"))
     return uncheckedNote({
-      why: "milvusc does not evaluate Terraform",
+      why: "milvusc doesn't evaluate Terraform",
       at,
-      help: "Check what is installed: `helm get values RELEASE | milvusc check - --chart VERSION`.",
+      help: "To check the installed values, run `helm get values RELEASE | milvusc check - --chart VERSION`.",
     });
   return uncheckedNote({
-    why: "milvusc does not evaluate such files",
+    why: "milvusc can't evaluate this type of file",
     at,
-    help: "If it makes YAML, pipe that into `milvusc check -`.",
+    help: "If the file generates YAML, pipe that YAML into `milvusc check -`.",
   });
 }

@@ -32,7 +32,7 @@ export function replaceWithin(scalar: Span, pattern: string | RegExp, text: stri
     typeof pattern === "string"
       ? [written.lastIndexOf(pattern), pattern]
       : [match?.index ?? -1, match?.[0] ?? ""];
-  if (index === -1) throw new Unfixable("the value is not written out at this place", noCaution);
+  if (index === -1) throw new Unfixable("the value is defined somewhere else", noCaution);
 
   return edit(scalar.source, scalar.start + index, scalar.start + index + old.length, text);
 }
@@ -43,7 +43,7 @@ export function replaceValue(node: YamlNode, value: NewValue): Edit {
   const end = start + textOfSpan(node.at).trimEnd().length;
   const key = node.keyAt;
   const isPlain = key && /^\s*:\s*$/.test(source.text.slice(key.end, start));
-  if (!isPlain) throw new Unfixable("the value has an anchor, a tag or a comment", noCaution);
+  if (!isPlain) throw new Unfixable("the value has a YAML anchor, a tag or a comment", noCaution);
   if (commentsIn(source).some((comment) => start <= comment.start && comment.start < end))
     throw new Unfixable("the value has a comment, which would be lost", noCaution);
 
@@ -103,7 +103,7 @@ export function listToMap(list: YamlNode, values: Readonly<Record<string, NewEnt
   const items = itemsAt(list);
   const isWrittenOut = items.every((item) => item.at.start > start && isOnOneLine(item));
   if (!isWrittenOut || list.keyAt === undefined || list.keyAt.start > start)
-    throw new Unfixable("the list comes from an anchor", noCaution);
+    throw new Unfixable("the list comes from a YAML anchor", noCaution);
 
   const further = Object.fromEntries(
     Object.entries(values).filter(([name]) => !items.some(({ value }) => String(value) === name)),

@@ -99,7 +99,7 @@ export async function fixYaml(
     unfixed: [
       ...unwanted.map(({ finding, fix }) => ({
         finding,
-        reason: `--unsafe-fixes would ${fix.title}`,
+        reason: `its fix (${fix.title}) needs \`--unsafe-fixes\``,
       })),
       ...[...lastRound, ...unsafeRound].flatMap(({ skipped }) => skipped),
     ],

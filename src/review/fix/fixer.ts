@@ -68,7 +68,7 @@ export function refuseSwarm({ root }: View): void {
       (path[0] === "networks" && value === "overlay"),
   );
   if (isForSwarm)
-    throw new Unfixable("the file seems to be for Swarm, which does not support the fix");
+    throw new Unfixable("the file seems to be for Docker Swarm, which doesn't support this fix");
 }
 
 /** Returns the Compose documents in the order in which they are merged. */
@@ -91,7 +91,7 @@ export function findLayer(
   const layers = layersOf(view, service);
   const layer = layers.findLast(decides) ?? layers[0];
   if (layer === undefined)
-    throw new Unfixable(`${service.name} is defined in another file`, noCaution);
+    throw new Unfixable(`"${service.name}" is defined in another file`, noCaution);
   return layer;
 }
 
@@ -124,8 +124,7 @@ export function setEntries(map: YamlNode, entries: NewEntries): readonly Edit[] 
 /** Returns the path of a scalar in Helm values or in the operator's resource. */
 export function pathOfScalar({ root }: View, scalar: Span): readonly string[] {
   const [first, second] = leavesOf(root).filter(([, node]) => isSameSpan(scalar, node.at));
-  if (first === undefined)
-    throw new Unfixable("the value is not written out at this place", noCaution);
-  if (second) throw new Unfixable(`${second[0].join(".")} shares the value through an anchor`);
+  if (first === undefined) throw new Unfixable("the value is defined somewhere else", noCaution);
+  if (second) throw new Unfixable(`${second[0].join(".")} shares the value through a YAML anchor`);
   return first[0];
 }

@@ -33,12 +33,14 @@ const obstaclesOf = once(
       if (templateName.test(name) || templateMark.test(text)) return "is a template";
 
       const path = run.sources.pathOf(source);
-      if (path === undefined || run.host.kindOf(path) !== "file") return "is no regular file";
+      if (path === undefined || run.host.kindOf(path) !== "file") return "isn't a regular file";
       if (run.projects.isExcluded(name)) return "is excluded by the project file";
 
       const reading = run.host.read(path);
       if (reading.kind !== "text" || reading.text !== text) return "has the values inside a string";
-      return reading.byteOrderMark === "utf-16" ? "is UTF-16: save it as UTF-8" : undefined;
+      return reading.byteOrderMark === "utf-16"
+        ? "is encoded as UTF-16 instead of UTF-8"
+        : undefined;
     };
 
     const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
@@ -49,7 +51,7 @@ const obstaclesOf = once(
 export function refuseForeignFile(deployment: CheckedDeployment, { name }: SourceFile): void {
   const obstacles = obstaclesOf(deployment);
   // Such as a file that `extends` or `env_file` names.
-  const obstacle = obstacles.has(name) ? obstacles.get(name) : "may serve other projects too";
+  const obstacle = obstacles.has(name) ? obstacles.get(name) : "may also be used by other projects";
   if (obstacle) throw new Unfixable(`${name} ${obstacle}`, noCaution);
 }
 
@@ -67,7 +69,7 @@ export function refuseSharedAnchor({ target }: View, fields: readonly FieldEdit[
       target === "compose"
         ? paths.find(([section, service]) => section === "services" && !isMeant(service))?.[1]
         : paths[1]?.join(".");
-    if (sharer) throw new Unfixable(`${sharer} shares the value through an anchor`);
+    if (sharer) throw new Unfixable(`${sharer} shares the value through a YAML anchor`);
   }
 }
 
@@ -149,8 +151,8 @@ export function refuseRestartUnderLog({ target, stores }: View, replaced: readon
   const member = replaced.find((name) => store?.workloads.includes(name));
   if (member)
     throw new Unfixable(
-      `Woodpecker can drop rows while the members of ${member} restart in turn (unsafe-store-restart): ` +
-        "make the edit yourself, and stop Milvus before you deploy it",
+      `Woodpecker can lose rows while the replicas of "${member}" restart one at a time ` +
+        "(`unsafe-store-restart`), so make this change yourself and stop Milvus before you deploy it",
     );
 }
 
@@ -188,7 +190,7 @@ function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly
     ({ name }) => `\`# milvusc: allow ${disposalCode} for ${name} "REASON"\``,
   );
   throw new Unfixable(
-    `${losses[0].reason}; for disposable data outside production, add ${listed(comments)}`,
+    `${losses[0].reason} (if the data is disposable and this isn't production, add ${listed(comments)})`,
     { caution: losses[0].reason },
   );
 }
@@ -197,17 +199,18 @@ function refuseLostDisks(holders: readonly { workload: Workload; disks: readonly
 function refuseMountOverMilvus({ name, product, mounts }: Workload): void {
   if (product === "milvus" && mounts.some((mount) => isLasting(mount) && mount.path === "/milvus"))
     throw new Unfixable(
-      `the volume of ${name} is at /milvus, but its data is in /var/lib/milvus: see \`milvusc explain hidden-config\``,
+      `the volume for "${name}" is mounted at /milvus, but its data is in ` +
+        "/var/lib/milvus (see `milvusc explain hidden-config`)",
     );
 }
 
 function describeLoss(workload: Workload, disks: readonly Disk[]): string | undefined {
   if (disks.some(({ kind }) => kind === "none"))
-    return `${workload.name} has no volume for its data, which a new container would lose`;
+    return `"${workload.name}" has no volume for its data, so recreating its container would lose that data`;
 
   const isUnknown = disks.length === 0 || disks.some(({ source }) => source.kind === "unknown");
   return isUnknown || hasGuessedFolders(workload)
-    ? `the files do not show that ${workload.name} keeps its data on a volume`
+    ? `the files don't show whether "${workload.name}" keeps its data on a volume`
     : undefined;
 }
 

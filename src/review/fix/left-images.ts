@@ -62,7 +62,7 @@ function findReason({ unfixed }: FixedYaml, { image, at, workload }: PulledImage
 
   // The members of a store share one finding.
   const ofStore = alike.find(({ finding }) => finding.component === workload.component);
-  return ofStore?.reason ?? "its finding is accepted, or its service was not checked";
+  return ofStore?.reason ?? "an `allow` suppresses its finding, or its service wasn't checked";
 }
 
 function withAdvice(reason: string, image: string): string {
@@ -105,7 +105,7 @@ const imageName = /(?<=[\s"'=]|:-)[\w./]+\/[\w-]+(?::[\w.${}:-]*\w)?/g;
 function findInText(source: SourceFile): readonly LeftImage[] {
   return [...source.text.matchAll(lineWithImage)].flatMap(({ 0: line, index }) =>
     (line.match(imageName) ?? []).filter(findWithdrawal).map((image) => {
-      const reason = "it is outside the hand-written deployments of Milvus that were checked";
+      const reason = "it isn't part of the Milvus deployments in your own YAML that were checked";
       const hasTagApart = line.includes("repository");
       return {
         image,

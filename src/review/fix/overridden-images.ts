@@ -37,7 +37,7 @@ function refuseKustomized(image: string, kustomizations: readonly SourceFile[]):
       (entry) => withoutTag(textAt(entry, "name") ?? "") === withoutTag(image),
     );
   const file = kustomizations.find(setsImage);
-  if (file) throw new Unfixable(`${file.name} sets this image: change it there`);
+  if (file) throw new Unfixable(`${file.name} sets this image, so change it there`);
 }
 
 /** Nothing says which files Helm gets together. A value that is added to one would hide that of an earlier one. */
@@ -60,8 +60,8 @@ function refuseHiddenValues(
     .find((other) => isSame(other.valuesPath, valuesPath) && isOtherChoice(other.image));
   if (chosen)
     throw new Unfixable(
-      `${chosen.at.source.name} names ${chosen.image}: if Helm gets both files, check them with --merge, ` +
-        `and otherwise write \`${valuesPath.join(".")}\` yourself`,
+      `${chosen.at.source.name} sets the image to ${chosen.image} (if you pass both files to Helm, check ` +
+        `them together with \`--merge\`; otherwise set \`${valuesPath.join(".")}\` yourself)`,
     );
 }
 

@@ -25,7 +25,7 @@ export function createProgramGuard(host: Host, root: string | undefined): FixGua
     await projects.load(host.paths.dirname(finding.primary.source.name));
     try {
       if (projects.applyAllows([finding]).length === 0)
-        throw new Unfixable("the project file accepts the finding");
+        throw new Unfixable("an `allow` in the project file suppresses this finding");
       for (const cluster of clusters)
         await refuseUsedPorts(listPorts(finding, cluster), cluster, clusters, { host, root });
       return finding;
@@ -60,7 +60,9 @@ async function refuseUsedPorts(
     ),
   );
   if (client)
-    throw new Unfixable(`an \`external\` store of ${client.deployment.name} may use this port`);
+    throw new Unfixable(
+      `an \`external\` data store of cluster "${client.deployment.name}" may use this port`,
+    );
 
   for (const output of await outputsBesideApplications(host, cluster, root)) {
     const view = await mergedViewOf(output);

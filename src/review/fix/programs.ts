@@ -91,12 +91,12 @@ async function describePrice(
   const describeSize = (cluster: Resolved): string => {
     const size = sizeOf(cluster.deployment);
     const line = target?.size?.(cluster) ?? sizeLine(size);
-    return size.cpuMillicores.limit > 0 ? line : `${line}, no cores set`;
+    return size.cpuMillicores.limit > 0 ? line : `${line}, no CPU limits set`;
   };
 
   const [old, now] = [before ? describeSize(before) : "unknown", describeSize(after)];
   if (old === now) return [];
   return [
-    `The patch changes the size of ${after.deployment.name}:\n  before: ${old}\n  after:  ${now}`,
+    `These fixes change the size of cluster "${after.deployment.name}":\n  before: ${old}\n  after:  ${now}`,
   ];
 }

@@ -43,7 +43,7 @@ function compareStates({ before, after, platform }: Trial): readonly ComparedVie
 
   return before.views.map((old, cluster) => {
     const now = after.views[cluster];
-    if (now === undefined) throw new Unfixable("milvusc cannot edit this form of YAML");
+    if (now === undefined) throw new Unfixable("milvusc can't edit YAML that is written this way");
 
     const unread = harmlessUnread({ view: old, read }, { view: now, read }).map(({ why }) => why);
     return compareViews(old, now, platform, [...unread, ...findHarmlessScripts(old, now)]);
@@ -62,7 +62,8 @@ export function proveHarmless(trial: Trial, candidates: readonly Candidate[]): v
   }
 
   const added = findNewFinding(trial, candidates);
-  if (added) throw new Unfixable(`the edit would add ${added.code}: ${added.message}`);
+  if (added)
+    throw new Unfixable(`the fix would cause a new \`${added.code}\` finding: ${added.message}`);
 }
 
 function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
@@ -74,8 +75,8 @@ function refuseRisk(compared: ComparedViews, isDisposable: IsDisposable): void {
   const risk = changes
     .filter(({ code }) => code !== recreatedStore.code && code !== "left-in-place")
     .find(({ rank, needsManualStep }) => isAtLeastRank(rank, "refused") || needsManualStep);
-  if (risk) throw new Unfixable(`\`diff\` would report ${risk.code}: ${risk.message}`);
-  if (seriesUpgrade(comparison)) throw new Unfixable("Milvus would change its release series");
+  if (risk) throw new Unfixable(`\`milvusc diff\` would report \`${risk.code}\`: ${risk.message}`);
+  if (seriesUpgrade(comparison)) throw new Unfixable("the fix would change Milvus's minor version");
 }
 
 /** A variant may lay its own interval over the one that the fix has shortened. */
@@ -88,7 +89,9 @@ function refuseSlowWait({ comparison: { before, after } }: ComparedViews): void 
     .filter(({ name }) => isAwaitedIn(after, name) && !isAwaitedIn(before, name))
     .find((server) => findSlowIntervals(server).length > 0);
   if (slow)
-    throw new Unfixable(`Milvus would wait long for the first health check of ${slow.name}`);
+    throw new Unfixable(
+      `Milvus would wait a long time for the first health check of "${slow.name}"`,
+    );
 }
 
 function refuseOtherFields(
@@ -103,7 +106,7 @@ function refuseOtherFields(
   const other = changedPaths(before.root.value, after.root.value).find(
     (path) => !isAnnounced(path) && !path[0]?.startsWith("x-"),
   );
-  if (other) throw new Unfixable(`the edit would also change ${other.join(".")}`);
+  if (other) throw new Unfixable(`the fix would also change ${other.join(".")}`);
 }
 
 const weights = { note: 0, warning: 1, error: 2 } as const;
@@ -148,7 +151,7 @@ export function proveFindingsGone(
   const keys = ["code", "message"] as const;
   const stays = ({ finding }: Candidate): boolean =>
     countAlike(after, finding, keys) >= countAlike(before, finding, keys);
-  if (candidates.some(stays)) throw new Unfixable("the finding would stay after the edit");
+  if (candidates.some(stays)) throw new Unfixable("the fix wouldn't resolve the finding");
 }
 
 /** Another deployment may lay its own image or command over the edited file. The fixes were made for `fixed`. */
@@ -173,13 +176,13 @@ export function proveFitsOther({ before, after }: Trial, fixed: State): void {
 
       const image = currentText(now?.image);
       if (image !== currentText(old.image) && !images.includes(image))
-        throw new Unfixable(`${old.name} would get the image ${image}`);
+        throw new Unfixable(`"${old.name}" would switch to the image ${image}`);
 
       const [oldTest, test] = [old, now].map(
         (service) => get(service?.node, "healthcheck", "test")?.value,
       );
       if (!isSame(oldTest, test) && !isSame(test, workingTestOf(context, old)))
-        throw new Unfixable(`${old.name} has an image that needs another health check`);
+        throw new Unfixable(`"${old.name}" has an image that needs a different health check`);
     }
   }
 }

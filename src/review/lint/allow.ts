@@ -33,7 +33,7 @@ export function applyAllows(
       report("invalid-allow", "unknown", {
         at,
         params: { code },
-        help: "Use the code in the brackets of the finding.",
+        help: "Use the code that is shown in square brackets in the finding.",
       });
     else if (
       isComplete &&

@@ -30,7 +30,9 @@ export function markChartAssumptions(
     alternatives.every((others) =>
       others.some((other) => other.code === code && other.primary.start === primary.start),
     );
-  const hint = `This assumes chart ${view.chart?.text}: name yours with --chart.`;
+  const hint =
+    `This finding assumes Helm chart ${view.chart?.text}. If you use a ` +
+    "different version, pass it with `--chart`.";
   return findings.map((finding) =>
     !needsTrial(finding) || holdsForAll(finding)
       ? finding

@@ -102,7 +102,7 @@ export function checkClusters(
   }
   if (clusters > mostClusters)
     unread.push({
-      why: `only ${mostClusters} of ${clusters} clusters are read`,
+      why: `milvusc only read ${mostClusters} of the ${clusters} clusters`,
       at: first.root.at,
     });
   // A finding at the same words says more than the note would. A default has no words of its own.
@@ -169,7 +169,7 @@ export function mergeRepeats(
       group,
       ({ primary }) => `${primary.source.name} ${primary.start}`,
     );
-    const others = more.map(({ primary }) => ({ span: primary, message: "and here" }));
+    const others = more.map(({ primary }) => ({ span: primary, message: "also here" }));
     return first ? { ...first, labels: [...first.labels, ...others] } : [];
   });
 }

@@ -75,7 +75,7 @@ function unreadCommand(
   const has = (key: string) => get(node, key) !== undefined;
   const isComplete =
     isWhole(node) || isWholeFile || (has("ports") && (has("volumes") || has("environment")));
-  const why = `${name} has no ${image ? "command" : "image"}`;
+  const why = `"${name}" has no ${image ? "command" : "image"}`;
   if (has("extends") || !isComplete || !(image || has("build"))) return { why, at, hides: "all" };
   if (has("build") || originOf(currentText(image)) === "milvus") return undefined;
   return { why, at, workload: name, hides: "settings" };

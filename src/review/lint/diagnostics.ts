@@ -28,17 +28,17 @@ export function isProjectFile(name: string): boolean {
 export const projectCodes = defineCodes({
   "invalid-project-file": {
     severity: "error",
-    summary: "the project file `.milvusc.yaml` has a mistake",
+    summary: "the project file `.milvusc.yaml` has an error",
     background:
-      "`check` and `diff` stop, because they cannot know which files and findings you want.",
+      "`check` and `diff` stop, because they can't tell which files and findings you want.",
     source: "milvusc explain checking-yaml",
     messages: {
       syntax: message`invalid YAML: ${"problem"}`,
       unknown: message`unknown ${"what"} "${"name"}"`,
       expected: message`${"what"} must be ${"expected"}`,
-      missing: message`this entry needs "${"key"}"`,
-      twice: message`"${"key"}" is written twice`,
-      unreadable: message`cannot read the project file: ${"reason"}`,
+      missing: message`this entry is missing "${"key"}"`,
+      twice: message`"${"key"}" appears twice`,
+      unreadable: message`couldn't read the project file: ${"reason"}`,
       second: message`this folder has two project files`,
     },
     examples: {
@@ -49,12 +49,12 @@ export const projectCodes = defineCodes({
   },
   "ignored-project-setting": {
     severity: "warning",
-    summary: "a project file, or an entry of its `overrides`, applies to nothing",
-    background: "The files are checked and compared without these settings.",
+    summary: "a project file, or an entry in its `overrides`, has no effect",
+    background: "Your files are checked and compared without these settings.",
     source: "milvusc explain checking-yaml",
     messages: {
-      name: message`this file is not read: the name of the project file starts with a dot`,
-      override: message`these paths match no YAML file`,
+      name: message`milvusc ignores this file, because the project file's name must start with a dot`,
+      override: message`these paths don't match any YAML file`,
     },
     examples: {
       wrong:
@@ -81,12 +81,12 @@ export const fileCodes = defineCodes({
   "invalid-allow": {
     severity: "warning",
     summary: "a `# milvusc: allow` comment has an unknown code or no reason",
-    background: "The comment suppresses nothing.",
-    help: 'Write `# milvusc: allow CODE "reason"` or `# milvusc: allow CODE for COMPONENT "reason"`.',
+    background: "The comment doesn't suppress anything.",
+    help: 'Use `# milvusc: allow CODE "reason"` or `# milvusc: allow CODE for COMPONENT "reason"`.',
     source: "milvusc explain checking-yaml",
     messages: {
-      form: message`expected a code and a reason in double quotes`,
-      unknown: message`unknown code "${"code"}"`,
+      form: message`this \`allow\` comment needs a code, followed by a reason in double quotes`,
+      unknown: message`this \`allow\` comment has an unknown code, "${"code"}"`,
     },
     examples: {
       wrong: values("# milvusc: allow even-quorum", publicMinio),
@@ -100,28 +100,29 @@ export const fileCodes = defineCodes({
   "mismatched-release": {
     severity: "error",
     summary:
-      "a hand-written Application or HelmRelease does not fit the emitted values that it installs",
+      "your own Application or HelmRelease doesn't match the generated Helm values that it installs",
     background:
-      "Another chart may ignore some of the values. With another release or namespace, the emitted network " +
-      "policies, Services and backups miss the pods.",
+      "A different chart version may ignore some of the values. With a different release name or " +
+      "namespace, the generated network policies, Services and backups won't find the pods.",
     source: "milvusc explain gitops",
     messages: {
-      differs: message`the ${"setting"} is ${"text"} here, but ${"file"} was built for ${"built"}`,
-      bypassed: message`this installs ${"file"} without the patches that were built with it`,
-      selector: message`with ${"file"}, the chart gives Pulsar's Job two keys "nodeSelector", which Kustomize rejects`,
+      differs: message`the ${"setting"} is set to ${"text"} here, but ${"file"} was generated for ${"built"}`,
+      bypassed: message`this installs ${"file"} without the patches that were generated with it`,
+      selector: message`with ${"file"}, the Helm chart renders Pulsar's Job with a duplicate "nodeSelector" key, which
+        Kustomize rejects`,
     },
     examples: { wrong: installing("5.0.16"), right: installing("5.0.19") },
   },
   "partly-checked": {
     severity: "note",
-    summary: "a part of the deployment could not be read",
-    why: "Findings that depend on it are not reported.",
+    summary: "some checks were skipped, because milvusc couldn't read part of the deployment",
+    why: "There may be problems that milvusc didn't report.",
     background:
-      "`check --strict` fails if nothing of a deployment was checked. Follow the help of the note, or accept it in " +
-      ".milvusc.yaml: `allow: [{ code: partly-checked, paths: [PATH], reason: REASON }]`.",
+      "`check --strict` fails if a deployment wasn't checked at all. Follow the note's help, or accept it in " +
+      ".milvusc.yaml with `allow: [{ code: partly-checked, paths: [PATH], reason: REASON }]`.",
     source: "milvusc explain checking-yaml",
     messages: {
-      parts: message`not everything was checked: ${"parts"}`,
+      parts: message`some checks were skipped: ${"parts"}`,
       whole: message`${"what"} not checked: ${"reason"}`,
     },
     examples: {
@@ -131,9 +132,10 @@ export const fileCodes = defineCodes({
   },
   "no-milvus": {
     severity: "note",
-    summary: "a YAML file deploys no Milvus",
+    summary: "a YAML file doesn't deploy Milvus",
     background:
-      "milvusc checks Compose files, manifests, values of the Milvus chart and the operator's resource.",
+      "milvusc checks Compose files, Kubernetes manifests, values for the " +
+      "Milvus Helm chart, and Milvus Operator resources.",
     source: "milvusc explain checking-yaml",
     messages: {
       none: message`no Milvus found in this file`,

@@ -47,18 +47,19 @@ export function checkInstalledOutput(
     if (text === undefined || built === undefined || text === built || placeholder.test(text))
       continue;
 
-    const forRunning = `But if the cluster runs already, write \`${setting} ${text}\` into \`target helm\`.`;
+    const forRunning = `If the cluster is already running, set \`${setting} ${text}\` in \`target helm\` instead.`;
     report("mismatched-release", "differs", {
       at: node?.at ?? release.at,
       params: { setting, text, file, built },
       severity: isCertain ? "error" : "warning",
-      help: setting === "chart" ? `Write ${built} here.` : `Write ${built} here. ${forRunning}`,
+      help:
+        setting === "chart" ? `Change this to ${built}.` : `Change this to ${built}. ${forRunning}`,
     });
   }
 
   const warning = { at: release.at, params: { file }, severity: "warning" } as const;
   if (gitOpsToolIn(output.files)) {
-    const help = "Install its folder instead: see `milvusc explain gitops`.";
+    const help = "Install the whole generated folder instead. See `milvusc explain gitops`.";
     report("mismatched-release", "bypassed", { ...warning, help });
   }
 
@@ -69,7 +70,8 @@ export function checkInstalledOutput(
     entriesAt(output.root, "pulsarv3", "pulsar_metadata", "nodeSelector").length > 0
   ) {
     const help =
-      "Write `gitops argo-cd` or `gitops flux`, and install the folder: see `milvusc explain gitops`.";
+      "Add `gitops argo-cd` or `gitops flux` to the cluster file, and install " +
+      "the generated folder. See `milvusc explain gitops`.";
     report("mismatched-release", "selector", { ...warning, help });
   }
   return log.diagnostics;

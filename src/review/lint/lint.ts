@@ -188,7 +188,8 @@ function lintDeployment(found: FoundDeployment, plan: Run): LintResult {
 }
 
 const hiddenHelp =
-  "Check the whole deployment: pipe `docker compose config` or `kustomize build` into `milvusc check -`.";
+  "To check the whole deployment, pipe the output of `docker compose " +
+  "config` or `kustomize build` into `milvusc check -`.";
 
 function clusterPlanOf({ sources, reading }: FoundDeployment, plan: Run): ClusterPlan {
   const { environment } = plan.optionsOf(sources[0]);
@@ -233,8 +234,8 @@ function lintRelease(found: FoundDeployment, plan: Run): LintResult {
 function lintPart(found: FoundDeployment & { readonly at: Span }, plan: Run): LintResult {
   const { sources, view, release, at } = found;
   const help =
-    "Check what is installed: `helm get values RELEASE | milvusc check - --chart VERSION`.";
-  const why = "this file does not have all values of the Milvus chart";
+    "To check the installed values, run `helm get values RELEASE | milvusc check - --chart VERSION`.";
+  const why = "this file only has some of the values for the Milvus Helm chart";
   const note = noteOf([{ why, at, help: release?.publisher && help }]);
   const diagnostics = [...findingsOf(found, plan).filter(isLocal), ...note];
   return {
@@ -265,8 +266,9 @@ function whyForeign({ sources, view }: FoundDeployment): Diagnostic {
   if (view === undefined)
     return noMilvus(
       start,
-      "it is not a Compose file, a manifest or values of the Milvus chart",
-      "A Compose file needs `services:`. If these are values of the Milvus chart, name its version with --chart.",
+      "it isn't a Compose file, a Kubernetes manifest or a values file for the Milvus Helm chart",
+      "A Compose file needs a `services:` key. If these are values for the " +
+        "Milvus Helm chart, pass the chart version with `--chart`.",
     );
   const hidden = view.unread.find(({ hides }) => hides !== "settings");
   return noMilvus(hidden?.at ?? start, hidden?.why);
@@ -281,10 +283,11 @@ export function noMilvus(at: Span, reason?: string, help?: string): Diagnostic {
 }
 
 function otherChartNote(at: Span, { name }: SourceFile = at.source): Diagnostic {
-  const why = "the chart is not Milvus' own, so milvusc does not know its values";
+  const why =
+    "it doesn't use the official Milvus Helm chart, so milvusc doesn't know what its values mean";
   const help =
-    "Check what the chart makes: `helm template … | milvusc check -`. " +
-    "If it is a copy of Milvus' own, check the values with --chart VERSION. " +
-    "If it is a new major version of that, update milvusc.";
+    "To check the rendered chart, run `helm template … | milvusc check -`. If it's a " +
+    "copy of the official chart, check the values with `--chart VERSION`. If it's a new " +
+    "major version of the official chart, update milvusc.";
   return uncheckedNote({ why, at, help }, name === at.source.name ? undefined : `${name} was`);
 }

@@ -21,9 +21,9 @@ export function mountedFile(
   const { mount, below } = mounted;
   const name = mount.kind === "folder" ? resolvedOf(mount.source) : undefined;
   const source = name && load?.(below ? `${name}/${below}` : name, view.root.at.source);
-  if (!source) return unknown(`${path} is not read`);
+  if (!source) return unknown(`milvusc couldn't read ${path}`);
   if (!("problem" in source)) return layerOfFile(source);
   return below && source.problem !== "outside" && !source.exists
     ? undefined
-    : unknown(`${path} is not read`);
+    : unknown(`milvusc couldn't read ${path}`);
 }

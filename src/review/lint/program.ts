@@ -31,7 +31,7 @@ const translations = new Map<string, Translation>([
       isLocal: true,
       isTolerated: true,
       unless: isCopiedKey,
-      help: "Compare it with the milvus.yaml of this release.",
+      help: "Compare the setting with the default milvus.yaml of this Milvus version.",
     },
   ],
 ]);
@@ -71,7 +71,7 @@ export function checkAsProgram(context: LintContext): RuleResult {
   }
   const skipped = others.slice(mostKinds, mostKinds + 1).map(
     ({ at }): Unread => ({
-      why: `more than ${mostKinds} services differ from the first of their role`,
+      why: `more than ${mostKinds} services are configured differently from the first service with the same role`,
       at,
       hides: "settings",
     }),
@@ -142,7 +142,7 @@ function checkAs(context: LintContext, version: string): RuleResult {
     // The decompiler writes DEL for a line break. No rule is about such a long value.
     .filter(({ primary }) => !textOfSpan(primary).includes("\u007f"))
     .map(({ primary }) => ({
-      why: "the rules cannot take this value",
+      why: "milvusc can't interpret this value",
       at: program.origin(primary),
     }));
   const open = openValues(view).map((value) => ({

@@ -111,9 +111,14 @@ class ProjectReader {
       return undefined;
     }
     for (const at of file.repeatedKeys)
-      this.#report(code, "twice", { at, params: { key: textOfSpan(at) }, help: "Merge the two." });
+      this.#report(code, "twice", {
+        at,
+        params: { key: textOfSpan(at) },
+        help: "Merge the two into one.",
+      });
     const [root, second] = file.documents;
-    if (second) this.#expected(second, "the file", "one document", "Remove the line `---`.");
+    if (second)
+      this.#expected(second, "the file", "a single YAML document", "Remove the `---` line.");
     return root && this.#isMap(root, "the file", topKeys) ? root : undefined;
   }
 
@@ -129,7 +134,9 @@ class ProjectReader {
     this.#report(code, "unknown", {
       at,
       params: { what: "code", name: allowed },
-      help: meant(allowed, this.#knownCodes) ?? "Use the code in the brackets of the finding.",
+      help:
+        meant(allowed, this.#knownCodes) ??
+        "Use the code that is shown in square brackets in the finding.",
     });
     return undefined;
   }
@@ -151,7 +158,7 @@ class ProjectReader {
   #version(node: YamlNode | undefined, key: string): string | undefined {
     const [version, place] = [this.#text(node, key)?.replace(/^v/, ""), get(node, key)];
     if (!place || version === undefined || /^\d+\.\d+\.\d+$/.test(version)) return version;
-    this.#expected(place, `"${key}"`, "a version of three numbers");
+    this.#expected(place, `"${key}"`, "a version of the form X.Y.Z");
     return undefined;
   }
 
@@ -171,24 +178,24 @@ class ProjectReader {
     if (node.tag !== undefined) this.#expected(node, what, "text", quoteHelp);
     else if (!text) this.#expected(node, what, "text");
     else if (/(?:^|\/)\.\.(?:\/|$)/.test(text))
-      this.#expected(node, what, "inside the folder of this file");
+      this.#expected(node, what, "inside this file's folder");
     else if (text.includes(", "))
-      this.#expected(node, what, "an item of its own", "Write `[a, b]`.");
-    else if (/\\\w/.test(text)) this.#expected(node, what, "written with / between its parts");
+      this.#expected(node, what, "a separate list item", "Use a list, such as `[a, b]`.");
+    else if (/\\\w/.test(text)) this.#expected(node, what, "written with forward slashes");
     else return /^\.\/?$/.test(text) ? "*" : text.replace(/(?<=^!?)\.\//, "/");
     return undefined;
   }
 
   #entries(root: YamlNode | undefined, key: string, keys: readonly string[]): readonly YamlNode[] {
     const list = get(root, key);
-    const help = `Start each entry with a dash: \`- ${keys[0]}: …\`.`;
+    const help = `Start each entry with a dash, as in \`- ${keys[0]}: …\`.`;
     if (list && !list.items) this.#expected(list, `"${key}"`, "a list", help);
     return (list?.items ?? []).filter((one) => this.#isMap(one, `each entry of "${key}"`, keys));
   }
 
   /** Reports anything but a map, and its unknown keys. */
   #isMap(node: YamlNode, what: string, keys: readonly string[]): boolean {
-    const help = `Its keys are: ${keys.join(", ")}.`;
+    const help = `The valid keys are: ${keys.join(", ")}.`;
     if (!node.fields) this.#expected(node, what, "a map", help);
     for (const [name, { keyAt, at }] of entriesAt(node).filter(([key]) => !keys.includes(key)))
       this.#report(code, "unknown", {
@@ -211,7 +218,8 @@ class ProjectReader {
 
   #text(node: YamlNode | undefined, key: string): string | undefined {
     const [value, text] = [get(node, key), textAt(node, key)?.trim()];
-    if (value && !text) this.#expected(value, `"${key}"`, text === "" ? "filled in" : "one value");
+    if (value && !text)
+      this.#expected(value, `"${key}"`, text === "" ? "non-empty" : "a single value");
     return text || undefined;
   }
 
@@ -220,7 +228,7 @@ class ProjectReader {
   }
 }
 
-const quoteHelp = "Put a path that starts with * or ! in double quotes.";
+const quoteHelp = "If a path starts with * or !, put it in double quotes.";
 
 function meant(word: string, names: readonly string[]): string | undefined {
   const near = suggest(word, names);

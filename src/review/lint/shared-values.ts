@@ -26,7 +26,7 @@ export function acrossEnvironments<T extends CheckedValues>(results: readonly T[
       if (affected.some(({ base }) => base === undefined)) return finding;
       return {
         ...finding,
-        primaryLabel: `with ${listed(affected.map(({ sources }) => sources[0].name))}`,
+        primaryLabel: `when combined with ${listed(affected.map(({ sources }) => sources[0].name))}`,
       };
     });
     return { ...result, diagnostics };

@@ -27,18 +27,20 @@ export function unreadOf(context: LintContext): readonly UnreadPart[] {
     chart && lastKnownChartBefore(chart.text)
       ? [
           {
-            why: `milvusc does not know chart ${chart.text}${view.isChartAssumed ? ", which it assumes" : ""}`,
+            why:
+              "milvusc doesn't know Helm chart " +
+              `${chart.text}${view.isChartAssumed ? ", which it assumes that you use" : ""}`,
             at: chart.at ?? at,
             help: view.isChartAssumed
-              ? "Name your chart with --chart."
+              ? "Pass your chart version with `--chart`."
               : describeUnknownChart(chart.text),
           },
         ]
       : [];
   const archive = {
-    why: `the chart's repository is archived, so milvusc assumes chart ${chart?.text}`,
+    why: `the Helm chart's repository is archived, so milvusc assumes chart ${chart?.text}`,
     at,
-    help: `Name your chart with --chart. Newer charts are at ${chartRepository}.`,
+    help: `Pass your chart version with \`--chart\`. Newer charts are at ${chartRepository}.`,
   };
 
   return [
@@ -58,19 +60,22 @@ function describeInexactVersion(view: View): Omit<UnreadPart, "at"> {
   if (milvus.kind === "unknown")
     return {
       why: milvus.why,
-      help: `Name the version with --milvus${chart ? " or --chart" : ""}.`,
+      help: `Pass the version with \`--milvus\`${chart ? " or `--chart`" : ""}.`,
     };
 
   const [prerelease] = listPrereleases(view);
-  const why = `milvusc does not know Milvus ${prerelease ?? milvus.text}`;
+  const why = `milvusc doesn't know Milvus ${prerelease ?? milvus.text}`;
   if (isNewerSeries(milvus.text))
     return {
       why,
-      help: `Update milvusc. It has checked the files as for Milvus ${lineOf(milvus.text).name}.`,
+      help:
+        "Update milvusc. For now, it has checked the files as if they " +
+        `were for Milvus ${lineOf(milvus.text).name}.`,
     };
   return {
     why,
-    help: prerelease && "For a pre-release, rules that need the exact release are silent.",
+    help:
+      prerelease && "For a pre-release, milvusc skips the checks that depend on the exact version.",
   };
 }
 
@@ -83,16 +88,16 @@ function absentObjects(context: LintContext): readonly UnreadPart[] {
     address?.at &&
     /^(?!localhost)[\w-]+$/.test(host) &&
     !objectNamed(view, "Service", host)
-      ? { why: `Service ${host} is not in the files`, at: address.at }
+      ? { why: `Service "${host}" isn't in these files`, at: address.at }
       : [],
   );
   const claims = servers
     .flatMap(({ mounts }) => mounts)
     .flatMap(({ isExternal, source: { text, at } }) =>
-      isExternal && at ? { why: `PersistentVolumeClaim ${text} is not in the files`, at } : [],
+      isExternal && at ? { why: `PersistentVolumeClaim "${text}" isn't in these files`, at } : [],
     );
   const help =
-    "Name all files of the deployment together. Without these objects, Milvus does not start.";
+    "Pass all of the deployment's files to `milvusc check` together. Milvus won't start without these objects.";
   return [...services, ...claims].map((one) => ({ ...one, help }));
 }
 

@@ -59,18 +59,18 @@ function ownSetting(key: string, context: Context): (Setting & { readonly at: Sp
 function rootPassword(context: Context): readonly Need[] {
   const { deployment } = context.resolved;
   if (!deployment.authorization || deployment.rootPassword !== undefined) return [];
-  const why = 'It logs in as root with the default password "Milvus", so each run would fail.';
-  const help =
-    'Put the password into a Secret, and write `authorization on { root secret "NAME" }`.';
+  const why =
+    'The backup job logs in as root with the default password "Milvus", so every run will fail.';
+  const help = 'Put the password in a Secret, and use `authorization on { root secret "NAME" }`.';
 
   const setting = ownSetting(rootPasswordKey, context);
   if (setting !== undefined && setting.value.text !== "Milvus")
-    return [{ what: "this password of root", at: setting.at, why, help }];
+    return [{ what: "this root password", at: setting.at, why, help }];
 
   const [given] = givenSettings(deployment, context.target.name);
   if (given === undefined) return [];
   const file = passwordsOf(deployment, context.target.name)?.file;
-  const what = `a password of root that ${file} may set in ${keyText(given)}`;
+  const what = `any root password that ${file} sets in ${keyText(given)}`;
   return [{ what, at: passwordsPlace(context), why, help }];
 }
 
@@ -81,10 +81,10 @@ function certificate(context: Context): readonly Need[] {
 
   return [
     {
-      what: "the TLS of Milvus that your overrides turn on",
+      what: "the TLS settings that your overrides turn on",
       at: setting.at,
-      why: "It connects without TLS, so each run would fail.",
-      help: 'Write `tls server { certificate secret "NAME" }` in place of these values.',
+      why: "The backup job connects to Milvus without TLS, so every run will fail.",
+      help: 'Use `tls server { certificate secret "NAME" }` instead of these values.',
     },
   ];
 }
@@ -103,10 +103,12 @@ function objectLogin(context: Context): readonly Need[] {
   const { product } = dependencyOf(deployment, "objects");
   return [
     {
-      what: `this login for ${product}`,
+      what: `these credentials for ${product}`,
       at,
-      why: "It reads Milvus' files from the object store with another login, so each run would fail.",
-      help: `Write \`credentials secret "NAME"\` or \`credentials given\` in the block of ${product}.`,
+      why:
+        "The backup job reads Milvus's files from the object store with " +
+        "different credentials, so every run will fail.",
+      help: `Add \`credentials secret "NAME"\` or \`credentials given\` in the block of ${product}.`,
     },
   ];
 }
@@ -133,8 +135,10 @@ function objectAccess(context: Context): readonly Need[] {
     return {
       what: key,
       at: setting.at,
-      why: "It reaches the object store as the statements describe it, and may fail.",
-      help: "Say this in the block of `external`. If the backup works without it, `allow` this warning.",
+      why: "The backup job connects to the object store using only the cluster file's statements, so it may fail.",
+      help:
+        "Move this setting into the `external` block. If backups work " +
+        "without it, suppress this warning with `allow`.",
     };
   });
 }
@@ -144,12 +148,13 @@ function identity({ resolved, target, view, backup, isOwn }: Context): readonly 
   const options = readSettings(resolved.deployment, target.name);
   const isAnnotated = metadataOf(backup, options, "serviceaccount", "annotations") !== undefined;
   if (!backup.cloudIdentity?.length || options.identity !== undefined || isAnnotated) return [];
-  const why = "Its pods have a ServiceAccount of their own, so the object store would refuse them.";
+  const why =
+    "The backup pods have their own ServiceAccount, so the object store will deny them access.";
 
   const annotated = Object.entries(bindings).flatMap(([cloud, { annotation }]) => {
     const value = view.values?.value("serviceAccount", "annotations", annotation);
     if (!isOwn(value?.at)) return [];
-    const help = `Write \`identity ${cloud} "${value.text}"\` in \`target ${target.name}\`, in place of this value.`;
+    const help = `Use \`identity ${cloud} "${value.text}"\` in \`target ${target.name}\` instead of this value.`;
     return { what: "this cloud identity", at: value.at, why, help };
   });
   if (annotated.length > 0) return annotated;
@@ -160,8 +165,10 @@ function identity({ resolved, target, view, backup, isOwn }: Context): readonly 
     view.values?.value("components", "serviceAccountName"),
   ].find((value) => isOwn(value?.at));
   if (account?.at === undefined) return [];
-  const help = `Give it the same in \`target ${target.name}\`: \`annotate serviceaccount ${backup.name} KEY VALUE\`.`;
+  const help =
+    "Give the backup job the same identity by adding `annotate serviceaccount " +
+    `${backup.name} KEY VALUE\` to \`target ${target.name}\`.`;
   return [
-    { what: `the cloud identity of the ServiceAccount ${account.text}`, at: account.at, why, help },
+    { what: `the cloud identity of ServiceAccount "${account.text}"`, at: account.at, why, help },
   ];
 }

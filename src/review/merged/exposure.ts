@@ -17,12 +17,12 @@ interface Field {
 
 function fieldsOf(view: View): readonly Field[] {
   const type = {
-    subject: "the type of the Service",
+    subject: "the Service type",
     setting: "service",
     usual: "ClusterIP",
   } as const;
-  const hosts = { subject: "the host of the Ingress", setting: "ingress" } as const;
-  const tls = { subject: "TLS of the Ingress", setting: "ingress" } as const;
+  const hosts = { subject: "the Ingress host", setting: "ingress" } as const;
+  const tls = { subject: "the Ingress's TLS configuration", setting: "ingress" } as const;
 
   if (view.chart === undefined) {
     const role = ["components", clientRoleOf(view)?.name ?? ""];

@@ -19,7 +19,7 @@ export interface OwnLintPlan {
 const programCodes: Readonly<Record<string, string>> = { "unmounted-data": "ephemeral-data" };
 
 const quoteHelpForSet =
-  "`set` reads its value as YAML. Put single quotes inside the double ones, as in `\"'true'\"`.";
+  "`set` parses its value as YAML. To get a string, put single quotes inside the double quotes, as in `\"'true'\"`.";
 
 export function lintOwnValues(output: ReadBack, stated: View, plan: OwnLintPlan): MergedFindings {
   const { resolved, target, reader, view, isOwn } = output;

@@ -45,14 +45,18 @@ export function checkOtherTarget(
   const setting = places && first && placeOfKey(places, first.path);
   createReport(ownValueCodes, log.add)("value-left-behind", "target", {
     at: origins.spanOf(["targets", target.name]) ?? origins.placeOf([]),
-    see: setting ? [{ span: setting, message: `only ${owner.name} gets this` }] : [],
+    see: setting
+      ? [{ span: setting, message: `this only applies to \`target ${owner.name}\`` }]
+      : [],
     params: {
       target: target.name,
       owner: owner.name,
       names: listed([...names.slice(0, mostNames), ...more]),
     },
-    why: "The overrides apply to one target only, so the two targets run Milvus with different settings.",
-    help: "Write what both need in `config` or `variables`. If they differ on purpose, `allow` this warning.",
+    why: "Overrides only apply to their own target, so the two targets will run Milvus with different settings.",
+    help:
+      "Move the settings that both targets need into `config` or `variables`. If " +
+      "they differ on purpose, suppress this warning with `allow`.",
   });
   return log.diagnostics;
 }

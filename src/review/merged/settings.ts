@@ -75,7 +75,7 @@ function switchesOf(deployment: Deployment): readonly Switch[] {
     const { product } = dependencyOf(deployment, kind);
     const external = deployment.externals.find(({ name }) => name === product);
     return {
-      subject: `TLS to ${product}`,
+      subject: `TLS for the connection to ${product}`,
       statement: ["externals", product] as const,
       // Import leaves the certificates of etcd and Kafka in the own values, and writes no `tls` for them.
       isStated: external !== undefined && (external.tls || kind === "objects"),
@@ -140,9 +140,9 @@ function rootPasswordDifference(comparison: Comparison): readonly Difference[] {
 
   return [
     {
-      subject: "the password of root",
+      subject: "the root password",
       stated: shown(rootPasswordKey, wanted),
-      deployed: setting ? shown(rootPasswordKey, setting.value, "another") : "the default one",
+      deployed: setting ? shown(rootPasswordKey, setting.value, "another") : "the default password",
       isVital: true,
       statement: ["authorization", "root"],
       at: setting?.at,
@@ -221,7 +221,7 @@ function variableDifferences(
     const [wanted, variable] = [statedRole?.variables.get(name), role.variables.get(name)];
     if (wanted === undefined || wanted.value.text === variable?.value.text) return [];
     return {
-      subject: `the variable ${name} of ${role.component}`,
+      subject: `${role.component}'s variable ${name}`,
       stated: shown(name, wanted.value),
       deployed: shown(name, variable?.value, "another"),
       isVital: false,

@@ -33,7 +33,7 @@ export function checkStatements(output: ReadBack, stated: View): readonly Diagno
 
     report("shadowed-statement", "merged", {
       at: cause ?? statement,
-      see: isWritten ? [{ span: statement, message: "the program's value comes from here" }] : [],
+      see: isWritten ? [{ span: statement, message: "the cluster file sets it here" }] : [],
       params: { subject, stated: difference.stated, deployed: difference.deployed },
       severity: isVital ? "error" : "warning",
       help: helpFor(difference, omit ? "omit" : cause && "own"),
@@ -46,11 +46,16 @@ export function checkStatements(output: ReadBack, stated: View): readonly Diagno
 }
 
 function helpFor({ adaptation }: Difference, cause: "omit" | "own" | undefined): string {
-  const adapt = adaptation ? `write \`${adaptation}\`` : "let the program say what is deployed";
+  const adapt = adaptation
+    ? `use \`${adaptation}\``
+    : "change the cluster file to match what is deployed";
   if (cause === "omit")
-    return `Remove this \`omit\`. To keep a running cluster as it is, ${adapt}.`;
+    return `Remove this \`omit\`. Or, to keep a running cluster as it is, ${adapt}.`;
   const value = cause ? "this value" : "the override that causes this";
-  return `To keep a running cluster as it is, ${adapt}. To change it, remove ${value}.`;
+  return (
+    `To keep a running cluster as it is, ${adapt}. To make the cluster ` +
+    `file's setting take effect, remove ${value}.`
+  );
 }
 
 /** The vital ones come first. */
@@ -105,7 +110,7 @@ function uncheckedNote({ resolved, target, view }: ReadBack): readonly Diagnosti
   const subjects = [
     ...(isOpen(authorizationKey) ? ["authorization"] : []),
     ...(isOpen(tlsKey) ? ["TLS"] : []),
-    "the place of the data",
+    "where the data is stored",
   ];
 
   const log = createCollector();

@@ -6,13 +6,19 @@ import { type Store, storeOf } from "../../compiler/read/view.ts";
 import { type Comparison, type Difference, quoted } from "./difference.ts";
 import { isGiven } from "./read-back.ts";
 
-const titles = { metadata: "the metadata store", objects: "the object store", queue: "the queue" };
+const titles = {
+  metadata: "the metadata store",
+  objects: "the object store",
+  queue: "the message queue",
+};
 
 export function storeDifferences(comparison: Comparison): readonly Difference[] {
   const { deployment, stated, merged } = comparison;
   if (stated.mode !== merged.mode) {
     const modes = { stated: quoted(stated.mode), deployed: quoted(merged.mode) };
-    return [{ subject: "the mode", ...modes, isVital: true, statement: [], at: undefined }];
+    return [
+      { subject: "the deployment mode", ...modes, isVital: true, statement: [], at: undefined },
+    ];
   }
 
   return stated.stores.flatMap((wanted) => {
@@ -38,7 +44,7 @@ function statementOf({ kind, placement }: Store, deployment: Deployment): IrPath
 /** The provider of an external object store is only a dialect. Its address says where the objects are. */
 function kindOf({ kind, product, placement }: Store): string {
   if (placement !== "external") return product;
-  return kind === "objects" ? "an external one" : `an external ${product}`;
+  return kind === "objects" ? "an external object store" : `an external ${product}`;
 }
 
 type Values = Omit<Difference, "isVital" | "statement">;
@@ -49,7 +55,7 @@ function addressDifference(wanted: Store, store: Store): readonly Values[] {
   const isOpen = store.addresses.some(({ kind, at }) => kind !== "known" || isGiven(at));
   if (stated === deployed || isOpen) return [];
 
-  const subject = `the address of ${titles[store.kind]}`;
+  const subject = `${titles[store.kind]}'s address`;
   return [{ subject, stated: quoted(stated), deployed: quoted(deployed), at: store.at }];
 }
 
@@ -68,5 +74,5 @@ function nameDifferences(wanted: Store, store: Store): readonly Values[] {
 const nameTitles: Readonly<Record<string, string>> = {
   prefix: "root path",
   bucket: "bucket",
-  channels: "prefix of the channels",
+  channels: "channel name prefix",
 };

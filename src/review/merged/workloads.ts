@@ -58,13 +58,17 @@ function componentDifferences(
     if (ours?.kind !== "known" || theirs?.kind === "unknown") return;
     const [stated, deployed] = [format(ours.text), theirs ? format(theirs.text) : "not set"];
     if (stated === deployed) return;
-    const subject = `${what.subject} of ${component}`;
+    const subject = `${what.subject} for ${component}`;
     differences.push({ isVital: false, ...what, subject, stated, deployed, at: theirs?.at });
   };
 
   if (said.count) {
     const statement = ["components", component, "count"] as const;
-    compare({ subject: "the count", statement }, [countOf(wanted), countOf(workload)], String);
+    compare(
+      { subject: "the replica count", statement },
+      [countOf(wanted), countOf(workload)],
+      String,
+    );
   }
   if (workload === undefined) return differences;
 
@@ -87,7 +91,11 @@ function componentDifferences(
     const [ours, theirs] = [claimOf(wanted), claimOf(workload)];
     const isVital = theirs === undefined;
     if (!theirs?.isExternal)
-      compare({ subject: "the disk", statement, isVital }, [ours?.size, theirs?.size], sizeText);
+      compare(
+        { subject: "the disk size", statement, isVital },
+        [ours?.size, theirs?.size],
+        sizeText,
+      );
   }
   return differences;
 }

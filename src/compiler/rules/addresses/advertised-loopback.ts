@@ -10,11 +10,13 @@ import { hasOnlyServices, sharesLoopback } from "../view-queries.ts";
 export const advertisedLoopback = defineFileRule({
   code: "advertised-loopback",
   severity: "warning",
-  summary: "etcd tells its clients an address that they cannot reach",
-  why: "From 2.5 on, Milvus checks the health of etcd at the advertised address.",
-  help: "Set the advertised address to the host name that Milvus connects to.",
+  summary: "etcd advertises an address that its clients can't reach",
+  why: "Milvus 2.5 and later check etcd's health at the advertised address.",
+  help: "Set etcd's advertised address to the host name that Milvus connects to.",
   source: "milvus-io/milvus#39538, #40804",
-  messages: { loopback: message`${"name"} advertises ${"host"} to its clients` },
+  messages: {
+    loopback: message`"${"name"}" advertises the address ${"host"}, where its clients can't reach it`,
+  },
   examples: {
     wrong: {
       etcd: "command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379",
@@ -40,7 +42,7 @@ export const advertisedLoopback = defineFileRule({
         params: { name: server.name, host: hosts[0] ?? "" },
         severity: version !== undefined && isAtLeast(version, "2.5.0") ? "warning" : "note",
         asksNothing: true,
-        help: `Advertise http://${server.hosts[0]}:2379.`,
+        help: `Set etcd's \`advertise-client-urls\` to http://${server.hosts[0]}:2379.`,
       });
     }
   },

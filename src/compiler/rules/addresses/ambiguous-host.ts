@@ -24,14 +24,19 @@ export const ambiguousHost = defineFileRule({
   code: "ambiguous-host",
   severity: "warning",
   harm: "data",
-  summary: "a host name of the cluster can lead to a container of another project",
-  why: "Docker looks a name up in all networks of the caller, so Milvus may keep data in another project's store.",
+  summary: "one of the cluster's host names can resolve to a container in another project",
+  why:
+    "Docker resolves a name on all of a container's networks, so Milvus may " +
+    "write its data to another project's data store.",
   help: "Give the service a unique alias on the cluster's own network, and connect to that alias.",
   source: "moby/moby libnetwork/sandbox.go, ResolveName; measured: milvusc explain verification",
   messages: {
-    taken: message`${"caller"} connects to "${"host"}", which on network ${"network"} is a service of ${"file"}`,
-    claimed: message`${"service"} takes the name "${"host"}" on network ${"network"}, which ${"file"} uses too`,
-    open: message`${"caller"} connects to ${"hosts"}, but any container on network ${"network"} can have such a name`,
+    taken: message`"${"caller"}" connects to "${"host"}", but on network "${"network"}" that name belongs to a service
+      in ${"file"}`,
+    claimed: message`service "${"service"}" has the host name "${"host"}" on network "${"network"}", and ${"file"}
+      uses that name too`,
+    open: message`"${"caller"}" connects to ${"hosts"}, but another project's container on network "${"network"}"
+      could have the same name`,
   },
   examples: {
     wrong: joined({ standalone: ["networks: [default, shop_default]"] }),
@@ -63,7 +68,10 @@ export const ambiguousHost = defineFileRule({
         params: { caller: caller.name, host, network: currentText(rival.network.name), file },
         see: [{ span: rival.workload.at, message: "has this name too" }],
         help: helpFor(dial, rival.network, view),
-        ...(store === undefined && { harm: "none", why: "It may reach that service." }),
+        ...(store === undefined && {
+          harm: "none",
+          why: "It may connect to that service by mistake.",
+        }),
       });
     }
 
@@ -73,7 +81,7 @@ export const ambiguousHost = defineFileRule({
         report("claimed", {
           ...describeClash(clash),
           at: clash.workload.at,
-          help: `Rename one of the two, or take ${clash.workload.name} off this network.`,
+          help: `Rename one of the two services, or remove "${clash.workload.name}" from this network.`,
         });
 
     const open = unproven.filter((dial) => dial.store && isUsualName(dial.host) && foreignTo(dial));
@@ -107,7 +115,9 @@ export function describeClash({ workload, host, rival }: NameClash): ClashDescri
       file: at.source.name,
     },
     see: [{ span: at, message: "has this name too" }],
-    why: "Docker answers with both addresses, so the other project's requests and data can reach the wrong service.",
+    why:
+      "Docker resolves the name to both containers, so the other project's " +
+      "requests and data can reach the wrong service.",
   };
 }
 
@@ -136,20 +146,23 @@ function helpFor(dial: Dial, network: Network, view: View): string {
   const { caller, server, store, at } = dial;
   const { key, name, isExternal } = network;
   const caution = store
-    ? " If Milvus has run like this, first see `milvusc explain application`."
+    ? " If Milvus has already run with this setup, read `milvusc explain application` first."
     : "";
 
   if (!isEmitted(at))
     return (
-      `Give ${server.name} a unique alias on the cluster's own network, and connect to that alias. ` +
-      `etcd and a queue must also advertise it.${caution}`
+      `Give "${server.name}" a unique alias on the cluster's own network, and connect to that ` +
+      `alias. etcd and message queues must also advertise the alias.${caution}`
     );
 
   const setting = isExternal ? `join "${currentText(name)}"` : `network ${key}`;
   if (!isEmitted(placeOf(dial, network, view)))
-    return `Write \`${setting} { members ${caller.component} }\` into \`target compose\`, and build again.${caution}`;
+    return (
+      `Add \`${setting} { members ${caller.component} }\` to \`target ` +
+      `compose\`, and run \`milvusc build\` again.${caution}`
+    );
 
   return store
-    ? `Build the file again with this release of milvusc.${caution}`
-    : `Rename the other service, or take ${caller.component} off this network.`;
+    ? `Generate the file again with this release of milvusc.${caution}`
+    : `Rename the other service, or remove "${caller.component}" from this network.`;
 }

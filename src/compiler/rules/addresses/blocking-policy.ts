@@ -30,11 +30,13 @@ export const blockingPolicy = defineFileRule({
   severity: "warning",
   harm: "start",
   summary: "a NetworkPolicy blocks a connection that Milvus or its clients need",
-  why: "Where policies are enforced, the connection times out, unless a policy in another file allows it.",
+  why:
+    "If your cluster enforces network policies, the connection will time " +
+    "out, unless a policy in another file allows it.",
   help: "Add a rule that allows the connection.",
   source: "kubernetes.io/docs/concepts/services-networking/network-policies",
   messages: {
-    blocked: message`${"policy"} does not let ${"from"} reach ${"to"} on port ${"port"}`,
+    blocked: message`${"policy"} blocks connections from "${"from"}" to ${"to"} on port ${"port"}`,
   },
   examples: {
     wrong: policy("{ port: 2379 }, { port: 9000 }"),
@@ -56,7 +58,7 @@ export const blockingPolicy = defineFileRule({
         at: spanOfNode(get(found, "spec", direction ?? "") ?? get(found, "spec") ?? found),
         component: from.component,
         params: { policy: titleOf(found), from: from.name, to: to?.name ?? "DNS", port },
-        help: `Add a rule to \`${direction}\` that allows it.`,
+        help: `Add an \`${direction}\` rule that allows the connection.`,
       });
     }
   },

@@ -13,15 +13,16 @@ import { isSettled, serversOf } from "../view-queries.ts";
 import type { ViewContext } from "../yaml.ts";
 
 const messages = {
-  url: message`the address of the object store is a URL: "${"text"}"`,
-  bare: message`the address of Pulsar has a port, but no "pulsar://"`,
-  split: message`Woodpecker connects to port ${"other"} of the object store, and Milvus to port ${"port"}`,
-  portless: message`the address "${"text"}" of etcd has no port`,
-  cloud: message`Milvus connects to port 9000 of ${"host"}`,
-  path: message`${"host"} wants the bucket in the host name`,
-  underscore: message`MinIO refuses the host name "${"host"}", because of its underscore`,
-  spaced: message`the value of "${"key"}" has ${"extra"} around it`,
-  bucket: message`"${"text"}" is not a valid name for a bucket`,
+  url: message`the object store address "${"text"}" must be a host and port, not a URL`,
+  bare: message`the Pulsar address includes a port, so it must start with "pulsar://"`,
+  split: message`Milvus connects to the object store on port ${"port"}, but its Woodpecker message queue will use port
+    ${"other"}`,
+  portless: message`the etcd address "${"text"}" has no port`,
+  cloud: message`the address ${"host"} has no port, so Milvus will use its default port 9000`,
+  path: message`${"host"} requires the bucket name in the host name, but Milvus will put it in the URL path`,
+  underscore: message`MinIO rejects the host name "${"host"}", because it contains an underscore`,
+  spaced: message`the value of "${"key"}" has ${"extra"} around it, which Milvus will read as part of the value`,
+  bucket: message`"${"text"}" isn't a valid bucket name`,
 };
 
 type Context = ViewContext<typeof messages>;
@@ -30,9 +31,9 @@ export const invalidAddress = defineFileRule({
   code: "invalid-address",
   severity: "error",
   harm: "start",
-  summary: "the address of a store has a form that Milvus does not take",
-  why: "Milvus cannot parse the address, and exits.",
-  help: "Write HOST:PORT.",
+  summary: "a data store's address is in a format that Milvus doesn't accept",
+  why: "Milvus won't be able to parse the address, and will exit.",
+  help: "Use the format HOST:PORT.",
   source: "milvus-io/milvus#40471, #45262; pkg/util/paramtable/service_param.go",
   messages,
   examples: {
@@ -74,7 +75,7 @@ function reportUrl({ report }: Context, { text, at }: Written, objects: Store): 
     at,
     component: objects.product,
     params: { text },
-    help: `Write \`${bare}\`.${text.startsWith("https") ? " `minio.useSSL` turns on TLS." : ""}`,
+    help: `Use \`${bare}\`.${text.startsWith("https") ? " To connect with TLS, turn on `minio.useSSL`." : ""}`,
   });
 }
 
@@ -88,8 +89,8 @@ function reportUnderscore({ report }: Context, { host, at }: Written): void {
   report("underscore", {
     at,
     params: { host },
-    why: 'MinIO answers "Invalid Request (invalid hostname)", and Milvus exits.',
-    help: "Use a name with hyphens: rename the service, or give it an alias.",
+    why: 'MinIO will respond with "Invalid Request (invalid hostname)", and Milvus will exit.',
+    help: "Rename the service, or give it an alias, so that the name has hyphens instead of underscores.",
   });
 }
 
@@ -108,8 +109,8 @@ function reportCloudPort({ report }: Context, { text: host, at }: Written): void
     at,
     params: { host },
     severity: "warning",
-    why: "The service does not answer there, and Milvus exits.",
-    help: `Write \`${host}:443\`, set MINIO_PORT to 443, and turn \`minio.useSSL\` on.`,
+    why: "The service doesn't answer on that port, so Milvus will exit.",
+    help: `Use \`${host}:443\`, set MINIO_PORT to 443, and turn on \`minio.useSSL\`.`,
   });
 }
 
@@ -132,7 +133,7 @@ function checkWoodpeckerPort(context: Context, { host, port, at }: Written, obje
     at,
     params: { port, other },
     severity: "warning",
-    why: "Woodpecker takes the port from `minio.port`, so writes fail.",
+    why: "Woodpecker reads the port from `minio.port` and ignores the one in the address, so writes will fail.",
     help: `Set MINIO_PORT to ${port} too.`,
   });
 }
@@ -152,7 +153,7 @@ function checkVirtualHost({ view, version, hasSettings, report }: Context): void
     at: address.at,
     params: { host: address.host },
     severity: "warning",
-    why: "The service refuses requests that have the bucket in the path.",
+    why: "The service rejects requests that have the bucket name in the path.",
     help: "Set `minio.useVirtualHost` to true.",
   });
 }
@@ -168,8 +169,8 @@ function checkBucketName({ view, report }: Context): void {
     at: bucket.at,
     params: { text: bucket.text },
     severity: "warning",
-    why: "S3 and MinIO refuse to create such a bucket, and Milvus exits.",
-    help: "Use lower-case letters, digits and hyphens.",
+    why: "S3 and MinIO will refuse to create the bucket, and Milvus will exit.",
+    help: "Use only lower-case letters, digits and hyphens.",
   });
 }
 
@@ -185,8 +186,8 @@ function checkEtcdPort(context: Context): void {
     at: endpoint.at,
     params: { text: endpoint.text },
     severity: "warning",
-    why: "Milvus does not assume port 2379, and cannot connect.",
-    help: `Write \`${endpoint.text}:2379\`.`,
+    why: "Milvus doesn't default to port 2379, so it won't be able to connect.",
+    help: `Use \`${endpoint.text}:2379\`.`,
   });
 }
 
@@ -200,7 +201,7 @@ function checkPulsarScheme(context: Context): void {
   context.report("bare", {
     at: broker.at,
     component: "pulsar",
-    help: `Write \`pulsar://${broker.text}\`.`,
+    help: `Use \`pulsar://${broker.text}\`.`,
   });
 }
 
@@ -216,12 +217,12 @@ function checkStrayCharacters({ view, report }: Context): void {
       at: value.at,
       params: { key, extra },
       severity: "warning",
-      help: "Write the bare value.",
+      help: "Remove the extra characters around the value.",
     });
   }
 }
 
 function strayCharactersOf(text: string): string | undefined {
   if (/^(["']).*\1$/.test(text)) return "quotes";
-  return /^\s+\S|\S\s+$/.test(text) ? "white space" : undefined;
+  return /^\s+\S|\S\s+$/.test(text) ? "whitespace" : undefined;
 }

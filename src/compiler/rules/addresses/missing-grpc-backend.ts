@@ -24,9 +24,9 @@ const routed = (annotations: string): string =>
   );
 
 const messages = {
-  plain: message`${"ingress"} leads to the gRPC port of ${"name"}, but does not speak gRPC`,
-  unencrypted: message`${"ingress"} speaks plain gRPC to ${"name"}, which has TLS`,
-  encrypted: message`${"ingress"} speaks gRPC over TLS to ${"name"}, which has no TLS`,
+  plain: message`${"ingress"} routes to the gRPC port of "${"name"}", but isn't configured for gRPC`,
+  unencrypted: message`${"ingress"} connects to "${"name"}" without TLS, but "${"name"}" requires TLS`,
+  encrypted: message`${"ingress"} connects to "${"name"}" with TLS, but "${"name"}" has TLS turned off`,
 };
 
 type Context = ViewContext<typeof messages>;
@@ -35,8 +35,8 @@ export const missingGrpcBackend = defineFileRule({
   code: "missing-grpc-backend",
   severity: "warning",
   harm: "start",
-  summary: "an Ingress of nginx speaks another protocol than Milvus",
-  why: "The REST API works, but the SDKs speak gRPC and cannot connect.",
+  summary: "an nginx Ingress uses the wrong protocol to connect to Milvus",
+  why: "The REST API will work, but the SDKs use gRPC and won't be able to connect.",
   help: `Add the annotation \`${protocol}: GRPC\`, and a certificate in \`tls\`.`,
   source: "kubernetes/ingress-nginx docs/examples/grpc; milvus.io/docs/ingress.md",
   messages,
@@ -120,13 +120,13 @@ function checkTls(context: Context, role: Workload, ingress: Ingress): void {
     at: get(annotations, protocol)?.at ?? ingress.at,
     component: role.component,
     params: { ingress: title, name: role.name },
-    why: "The two cannot agree on a connection, so the Ingress answers every request with an error.",
+    why: "The Ingress won't be able to connect to Milvus, so it will answer every request with an error.",
   };
   if (spoken === "GRPC" && /^[12]$/.test(mode))
     context.report("unencrypted", {
       ...place,
-      help: `Write the annotation \`${protocol}: GRPCS\`.`,
+      help: `Set the annotation \`${protocol}: GRPCS\`.`,
     });
   if (spoken === "GRPCS" && mode === "0")
-    context.report("encrypted", { ...place, help: `Write the annotation \`${protocol}: GRPC\`.` });
+    context.report("encrypted", { ...place, help: `Set the annotation \`${protocol}: GRPC\`.` });
 }

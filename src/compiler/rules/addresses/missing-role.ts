@@ -11,13 +11,13 @@ export const missingRole = defineFileRule({
   code: "missing-role",
   severity: "warning",
   harm: "start",
-  summary: "a distributed cluster lacks a role that its version needs",
-  why: "Unless the role runs elsewhere, requests that need it wait or fail.",
-  help: "Add the role.",
+  summary: "a distributed cluster is missing a role that its Milvus version needs",
+  why: "Unless the role runs somewhere else, requests that need it will hang or fail.",
+  help: "Deploy the missing role.",
   source: "milvus-io/milvus cmd/milvus/util.go",
   messages: {
-    missing: message`${"milvus"} needs the role ${"role"}, which is not deployed`,
-    part: message`Pulsar needs its ${"part"}, which is turned off`,
+    missing: message`${"milvus"} needs the role "${"role"}", but these files don't deploy it`,
+    part: message`Pulsar needs its "${"part"}" component, which is turned off`,
   },
   examples: {
     wrong: values("queryNode: { enabled: false }"),
@@ -40,8 +40,8 @@ export const missingRole = defineFileRule({
           at: field.at,
           component: "pulsar",
           params: { part },
-          why: "Pulsar cannot store messages, and Milvus does not start.",
-          help: "Turn it on.",
+          why: "Pulsar won't be able to store messages, and Milvus won't start.",
+          help: "Turn the component on.",
         });
     }
     const first = roles.find(({ component }) => component.endsWith("coord")) ?? roles[0];

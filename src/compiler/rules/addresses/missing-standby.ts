@@ -7,12 +7,12 @@ export const missingStandby = defineFileRule({
   code: "missing-standby",
   severity: "warning",
   harm: "start",
-  summary: "a coordinator has several replicas, but standby is off",
-  why: "The second replica cannot register in etcd, and is restarted again and again.",
+  summary: "a coordinator has several replicas, but active-standby mode is off",
+  why: "The second replica won't be able to register in etcd, so it will keep restarting.",
   help: "Run one replica, or turn on `enableActiveStandby` for all coordinators.",
   source: "milvus-io/milvus#28063, #33421; zilliztech/milvus-helm#14",
   messages: {
-    off: message`${"name"} has ${"count"} replicas, but standby is off`,
+    off: message`"${"name"}" has ${"count"} replicas, but active-standby mode is off`,
   },
   examples: {
     wrong: values("image: { all: { tag: v2.5.27 } }", "mixCoordinator: { replicas: 2 }"),
@@ -38,7 +38,7 @@ export const missingStandby = defineFileRule({
           at: countAt ?? at,
           component,
           params: { name, count },
-          help: isInstalled ? `Write \`${name}.activeStandby.enabled: true\`.` : undefined,
+          help: isInstalled ? `Set \`${name}.activeStandby.enabled: true\`.` : undefined,
         });
   },
 });

@@ -14,14 +14,15 @@ export const serviceLinkConflict = defineFileRule({
   code: "service-link-conflict",
   severity: "error",
   harm: "start",
-  summary: "a Kubernetes Service has the name of a section of Milvus' configuration",
+  summary: "a Kubernetes Service has the same name as a section of the Milvus settings",
   why:
-    "Kubernetes sets a variable such as MINIO_PORT=tcp://\u2026 in every pod. Milvus reads it as " +
-    '`minio.port`, and exits with "Endpoint url cannot have fully qualified paths".',
-  help: "Write `enableServiceLinks: false` in the pod's `spec`, or rename the Service.",
+    "For each Service, Kubernetes sets a variable such as MINIO_PORT=tcp://… in every pod. Milvus reads that " +
+    'one as `minio.port`, and exits with "Endpoint url cannot have fully qualified paths".',
+  help: "Set `enableServiceLinks: false` in the pod's `spec`, or rename the Service.",
   source: "zilliztech/milvus-operator#504; milvus-io/milvus#38637, #40094",
   messages: {
-    link: message`the Service "${"service"}" sets ${"variable"}, which overrides "${"key"}"`,
+    link: message`Service "${"service"}" makes Kubernetes set ${"variable"}, which overrides the Milvus setting
+      "${"key"}"`,
   },
   examples: {
     wrong: manifests(
@@ -75,13 +76,13 @@ export const serviceLinkConflict = defineFileRule({
         !role.isInstalled &&
         !isIgnored &&
         (isStore || key === "proxy.port");
-      const newer = view.target === "operator" ? ", or use operator 1.3.8 or newer" : "";
+      const newer = view.target === "operator" ? ", or use Milvus Operator 1.3.8 or later" : "";
       report("link", {
         at: address?.at ?? get(written, "metadata", "name")?.at ?? role.at,
         params: { service, variable, key },
         severity: isCertain ? "error" : "warning",
         help: role.isInstalled
-          ? `Set ${variable} in \`${context.spell("variables", role)}\`${newer}.`
+          ? `Set ${variable} to the right port in \`${context.spell("variables", role)}\`${newer}.`
           : undefined,
       });
     }

@@ -16,22 +16,23 @@ import { isOpenOnHost } from "./clients.ts";
 import { missedNamespace } from "./services.ts";
 
 const messages = {
-  dialled: message`Milvus connects to "${"host"}", but no service has this name`,
-  off: message`${"what"} is turned off, and no external one is enabled`,
-  awaited: message`${"name"} waits for "${"workload"}", but no service has this name`,
-  empty: message`${"what"} is external, but has no address`,
-  stopped: message`Milvus connects to ${"name"}, which does not run`,
-  unpublished: message`Milvus connects to ${"address"}, but ${"name"} does not publish this port for Milvus`,
-  elsewhere: message`Milvus connects to "${"host"}", but that Service is in the namespace "${"namespace"}"`,
+  dialled: message`Milvus connects to "${"host"}", but no service has that name`,
+  off: message`${"what"} is turned off in the Helm values, and no external replacement is enabled`,
+  awaited: message`"${"name"}" depends on "${"workload"}", but no service has that name`,
+  empty: message`${"what"} is set to external, but has no address`,
+  stopped: message`Milvus connects to "${"name"}", which won't be running`,
+  unpublished: message`Milvus connects to ${"address"}, but "${"name"}" doesn't publish that port where Milvus can
+    reach it`,
+  elsewhere: message`Milvus connects to "${"host"}", but that Service is in another namespace, "${"namespace"}"`,
 };
 
 export const unknownHost = defineFileRule({
   code: "unknown-host",
   severity: "warning",
   harm: "start",
-  summary: "Milvus connects to a host name that no service in the files has",
-  why: "Unless another file adds this service, Milvus cannot start.",
-  help: "Add the store, or correct the address.",
+  summary: "Milvus connects to a host name that doesn't match any service in the files",
+  why: "Unless another file adds this service, Milvus won't start.",
+  help: "Add the missing data store, or correct the address.",
   source: "docs.docker.com/compose/how-tos/networking",
   messages,
   examples: {
@@ -60,7 +61,7 @@ export const unknownHost = defineFileRule({
         report("elsewhere", {
           ...place,
           params: { host, namespace },
-          help: `Connect to ${host.split(".")[0]}.${namespace}.`,
+          help: `Change the host to ${host.split(".")[0]}.${namespace}.`,
         });
       else if (
         host === hostMachine &&
@@ -73,12 +74,12 @@ export const unknownHost = defineFileRule({
           help,
         });
       else if (role.isInstalled && host === "")
-        report("empty", { ...place, params: { what }, help: "Write the address of the store." });
+        report("empty", { ...place, params: { what }, help: "Set the data store's address." });
       else if (view.chart !== undefined && address?.at === undefined)
         report("off", {
           ...place,
           params: { what },
-          help: "Enable the store or its `external…` section.",
+          help: "Enable the bundled data store, or the matching `external…` section of the values.",
         });
       else if (hosts.has(host) || !isShort || unread.some(({ hides }) => hides === "all")) continue;
       // In manifests, a name is wrong only if the files have the store under another one, or the whole namespace.
@@ -113,14 +114,14 @@ export const unknownHost = defineFileRule({
           at,
           component: store.product,
           params: { host },
-          help: `Add a Service for ${server.name}.`,
+          help: `Add a Service for "${server.name}".`,
         });
       else if (namespace && !host.includes("."))
         report("elsewhere", {
           at,
           component: store.product,
           params: { host, namespace },
-          help: `Connect to ${host}.${namespace}.`,
+          help: `Change the host to ${host}.${namespace}.`,
         });
     }
     const names = new Set(all.map(({ name }) => name));
@@ -169,7 +170,7 @@ function checkMembers(
     report("unpublished", {
       at: address.at,
       params: { address: address.text, name: idle.name },
-      help: `Publish port ${address.port} of ${idle.name} on 127.0.0.1.`,
+      help: `Publish port ${address.port} of "${idle.name}" on 127.0.0.1.`,
     });
   if (!address || !first || first.isInstalled || store.placement !== "deployed") return;
   const place = { at: address.at, component: store.product };
@@ -179,7 +180,7 @@ function checkMembers(
       report("stopped", {
         ...place,
         params: { name: first.name },
-        help: "Give it at least one replica. With Compose, it also needs the same profiles as Milvus.",
+        help: "Give it at least one replica. On Compose, it also needs the same `profiles` as Milvus.",
       });
   }
   if (!role || !hasOnlyServices(role) || unread.length > 0) return;
@@ -190,6 +191,6 @@ function checkMembers(
       ...place,
       params: { host },
       harm: "none",
-      help: "Remove it from the list, or add that replica.",
+      help: "Remove the host from the list of addresses, or add the missing replica.",
     });
 }

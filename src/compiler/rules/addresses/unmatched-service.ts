@@ -10,13 +10,13 @@ export const unmatchedService = defineFileRule({
   code: "unmatched-service",
   severity: "warning",
   harm: "start",
-  summary: "a Service for Milvus or for a store selects no pod, or the wrong ones",
-  why: "The name resolves, but every connection is refused.",
-  help: "Write the labels of the pod's template in `selector`.",
+  summary: "a Service for Milvus or a data store selects no pods, or the wrong pods",
+  why: "The Service's name will resolve, but every connection will be refused.",
+  help: "Change `selector` to match the labels in the pod template.",
   source: "kubernetes.io/docs/concepts/services-networking/service",
   messages: {
-    none: message`${"service"} selects no pod, but is meant for ${"name"}`,
-    more: message`${"service"} is meant for ${"name"}, but also selects ${"other"}`,
+    none: message`${"service"} seems to be meant for "${"name"}", but doesn't select any pods`,
+    more: message`${"service"} seems to be meant for "${"name"}", but also selects the pods of "${"other"}"`,
   },
   examples: {
     wrong: manifests(
@@ -63,8 +63,8 @@ export const unmatchedService = defineFileRule({
           at: spanOfNode(selector),
           component: meant.component,
           params: { service: titleOf(service), name: meant.name, other: other.name },
-          why: "Some connections go to the other pod, and are refused.",
-          help: `Add a label that only ${meant.name} has.`,
+          why: "Some connections will go to the wrong pod and be refused.",
+          help: `Add a label to \`selector\` that only the pods of "${meant.name}" have.`,
         });
       const isManual =
         selector === undefined &&
@@ -78,7 +78,9 @@ export const unmatchedService = defineFileRule({
         at: spanOfNode(selector ?? get(service, "spec") ?? service),
         component: server.component,
         params: { service: titleOf(service), name: server.name },
-        help: isOtherInstallation ? "Put both into one namespace." : undefined,
+        help: isOtherInstallation
+          ? "Put the Service and the pods in the same namespace."
+          : undefined,
       });
     }
   },

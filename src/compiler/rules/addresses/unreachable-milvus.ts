@@ -12,10 +12,9 @@ export const unreachableMilvus = defineFileRule({
   code: "unreachable-milvus",
   severity: "warning",
   harm: "start",
-  summary:
-    "an application in the files cannot use Milvus with the address, proxy or login that it is given",
-  why: "Milvus runs, but the application's connections are refused or time out.",
-  help: "Use the name of Milvus' service and the port in its container.",
+  summary: "an application's address, proxy or credentials keep it from connecting to Milvus",
+  why: "Milvus will run, but the application's connections will be refused or time out.",
+  help: "Connect to Milvus's service name and its container port.",
   source: "langgenius/dify#8725, #14770; docs.docker.com/compose/how-tos/networking",
   messages: faultMessages,
   examples: {
@@ -35,10 +34,10 @@ export const unreachableMilvus = defineFileRule({
         at,
         component: client.component,
         params: { client: client.name, host, server: store.name },
-        why: "The application cannot use Milvus' object store.",
+        why: "The application won't be able to use Milvus's object store.",
         help:
-          `Add \`${client.networks[0]?.key}\` to the \`networks\` of ${store.name}, ` +
-          "or give the application a store of its own.",
+          `Add \`${client.networks[0]?.key}\` to the \`networks\` of ` +
+          `"${store.name}", or give the application its own object store.`,
       });
     }
   },

@@ -21,18 +21,18 @@ export const wrongPort = defineFileRule({
   code: "wrong-port",
   severity: "warning",
   harm: "start",
-  summary: "a connection goes to a port where the server does not listen",
-  why: "The connection is refused. If it is one to a store, Milvus exits.",
-  help: "Use the port in the container.",
+  summary: "a connection uses a port that the server doesn't listen on",
+  why: "The connection will be refused. If it's Milvus's connection to a data store, Milvus will exit.",
+  help: "Use the port that the server listens on inside its container.",
   source: "milvus-io/milvus#43240, #45688",
   messages: {
-    absent: message`Milvus connects to port ${"port"} of ${"name"}, which starts no S3 API`,
-    dialled: message`Milvus connects to port ${"port"} of ${"host"}, but ${"name"} accepts it on port ${"right"}`,
-    forwarded: message`this entry leads to port ${"port"}, but ${"name"} accepts clients on port ${"right"}`,
-    empty: message`this entry has no port, because the variable ${"variable"} is empty`,
-    dead: message`this entry leads to port ${"port"}, where ${"name"} does not listen`,
-    discarded: message`${"name"} is in the network of the host, so Docker ignores its ports`,
-    closed: message`${"service"} has no port for the clients of ${"name"}`,
+    absent: message`Milvus connects to "${"name"}" on port ${"port"}, but "${"name"}" doesn't start its S3 API`,
+    dialled: message`Milvus connects to ${"host"} on port ${"port"}, but "${"name"}" is reachable on port ${"right"}`,
+    forwarded: message`this entry forwards to port ${"port"}, but "${"name"}" listens for clients on port ${"right"}`,
+    empty: message`this entry has no container port, because the variable ${"variable"} is empty`,
+    dead: message`this entry forwards to port ${"port"}, but "${"name"}" doesn't listen on that port`,
+    discarded: message`Docker will ignore the \`ports\` of "${"name"}", because it uses the host's network`,
+    closed: message`${"service"} doesn't include the client port of "${"name"}"`,
   },
   examples: {
     wrong: { standalone: "MINIO_ADDRESS: minio:9001" },
@@ -54,7 +54,7 @@ export const wrongPort = defineFileRule({
           component: server.component,
           params: { port, name: server.name },
           severity: "warning",
-          help: "Add `-s3` to its command.",
+          help: "Add `-s3` to the SeaweedFS command.",
         });
         continue;
       }
@@ -66,7 +66,7 @@ export const wrongPort = defineFileRule({
         component: server.component,
         params: { port, host, name: server.name, right },
         severity: address.value.kind === "known" && context.hasSettings ? "error" : "warning",
-        help: `Connect to ${host}:${right}.`,
+        help: `Change the address to ${host}:${right}.`,
       });
     }
     for (const server of servers) {
@@ -79,8 +79,8 @@ export const wrongPort = defineFileRule({
           at: empty.at,
           component,
           params: { variable },
-          why: "Compose refuses the file, unless your shell sets the variable.",
-          help: `Set ${variable} in .env, or write the port in its place.`,
+          why: "Compose will reject the file, unless the variable is set in your shell.",
+          help: `Set ${variable} in .env, or replace it with the port number.`,
         });
         continue;
       }
@@ -92,8 +92,8 @@ export const wrongPort = defineFileRule({
           at: port.at,
           component,
           params: { name },
-          why: "It listens on its own ports, on all addresses of the host.",
-          help: "Remove `ports`, or `network_mode`.",
+          why: "The container will listen directly on all of the host's addresses, using its own port numbers.",
+          help: "Remove either `ports` or `network_mode`.",
           ...(!isMoved && { harm: "none" as const }),
         });
         continue;
@@ -122,7 +122,7 @@ export const wrongPort = defineFileRule({
             params: { port, name },
             harm: "none",
             deadPort: port,
-            why: "Connections to it are refused.",
+            why: "Connections to this port will be refused.",
             help: helpForDead(server, port),
           });
         continue;
@@ -139,7 +139,7 @@ export const wrongPort = defineFileRule({
             right,
           },
           help: podOf(server)
-            ? `Write \`targetPort: ${right}\`.`
+            ? `Set \`targetPort: ${right}\`.`
             : helpForEntry(server, stray.target, right),
         });
       else if (service && textAt(service, "spec", "clusterIP") !== "None")
@@ -147,7 +147,7 @@ export const wrongPort = defineFileRule({
           at: spanOfNode(get(service, "spec", "ports") ?? service),
           component,
           params: { service: titleOf(service), name },
-          help: `Add port ${right}.`,
+          help: `Add port ${right} to the Service.`,
         });
     }
   },
@@ -202,16 +202,16 @@ function helpForEntry({ ports }: Workload, target: number, right: number): strin
   const isSwapped = published === undefined || currentText(published) === String(right);
   const host = address?.text.replace(/^[\da-f]*:.*/, "[$&]");
   const entry = [...(host ? [host] : []), isSwapped ? target : published.text, right].join(":");
-  return `Write \`${entry}\`: the host's port comes first.`;
+  return `Use \`${entry}\`. The host port comes first, then the container port.`;
 }
 
 function helpForDead({ product }: Workload, port: number): string {
   if (isLikeMinio(product))
     return (
-      `Remove it. For the web UI, start MinIO with \`--console-address :${port}\`, ` +
-      "and publish the port only on 127.0.0.1."
+      "Remove the entry. If you want the web UI, start MinIO with " +
+      `\`--console-address :${port}\`, and publish the port on 127.0.0.1 only.`
     );
   return port === 19121
-    ? "Remove it: that was a port of Milvus 1."
-    : "Remove it, or correct the port.";
+    ? "Remove the entry. Only Milvus 1.x used this port."
+    : "Remove the entry, or correct the port.";
 }

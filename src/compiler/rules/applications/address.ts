@@ -101,13 +101,13 @@ export function adviseAddress(
 
   const settings = edits.map(({ variable, value }) => `${variable} to ${value}`);
   const steps = [
-    dial?.variable === undefined && `Make ${name} connect to ${url}.`,
+    dial?.variable === undefined && `Configure "${name}" to connect to ${url}.`,
     settings.length > 0 && `Set ${listed(settings)}.`,
-    network && (network.joinStep ?? `Add \`${network.key}\` to the \`networks\` of ${name}.`),
-    isUnpublished && `Publish port ${port} of ${entrance.server}.`,
-    lacksHostMachine && `Add \`${hostMachine}:host-gateway\` to the \`extra_hosts\` of ${name}.`,
+    network && (network.joinStep ?? `Add \`${network.key}\` to the \`networks\` of "${name}".`),
+    isUnpublished && `Publish port ${port} of "${entrance.server}".`,
+    lacksHostMachine && `Add \`${hostMachine}:host-gateway\` to the \`extra_hosts\` of "${name}".`,
     beginsTls &&
-      "With a private CA, the client needs its certificate: see `milvusc explain connecting`.",
+      "If you use a private CA, the client also needs the CA certificate. See `milvusc explain connecting`.",
   ];
   return { entrance, host, port, url, edits, network, help: steps.filter(Boolean).join(" ") };
 }

@@ -12,24 +12,27 @@ import { type Application, type Entrance, hostMachine, type Milvus } from "./set
 
 /** For the `messages` of a rule. A fault's `kind` is the key, and its `params` fill each of them. */
 export const faultMessages = {
-  loopback: message`${"client"} looks for Milvus at ${"host"}, which is its own container`,
-  unknown: message`${"client"} looks for Milvus at "${"host"}", but no service has this name`,
-  helper: message`${"client"} looks for Milvus at "${"host"}", which is a store or a console of Milvus`,
-  apart: message`${"client"} cannot resolve "${"host"}": it shares no network with ${"server"}`,
-  port: message`${"client"} connects to port ${"port"} of ${"host"}, where Milvus does not accept clients`,
-  desktop: message`${"client"} connects to ${"host"}, which only Docker Desktop knows`,
-  elsewhere: message`${"client"} connects to "${"host"}", but that Service is in the namespace "${"namespace"}"`,
-  encrypted: message`${"client"} connects to Milvus with https, but Milvus has no TLS`,
-  unencrypted: message`${"client"} connects to Milvus without TLS, but Milvus requires TLS`,
-  spaced: message`the address that ${"client"} gets starts or ends with a space`,
-  quoted: message`the quotes are part of the address that ${"client"} gets`,
-  schemeless: message`the address that ${"client"} gets has no scheme, so PyMilvus refuses it`,
-  unpublished: message`${"client"} connects to port ${"port"} of the host, which is not open to containers`,
-  proxied: message`${"client"} calls ${"host"} through the HTTP proxy in ${"variable"}`,
-  anonymous: message`Milvus requires authentication, but the credentials of ${"client"} are empty`,
-  loginless: message`Milvus requires authentication, but no variable of ${"client"} has a login`,
-  password: message`${"variable"} of ${"client"} has another password than the one that Milvus gives to root`,
-  storeLogin: message`${"client"} logs in to Milvus as the user of the object store`,
+  loopback: message`"${"client"}" tries to reach Milvus at ${"host"}, but that address points to its own container`,
+  unknown: message`"${"client"}" tries to reach Milvus at "${"host"}", but no service has that name`,
+  helper: message`"${"client"}" tries to reach Milvus at "${"host"}", but that is one of Milvus's data stores or web
+    UIs`,
+  apart: message`"${"client"}" can't resolve "${"host"}", because it shares no network with "${"server"}"`,
+  port: message`"${"client"}" connects to ${"host"} on port ${"port"}, but Milvus doesn't accept clients on that port`,
+  desktop: message`"${"client"}" connects to ${"host"}, a name that only Docker Desktop provides by default`,
+  elsewhere: message`"${"client"}" connects to "${"host"}", but that Service is in another namespace, "${"namespace"}"`,
+  encrypted: message`"${"client"}" connects to Milvus with TLS, but Milvus has TLS turned off`,
+  unencrypted: message`"${"client"}" connects to Milvus without TLS, but Milvus requires TLS`,
+  spaced: message`the Milvus address for "${"client"}" starts or ends with a space`,
+  quoted: message`the Milvus address for "${"client"}" includes literal quotes`,
+  schemeless: message`the Milvus address for "${"client"}" has no scheme such as http://, so PyMilvus will reject it`,
+  unpublished: message`"${"client"}" connects to port ${"port"} on the Docker host, but containers can't reach that
+    port`,
+  proxied: message`"${"client"}" will connect to "${"host"}" through the HTTP proxy in ${"variable"}`,
+  anonymous: message`Milvus requires authentication, but "${"client"}" has empty credentials`,
+  loginless: message`Milvus requires authentication, but "${"client"}" has no environment variable with credentials`,
+  password: message`the password in ${"variable"} for "${"client"}" differs from the root password that Milvus is
+    configured with`,
+  storeLogin: message`"${"client"}" logs in to Milvus with the object store's user name`,
 } as const;
 
 export interface Fault {
@@ -119,7 +122,10 @@ function findImpliedPort(
 function formCause({ library }: Application, dial: Dial): Cause | undefined {
   if (dial.wrapping === "spaced") return { kind: "spaced", help: "Remove the space." };
   if (dial.wrapping === "quoted")
-    return { kind: "quoted", help: "Remove them, or put the whole entry in quotes." };
+    return {
+      kind: "quoted",
+      help: "Remove the quotes, or put them around the whole `NAME=value` entry.",
+    };
 
   const isWholeUri = /URI$/i.test(dial.variable ?? "") && dial.portVariable === undefined;
   const isRefused = library === "python" && isWholeUri && dial.scheme === undefined;
@@ -181,7 +187,7 @@ function hostPortCause(
   if (!isOpen && !isTaken) return { kind: placement === "host" ? "port" : "unpublished" };
 
   if (placement === "host" || otherHosts.includes(hostMachine)) return undefined;
-  const why = "With Docker on Linux, the name does not resolve.";
+  const why = "With Docker on Linux, the name won't resolve.";
   return { kind: "desktop", isCertain: false, why };
 }
 
@@ -205,20 +211,20 @@ function proxyCause(application: Application, host: string): Cause | undefined {
   const libraries = listed(detours.map((detour) => detour.library));
   const affected = library
     ? ""
-    : ` With these variables, clients in ${libraries} use it. Those in Java never do.`;
+    : ` With these variables, ${libraries} clients use the proxy. Java clients never do.`;
 
   // Most programs prefer no_proxy to NO_PROXY, so a new list must not lack the entries of the old one.
   const lists = [...new Set(detours.map(({ exceptions }) => exceptions))];
   const hidesList =
     lists.includes("no_proxy") && !variables.get("no_proxy") && variables.has("NO_PROXY");
-  const copy = hidesList ? "Give the variable no_proxy the list that NO_PROXY has. " : "";
+  const copy = hidesList ? "Copy the list from NO_PROXY into the variable no_proxy. " : "";
   return {
     kind: "proxied",
     variable: first.proxy,
     // Most applications are written in Python.
     isCertain: library !== undefined || first.library === "Python",
-    why: `A proxy cannot resolve the names of containers.${affected}`,
-    help: `${copy}List ${host} in ${listed(lists)}, with no space after a comma.`,
+    why: `An HTTP proxy can't resolve container names.${affected}`,
+    help: `${copy}Add ${host} to ${listed(lists)}, with no spaces after the commas.`,
   };
 }
 
@@ -226,11 +232,12 @@ function loginCause(application: Application, milvus: Milvus, dial: Dial): Cause
   if (milvus.requiresLogin !== true || dial.hasLogin) return undefined;
 
   const { variables, hasUnreadVariables } = application;
-  const why = "Milvus refuses each request.";
+  const why = "Milvus will reject every request.";
   const login = loginIn(variables);
   if (login === undefined) {
     if (hasUnreadVariables || mayHaveOtherLogin(variables)) return undefined;
-    const help = "Unless its code has a login, give it the token `USER:PASSWORD`.";
+    const help =
+      "Unless the application's code already has credentials, give it a token of the form `USER:PASSWORD`.";
     return { kind: "loginless", isCertain: false, why, help };
   }
 
@@ -239,8 +246,13 @@ function loginCause(application: Application, milvus: Milvus, dial: Dial): Cause
     return { kind: "anonymous", variable, why, help: "Set a user and a password, or a token." };
 
   if (user !== undefined && user !== "root" && user === milvus.storeUser) {
-    const help = "Log in as root, or as a user that you have created in Milvus.";
-    return { kind: "storeLogin", variable, why: `${why} It has its own users.`, help };
+    const help = "Log in as root, or as a user that you've created in Milvus.";
+    return {
+      kind: "storeLogin",
+      variable,
+      why: `${why} Milvus users are separate from the object store's.`,
+      help,
+    };
   }
 
   const { rootPassword } = milvus;
@@ -250,7 +262,9 @@ function loginCause(application: Application, milvus: Milvus, dial: Dial): Cause
     kind: "password",
     variable,
     isCertain: false,
-    why: "Milvus sets that password at its first start. Unless it was changed since, Milvus refuses each request.",
-    help: `Give ${variable} root's password, best from the same variable or Secret as Milvus.`,
+    why:
+      "Milvus sets the root password the first time it starts. Unless it has been " +
+      "changed since then, Milvus will reject every request.",
+    help: `Set ${variable} to the root password, ideally from the same variable or Secret that Milvus uses.`,
   };
 }

@@ -191,16 +191,18 @@ export function joinStepOf(client: Client, server: Client, network: Network): st
   const [own] = networks;
   if (isBeside && own && isEmitted(server.workload.at)) {
     const setting = own.isExternal ? `join "${own.name.text}"` : `network ${own.key}`;
-    return `Write \`${setting} { members ${server.workload.component} }\` into \`target compose\`.`;
+    return `Add \`${setting} { members ${server.workload.component} }\` to \`target compose\`.`;
   }
 
   const key = isBeside ? network.key : "milvus";
   // A service without `networks` is on `default`, but only as long as it lists none.
   const step = get(node, "networks")
-    ? `Add \`${key}\` to the \`networks\` of ${name}.`
-    : `Give ${name} \`networks: [default, ${key}]\`.`;
+    ? `Add \`${key}\` to the \`networks\` of "${name}".`
+    : `Add \`networks: [default, ${key}]\` to "${name}".`;
   const declaration = `\`${key}: { name: ${currentText(network.name)}, external: true }\``;
-  return isBeside ? step : `${step} Add ${declaration} to the \`networks\` at the top of its file.`;
+  return isBeside
+    ? step
+    : `${step} In the same file, add ${declaration} to the top-level \`networks\`.`;
 }
 
 function serviceEntrancesOf(context: LintContext, server: Workload): readonly Entrance[] {

@@ -36,21 +36,22 @@ export const failingHealthCheck = defineFileRule({
   harm: "start",
   summary: "a health check can never succeed",
   why:
-    "The container never counts as healthy. What waits for it does not start, and Kubernetes " +
-    "restarts it or sends it no traffic.",
-  help: "Correct the check.",
+    "The container will never be marked healthy, so services that depend on it won't " +
+    "start. Kubernetes will restart it or send it no traffic.",
+  help: "Correct the health check.",
   source:
     "etcd-io/etcd Dockerfile-release; minio/minio#18389; " +
     "milvus-io/milvus#45643, #54028, internal/http/router.go",
   messages: {
-    program: message`the ${"field"} of ${"name"} runs ${"program"}, which its image does not have`,
-    processor: message`the ${"field"} of ${"name"} runs curl, which this release lacks on some processors`,
-    port: message`the ${"field"} of ${"name"} asks port ${"port"}, where nothing listens`,
-    named: message`the ${"field"} of ${"name"} names a port that the container does not have`,
-    path: message`the ${"field"} of ${"name"} asks for ${"path"}, which port ${"port"} does not serve`,
-    protocol: message`the ${"field"} of ${"name"} speaks ${"protocol"}, which port ${"port"} does not`,
-    command: message`the ${"field"} of ${"name"} runs "${"command"}", which is not a command`,
-    none: message`${"waiter"} waits until ${"name"} is healthy, but ${"name"} has no health check`,
+    program: message`the ${"field"} for "${"name"}" runs \`${"program"}\`, which isn't in the image`,
+    processor: message`the ${"field"} for "${"name"}" runs \`curl\`, which this image is missing on some CPU
+      architectures`,
+    port: message`the ${"field"} for "${"name"}" connects to port ${"port"}, where nothing is listening`,
+    named: message`the ${"field"} for "${"name"}" refers to a port name that the container doesn't define`,
+    path: message`the ${"field"} for "${"name"}" requests ${"path"}, which isn't served on port ${"port"}`,
+    protocol: message`the ${"field"} for "${"name"}" uses ${"protocol"}, which port ${"port"} doesn't support`,
+    command: message`the ${"field"} for "${"name"}" runs "${"command"}", which isn't a valid command`,
+    none: message`"${"waiter"}" waits for "${"name"}" to be healthy, but "${"name"}" has no health check`,
   },
   examples: {
     wrong: { etcd: "healthcheck: { test: [CMD, curl, -f, localhost:2379/health] }" },
@@ -96,7 +97,7 @@ export const failingHealthCheck = defineFileRule({
           report("processor", {
             ...place,
             params: { field, name },
-            why: "On arm64, such as Apple's computers, the container never counts as healthy.",
+            why: "On arm64 machines, such as recent Macs, the container will never be marked healthy.",
           });
         else if (origin && isNoCommand(words))
           report("command", { ...place, params: { field, name, command: words.join(" ") } });

@@ -57,28 +57,29 @@ export function milvusFault(
   { command, variables }: Workload,
 ): Fault | undefined {
   const [first = "", verb, role = "", ...rest] = command.map(currentText);
-  const help = "Write `milvus run standalone`, or another role in place of `standalone`.";
+  const help = "Use `milvus run standalone`, or another role instead of `standalone`.";
   if (first === "run" || roleNames.includes(first))
-    return { because: `"${first}" is not a program`, help };
+    return { because: `"${first}" isn't an executable`, help };
   if (!/(?:^|\/)milvus$/.test(first)) return undefined;
   if (!/^(?:(?:\/milvus\/|\.\/)?bin\/)?milvus$/.test(first))
-    return { because: `the program is /milvus/bin/milvus, not ${first}`, help };
+    return { because: `the executable is /milvus/bin/milvus, not ${first}`, help };
   for (const [name, folder] of searchPaths.slice(first === "milvus" ? 0 : 1)) {
     const { value, at } = variables.get(name) ?? {};
     if (value?.kind === "known" && !value.text.includes(folder))
       return {
-        because: `${name} replaces that of the image, and lacks ${folder}`,
-        help: `Add ${folder}.`,
+        because: `your ${name} replaces the image's value and doesn't include ${folder}`,
+        help: `Add ${folder} to ${name}.`,
         at,
         isLikely: true,
       };
   }
-  if (verb !== "run" || role === "") return { because: 'it lacks "run" and a role', help };
+  if (verb !== "run" || role === "")
+    return { because: `it's missing "run" followed by a role`, help };
   if (![...roleNames, "mixture", "embedded"].includes(role))
     return { because: `Milvus has no role "${role}"`, help: didYouMean(role, roleNames) ?? help };
   if (role === "mixture" && rest.length === 0)
     return {
-      because: '"mixture" has no flags for its roles',
+      because: '"mixture" needs flags that say which roles to run',
       help: "Add `-rootcoord -querycoord -datacoord -indexcoord`.",
     };
   // Go stops reading flags at the first other word.
@@ -88,7 +89,7 @@ export function milvusFault(
   if (flag)
     return {
       because: `Milvus has no flag "${flag}"`,
-      help: "Remove it. Milvus takes its settings from variables and from /milvus/configs/user.yaml.",
+      help: "Remove the flag. Milvus reads its settings from environment variables and /milvus/configs/user.yaml.",
       at: word?.at,
     };
   // Before 2.6, the combined coordinator has another command.
@@ -96,7 +97,7 @@ export function milvusFault(
     return undefined;
   return {
     because: `Milvus ${version} has no role "${role}"`,
-    help: `Write \`${commandOf(role, lineOf(version)).join(" ")}\`.`,
+    help: `Use \`${commandOf(role, lineOf(version)).join(" ")}\`.`,
   };
 }
 
@@ -104,18 +105,18 @@ export function etcdFault({ unread }: LintContext, server: Workload): Fault | un
   const { words, script } = programOf(server.command);
   if (words[0]?.text.startsWith("-"))
     return {
-      because: "it starts with a flag, and the image has no entry point",
+      because: "it starts with a flag, but the image has no entrypoint",
       help: "Put `etcd` before the flags.",
     };
   if (etcdOption(server, "config-file") || script) return undefined;
   const [flag, word] = flagsIn(words).find(([one]) => !isEtcdFlag(one)) ?? [];
   if (flag) {
     const near = suggest(flag, etcdFlags());
-    const help = near ? `Did you mean \`--${near.name}\`?` : "Remove it.";
+    const help = near ? `Did you mean \`--${near.name}\`?` : "Remove the flag.";
     const fault = { because: `etcd has no flag "${flag}"`, help, at: word?.at };
     const release = releaseOf(currentText(server.image));
     if (!/^v?\d/.test(release) || !isReleaseAtLeast(release, etcdWithUnknownFlags)) return fault;
-    const because = `${fault.because}, unless the flag is newer than those that milvusc knows`;
+    const because = `${fault.because}, unless it's a newer flag that milvusc doesn't know yet`;
     return { ...fault, because, isLikely: true };
   }
   const hasAll = !unread.some(({ workload }) => workload === server.name);
@@ -137,10 +138,10 @@ function etcdValueFault(server: Workload): Fault | undefined {
     const [, form, wanted] = etcdForms.find(([pattern]) => pattern.test(flag)) ?? [];
     const text = form && isEtcdFlag(flag) ? etcdText(server, flag) : "";
     if (!text || form?.test(text)) continue;
-    const quotes = /^["']/.test(text) ? " The quotes are part of the value here." : "";
+    const quotes = /^["']/.test(text) ? " Here, the quotes are read as part of the value." : "";
     return {
-      because: `etcd does not accept ${text} for ${flag}`,
-      help: `Write ${wanted}.${quotes}`,
+      because: `etcd doesn't accept ${text} as the value of "${flag}"`,
+      help: `Use ${wanted}.${quotes}`,
       at: etcdOption(server, flag)?.at,
     };
   }
@@ -154,14 +155,14 @@ function etcdClientFault(server: Workload, hasAll: boolean): Fault | undefined {
     .find((host) => /^[a-z][\w.-]*$/.test(host) && host !== "localhost");
   if (name)
     return {
-      because: `etcd listens only on IP addresses, not on "${name}"`,
-      help: "Listen on http://0.0.0.0:2379.",
+      because: `etcd can only listen on IP addresses, not on the host name "${name}"`,
+      help: "Set `listen-client-urls` to http://0.0.0.0:2379.",
       at: urls?.at,
     };
   if (!hasAll || urls === undefined || etcdOption(server, "advertise-client-urls"))
     return undefined;
   return {
-    because: "etcd needs --advertise-client-urls beside --listen-client-urls",
+    because: "etcd requires `--advertise-client-urls` when `--listen-client-urls` is set",
     help: `Add \`--advertise-client-urls http://${server.hosts[0]}:2379\`.`,
     at: urls.at,
   };
@@ -180,8 +181,8 @@ function etcdPeerFault(server: Workload, hasAll: boolean): Fault | undefined {
       .find(([one]) => one === name) ?? [];
   if (own === undefined)
     return {
-      because: `initial-cluster has no member "${name}"`,
-      help: "Give this member the same name in `--name` and in `--initial-cluster`.",
+      because: `\`initial-cluster\` doesn't list this member's name, "${name}"`,
+      help: "Use the same member name in `--name` and `--initial-cluster`.",
       at,
     };
   const option = etcdOption(server, "initial-advertise-peer-urls");
@@ -196,8 +197,8 @@ function etcdPeerFault(server: Workload, hasAll: boolean): Fault | undefined {
   if (!advertised || advertised.includes(",") || kindOf(advertised) === kindOf(own))
     return undefined;
   return {
-    because: `initial-cluster has ${own}, but etcd advertises ${advertised} to its peers`,
-    help: `Write \`--initial-advertise-peer-urls ${own}\`.`,
+    because: `\`initial-cluster\` lists this member at ${own}, but it advertises ${advertised} to its peers`,
+    help: `Use \`--initial-advertise-peer-urls ${own}\`.`,
     at: option?.at ?? at,
   };
 }
@@ -209,17 +210,17 @@ export function minioFault({ unread }: LintContext, server: Workload): Fault | u
   const replacesEntry =
     (get(containerOf(server), "command") ?? get(node, "entrypoint")) !== undefined;
   if (words[0] === "server" && replacesEntry)
-    return { because: '"server" is not a program', help: "Put `minio` before it." };
+    return { because: `"server" isn't an executable`, help: "Put `minio` before `server`." };
   // The entry point puts `minio` before any other first word.
   if (/^(?:\/|(?:ba)?sh$)/.test(words[0] ?? "") && !replacesEntry)
     return {
-      because: `the entry point of the image runs "minio ${words[0]}"`,
+      because: `the image's entrypoint turns it into "minio ${words[0]}"`,
       help: `Move ${words[0]} to \`${containerOf(server) ? "command" : "entrypoint"}\`.`,
     };
   if (words.slice(0, 2).includes("gateway") && isReleaseAtLeast(release, minioWithoutGateway))
     return {
-      because: "this release of MinIO has no gateway",
-      help: "Let Milvus connect to the object store itself.",
+      because: "this MinIO release has no gateway mode",
+      help: "Connect Milvus directly to the object store behind the gateway.",
     };
   if (!words.includes("server")) return undefined;
   const hasAll =
@@ -229,7 +230,7 @@ export function minioFault({ unread }: LintContext, server: Workload): Fault | u
     (word) => /^[/.$]|^https?:|^\w+$/.test(word) && !/^(?:minio|silo|server)$/.test(word),
   );
   if (hasAll && !hasFolder && !variables.has("MINIO_VOLUMES"))
-    return { because: "it names no folder for the data", help: "Write `minio server /data`." };
+    return { because: "it doesn't specify a data folder", help: "Use `minio server /data`." };
   const checksLogin = hasAll && isReleaseAtLeast(release, minioConsole);
   return minioPortFault(server, release) ?? (checksLogin ? minioLoginFault(server) : undefined);
 }
@@ -238,7 +239,7 @@ function minioPortFault(server: Workload, release: string): Fault | undefined {
   const flag = flagOf(server, "console-address");
   if (flag && /^RELEASE/.test(release) && !isReleaseAtLeast(release, minioConsole))
     return {
-      because: "this release of MinIO has no flag --console-address",
+      because: "this MinIO release has no `--console-address` flag",
       help: "Remove the flag.",
       at: flag.at,
     };
@@ -249,14 +250,16 @@ function minioPortFault(server: Workload, release: string): Fault | undefined {
   const odd = [api, web].find((one) => /^(?![\w.:[\]-]*:\d+$)[^$<]+$/.test(resolvedOf(one) ?? ""));
   if (odd)
     return {
-      because: `MinIO does not accept ${currentText(odd)} as an address`,
-      help: "Write a colon and the port, such as :9001. In a list, quotes within an item are part of it.",
+      because: `MinIO doesn't accept ${currentText(odd)} as an address`,
+      help:
+        "Use a colon followed by the port, such as :9001. In a YAML list, " +
+        "quotes inside an item become part of the value.",
       at: odd.at,
     };
   if (web === undefined || currentText(web) !== (currentText(api) || ":9000")) return undefined;
   return {
-    because: "the web UI and the API of MinIO have the same port",
-    help: "Give the web UI another port, such as :9001.",
+    because: "MinIO's web UI and API are on the same port",
+    help: "Give the web UI a different port, such as :9001.",
     at: web.at,
   };
 }
@@ -270,7 +273,7 @@ function minioLoginFault({ variables }: Workload): Fault | undefined {
   ];
   if (set === undefined || other === undefined) return undefined;
   return {
-    because: `MinIO needs ${other} beside ${set}`,
+    because: `MinIO requires ${other} when ${set} is set`,
     help: `Set ${other}.`,
     at: variables.get(set)?.at,
   };
@@ -285,7 +288,7 @@ export function bitnamiFault({ unread }: LintContext, server: Workload): Fault |
   );
   if (!isPlain || isDecided) return undefined;
   return {
-    because: "Bitnami's etcd wants a password or ALLOW_NONE_AUTHENTICATION",
+    because: "Bitnami's etcd requires either a root password or ALLOW_NONE_AUTHENTICATION",
     help: 'Set ALLOW_NONE_AUTHENTICATION to "yes".',
   };
 }

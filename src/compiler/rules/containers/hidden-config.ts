@@ -18,15 +18,17 @@ export const hiddenConfig = defineFileRule({
   code: "hidden-config",
   severity: "error",
   harm: "start",
-  summary: "a mount hides Milvus' own milvus.yaml or its program",
-  why: "Without the defaults of that file, every role takes port 19530, and Milvus exits.",
-  help: "Mount only your own keys, as the file /milvus/configs/user.yaml. On Kubernetes, that takes `subPath`.",
+  summary: "a mount hides the image's milvus.yaml or the Milvus executable",
+  why: "Without the defaults in that file, every role will try to use port 19530, and Milvus will exit.",
+  help:
+    "Mount only your own settings, as the single file " +
+    "/milvus/configs/user.yaml. On Kubernetes, use `subPath` for that.",
   source: "milvus-io/milvus#29487, #45629",
   messages: {
-    program: message`the mount at ${"path"} hides the program of Milvus`,
-    folder: message`the mount at ${"path"} hides the image's milvus.yaml, and has none itself`,
-    queue: message`this milvus.yaml replaces the image's, and names no message queue`,
-    partial: message`this milvus.yaml replaces the image's, and lacks the ports of the roles`,
+    program: message`the mount at ${"path"} hides the Milvus executable`,
+    folder: message`the mount at ${"path"} hides the image's milvus.yaml, and doesn't provide a replacement`,
+    queue: message`this milvus.yaml replaces the one in the image, but doesn't configure a message queue`,
+    partial: message`this milvus.yaml replaces the one in the image, but doesn't set the ports of Milvus's roles`,
   },
   examples: {
     wrong: manifests("mountPath: /var/lib/milvus", "mountPath: /milvus"),
@@ -49,7 +51,7 @@ export const hiddenConfig = defineFileRule({
       const layer = fileAt(role, file);
       if (isFilled) continue;
       if (path === "/milvus")
-        report("program", { ...place, help: "Mount the data at /var/lib/milvus." });
+        report("program", { ...place, help: "Mount the data volume at /var/lib/milvus instead." });
       else if (pod && mounted.below !== "" && (kind === "none" || kind === "claim"))
         report("folder", place);
       // `undefined-reference` reports a missing key. A folder beside a Compose file may be filled later.
@@ -67,7 +69,7 @@ export const hiddenConfig = defineFileRule({
       else if (!("why" in layer) && lacksQueue(context))
         report("queue", {
           ...place,
-          why: 'Milvus exits with "no available mq config found".',
+          why: 'Milvus will exit with "no available mq config found".',
           help: "Add `rocksmq.path: /var/lib/milvus/rdb_data`, or the address of Pulsar or Kafka.",
         });
     }

@@ -17,20 +17,20 @@ import type { LintContext } from "../yaml.ts";
 /** A YAML file, or a folder whose name promises settings. */
 const forSettings = /\.ya?ml$|^\/etc\/milvus$|milvus\/conf(?:igs?)?$|^\/conf(?:igs?)?$/;
 
-const dataWarning = atRisk("settings that name a bucket or prefix then take effect too.");
+const dataWarning = atRisk("any bucket or prefix settings in the file will take effect too.");
 
 export const ignoredConfigFile = defineFileRule({
   code: "ignored-config-file",
   severity: "warning",
-  summary: "a configuration file is not where Milvus reads it",
-  why: "Milvus runs without these settings.",
-  help: "Mount it at /milvus/configs/user.yaml.",
+  summary: "a configuration file is mounted where Milvus won't read it",
+  why: "Milvus will run without these settings.",
+  help: "Mount the file at /milvus/configs/user.yaml.",
   source: "milvus-io/milvus pkg/util/paramtable/base_table.go",
   messages: {
-    unread: message`${"name"} does not read ${"path"}`,
-    nested: message`Milvus does not read the keys below "milvus"`,
-    twice: message`"${"key"}" is written twice, and Milvus drops all of the first one`,
-    unmounted: message`${"object"} has ${"file"}, but no pod uses it`,
+    unread: message`${"name"} doesn't read ${"path"}`,
+    nested: message`Milvus ignores settings that are nested under a "milvus" key`,
+    twice: message`"${"key"}" appears twice, so Milvus will ignore everything under the first one`,
+    unmounted: message`${"object"} contains ${"file"}, but no pod uses it`,
   },
   examples: {
     wrong: { standalone: "volumes: [./milvus:/var/lib/milvus, ./user.yaml:/milvus/user.yaml]" },
@@ -42,7 +42,7 @@ export const ignoredConfigFile = defineFileRule({
     if (nested?.at)
       report("nested", {
         at: nested.at,
-        help: "Move them up one level.",
+        help: "Move the settings up one level.",
         dataWarning,
       });
     // The chart's own default.yaml repeats some keys.
@@ -51,14 +51,15 @@ export const ignoredConfigFile = defineFileRule({
       report("twice", {
         at,
         params: { key: textOfSpan(at) },
-        help: "Merge the two.",
+        help: "Merge the two sections into one.",
         dataWarning,
       });
     // A script or a built image can take a file from anywhere, and an unread variable can name any but Milvus' own.
     if (!hasSettings && unread.some(({ cause }) => cause?.kind !== "missing")) return;
     const help = hasFeature(version, "settingsFile")
       ? undefined
-      : "Use variables, or mount a complete file at /milvus/configs/milvus.yaml. Milvus reads user.yaml from 2.4.1 on.";
+      : "Use environment variables, or mount a complete file at " +
+        "/milvus/configs/milvus.yaml. Only Milvus 2.4.1 and later read user.yaml.";
     const mounts = roles.flatMap((role) =>
       role.mounts.filter(
         (one) => isIgnored(view, role, one, version) && (hasSettings || ownFiles.test(one.path)),
@@ -79,7 +80,7 @@ export const ignoredConfigFile = defineFileRule({
           at,
           component,
           params: { name, path },
-          why: "The file is Milvus'.",
+          why: "This configuration file is for Milvus, not for this container.",
           help: "Remove the mount.",
         });
     }
@@ -91,7 +92,9 @@ export const ignoredConfigFile = defineFileRule({
       report("unmounted", {
         at: node.keyAt,
         params: { object: titleOf(object), file },
-        help: file.includes(".") ? help : "Name it in `envFrom`.",
+        help: file.includes(".")
+          ? help
+          : "Refer to the ConfigMap in the Milvus container's `envFrom`.",
         dataWarning,
       });
     }
@@ -107,12 +110,14 @@ function helpFor(context: LintContext, path: string): string | undefined {
   } = context;
   if (isForEtcd(context, path))
     return storeOf(view, "metadata")?.placement === "inside"
-      ? `It is a file for the embedded etcd: set the variable ETCD_CONFIG_PATH to ${path}.`
-      : "It is a file for the embedded etcd, which this Milvus does not run. Remove the mount.";
+      ? `This file configures the embedded etcd. To use it, set the variable ETCD_CONFIG_PATH to ${path}.`
+      : "This file configures the embedded etcd, which this Milvus instance doesn't run. Remove the mount.";
   if (!hasFeature(version, "settingsFile")) return undefined;
 
   const taken = role?.mounts.some((one) => isWithin("/milvus/configs/user.yaml", one.path));
-  return taken ? "Move its keys into /milvus/configs/user.yaml." : undefined;
+  return taken
+    ? "Move these settings into the file that is mounted at /milvus/configs/user.yaml."
+    : undefined;
 }
 
 function isForEtcd({ roles: [role], fileAt }: LintContext, path: string): boolean {

@@ -11,14 +11,14 @@ export const invalidCommand = defineFileRule({
   code: "invalid-command",
   severity: "error",
   harm: "start",
-  summary: "the command or the options of Milvus or of a store cannot start it",
-  why: "The container exits at once, and is restarted again and again.",
+  summary: "Milvus or a data store has a command or options that keep it from starting",
+  why: "The container will exit immediately and keep restarting.",
   help: "Correct the command.",
   source:
     "milvus-io/milvus cmd/milvus; etcd-io/etcd server/etcdmain/config.go; minio/minio dockerscripts",
   messages: {
-    fails: message`the command of ${"name"} fails: ${"because"}`,
-    cut: message`no shell runs the command of ${"name"}, so what follows "${"operator"}" has no effect`,
+    fails: message`the command for "${"name"}" will fail, because ${"because"}`,
+    cut: message`the command for "${"name"}" doesn't run in a shell, so everything after "${"operator"}" has no effect`,
   },
   examples: {
     wrong: { standalone: "command: milvus standalone" },
@@ -37,11 +37,11 @@ export const invalidCommand = defineFileRule({
           at: command[index]?.at ?? server.at,
           component,
           params: { name, operator: words[index]?.replace(/^.+(?=;$)/, "") ?? "" },
-          help: "Remove it, or run the command with `sh -c`.",
+          help: "Remove that part, or run the command with `sh -c`.",
           ...(starts && {
             severity: "warning",
             harm: "none",
-            why: "Only a shell knows this operator.",
+            why: "Only a shell understands this operator.",
           }),
         });
         continue;
@@ -73,13 +73,13 @@ function faultOf(context: LintContext, server: Workload): Fault | undefined {
   }
   if (/^(?:milvus|etcd|minio|silo|server) /.test(first))
     return {
-      because: "it is one word with spaces",
-      help: "Write each word as an item of the list.",
+      because: "it's passed as a single argument that contains spaces",
+      help: "Make each word a separate item in the list.",
     };
   if (lacksProgram(image, program))
     return {
-      because: `the image has no ${program}`,
-      help: "Start the server itself, without a script.",
+      because: `the image doesn't include \`${program}\``,
+      help: "Start the server directly, without a script.",
     };
   return faults[origin](context, server);
 }

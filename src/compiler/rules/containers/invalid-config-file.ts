@@ -12,11 +12,11 @@ import type { ViewContext } from "../yaml.ts";
 import { manifests, object } from "../yaml-examples.ts";
 
 const messages = {
-  folder: message`${"path"} becomes a folder, because the mount has no subPath`,
-  missing: message`${"source"} is not there, so Docker mounts a new folder at ${"path"}`,
-  syntax: message`the file at ${"path"} is not valid YAML`,
+  folder: message`${"path"} will be mounted as a folder instead of a file, because the mount has no \`subPath\``,
+  missing: message`${"source"} doesn't exist, so Docker will create a folder and mount it at ${"path"}`,
+  syntax: message`the file mounted at ${"path"} isn't valid YAML`,
   etcd: message`the embedded etcd ${"fault"} "${"key"}"`,
-  foreign: message`Milvus ${"version"} does not read ${"keys"} of this milvus.yaml`,
+  foreign: message`Milvus ${"version"} doesn't recognize ${"keys"} in this milvus.yaml`,
 };
 
 const mountedAs = (subPath: string): string =>
@@ -31,8 +31,10 @@ export const invalidConfigFile = defineFileRule({
   code: "invalid-config-file",
   severity: "warning",
   harm: "start",
-  summary: "Milvus cannot use a mounted configuration file",
-  why: "If Milvus cannot read one of its files, it drops all of them, and exits for lack of its defaults.",
+  summary: "Milvus can't use a mounted configuration file",
+  why:
+    "If Milvus can't read one of its configuration files, it ignores all of " +
+    "them, and then exits because its defaults are missing.",
   help: "Correct the file.",
   source: "milvus-io/milvus pkg/config/file_source.go, pkg/util/paramtable/base_table.go",
   messages,
@@ -97,7 +99,7 @@ function checkFile(
     report("missing", {
       ...place,
       at: mount.at,
-      help: "Create the file before the start, or remove the mount.",
+      help: "Create the file before you start the container, or remove the mount.",
     });
 }
 
@@ -118,8 +120,12 @@ function checkKeys({ view, version, report }: Context): void {
       ),
     },
     harm: "none",
-    why: "These keys have no effect. A file from another release also lacks defaults that this one expects.",
-    help: "Start from the milvus.yaml of this release. From 2.4.1 on, mount only your own keys, as user.yaml.",
+    why:
+      "These settings have no effect. A file from another Milvus version will " +
+      "also be missing defaults that this version expects.",
+    help:
+      "Start from this version's milvus.yaml. In Milvus 2.4.1 and " +
+      "later, mount only your own settings, as user.yaml.",
   });
 }
 
@@ -133,17 +139,17 @@ function checkEtcdFile({ view, roles: [role], fileAt, report }: Context): void {
     if (at && etcdDurationKeys.test(key) && !/^\d*$/.test(value.text))
       report("etcd", {
         at,
-        params: { fault: "takes only nanoseconds for", key },
-        why: "etcd cannot read its file, and Milvus panics.",
-        help: "Write a number, such as 5000000000 for 5s.",
+        params: { fault: "only accepts a number of nanoseconds for", key },
+        why: "etcd won't be able to read its configuration file, and Milvus will panic.",
+        help: "Use a plain number, such as 5000000000 for 5s.",
       });
     else if (at && !isEtcdFlag(top) && !/-transport-security$/.test(top))
       report("etcd", {
         at,
         params: { fault: "has no option", key: top },
         harm: "none",
-        why: "The key has no effect.",
-        help: "Remove it.",
+        why: "The setting has no effect.",
+        help: "Remove the setting.",
       });
   }
 }

@@ -12,13 +12,13 @@ export const missingCommand = defineFileRule({
   code: "missing-command",
   severity: "error",
   harm: "start",
-  summary: "a container of Milvus or MinIO has no command",
-  why: "The image starts no server by itself, so the container exits at once.",
+  summary: "a Milvus or MinIO container has no command",
+  why: "Without a command, the container will exit immediately.",
   help: "Add the command.",
   source:
     "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile; minio/minio Dockerfile.release",
   messages: {
-    none: message`${"name"} has no command, and its image starts no server by itself`,
+    none: message`"${"name"}" has no command, and its image doesn't start a server by default`,
   },
   examples: {
     wrong: { standalone: "command:" },

@@ -17,12 +17,12 @@ export const missingDeployMode = defineFileRule({
   code: "missing-deploy-mode",
   severity: "error",
   harm: "start",
-  summary: "embedded etcd runs on Milvus 2.6 or newer without DEPLOY_MODE",
-  why: 'Milvus panics with "embedded etcd can not be used under distributed mode".',
+  summary: "Milvus 2.6 or later uses embedded etcd without DEPLOY_MODE",
+  why: 'Milvus will panic with "embedded etcd can not be used under distributed mode".',
   help: "Set the variable DEPLOY_MODE to STANDALONE.",
   source: "milvus-io/milvus#43760; scripts/standalone_embed.sh",
   messages: {
-    missing: message`embedded etcd needs DEPLOY_MODE=STANDALONE from Milvus 2.6 on`,
+    missing: message`embedded etcd requires DEPLOY_MODE=STANDALONE in Milvus 2.6 and later`,
   },
   examples: {
     wrong: { etcd: [], standalone: [...embedded] },

@@ -5,8 +5,8 @@ import { lackOf } from "../view-queries.ts";
 export const missingRestartPolicy = defineFileRule({
   code: "missing-restart-policy",
   severity: "warning",
-  summary: "a container is not restarted after a crash or a reboot",
-  why: "Milvus exits whenever it loses etcd for a moment, and then stays down.",
+  summary: "a container won't be restarted after a crash or a reboot",
+  why: "Milvus exits whenever it briefly loses its connection to etcd, and without a restart policy it stays down.",
   help: "Add `restart: unless-stopped`.",
   source: "docs.docker.com/reference/compose-file/services, restart",
   messages: { missing: message`${"subject"} no restart policy` },

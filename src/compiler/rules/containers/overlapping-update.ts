@@ -7,12 +7,14 @@ import { manifests } from "../yaml-examples.ts";
 export const overlappingUpdate = defineFileRule({
   code: "overlapping-update",
   severity: "warning",
-  summary: "an update starts a second pod on the same data",
-  why: "The new pod cannot get the volume or its lock, so the update hangs. Two standalones also compete in etcd.",
-  help: "Write `strategy: { type: Recreate }`.",
+  summary: "a rolling update would start a second pod on the same data",
+  why:
+    "The new pod won't be able to get the volume or its lock, so the update will " +
+    "hang. Two standalone instances would also conflict in etcd.",
+  help: "Set `strategy: { type: Recreate }`.",
   source: "zilliztech/milvus-helm charts/milvus/templates/standalone-deployment.yaml",
   messages: {
-    rolling: message`${"subject"} the strategy RollingUpdate, but only one pod can use the data`,
+    rolling: message`${"subject"} the RollingUpdate strategy, but only one pod at a time can use the data`,
   },
   examples: {
     wrong: manifests("  strategy: { type: Recreate }\n", ""),

@@ -6,12 +6,14 @@ import { probesOf } from "./probes.ts";
 export const strictLiveness = defineFileRule({
   code: "strict-liveness",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production Milvus is restarted whenever a store is slow",
-  why: "/healthz fails while etcd or the object store is slow, and a restart of Milvus then makes the outage longer.",
-  help: "Use `tcpSocket: { port: 9091 }` for liveness, and /healthz for readiness.",
+  summary: "in production, a liveness probe restarts Milvus whenever a data store is slow",
+  why:
+    "/healthz fails while etcd or the object store is slow. Kubernetes will " +
+    "then restart Milvus, which makes the outage longer.",
+  help: "Use `tcpSocket: { port: 9091 }` for the liveness probe, and keep /healthz for the readiness probe.",
   source: "zilliztech/milvus-helm chart 4.2.38",
   messages: {
-    strict: message`${"subject"} a livenessProbe that asks /healthz`,
+    strict: message`${"subject"} a livenessProbe that checks /healthz`,
   },
   examples: {
     wrong: manifests("readinessProbe", "livenessProbe"),

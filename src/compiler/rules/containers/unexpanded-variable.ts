@@ -16,15 +16,18 @@ export const unexpandedVariable = defineFileRule({
   code: "unexpanded-variable",
   severity: "warning",
   harm: "start",
-  summary: "a value has a reference to an environment variable that nothing replaces",
-  why: "The process gets the reference as a literal string, unless a tool fills it in before the file is used.",
-  help: "Write the value.",
+  summary: "a value refers to an environment variable that won't be expanded",
+  why:
+    "The process will get the reference as literal text, unless another " +
+    "tool substitutes it before the file is used.",
+  help: "Replace the reference with the value.",
   source:
     "kubernetes.io/docs/tasks/inject-data-application; milvus-io/milvus pkg/config/file_source.go",
   messages: {
-    undefined: message`${"reference"} is not replaced: ${"name"} defines no such variable before it`,
-    shell: message`${"reference"} is not replaced: no shell runs here`,
-    file: message`${"reference"} is not replaced: Milvus does not expand variables in its files`,
+    undefined: message`${"reference"} won't be expanded, because "${"name"}" doesn't define that variable before this
+      point`,
+    shell: message`${"reference"} won't be expanded, because no shell is involved`,
+    file: message`${"reference"} won't be expanded, because Milvus doesn't expand variables in its configuration files`,
   },
   examples: {
     wrong: exampleFor(""),
@@ -56,7 +59,7 @@ export const unexpandedVariable = defineFileRule({
           variables.has(wanted) &&
           !textOfSpan(at).startsWith(reference)
         )
-          report("shell", { ...place, help: `Write $(${wanted}).` });
+          report("shell", { ...place, help: `Use the Kubernetes syntax, $(${wanted}).` });
       }
     }
     const inFiles = [...view.settings.values()].filter(
@@ -71,7 +74,9 @@ export const unexpandedVariable = defineFileRule({
         report("file", {
           at,
           params: { reference },
-          help: "Remove the key, and set it as a variable of the container, such as MINIO_ACCESS_KEY_ID.",
+          help:
+            "Remove the setting from the file, and pass it as an environment " +
+            "variable instead, such as MINIO_ACCESS_KEY_ID.",
         });
   },
 });

@@ -13,13 +13,15 @@ export const unjoinedReplicas = defineFileRule({
   code: "unjoined-replicas",
   severity: "warning",
   harm: "data",
-  summary: "replicas of a store do not form a cluster",
-  why: "Each replica keeps its own data, and Milvus reaches another one from request to request.",
-  help: "Run one replica, or tell the replicas about each other.",
+  summary: "a data store's replicas don't form a cluster",
+  why: "Each replica will keep its own separate data, and Milvus may reach a different one with each request.",
+  help: "Run one replica, or configure the replicas as a cluster.",
   source: "etcd.io/docs/v3.5/op-guide/clustering; minio/minio docs/distributed",
   messages: {
-    apart: message`the ${"count"} replicas of ${"name"} do not know each other`,
-    hidden: message`the replicas of ${"name"} cannot find each other: ${"service"} lists only pods that are ready`,
+    apart: message`the ${"count"} replicas of "${"name"}" won't form a cluster, because they don't know each other's
+      addresses`,
+    hidden: message`the replicas of "${"name"}" can't find each other, because ${"service"} only lists pods that are
+      ready`,
   },
   examples: {
     wrong: { etcd: "deploy: { replicas: 3 }" },
@@ -51,7 +53,7 @@ export const unjoinedReplicas = defineFileRule({
           dataWarning: dataWarnings.otherMembers,
           ...place,
           harm: "start",
-          why: "Only the pods of a StatefulSet have numbered names.",
+          why: "The command expects numbered pod names, which only a StatefulSet provides.",
           help: "Use a StatefulSet with a headless Service.",
         });
       else if (isJoined && service)
@@ -60,8 +62,10 @@ export const unjoinedReplicas = defineFileRule({
           component,
           params: { name, service: titleOf(service) },
           harm: "start",
-          why: "A replica becomes ready only after it has reached the others by their names.",
-          help: "Write `publishNotReadyAddresses: true` in the Service, and `podManagementPolicy: Parallel`.",
+          why: "A replica only becomes ready after it has reached the others by name.",
+          help:
+            "Set `publishNotReadyAddresses: true` in the Service, and " +
+            "`podManagementPolicy: Parallel` in the StatefulSet.",
         });
     }
   },

@@ -8,14 +8,14 @@ const limit = "logging: { options: { max-size: 50m } }";
 export const unlimitedLog = defineFileRule({
   code: "unlimited-log",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production the log of a container has no size limit",
-  why: "Docker keeps the whole log by default, and Milvus writes enough to fill the disk.",
+  summary: "in production, a container's log has no size limit",
+  why: "By default, Docker keeps the whole log, and Milvus logs enough to fill the disk.",
   help:
-    'Add `logging: { options: { max-size: 50m, max-file: "3" } }`. ' +
-    'If the Docker daemon sets a limit, add `# milvusc: allow unlimited-log "REASON"`.',
+    'Add `logging: { options: { max-size: 50m, max-file: "3" } }`. If your Docker daemon ' +
+    'already sets a limit, add `# milvusc: allow unlimited-log "REASON"`.',
   source: "milvus-io/milvus#24889",
   messages: {
-    unlimited: message`${"subject"} no limit for the log`,
+    unlimited: message`${"subject"} no log size limit`,
   },
   examples: {
     wrong: {},

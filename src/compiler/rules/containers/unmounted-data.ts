@@ -19,12 +19,13 @@ import {
 import { defineFileRule, message } from "../rule.ts";
 import type { LintContext, SpanReport } from "../yaml.ts";
 
-const contents = { metadata: "the metadata", objects: "the objects", queue: "the messages" };
+const contents = { metadata: "metadata", objects: "data files", queue: "queued messages" };
 
 const messages = {
-  lost: message`${"name"} keeps ${"what"}, without a persistent volume`,
-  likely: message`${"name"} keeps ${"what"} without a persistent volume, unless an unread file says otherwise`,
-  temporary: message`${"name"} keeps its data in ${"folder"}, a temporary folder of the host`,
+  lost: message`"${"name"}" stores ${"what"} without a persistent volume`,
+  likely: message`"${"name"}" stores ${"what"} without a persistent volume, unless a file that milvusc couldn't read
+    changes that`,
+  temporary: message`"${"name"}" stores its data in ${"folder"}, which is a temporary folder on the host`,
 };
 
 type Context = LintContext & { readonly report: SpanReport<typeof messages> };
@@ -38,10 +39,12 @@ export const unmountedData = defineFileRule({
   code: "unmounted-data",
   severity: "warning",
   harm: "data",
-  summary: "a store keeps its data outside any volume",
-  why: "The data is lost when the container is removed, for example by `docker compose down` or a new pod.",
-  help: "Copy the data out of the running container, then mount a volume there.",
-  dataWarning: "Put the copy into the volume before the container starts again.",
+  summary: "a data store keeps its data outside any volume",
+  why:
+    "The data will be lost when the container is removed, for example by " +
+    "`docker compose down` or when the pod is replaced.",
+  help: "Copy the data out of the running container, and then mount a volume at that path.",
+  dataWarning: "Put the copied data into the volume before you start the container again.",
   source: "docs.docker.com/engine/storage",
   messages,
   examples: {
@@ -65,8 +68,8 @@ function reportTemporaryFolders({ report }: Context, stores: readonly Store[]): 
     report("temporary", {
       at: source.at,
       params: { name, folder },
-      why: "Most systems empty that folder at a reboot, or delete its older files.",
-      help: "Stop the container, move the folder to a lasting location, and mount that.",
+      why: "Most systems empty that folder on reboot, or delete its older files.",
+      help: "Stop the container, move the folder to a permanent location, and mount it from there.",
     });
   }
 }
@@ -91,7 +94,7 @@ function reportLostData(context: Context, server: Workload, stores: readonly Sto
     at: first.disk.source.at ?? server.at,
     component: server.component,
     params: { name: server.name, what },
-    help: `Copy the data out of the running container first. Then ${[...remedies].join(", and ")}.`,
+    help: `First copy the data out of the running container. Then ${[...remedies].join(", and ")}.`,
     severity: context.environment === "production" && isCertain ? "error" : undefined,
   });
 }
@@ -141,7 +144,7 @@ function remedyFor(
   { store, disk: { path } }: LostData,
 ): string {
   if (path.endsWith("default.etcd"))
-    return "set the variable ETCD_DATA_DIR to a folder in a volume";
+    return "set the variable ETCD_DATA_DIR to a folder inside a volume";
   // The format's field for a disk. In Helm values, its path has the name of the queue.
   const field = spell("disk", server)?.replace("QUEUE", storeOf(view, "queue")?.product ?? "");
   if (!server.isInstalled) {
@@ -150,6 +153,6 @@ function remedyFor(
   }
   const hasPvc = server.product === "milvus" && server.mounts.some(({ kind }) => kind === "claim");
   if (hasPvc && path.startsWith("/var/lib/milvus/data"))
-    return "set `standalone.disk.enabled: false`: its temporary folder hides the volume";
+    return "set `standalone.disk.enabled: false`, because that option mounts a temporary folder over the volume";
   return `turn on \`${field}\``;
 }

@@ -14,14 +14,15 @@ export const unwritableData = defineFileRule({
   code: "unwritable-data",
   severity: "warning",
   harm: "start",
-  summary: "a process cannot write to its data folder",
-  why: 'The process exits with "permission denied" or "read-only file system".',
-  help: "Give the folder to the user of the image.",
+  summary: "a container can't write to its data folder",
+  why: 'The container will exit with "permission denied" or "read-only file system".',
+  help: "Make the image's user the owner of the folder.",
   source: "milvus-io/milvus#49775, #51221, #46897",
   messages: {
-    folder: message`${"name"} runs as user ${"user"}, but Docker creates ${"source"} for root`,
-    claim: message`${"name"} runs as user ${"user"}, but a new volume belongs to root`,
-    readOnly: message`${"name"} cannot write to ${"path"}, which is read-only`,
+    folder: message`"${"name"}" runs as user ${"user"}, but if ${"source"} doesn't exist, Docker will create it with
+      root as the owner`,
+    claim: message`"${"name"}" runs as user ${"user"}, but a new volume is owned by root`,
+    readOnly: message`"${"name"}" needs to write to ${"path"}, which is read-only`,
   },
   examples: {
     wrong: { standalone: "image: milvusdb/milvus:v3.0.6" },
@@ -56,7 +57,7 @@ export const unwritableData = defineFileRule({
           at: sealed.mount?.at ?? server.at,
           component,
           params: { name, path: sealed.path },
-          help: "Mount a writable volume there.",
+          help: "Mount a writable volume at that path.",
         });
         continue;
       }
@@ -73,14 +74,16 @@ export const unwritableData = defineFileRule({
         report("claim", {
           ...place,
           params: { name, user },
-          help: `Write \`fsGroup: ${user}\` in the pod's \`securityContext\`, unless OpenShift assigns the group.`,
+          help:
+            `Set \`fsGroup: ${user}\` in the pod's \`securityContext\`, ` +
+            "unless OpenShift assigns the group for you.",
           isSolvedByOpenShift: isAssigned,
         });
       else
         report("folder", {
           ...place,
           params: { name, user, source },
-          help: `Create the folder, and \`chown\` it to ${user}. Or use a named volume.`,
+          help: `Create the folder yourself and \`chown\` it to ${user}, or use a named volume.`,
         });
     }
   },

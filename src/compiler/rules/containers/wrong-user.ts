@@ -10,15 +10,15 @@ export const wrongUser = defineFileRule({
   code: "wrong-user",
   severity: "warning",
   harm: "start",
-  summary: "a container runs as a user that its image does not support",
+  summary: "a container runs as a user that its image doesn't support",
   why:
-    "Before Milvus 3.0, only root and its group may run the program. The container fails with " +
-    '"permission denied", or is not created.',
-  help: "Run it with the group 0.",
+    "Before Milvus 3.0, only the root user and group 0 may run the executable. The container " +
+    `will fail with "permission denied", or won't be created at all.`,
+  help: "Run the container with group 0.",
   source: "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile; milvus-io/milvus#25565",
   messages: {
-    root: message`${"name"} must not run as root, but its image has no other user`,
-    group: message`${"name"} runs without the group 0, which may start Milvus ${"version"}`,
+    root: message`"${"name"}" has \`runAsNonRoot\`, but its image runs as root`,
+    group: message`"${"name"}" doesn't run with group 0, which it needs to start Milvus ${"version"}`,
   },
   examples: {
     wrong: { standalone: 'user: "1000:1000"' },
@@ -40,7 +40,7 @@ export const wrongUser = defineFileRule({
           at: nonRoot.at,
           component,
           params: { name },
-          help: "Add `runAsUser`. OpenShift does that by itself.",
+          help: "Add `runAsUser`. On OpenShift, that happens automatically.",
           isSolvedByOpenShift: true,
         });
       const written = get(node, "user") ?? securityOf(server, "runAsGroup");

@@ -6,10 +6,10 @@ export const duplicateExternalAddress = defineRule({
   code: "duplicate-external-address",
   severity: "warning",
   summary: "an external service lists the same address twice",
-  why: "If you meant another server, Milvus cannot fail over to it.",
+  why: "If you meant to list a different server, Milvus won't be able to fail over to it.",
   help: "List each server once.",
   source: "etcd.io/docs op-guide/clustering: clients are given all members",
-  messages: { twice: message`"${"address"}" is listed twice` },
+  messages: { twice: message`the address "${"address"}" is listed twice` },
   examples: {
     wrong: 'external etcd "e:2379", "e:2379"',
     right: 'external etcd "e:2379", "e:2380"',

@@ -7,13 +7,13 @@ import { defineRule, message } from "../rule.ts";
 export const loopbackExternal = defineRule({
   code: "loopback-external",
   severity: "error",
-  summary: "the address of an external service points to the container itself",
+  summary: "an external service's address points to Milvus's own container",
   why: "Milvus would connect to its own container and never reach the service.",
-  help: "Use a name or address that other hosts can reach.",
+  help: "Use a host name or address that can be reached from other containers.",
   source: "milvus-io/milvus#44300, #16844",
   messages: {
-    own: message`"${"address"}" points to the container itself, not to the service`,
-    dialled: message`Milvus looks for ${"what"} at ${"host"}, which is its own container`,
+    own: message`the address "${"address"}" points to Milvus's own container, not to the external service`,
+    dialled: message`Milvus tries to reach ${"what"} at ${"host"}, but that address points to its own container`,
   },
   examples: {
     wrong: 'external kafka "localhost:9092"',

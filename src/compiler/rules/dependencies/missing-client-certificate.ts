@@ -8,8 +8,8 @@ export const missingClientCertificate = defineRule({
   code: "missing-client-certificate",
   severity: "warning",
   summary: "Attu has no certificate for `tls mutual`",
-  why: "Milvus rejects every connection without a client certificate.",
-  help: 'Write `attu { certificate secret "NAME" }`, with a certificate that the `ca` of `tls` has signed.',
+  why: "Milvus will reject every connection that has no client certificate.",
+  help: 'Add `attu { certificate secret "NAME" }`, with a certificate signed by the `ca` of your `tls` statement.',
   source: "zilliztech/attu README.md; zilliztech/attu#182, #337",
   messages: { attu: message`Attu has no client certificate, which \`tls mutual\` requires` },
   examples: {
@@ -24,6 +24,6 @@ export const missingClientCertificate = defineRule({
   },
   yaml: {
     via: "never",
-    reason: "The files do not show whether Attu's users upload a certificate when they log in.",
+    reason: "YAML files don't show whether Attu's users upload a certificate when they log in.",
   },
 });

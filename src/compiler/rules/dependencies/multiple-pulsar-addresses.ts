@@ -13,16 +13,18 @@ export const multiplePulsarAddresses = defineRule({
   code: "multiple-pulsar-addresses",
   severity: "warning",
   summary: "an external Pulsar has more than one address",
-  why: "When a data node is removed, Milvus cleans up through Pulsar's web API. That works with one address only.",
-  help: "Use one address for all brokers: a Pulsar proxy, a load balancer or a shared DNS name.",
+  why:
+    "When a data node is removed, Milvus cleans up after it through Pulsar's " +
+    "web API, and that only works with a single address.",
+  help: "Use one address for all brokers, such as a Pulsar proxy, a load balancer or a shared DNS name.",
   dataWarning: dataWarnings.otherAddress,
   source:
     "milvus-io/milvus pkg/util/paramtable/service_param.go @2.3.22, @2.6.19; " +
     "internal/datacoord/channel_manager.go @2.2.0, @2.3.22, @2.4.1; " +
     "internal/util/dependency/factory.go @2.5.27, @2.6.19",
   messages: {
-    kept: message`a second Pulsar address (${"address"}) keeps Milvus from cleaning up old messages`,
-    reported: message`a second Pulsar address (${"address"}) makes Milvus report the queue as unhealthy`,
+    kept: message`the second Pulsar address (${"address"}) will keep Milvus from cleaning up old messages`,
+    reported: message`the second Pulsar address (${"address"}) will make Milvus report the message queue as unhealthy`,
   },
   examples: {
     wrong:
@@ -48,7 +50,7 @@ export const multiplePulsarAddresses = defineRule({
         at,
         params: { address },
         severity: "note",
-        why: "The health check works with one address only. Messages still arrive.",
+        why: "Milvus's health check only works with a single address. Messages will still be delivered.",
       });
   },
   yaml: {

@@ -11,14 +11,16 @@ function usualPorts(name: string): { readonly plain: number; readonly tls: numbe
 export const tlsPortMismatch = defineRule({
   code: "tls-port-mismatch",
   severity: "error",
-  summary: "the `tls` setting of an external service does not match its port",
-  why: "The connection fails with a timeout or another misleading error.",
+  summary: "an external service's `tls` setting doesn't match its port",
+  why: "The connection will fail with a timeout or another misleading error.",
   help: "Change the port or `tls` so that they match.",
   dataWarning: dataWarnings.otherAddress,
   source: "milvus-io/milvus#24864, zilliztech/milvus-helm#99",
   messages: {
-    plain: message`port ${"port"} of ${"external"} requires TLS, but Milvus connects without it`,
-    encrypted: message`port ${"port"} of ${"external"} does not use TLS, but Milvus connects with TLS`,
+    plain: message`the external ${"external"} is on port ${"port"}, which is its TLS port, but Milvus connects without
+      TLS`,
+    encrypted: message`the external ${"external"} is on port ${"port"}, which is its unencrypted port, but Milvus
+      connects with TLS`,
   },
   examples: {
     wrong:
@@ -34,12 +36,12 @@ export const tlsPortMismatch = defineRule({
       if (wrong === undefined) continue;
       const right = usualPorts(name)[tls ? "tls" : "plain"];
       const [is, other] = tls ? ["on", "off"] : ["off", "on"];
-      const replacePort = writeWithin(`write port ${right}`, `:${wrong}`, `:${right}`);
+      const replacePort = writeWithin(`use port ${right}`, `:${wrong}`, `:${right}`);
       report(tls ? "encrypted" : "plain", {
         at: ["externals", name, "tls"],
         params: { port: wrong, external: name },
         fixes: [
-          writeWithin(`write \`tls ${other}\``, is, other),
+          writeWithin(`use \`tls ${other}\``, is, other),
           ...fixAt(written(["externals", name]), replacePort),
         ],
       });

@@ -7,12 +7,12 @@ export const unusedObjectAddress = defineRule({
   code: "unused-object-address",
   severity: "warning",
   summary: "an external object store has more than one address",
-  why: "Milvus does not fail over to the other addresses.",
-  help: "Write the address of a load balancer in front of the servers.",
+  why: "Milvus won't fail over to the other addresses.",
+  help: "Put a load balancer in front of the servers, and use its address.",
   dataWarning: dataWarnings.otherAddress,
   source: "milvus-io/milvus configs/milvus.yaml, minio.address",
   messages: {
-    surplus: message`"${"address"}" is never used: Milvus connects to one object store address`,
+    surplus: message`"${"address"}" will never be used, because Milvus only connects to one object store address`,
   },
   examples: {
     wrong: 'external s3 "m-0:9000", "m-1:9000" { bucket "data" }',

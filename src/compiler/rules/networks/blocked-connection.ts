@@ -21,22 +21,22 @@ import { areConnected, serversOf, sharesLoopback } from "../view-queries.ts";
 import type { LintContext } from "../yaml.ts";
 
 const messages = {
-  cut: message`${"from"} cannot reach ${"to"} on port ${"port"}: ${"fromNetworks"}, ${"toNetworks"}`,
-  several: message`${"component"} shares no network with ${"others"}`,
+  cut: message`${"from"} can't reach ${"to"} on port ${"port"}, because ${"fromNetworks"} and ${"toNetworks"}`,
+  several: message`${"component"} needs to communicate with ${"others"}, but shares no network with them`,
 };
 
 export const blockedConnection = defineRule({
   code: "blocked-connection",
   severity: "error",
-  summary: "two components that must connect share no network",
-  why: "A component that cannot connect keeps retrying or restarting.",
-  help: "Put both on one network, e.g. `members all`.",
+  summary: "two components need to connect, but share no network",
+  why: "A component that can't connect will keep retrying or restarting.",
+  help: "Put both on the same network, for example with `members all`.",
   source: "milvus-io/milvus internal/distributed/*/service.go: which role connects to which",
   messages: {
     ...messages,
-    unnamed: message`${"role"} cannot resolve "${"host"}": ${"outsider"} has a \`network_mode\``,
-    apart: message`${"role"} shares no network with ${"server"}`,
-    deaf: message`${"role"} cannot reach ${"server"}, which listens only on ${"host"}`,
+    unnamed: message`service "${"role"}" can't resolve "${"host"}", because "${"outsider"}" uses \`network_mode\``,
+    apart: message`service "${"role"}" can't reach "${"server"}", because they share no network`,
+    deaf: message`"${"role"}" can't reach "${"server"}", which only listens on ${"host"}`,
   },
   examples: {
     wrong:
@@ -77,7 +77,7 @@ export const blockedConnection = defineRule({
           report("apart", {
             at: blocked.at,
             params: { role: blocked.name, server: server.name },
-            help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of ${blocked.name}.`,
+            help: `Add \`${server.networks[0]?.key}\` to the \`networks\` of "${blocked.name}".`,
           });
         const { host = "", at = role.at } = writtenAddress(context.view, store) ?? {};
         const outsider = [role, server].find(({ networks }) =>
@@ -94,8 +94,8 @@ export const blockedConnection = defineRule({
           report("unnamed", {
             at,
             params: { role: role.name, host, outsider: outsider.name },
-            why: "Names of services exist only in the networks of a project.",
-            help: "Remove `network_mode`, or connect to a port of the host.",
+            why: "Service names only resolve on a Compose project's own networks.",
+            help: "Remove `network_mode`, or connect through a port on the host.",
           });
         if (sharesLoopback(role)) continue;
         const bound = isLikeMinio(server.product) ? flagOf(server, "address") : undefined;
@@ -103,7 +103,7 @@ export const blockedConnection = defineRule({
           report("deaf", {
             at: bound.at,
             params: { role: role.name, server: server.name, host: hostOf(bound.text) },
-            help: "Leave the host out of `--address`.",
+            help: "Remove the host from `--address`, and keep only the port.",
           });
         const s3 = server.product === "seaweedfs" ? seaweedPorts(server) : [];
         const { loopback } = s3.find(({ part }) => part === "s3") ?? {};
@@ -111,7 +111,7 @@ export const blockedConnection = defineRule({
           report("deaf", {
             at: loopback.at,
             params: { role: role.name, server: server.name, host: currentText(loopback) },
-            help: "Start it with `-s3.ip.bind=0.0.0.0`, or for `weed s3`, with `-ip.bind=0.0.0.0`.",
+            help: "Start SeaweedFS with `-s3.ip.bind=0.0.0.0`, or with `-ip.bind=0.0.0.0` if you run `weed s3`.",
           });
         if (store.product !== "etcd" || store.placement === "external") continue;
         for (const member of members) {
@@ -126,8 +126,8 @@ export const blockedConnection = defineRule({
           report("deaf", {
             at: urls?.at ?? member.at,
             params: { role: role.name, server: member.name, host: hosts[0] ?? "" },
-            why: "Milvus exits if it cannot connect to etcd.",
-            help: `Start it with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls ${own}\`.`,
+            why: "Milvus will exit if it can't connect to etcd.",
+            help: `Start etcd with \`--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls ${own}\`.`,
           });
         }
       }
@@ -173,10 +173,10 @@ function reportBlocked(
   const [theirs = ""] = networks(other(first));
   const place = {
     at: ["networks", own, "members"] as const,
-    see: [{ at: ["networks", theirs] as const, message: `${other(first)} is here` }],
+    see: [{ at: ["networks", theirs] as const, message: `${other(first)} is on this network` }],
     component: center,
     fixes: joining(deployment, written, center, others),
-    help: `Put them on one network. ${reasons(deployment, cut)}`,
+    help: `Put them on the same network. ${reasons(deployment, cut)}`,
   };
   const on = (name: string) =>
     `${name} is on network${networks(name).length > 1 ? "s" : ""} ${listed(networks(name).map((n) => `"${n}"`))}`;
@@ -197,7 +197,7 @@ function reasons(deployment: Deployment, cut: readonly Connection[]): string {
     .map((one) => `${one.from} → ${one.to}:${portsOf(deployment, one).join()} (${one.why})`);
   const rest = cut.length - shown.length;
   const more = rest === 0 ? "" : `; and ${counted(rest, "more connection")}`;
-  return `Blocked: ${shown.join("; ")}${more}.`;
+  return `These connections are blocked: ${shown.join("; ")}${more}.`;
 }
 
 const except = /\s+except\s+/;
@@ -213,7 +213,7 @@ function joining(
   return networks.flatMap(({ name, members }) => {
     const words = written(["networks", name, "members"]);
     if (words === undefined || peers.some((peer) => !members.includes(peer))) return [];
-    const title = `add ${center} to network ${name}`;
+    const title = `add ${center} to network "${name}"`;
     const [list = "", left] = textOfSpan(words).split(except);
     if (left === undefined) return append(title, `, ${center}`)(words);
     const others = left.split(comma);

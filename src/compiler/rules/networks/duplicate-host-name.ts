@@ -24,9 +24,10 @@ import { type Join, joinsOf } from "./joins.ts";
 
 const messages = {
   component: message`${"component"} and ${"other"} both have the host name "${"name"}"`,
-  external: message`alias "${"name"}" of ${"component"} is also the host name in \`external ${"other"}\``,
+  external: message`${"component"} has the alias "${"name"}", which is also the host name in \`external ${"other"}\``,
   joined: message`clusters ${"names"} both have the host name "${"name"}" on network "${"network"}"`,
-  shared: message`cluster "${"own"}" may reach the ${"name"} of "${"other"}" on network "${"network"}"`,
+  shared: message`cluster "${"own"}" may connect to the wrong ${"name"} on network "${"network"}": the one in cluster
+    "${"other"}"`,
 };
 
 type Report = RuleReport<typeof messages>;
@@ -35,8 +36,8 @@ export const duplicateHostName = defineWorkspaceRule({
   code: "duplicate-host-name",
   severity: "error",
   summary: "two components have the same host name",
-  why: "The name can resolve to either one, so clients may reach the wrong service.",
-  help: "Choose another alias.",
+  why: "The name can resolve to either one, so clients may connect to the wrong service.",
+  help: "Choose a different alias.",
   source: "compose-spec/compose-spec 05-services.md, networks and aliases",
   messages: {
     ...messages,
@@ -146,7 +147,7 @@ interface Holder {
 
 /** The label for the component that already has the host name. For an implicit component, it refers to the cluster. */
 function heldBy({ origins }: Resolved, { component: { name }, path }: Holder): string {
-  return origins.spanOf(path) ? `used by ${name}` : `${name} is part of this cluster`;
+  return origins.spanOf(path) ? `already used by ${name}` : `${name} is part of this cluster`;
 }
 
 function checkAliases(one: Resolved, targets: readonly string[], report: Report): void {
@@ -304,8 +305,12 @@ function mixUpIn({ network, earlier, later }: Pair) {
         at: later.path,
         component: component.name,
         params: { own, name, other, network },
-        why: `In cluster "${own}", ${caller} may connect to the other cluster's ${name}.`,
-        help: `Remove ${component.name} from this network in cluster "${other}", or use different networks.`,
+        why:
+          `In cluster "${own}", ${caller} connects to "${name}", and that name ` +
+          "can also resolve to the other cluster's container.",
+        help:
+          `In cluster "${other}", remove ${component.name} from this ` +
+          "network, or give the clusters different networks.",
       };
     }
   return undefined;
@@ -354,7 +359,7 @@ function ambiguityIn({ network, earlier, later }: Pair) {
       at: alias?.path ?? later.path,
       component: component.name,
       params: { names: bothNames(later.one, earlier.one), name: alias?.name ?? name, network },
-      help: "Give each a unique `alias`, or let them join different networks.",
+      help: "Give each one a unique `alias`, or have them join different networks.",
     };
   }
   return undefined;

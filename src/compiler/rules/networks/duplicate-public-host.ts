@@ -14,10 +14,13 @@ export const duplicatePublicHost = defineWorkspaceRule({
   code: "duplicate-public-host",
   severity: "error",
   summary: "two clusters have the same public host name",
-  why: "Depending on the controller, one route is refused, or clients of one cluster reach the other.",
+  why:
+    "Depending on the controller, either one route will be rejected, or one " +
+    "cluster's clients will reach the other cluster.",
   help:
-    "Give each its own host name, or write `ingress off` or `gateway off` where it is inherited. If they run on " +
-    'different Kubernetes clusters, name these with `context` or `host "…"`.',
+    "Give each cluster its own host name. If a cluster inherits the route, you can set " +
+    "`ingress off` or `gateway off` in that cluster. If they run on different Kubernetes " +
+    'clusters, say which with `context` or `host "…"`.',
   source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both have the public host name "${"host"}"` },
   examples: {
@@ -55,14 +58,15 @@ export const duplicatePublicHost = defineWorkspaceRule({
           at: isShared ? [] : place,
           in: one,
           params: { names: bothNames(one, earlier.cluster), host },
-          see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
+          see: [{ at: other, message: isShared ? "both clusters use this" : "also used here" }],
         });
       }
     }
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 

@@ -7,11 +7,11 @@ import { defineRule, message } from "../rule.ts";
 export const isolatedComponent = defineRule({
   code: "isolated-component",
   severity: "error",
-  summary: "a component that needs connections is on no network",
-  why: "It cannot reach other components, and they cannot reach it.",
+  summary: "a component needs to communicate with others, but isn't on any network",
+  why: "It can't reach the other components, and they can't reach it.",
   help: "Add it to the `members` of a network.",
   source: "`milvusc explain network`; docs.docker.com/reference/compose-file/networks",
-  messages: { nowhere: message`${"component"} is on no network` },
+  messages: { nowhere: message`"${"component"}" isn't on any network` },
   examples: {
     wrong: "network one { members standalone, etcd }",
     right: "network one { members all }",
@@ -29,7 +29,7 @@ export const isolatedComponent = defineRule({
         at: path,
         component: name,
         params: { component: group },
-        fixes: listsAll ? [append(`add ${group} to network ${network?.name}`, `, ${group}`)] : [],
+        fixes: listsAll ? [append(`add ${group} to network "${network?.name}"`, `, ${group}`)] : [],
       });
     }
   },

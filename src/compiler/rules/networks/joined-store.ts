@@ -16,19 +16,21 @@ import { yamlOf } from "../yaml-examples.ts";
 import { isJoinedStore, joinsOf } from "./joins.ts";
 
 const onlyClientsHelp =
-  "Let only `proxy` or `standalone` join the network, and `minio` if other projects use it.";
+  "Only let `proxy` or `standalone` join the network, plus `minio` if other projects use it.";
 
 export const joinedStore = defineRule({
   code: "joined-store",
   severity: "warning",
-  summary: "a store joins a network of another project, or an open one that it does not need",
-  why: "It has no authentication, so those containers can read, change and delete Milvus' data.",
+  summary:
+    "a data store is on another project's network, or on a non-internal network that it doesn't need",
+  why: "The data store has no authentication, so those containers can read, change and delete Milvus's data.",
   help: onlyClientsHelp,
   source: "docs.docker.com/engine/network/drivers/bridge: containers on one bridge reach all ports",
   messages: {
     joins: message`every container on network "${"network"}" can reach ${"components"}`,
-    open: message`network "${"network"}" is not internal, and opens ${"components"} to the outside`,
-    strangers: message`network "${"network"}" is private to the cluster, but lets ${"services"} reach ${"components"}`,
+    open: message`network "${"network"}" isn't internal, so it connects ${"components"} to the outside`,
+    strangers: message`network "${"network"}" is meant to be private to the cluster, but it lets ${"services"} reach
+      ${"components"}`,
   },
   examples: {
     wrong: 'target compose { join "web" { members all } }',
@@ -69,14 +71,16 @@ export const joinedStore = defineRule({
       report("open", {
         at,
         params: { network, components },
-        why: "An internal network protects only the members that are on no other.",
-        help: `Take ${components} off this network. Milvus connects through the internal one.`,
+        why: "An internal network only protects containers that aren't also on another network.",
+        help: `Remove ${components} from this network. Milvus connects over the internal network instead.`,
       });
     }
   },
   yaml: {
     via: "view",
-    help: "Rename the application's network. For clients, write `network KEY { members … }` into `target compose`.",
+    help:
+      "Give the application's network a different name. If the application needs " +
+      "Milvus, add `network KEY { members … }` to `target compose`.",
     examples: {
       wrong: exampleWith("backend"),
       right: exampleWith("default"),
@@ -109,9 +113,10 @@ export const joinedStore = defineRule({
             components: namesOf(reached),
           },
           why:
-            "etcd and the queue have no authentication, so these services can read, change and delete Milvus' data." +
+            "etcd and the message queue have no authentication, so these " +
+            "services can read, change and delete Milvus's data." +
             (isCutOff
-              ? " The network is also internal: a service with no other one loses the internet."
+              ? " The network is also internal, so a service that has no other network will lose internet access."
               : ""),
         });
       }

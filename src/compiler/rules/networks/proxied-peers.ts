@@ -15,16 +15,18 @@ export const proxiedPeers = defineRule({
   code: "proxied-peers",
   // Almost certainly a mistake, but it works if the proxy can reach the containers. So only production gets an error.
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "an outbound proxy is also used for connections inside the cluster",
-  why: "If the HTTP proxy cannot reach the containers, Milvus never becomes ready.",
-  help: "Add the IP ranges of the Milvus containers and the host names of the dependencies to NO_PROXY.",
+  summary: "connections inside the cluster go through an outbound HTTP proxy",
+  why: "If the HTTP proxy can't reach the containers, Milvus will never become ready.",
+  help: "Add the IP ranges of the Milvus containers and the host names of the data stores to NO_PROXY.",
   source:
     "grpc/grpc-go Documentation/proxy.md, internal/transport/proxy.go @1.58.3, " +
     "internal/resolver/delegatingresolver @1.80.0; golang.org/x/net/http/httpproxy; " +
     "minio/minio-go transport.go; milvus-io/milvus internal/util/grpcclient/client.go",
   messages: {
-    bare: message`calls from ${"component"} to ${"peers"} go through ${"proxy"}: NO_PROXY is not set`,
-    left: message`calls from ${"component"} to ${"peers"} go through ${"proxy"}: ${"exceptions"} lacks ${"names"}`,
+    bare: message`"${"component"}" will connect to ${"peers"} through the HTTP proxy in ${"proxy"}, because NO_PROXY
+      isn't set`,
+    left: message`"${"component"}" will connect to ${"peers"} through the HTTP proxy in ${"proxy"}, because
+      ${"exceptions"} is missing ${"names"}`,
   },
   examples: {
     wrong: 'standalone { variables { HTTPS_PROXY "http://proxy" } }',
@@ -63,7 +65,7 @@ export const proxiedPeers = defineRule({
         report("left", {
           at: pathOf(name),
           params: { ...params, exceptions: name, names: names.replaceAll(",", ", ") },
-          fixes: [writeWithin("add them to the list", text, `${text},${names}`)],
+          fixes: [writeWithin("add the missing entries to the list", text, `${text},${names}`)],
         });
       }
     }
@@ -71,7 +73,9 @@ export const proxiedPeers = defineRule({
   yaml: {
     via: "program",
     needs: ["settings"],
-    help: "Add the host names of the stores, and in a cluster the IP range of the containers, to NO_PROXY.",
+    help:
+      "Add the host names of the data stores to NO_PROXY. For a " +
+      "distributed cluster, also add the containers' IP range.",
     examples: {
       wrong: { standalone: "HTTPS_PROXY: http://proxy.internal:3128" },
       right: {

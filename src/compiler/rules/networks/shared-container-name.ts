@@ -11,11 +11,13 @@ cluster b extends a < expose client 19531${setting} >`;
 export const sharedContainerName = defineWorkspaceRule({
   code: "shared-container-name",
   severity: "warning",
-  summary: "two clusters give a container the same name",
-  why: "A host has each container name only once, so the second cluster does not start there.",
-  help: "Give one another `container-name`, or `off`. If they run on different hosts, name those with `host`.",
+  summary: "two clusters use the same container name",
+  why: "Container names must be unique on a host, so the second cluster won't start there.",
+  help:
+    "Change `container-name` in one of the clusters, or set it to `off`. If " +
+    "they run on different hosts, say which with `host`.",
   source: "compose-spec/compose-spec 05-services.md, container_name",
-  messages: { same: message`clusters ${"names"} both have the container "${"name"}"` },
+  messages: { same: message`clusters ${"names"} both have a container named "${"name"}"` },
   examples: {
     wrong: example(""),
     right: example("; target compose { container-name standalone off }"),
@@ -38,7 +40,8 @@ export const sharedContainerName = defineWorkspaceRule({
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 

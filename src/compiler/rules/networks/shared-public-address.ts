@@ -18,13 +18,14 @@ const child = (settings: string) =>
 export const sharedPublicAddress = defineWorkspaceRule({
   code: "shared-public-address",
   severity: "warning",
-  summary: "two clusters have one node port, or through overrides one host name or IP address",
+  summary:
+    "two clusters use the same node port, or their overrides set the same host name or IP address",
   why:
-    "A cluster inherits these through `extends`. " +
-    "One of the two is refused, or clients of one cluster reach the other.",
-  help: "Give the second cluster another value.",
+    "Clusters inherit these values through `extends`. Either one of the two will be " +
+    "rejected, or one cluster's clients will reach the other cluster.",
+  help: "Give the second cluster a different value.",
   source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
-  messages: { same: message`clusters ${"names"} both have the ${"what"} ${"value"}` },
+  messages: { same: message`clusters ${"names"} both use the ${"what"} ${"value"}` },
   examples: {
     wrong: parent + child(""),
     right: parent + child("; service node-port 30531"),
@@ -46,14 +47,15 @@ export const sharedPublicAddress = defineWorkspaceRule({
         at: isShared ? [] : at,
         in: cluster,
         params: { names: bothNames(cluster, rival.cluster), what, value },
-        see: [{ at: rival.at, message: isShared ? "shared by both" : "also here" }],
-        help: `In \`target ${target}\` of "${cluster.deployment.name}", write ${remedy}.`,
+        see: [{ at: rival.at, message: isShared ? "both clusters use this" : "also used here" }],
+        help: `In the \`target ${target}\` block of cluster "${cluster.deployment.name}", use ${remedy}.`,
       });
     }
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 
@@ -72,7 +74,7 @@ function nodePorts(cluster: Resolved): readonly Claim[] {
     const port = settings.findLast(({ name }) => name === "service")?.arguments.port;
     if (port === undefined) return [];
     const at = origins.placeOf(["targets", target, "service"]);
-    const remedy = "`service node-port PORT` with another port, or `service cluster-ip`";
+    const remedy = "`service node-port PORT` with a different port, or `service cluster-ip`";
     return { cluster, target, what: "node port", value: String(port), at, remedy };
   });
 }

@@ -18,13 +18,18 @@ export const unexposedStore = defineWorkspaceRule({
   code: "unexposed-store",
   // A policy of the user may let the connection in.
   severity: "warning",
-  summary: "`external` names a store of another cluster, whose network policies block it",
-  why: "Milvus cannot connect to the store, and does not start.",
-  help: "Use a store outside that cluster, or let this one in with `expose` and `clients namespace NAME` there.",
+  summary:
+    "`external` points to another cluster's data store, but that " +
+    "cluster's network policies block the connection",
+  why: "Milvus won't be able to connect to the data store, so it won't start.",
+  help:
+    "Use a data store outside the other cluster, or allow the connection by adding " +
+    "`expose` and `clients namespace NAME` to the other cluster.",
   dataWarning: dataWarnings.otherStore,
   source: "kubernetes/website concepts/services-networking/network-policies.md",
   messages: {
-    closed: message`the network policies of cluster "${"owner"}" keep "${"caller"}" away from its ${"store"}`,
+    closed: message`cluster "${"caller"}" uses the ${"store"} of cluster "${"owner"}", whose network policies block
+      the connection`,
   },
   examples: { wrong: example("etcd.a:2379"), right: example("etcd.infra:2379") },
   check({ resolved, targetsOf, tableOf, report }) {
@@ -57,7 +62,8 @@ export const unexposedStore = defineWorkspaceRule({
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 

@@ -35,16 +35,18 @@ export const unprotectedPort = defineRule({
   code: "unprotected-port",
   severity: { development: "off", test: "off", production: "warning" },
   hasOwnSeverities: true,
-  summary: "other pods or containers reach a port that the login of Milvus does not protect",
-  why: "Whoever reaches a store or an internal port can read, change and delete data without logging in to Milvus.",
-  help: "Close the port: see `milvusc explain security`.",
+  summary: "other pods or containers can reach a port that Milvus's authentication doesn't protect",
+  why:
+    "Anyone who can reach a data store or an internal port can read, " +
+    "change and delete data without logging in to Milvus.",
+  help: "Close the port as described in `milvusc explain security`.",
   source:
     "milvus-io/milvus internal/distributed/mixcoord/service.go; " +
     "kubernetes.io/docs/concepts/services-networking/network-policies",
   messages: {
-    open: message`${"who"} can reach ${"ports"} without a login`,
-    known: message`${"who"} can reach ${"ports"} with a well-known password, or none`,
-    chart: message`the chart's own network policy opens ${"ports"} to ${"who"}`,
+    open: message`${"who"} can reach ${"ports"} without authentication`,
+    known: message`${"who"} can reach ${"ports"} with a well-known password or no password`,
+    chart: message`the Helm chart's own network policy opens ${"ports"} to ${"who"}`,
   },
   examples: {
     wrong: `${login}; target compose { join "apps" { members standalone } }`,
@@ -73,7 +75,7 @@ export const unprotectedPort = defineRule({
   yaml: {
     via: "never",
     reason:
-      "Files often share one network on purpose, and their network policies are often kept elsewhere.",
+      "Services in YAML files often share a network on purpose, and network policies are often kept in other files.",
   },
 });
 
@@ -139,20 +141,27 @@ function advise(row: Reach, exposures: readonly Exposure[], subject: Subject): A
   const { kind, at } = row.origin;
   if (kind === "expose")
     return {
-      help: "Do not expose it, and use `kubectl port-forward` to a pod. If those pods need the port, `allow` this.",
+      help:
+        "Don't expose the port, and reach a pod with `kubectl port-forward` instead. If " +
+        "those pods need the port, suppress this finding with `allow`.",
     };
 
-  const ownPolicies = "If policies of your own keep others out, `allow` this.";
-  const ofChart = kind === "chart" ? ", and remove `networkPolicy` from the store's values" : "";
+  const ownPolicies =
+    "If your own network policies already block access, suppress this finding with `allow`.";
+  const ofChart =
+    kind === "chart" ? ", and remove `networkPolicy` from the data store's Helm values" : "";
   if (!hasNetworkPolicies(deployment, table.target))
     return {
-      help: `Write \`network-policies on\` in the \`target\` block${ofChart}. ${ownPolicies}`,
+      help: `Set \`network-policies on\` in the \`target\` block${ofChart}. ${ownPolicies}`,
       fixes: at?.at(-1) === "network-policies" ? [write("network-policies on")] : [],
     };
-  if (kind !== "chart") return { help: `No policy of milvusc selects these pods. ${ownPolicies}` };
+  if (kind !== "chart")
+    return { help: `None of milvusc's network policies apply to these pods. ${ownPolicies}` };
 
   return {
-    help: "Remove `networkPolicy` from the store's values. Policies add up, and that of milvusc closes the store.",
+    help:
+      "Remove `networkPolicy` from the data store's Helm values. milvusc's own policy already " +
+      "protects it, but Kubernetes allows any traffic that either policy allows.",
   };
 }
 
@@ -164,7 +173,9 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
   if (isOwnNetwork) {
     const setting = `network apps { members ${accessRole(deployment)}; ports client }`;
     return {
-      help: `Move other containers to a new network: \`${setting}\` in \`target compose\`. Then \`allow\` this.`,
+      help:
+        "Move the other containers to a new network, defined in `target compose` as " +
+        `\`${setting}\`. Then suppress this finding with \`allow\`.`,
     };
   }
 
@@ -174,7 +185,9 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
   );
   if (!isInMilvus)
     return {
-      help: "Take it out of `members`, or do not expose it: a balancer forwards all its ports to this network.",
+      help:
+        "Remove the component from `members`, or stop exposing it. milvusc's " +
+        "load balancer forwards all of its ports to this network.",
     };
 
   const ports = written([...join.path, "ports"] as IrPath);
@@ -182,8 +195,8 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
     ports ? replaced(ports, "ports client") : addToBlock(words, "ports client");
   return {
     help:
-      "Add `ports client` to its block. " +
-      "A load balancer then joins that network in place of Milvus, and forwards only the client port.",
-    fixes: [edit("write `ports client`", edits)],
+      "Add `ports client` to the network's block. A load balancer will then join that " +
+      "network on Milvus's behalf and forward only the client port.",
+    fixes: [edit("add `ports client`", edits)],
   };
 }

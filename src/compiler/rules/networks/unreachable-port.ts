@@ -8,13 +8,13 @@ import { yamlOf } from "../yaml-examples.ts";
 export const unreachablePort = defineRule({
   code: "unreachable-port",
   severity: "error",
-  summary: "a published endpoint is only on internal networks",
-  why: "Docker cannot publish ports from an internal network.",
-  help: "Add the component to a network that is not internal, or do not publish it.",
+  summary: "a component has a published port, but is only on internal networks",
+  why: "Docker can't publish ports from an internal network.",
+  help: "Add the component to a network that isn't internal, or don't publish the port.",
   source: "docs.docker.com/reference/compose-file/networks, internal",
   messages: {
-    one: message`${"component"} is published, but its only network, "${"networks"}", is internal`,
-    several: message`${"component"} is published, but all its networks are internal: ${"networks"}`,
+    one: message`"${"component"}" has a published port, but its only network, "${"networks"}", is internal`,
+    several: message`"${"component"}" has a published port, but all of its networks (${"networks"}) are internal`,
   },
   examples: {
     wrong: "network back internal { members all }",
@@ -49,7 +49,7 @@ export const unreachablePort = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Add a network that is not internal, or remove `ports`.",
+    help: "Add the service to a network that isn't internal, or remove `ports`.",
     examples: {
       wrong: withNetwork(true),
       right: withNetwork(false),

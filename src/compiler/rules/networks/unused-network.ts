@@ -6,12 +6,12 @@ import { defineRule, message } from "../rule.ts";
 export const unusedNetwork = defineRule({
   code: "unused-network",
   severity: "warning",
-  summary: "a network is not needed for any connection",
-  why: "It isolates nothing: its members can reach each other without it.",
-  help: "Remove it.",
+  summary: "a network isn't needed for any connection",
+  why: "The network doesn't isolate anything, because its members can reach each other without it.",
+  help: "Remove the network.",
   source: "`milvusc explain network`",
   messages: {
-    idle: message`the network "${"network"}" is not needed: other networks provide the same connections`,
+    idle: message`network "${"network"}" isn't needed, because other networks provide the same connections`,
   },
   examples: {
     wrong: "network one { members all }; network two { members etcd, minio }",
@@ -28,7 +28,7 @@ export const unusedNetwork = defineRule({
       report("idle", { at, params: { network: name }, fixes: [remove(`network "${name}"`)] });
     }
   },
-  yaml: { via: "never", reason: "Other services of the file may need the network." },
+  yaml: { via: "never", reason: "Other services in the file may need the network." },
 });
 
 /** The names of the needed networks: for each connection or published port, the largest network that carries it. */

@@ -8,11 +8,11 @@ const application = ["image: example/app:1", "MILVUS_URI: http://standalone:1953
 export const earlyClient = defineFileRule({
   code: "early-client",
   severity: "note",
-  summary: "an application does not wait until Milvus is ready",
-  why: "Milvus can need 90 seconds to start. An application that connects only once fails before that.",
-  help: "Write `condition: service_healthy` for Milvus in `depends_on`.",
+  summary: "an application doesn't wait for Milvus to be ready",
+  why: "Milvus can take 90 seconds to start. An application that connects before then will fail unless it retries.",
+  help: "In the application's `depends_on`, set `condition: service_healthy` for Milvus.",
   source: "docs.docker.com/compose/how-tos/startup-order; debezium/debezium-examples#387",
-  messages: { early: message`${"client"} does not wait until ${"server"} is ready` },
+  messages: { early: message`service "${"client"}" doesn't wait for "${"server"}" to be ready` },
   examples: {
     wrong: { app: [...application, "depends_on: [standalone]"] },
     right: { app: [...application, "depends_on: { standalone: { condition: service_healthy } }"] },
@@ -32,7 +32,9 @@ export const earlyClient = defineFileRule({
       if (server === undefined || waitsUntilReady(client, servers, services)) continue;
 
       const condition = `\`${server.name}: { condition: service_healthy }\``;
-      const first = server.hasHealthCheck ? "" : ` Give ${server.name} a \`healthcheck\` first.`;
+      const first = server.hasHealthCheck
+        ? ""
+        : ` For that to work, "${server.name}" needs a \`healthcheck\`.`;
       const isRestarted = currentText(client.restart) !== "no";
       // Without an address of Milvus, a service that Docker restarts may be a monitor or a load balancer.
       if (isRestarted && dial === undefined) continue;
@@ -40,7 +42,7 @@ export const earlyClient = defineFileRule({
         at: wait?.at ?? dial?.at ?? client.at,
         component: client.component,
         params: { client: client.name, server: server.name },
-        help: `In \`depends_on\`, write ${condition}.${first}`,
+        help: `In \`depends_on\`, use ${condition}.${first}`,
       });
     }
   },

@@ -19,14 +19,14 @@ export const endlessWait = defineFileRule({
   code: "endless-wait",
   severity: "warning",
   harm: "start",
-  summary: "a container waits for something that never happens",
-  why: "The container is never started.",
-  help: "Wait for the address that Milvus connects to.",
+  summary: "a container waits for something that will never happen",
+  why: "The container will never start.",
+  help: "Wait for the same host and port that Milvus connects to.",
   source:
     "kubernetes.io/docs/concepts/workloads/pods/init-containers; docs.docker.com/compose/how-tos/startup-order",
   messages: {
-    address: message`${"name"} waits for port ${"port"} of "${"host"}", where no Service of the files answers`,
-    completed: message`${"name"} waits until ${"server"} has exited, but ${"server"} keeps running`,
+    address: message`"${"name"}" waits for port ${"port"} on "${"host"}", but no Service in these files listens there`,
+    completed: message`"${"name"}" waits for "${"server"}" to exit, but "${"server"}" is a server that keeps running`,
   },
   examples: { wrong: waitingFor("etcd 2380"), right: waitingFor("etcd 2379") },
   check({ view, servers, unread, report }) {
@@ -38,7 +38,7 @@ export const endlessWait = defineFileRule({
             at,
             component,
             params: { name, server },
-            help: "Write `condition: service_healthy`.",
+            help: "Use `condition: service_healthy` instead.",
           });
     const services = ofKind(
       unread.some(({ hides }) => hides === "all") ? [] : objectsOf(view),

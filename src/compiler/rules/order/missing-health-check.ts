@@ -6,9 +6,9 @@ import { lackOf } from "../view-queries.ts";
 export const missingHealthCheck = defineFileRule({
   code: "missing-health-check",
   severity: "warning",
-  summary: "nothing checks whether Milvus is ready",
-  why: "Milvus counts as ready as soon as its container runs, long before it accepts requests.",
-  help: "Check http://localhost:9091/healthz, and allow 90 seconds for the start.",
+  summary: "Milvus has no health check or readiness probe",
+  why: "Milvus will be treated as ready as soon as its container is running, long before it can accept requests.",
+  help: "Add a check of http://localhost:9091/healthz, and allow 90 seconds for startup.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml",
   messages: {
     missing: message`${"subject"} no health check`,
@@ -25,7 +25,7 @@ export const missingHealthCheck = defineFileRule({
     );
     if (lack === undefined) return;
     const field = spell("health", lack.first);
-    const help = `Set \`${field}\` to check /healthz on port 9091. Allow 90 seconds for the start.`;
+    const help = `Set \`${field}\` to check /healthz on port 9091, and allow 90 seconds for startup.`;
     report(podOf(lack.first) ? "unready" : "missing", { ...lack, help });
   },
 });

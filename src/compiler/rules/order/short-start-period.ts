@@ -10,13 +10,13 @@ const startSeconds = 90;
 export const shortStartPeriod = defineRule({
   code: "short-start-period",
   severity: "warning",
-  summary: "Milvus can count as unhealthy within the first 90 seconds",
-  why: "Compose does not start containers that depend on an unhealthy one.",
+  summary: "Milvus can be marked unhealthy before it has had 90 seconds to start",
+  why: "Compose won't start containers that depend on an unhealthy container.",
   help: "Set `start 90s` in `healthcheck`.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml (start_period: 90s)",
   messages: {
-    early: message`${"component"} is marked unhealthy after ${"time"}s, but may need 90s to start`,
-    inFile: message`${"name"} is marked unhealthy after ${"seconds"}s, but may need 90s to start`,
+    early: message`"${"component"}" will be marked unhealthy after ${"time"}s, but may need 90s to start`,
+    inFile: message`"${"name"}" will be marked unhealthy after ${"seconds"}s, but may need 90s to start`,
   },
   examples: {
     wrong: "healthcheck { interval 5s; start 10s; retries 3 }",
@@ -37,7 +37,7 @@ export const shortStartPeriod = defineRule({
       report("early", {
         at,
         params,
-        fixes: [edit("write `start 90s`", (words) => withSetting(words, "start 90s"))],
+        fixes: [edit("use `start 90s`", (words) => withSetting(words, "start 90s"))],
       });
     }
   },
@@ -55,7 +55,7 @@ export const shortStartPeriod = defineRule({
           at: probe.at,
           component,
           params: { name, seconds: probe.seconds },
-          help: "Write `initialDelaySeconds: 90`.",
+          help: "Set `initialDelaySeconds: 90`.",
         });
         // The roles usually share one probe.
         break;
@@ -67,7 +67,7 @@ export const shortStartPeriod = defineRule({
         at,
         component: role.component,
         params: { name: role.name, seconds },
-        help: `Write \`${role.waitsFor ? "start_period: 90s" : "initialDelaySeconds: 90"}\`.`,
+        help: `Set \`${role.waitsFor ? "start_period: 90s" : "initialDelaySeconds: 90"}\`.`,
       });
     },
   },

@@ -12,11 +12,15 @@ import { findCycles, type Step } from "./cycles.ts";
 export const startCycle = defineRule({
   code: "start-cycle",
   severity: "error",
-  summary: "components wait for each other in a cycle",
-  why: "None of them ever becomes ready. Milvus has waits of its own: a proxy is not ready before its coordinators.",
-  help: "Remove one of the written waits.",
+  summary: "components wait for each other in a cycle at startup",
+  why:
+    "None of them will ever become ready. Milvus also has built-in dependencies: for " +
+    "example, a proxy isn't ready until its coordinators are.",
+  help: "Remove one of the startup dependencies that you added.",
   source: "milvus-io/milvus internal/distributed/*/service.go (WaitForComponentHealthy)",
-  messages: { cycle: message`the start order has a cycle: ${"path"}` },
+  messages: {
+    cycle: message`these components wait for each other in a cycle at startup: ${"path"}`,
+  },
   examples: {
     wrong: "distributed < mixcoord { after proxy } >",
     right: "distributed < proxy { after mixcoord } >",
@@ -118,8 +122,8 @@ function describeCycle(cycle: readonly Step[], keyword: string) {
     const next = names[index + 1];
     if (origin === "written") return `${waiter} starts after ${next} (\`${keyword}\`)`;
     return origin === "derived"
-      ? `${waiter} starts after ${next} (derived, because it needs ${next})`
-      : `${waiter} is not ready before ${next} (a wait inside Milvus)`;
+      ? `${waiter} starts after ${next} (added by milvusc, because it needs ${next})`
+      : `${waiter} isn't ready until ${next} is (built into Milvus)`;
   });
   const see = cycle.flatMap(({ waiter, at }, index) =>
     at && at !== first.at
@@ -132,7 +136,9 @@ function describeCycle(cycle: readonly Step[], keyword: string) {
     see,
     component: first.waiter,
     params: { path: names.join(" → ") },
-    why: "None of them ever becomes ready.",
-    help: `Remove ${see.length > 0 ? "one of these waits" : "this wait"}. The steps: ${reasons.join("; ")}.`,
+    why: "None of them will ever become ready.",
+    help:
+      `Remove ${see.length > 0 ? "one of these dependencies" : "this dependency"}. ` +
+      `The cycle is: ${reasons.join("; ")}.`,
   };
 }

@@ -5,11 +5,11 @@ import { namesOf, serversOf } from "../view-queries.ts";
 export const unorderedStart = defineFileRule({
   code: "unordered-start",
   severity: "warning",
-  summary: "Milvus does not wait until its stores are ready",
-  why: "If a store starts slowly, Milvus gives up and exits.",
-  help: "Write `condition: service_healthy` for each store in `depends_on`.",
+  summary: "Milvus doesn't wait for its data stores to be ready",
+  why: "If a data store is slow to start, Milvus will give up and exit.",
+  help: "In Milvus's `depends_on`, set `condition: service_healthy` for each data store.",
   source: "docs.docker.com/compose/how-tos/startup-order",
-  messages: { early: message`${"role"} does not wait until ${"stores"} ready` },
+  messages: { early: message`service "${"role"}" doesn't wait until ${"stores"} ready` },
   examples: {
     wrong: { standalone: "depends_on: [etcd, minio]" },
     right: {},
@@ -35,7 +35,10 @@ export const unorderedStart = defineFileRule({
     if (role?.waitsFor === undefined || late.length === 0) return;
     const conditions = late.map(({ name }) => `\`${name}: { condition: service_healthy }\``);
     const unchecked = late.filter(({ hasHealthCheck }) => !hasHealthCheck);
-    const more = unchecked.length > 0 ? ` Give ${namesOf(unchecked)} a \`healthcheck\` first.` : "";
+    const more =
+      unchecked.length > 0
+        ? ` For that to work, add a \`healthcheck\` to ${namesOf(unchecked)}.`
+        : "";
 
     context.report("early", {
       at:
@@ -43,7 +46,7 @@ export const unorderedStart = defineFileRule({
         role.at,
       component: role.component,
       params: { role: role.name, stores: `${namesOf(late)} ${late.length > 1 ? "are" : "is"}` },
-      help: `In \`depends_on\`, write ${listed(conditions)}.${more}`,
+      help: `In \`depends_on\`, use ${listed(conditions)}.${more}`,
     });
   },
 });

@@ -9,9 +9,9 @@ const backup = 'backup { to s3 "s3.example.com:443" { bucket copies; credentials
 export const unreachableWait = defineRule({
   code: "unreachable-wait",
   severity: "error",
-  summary: "`after` names a job, which never becomes ready",
-  why: "The component would never start.",
-  help: "Remove the name from `after`.",
+  summary: "`after` refers to a job, which never becomes ready",
+  why: "The waiting component would never start.",
+  help: "Remove the job's name from `after`.",
   source: "docs.docker.com/compose/how-tos/startup-order",
   messages: {
     scheduled: message`${"waiter"} waits for ${"awaited"}, which is a job and never becomes ready`,
@@ -32,5 +32,5 @@ export const unreachableWait = defineRule({
       report("scheduled", { at: waitPath(wait), component, params });
     }
   },
-  yaml: { via: "never", reason: "`endless-wait` checks `depends_on`." },
+  yaml: { via: "never", reason: "For YAML files, `endless-wait` checks `depends_on`." },
 });

@@ -15,13 +15,14 @@ const restKey = "proxy.http.port";
 export const conflictingPorts = defineRule({
   code: "conflicting-ports",
   severity: "error",
-  summary: "two endpoints of one process use the same port",
-  why: 'Milvus exits with "address already in use".',
+  summary: "two endpoints of the same Milvus process use the same port",
+  why: 'Milvus will exit with "address already in use".',
   help: "Set `proxy.http.port` to a free port.",
   source: "milvus-io/milvus#46312; configs/milvus.yaml, proxy.http.port",
   messages: {
-    rest: message`REST uses port ${"port"}, which the ${"endpoint"} endpoint of ${"component"} already uses`,
-    tls: message`TLS is on, but REST has no port of its own`,
+    rest: message`the REST API is set to port ${"port"}, which ${"component"} already uses for its ${"endpoint"}
+      endpoint`,
+    tls: message`TLS is on, so the REST API needs its own port, but it doesn't have one`,
   },
   examples: {
     wrong: "config { proxy.http.port 9091 }",
@@ -48,7 +49,7 @@ export const conflictingPorts = defineRule({
     const isDefault = typeof value === "object" && value.some((part) => typeof part !== "string");
     report("rest", {
       at: keyPath(context, restKey),
-      fixes: [writeWithin("use port 8080 for REST", String(restPort), "8080")],
+      fixes: [writeWithin("use port 8080 for the REST API", String(restPort), "8080")],
       component: serving.name,
       params: { port: restPort, component: nameOf(serving.name), endpoint: taken.name },
       ...(isDefault && { severity: "warning", harm: "start" }),
@@ -74,7 +75,7 @@ export const conflictingPorts = defineRule({
       report("tls", {
         at,
         severity: exits ? "error" : "warning",
-        why: 'From 2.5 on, Milvus exits with "tls mode must be 0". Earlier releases serve no REST.',
+        why: `Milvus 2.5 and later will exit with "tls mode must be 0". Earlier versions won't serve the REST API.`,
       });
     },
   },

@@ -22,19 +22,20 @@ interface Published {
 const messages = {
   twice: message`host port ${"port"} is published twice`,
   clusters: message`two clusters publish port ${"port"} ${"host"}`,
-  perhaps: message`clusters "${"first"}" and "${"second"}" cannot share a host: both publish port ${"port"}`,
+  perhaps: message`clusters "${"first"}" and "${"second"}" both publish port ${"port"}, so they can't run on the same
+    host`,
 };
 
 export const duplicateHostPort = defineWorkspaceRule({
   code: "duplicate-host-port",
   severity: "error",
   summary: "a host port is published twice",
-  why: 'The second container fails to start with "port is already allocated".',
+  why: 'The second container will fail to start with "port is already allocated".',
   help: "Publish one of them on another port.",
   source: "milvus-io/milvus#29469",
   messages: {
     ...messages,
-    inFile: message`${"one"} and ${"other"} both publish host port ${"port"}`,
+    inFile: message`services "${"one"}" and "${"other"}" both publish host port ${"port"}`,
   },
   examples: {
     wrong: "attu; expose attu 127.0.0.1:19530",
@@ -135,7 +136,7 @@ function checkVariables(cluster: Resolved, report: RuleReport<typeof messages>):
       in: cluster,
       params: { port: `$${publication.variable}` },
       see: [{ at: publicationPath(earlier), in: cluster, message: "also published here" }],
-      help: "Give each its own variable.",
+      help: "Use a different variable for each port.",
     });
   }
 }
@@ -157,7 +158,7 @@ function reportClash(
     fixes: onAnotherPort(second),
   };
   const help =
-    "Publish one of them on another port, or name their hosts with `host` if they run apart.";
+    "Publish one of them on another port. If they run on different machines, say which with `host`.";
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.
   else if (!isCertain(first, second))
@@ -207,7 +208,7 @@ function onAnotherPort({ one: { deployment, origins }, publication }: Published)
   while (taken.has(next)) next += 1;
   if (next > 65535 || origin === undefined) return [];
   const [port, other] = [String(publication.port), String(next)];
-  const title = `publish port ${other}`;
+  const title = `publish on port ${other}`;
   if (origin.kind === "written") return writeWithin(title, port, other)(origin.span);
   // The client port is published by default: there is no `expose` to change.
   return addStatements(`expose client ${publication.address}:${other}`)(origins.placeOf([]));

@@ -10,10 +10,12 @@ export const ephemeralHostPort = defineRule({
   code: "ephemeral-host-port",
   severity: "warning",
   summary: "a host port is in Linux's ephemeral range, 32768 to 60999",
-  why: "Outgoing connections may already use the port, so the container sometimes fails to start.",
-  help: "Publish a port below 32768.",
+  why: "An outgoing connection may already be using the port, so the container will sometimes fail to start.",
+  help: "Publish on a port below 32768.",
   source: "milvus-io/milvus#46255",
-  messages: { ephemeral: message`host port ${"port"} is in the ephemeral range, 32768 to 60999` },
+  messages: {
+    ephemeral: message`host port ${"port"} is in Linux's ephemeral port range (32768 to 60999)`,
+  },
   examples: {
     wrong: "expose client 53100",
     right: "expose client 32767",
@@ -31,7 +33,7 @@ export const ephemeralHostPort = defineRule({
       report("ephemeral", {
         at: publicationPath(publication),
         params: { port },
-        fixes: isFree ? [writeWithin(`publish port ${to}`, from, to)] : [],
+        fixes: isFree ? [writeWithin(`publish on port ${to}`, from, to)] : [],
       });
     }
   },

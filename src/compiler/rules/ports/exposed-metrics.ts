@@ -10,11 +10,11 @@ import { findPublished } from "./published.ts";
 
 const lesserRisks: Partial<Record<Protection, Pick<RulePlace, "severity" | "why">>> = {
   "metrics-only": {
-    why: "The port serves only metrics, which show the names of databases and collections.",
+    why: "The port only serves metrics, but those reveal the names of your databases and collections.",
     severity: "note",
   },
   login: {
-    why: "Anyone who reaches the port can read the metrics, and try passwords of root.",
+    why: "Anyone who can reach the port can read the metrics and try to guess the root password.",
     severity: "warning",
   },
 };
@@ -22,16 +22,18 @@ const lesserRisks: Partial<Record<Protection, Pick<RulePlace, "severity" | "why"
 export const exposedMetrics = defineRule({
   code: "exposed-metrics",
   severity: { development: "warning", test: "error", production: "error" },
-  summary: "the metrics port of Milvus is open to other hosts",
+  summary: "Milvus's metrics port is open to other hosts",
   why:
-    "This port also accepts unauthenticated management requests, for example to change the log level or to " +
-    "stop Milvus.",
-  help: "Publish it on 127.0.0.1 only, or put Prometheus on the same network.",
+    "This port also accepts management requests without authentication, for " +
+    "example to change the log level or stop Milvus.",
+  help:
+    "Publish the port on 127.0.0.1 only, or put Prometheus on the same " +
+    "network so that you don't need to publish it.",
   source: "GHSA-7ppg-37fh-vcr6 (CVE-2026-26190), CVE-2026-69111, milvus-io/milvus#50763",
   messages: {
-    open: message`the metrics port of ${"component"} is open to ${"who"}`,
-    service: message`a ${"service"} opens the metrics port of ${"name"} to other hosts`,
-    routed: message`${"route"} opens the metrics port of ${"name"} to other hosts`,
+    open: message`the metrics port of "${"component"}" is open to ${"who"}`,
+    service: message`the metrics port of "${"name"}" is open to other hosts through a ${"service"}`,
+    routed: message`the metrics port of "${"name"}" is open to other hosts through ${"route"}`,
   },
   examples: {
     wrong: "expose standalone.metrics 9091",
@@ -56,7 +58,9 @@ export const exposedMetrics = defineRule({
   yaml: {
     via: "program",
     withoutLabels: true,
-    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    help:
+      "Put `127.0.0.1:` before the host port (or set `host_ip` in the long " +
+      "syntax), or remove the entry from `ports`.",
     examples: {
       wrong: { standalone: "ports: [9091:9091]" },
       right: { standalone: "ports: [127.0.0.1:9091:9091]" },
@@ -67,7 +71,7 @@ export const exposedMetrics = defineRule({
       for (const opening of openingsOf(context, isMeant))
         context.report("service", {
           ...opening,
-          help: `Set \`${opening.params.field}\` to ClusterIP, and open only port 19530 with a second Service.`,
+          help: `Set \`${opening.params.field}\` to ClusterIP, and add a second Service that only exposes port 19530.`,
         });
       for (const opening of randomPortsOf(context, isMeant)) context.report("service", opening);
       for (const { title, role, port, path = "/", isGuarded, at } of routesOf(context)) {
@@ -78,7 +82,9 @@ export const exposedMetrics = defineRule({
           at,
           component: role.component,
           params: { route: title, name: role.name },
-          help: `Send clients to port ${clientPort}. For the WebUI, let the proxy require authentication.`,
+          help:
+            `Route clients to port ${clientPort} instead. If you need the web ` +
+            "UI, require authentication in the reverse proxy.",
         });
       }
     },

@@ -16,15 +16,16 @@ export const exposedStore = defineRule({
   code: "exposed-store",
   severity: { development: "warning", test: "error", production: "error" },
   summary: "etcd, the message queue or the object store is open to other hosts",
-  why: "Anyone who reaches the port can read, change and delete all data that Milvus stores there.",
-  help: "Publish it on 127.0.0.1 only. Containers that need it can join the network.",
+  why: "Anyone who can reach the port can read, change and delete all the data that Milvus stores there.",
+  help: "Publish the port on 127.0.0.1 only. Containers that need it can join the cluster's network instead.",
   source: "etcd.io/docs op-guide/security",
   messages: {
-    loginless: message`${"component"} is open to ${"who"} and has no authentication`,
-    known: message`${"component"} is open to ${"who"}, and its password is not secret`,
+    loginless: message`${"component"} is open to ${"who"} without authentication`,
+    known: message`${"component"} is open to ${"who"}, and its password is a default or written in plain text`,
     login: message`${"component"} is open to ${"who"}`,
-    unprotected: message`port ${"port"} of ${"name"} is open to other hosts, and its ${"server"} needs no credentials`,
-    service: message`a ${"service"} opens ${"name"} to other hosts`,
+    unprotected: message`port ${"port"} of "${"name"}" (SeaweedFS's ${"server"}) is open to other hosts without
+      authentication`,
+    service: message`"${"name"}" is open to other hosts through a ${"service"}`,
   },
   examples: {
     wrong: "expose etcd 2379",
@@ -46,7 +47,7 @@ export const exposedStore = defineRule({
         // No error if the password is secret, because the port may be published on purpose.
         ...(listener.protection === "login" && {
           severity: isNarrowed ? "note" : "warning",
-          why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
+          why: "Anyone who can reach the port can try to guess passwords and exploit vulnerabilities.",
         }),
         ...advice,
         ...requireCredentials(context, port, "exposed-store"),
@@ -56,7 +57,9 @@ export const exposedStore = defineRule({
   yaml: {
     via: "program",
     withoutLabels: true,
-    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    help:
+      "Put `127.0.0.1:` before the host port (or set `host_ip` in the long " +
+      "syntax), or remove the entry from `ports`.",
     examples: {
       wrong: { etcd: "ports: [2379:2379]" },
       right: { etcd: "ports: [127.0.0.1:2379:2379]" },
@@ -70,7 +73,7 @@ export const exposedStore = defineRule({
             at: port.at,
             component: workload.component,
             params: { port: port.target, name: workload.name, server },
-            help: "Do not publish this port. Only the S3 port of SeaweedFS asks for credentials.",
+            help: "Don't publish this port. SeaweedFS only asks for credentials on its S3 port.",
           });
         }
       for (const role of context.roles) {
@@ -83,8 +86,8 @@ export const exposedStore = defineRule({
             at: open.at,
             openPort: open.target,
             component: role.component,
-            params: { component: `the embedded etcd of ${role.name}`, who: otherHosts },
-            help: `Remove port ${open.target} from \`ports\`. Milvus does not need it.`,
+            params: { component: `the embedded etcd in "${role.name}"`, who: otherHosts },
+            help: `Remove port ${open.target} from \`ports\`. Milvus doesn't need it to be published.`,
           });
       }
       const isMeant = (workload: Workload, port: Port) =>
@@ -94,7 +97,7 @@ export const exposedStore = defineRule({
         context.report("service", {
           ...opening,
           severity: "warning",
-          help: `Set \`${opening.params.field}\` to ClusterIP, and use \`kubectl port-forward\`.`,
+          help: `Set \`${opening.params.field}\` to ClusterIP, and connect with \`kubectl port-forward\`.`,
         });
       for (const opening of randomPortsOf(context, isMeant))
         context.report("service", { ...opening, severity: "warning" });
@@ -107,7 +110,7 @@ export const exposedStore = defineRule({
             component,
             params: { component: name, who: otherHosts },
             severity: "warning",
-            why: "Anyone who reaches the port can try passwords and exploit vulnerabilities.",
+            why: "Anyone who can reach the port can try to guess passwords and exploit vulnerabilities.",
           });
       }
     },

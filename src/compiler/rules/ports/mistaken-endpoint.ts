@@ -7,11 +7,15 @@ import { defineRule, message } from "../rule.ts";
 export const mistakenEndpoint = defineRule({
   code: "mistaken-endpoint",
   severity: "note",
-  summary: "`expose` names no endpoint, and has the port of another one than it publishes",
-  why: "The number in `expose` is the port on the host. It does not choose the port of the container.",
-  help: "Name the endpoint that you mean.",
+  summary:
+    "`expose` publishes a component's default endpoint on the usual port of a different endpoint",
+  why: "The number in `expose` is only the host port. It doesn't select which container port is published.",
+  help: "Specify the endpoint that you want to publish.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml (ports 9001 and 9091)",
-  messages: { other: message`this publishes ${"published"} on port ${"port"}, not ${"meant"}` },
+  messages: {
+    other: message`this publishes the endpoint \`${"published"}\` on port ${"port"}, which is the usual port
+    of \`${"meant"}\``,
+  },
   examples: {
     wrong: "expose minio 127.0.0.1:9001",
     right: "expose minio.console 127.0.0.1:9001",
@@ -36,9 +40,9 @@ export const mistakenEndpoint = defineRule({
       report("other", {
         at: publicationPath(publication),
         params: { published, meant, port },
-        help: `Write \`${meant}\`, or \`${published}\` if you mean that.`,
+        help: `Specify the endpoint: \`${meant}\`, or \`${published}\` if the current behaviour is what you want.`,
       });
     }
   },
-  yaml: { via: "never", reason: "A YAML file names the port of the container." },
+  yaml: { via: "never", reason: "YAML files specify the container port explicitly." },
 });

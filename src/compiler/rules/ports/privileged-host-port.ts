@@ -9,8 +9,8 @@ export const privilegedHostPort = defineRule({
   code: "privileged-host-port",
   severity: "warning",
   summary: "a host port is below 1024",
-  why: "Rootless Docker and Podman cannot bind ports below 1024, and a system service may use them.",
-  help: "Publish a higher port. If clients need the low port, use a reverse proxy.",
+  why: "Rootless Docker and Podman can't bind ports below 1024, and a system service may already be using the port.",
+  help: "Publish on a higher port. If clients need the low port, put a reverse proxy in front.",
   source: "docs.docker.com/engine/security/rootless, known limitations",
   messages: { low: message`host port ${"port"} is privileged (below 1024)` },
   examples: {
@@ -26,7 +26,7 @@ export const privilegedHostPort = defineRule({
       report("low", {
         at: publicationPath(publication),
         params: { port },
-        fixes: [writeWithin(`publish port ${higher}`, port, higher)],
+        fixes: [writeWithin(`publish on port ${higher}`, port, higher)],
       });
     }
   },

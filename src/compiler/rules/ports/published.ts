@@ -41,9 +41,9 @@ export function requireCredentials(
   if (listener.component?.product !== product || isNarrowed || severity !== "error")
     return undefined;
 
-  const close = advice.help ?? "Publish it on 127.0.0.1 only.";
+  const close = advice.help ?? "Publish the port on 127.0.0.1 only.";
   const login = `add \`storage ${product} { credentials generated secret ${context.deployment.name}-${product} }\``;
-  return { severity, help: `${close} If others need it, ${login}.` };
+  return { severity, help: `${close} If other hosts need access, ${login}.` };
 }
 
 export function publishes({ component, endpoint }: Publication, listener: Listener): boolean {
@@ -82,12 +82,14 @@ function readPublished(
 
   // On Kubernetes, a loopback address would lock the clients out, and let the whole namespace in.
   const help = isNarrowed
-    ? "If they do not need it, remove this `expose`. `kubectl port-forward` to a pod works without it."
-    : "Remove this `expose`, and use `kubectl port-forward` to a pod. `clients` limits who reaches it.";
-  const close = edit("turn it off", (words) => {
+    ? "If those clients don't need the port, remove this `expose`. You can " +
+      "still reach a pod with `kubectl port-forward`."
+    : "Remove this `expose`, and reach a pod with `kubectl port-forward` " +
+      "instead. Or use `clients` to limit who can connect.";
+  const close = edit("stop exposing the port", (words) => {
     const [head] = /^expose\s+\S+/.exec(textOfSpan(words)) ?? [];
     return head === undefined ? [] : replaced(words, `${head} off`);
   });
-  const obstacle = "clients inside Kubernetes would lose the port too";
+  const obstacle = "clients inside Kubernetes would lose access to the port too";
   return { ...port, advice: { help, fixes: isNarrowed ? [] : [guarded(close, { obstacle })] } };
 }

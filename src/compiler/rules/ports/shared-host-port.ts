@@ -10,13 +10,13 @@ import { hostPorts } from "../view-queries.ts";
 export const sharedHostPort = defineRule({
   code: "shared-host-port",
   severity: "error",
-  summary: "several replicas share one host port",
-  why: "Only one container can bind a host port, and this endpoint cannot be load-balanced.",
-  help: "Remove this `expose`, and connect to each container through the container network.",
+  summary: "several replicas are published on the same host port",
+  why: "Only one container can bind a host port, and this endpoint can't be load-balanced.",
+  help: "Remove this `expose`, and connect to each container over the container network instead.",
   source: "`milvusc explain expose`; milvus-io/milvus#29469",
   messages: {
-    several: message`${"several"} of ${"component"} cannot share host port ${"port"}`,
-    inFile: message`${"count"} replicas of ${"name"} cannot share host port ${"port"}`,
+    several: message`the ${"several"} of ${"component"} can't all publish host port ${"port"}`,
+    inFile: message`the ${"count"} replicas of service "${"name"}" can't all publish host port ${"port"}`,
   },
   examples: {
     wrong: "distributed < querynode x2; expose querynode.metrics 127.0.0.1:9091 >",
@@ -37,7 +37,7 @@ export const sharedHostPort = defineRule({
   yaml: {
     via: "view",
     harm: "start",
-    help: "Publish the port of a load balancer in front of them.",
+    help: "Put a load balancer in front of the replicas, and publish its port instead.",
     examples: {
       wrong: {
         attu: [

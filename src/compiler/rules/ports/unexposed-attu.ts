@@ -13,11 +13,13 @@ const webPort = 3000;
 export const unexposedAttu = defineRule({
   code: "unexposed-attu",
   severity: "warning",
-  summary: "Attu is not published and joins no network of another project",
-  why: "Attu's port is not published by default.",
+  summary: "Attu has no published port, and isn't on another project's network",
+  why: "Attu's port isn't published by default.",
   help: "Add `expose attu 127.0.0.1:PORT`.",
   source: "docs.docker.com/engine/network/port-publishing; `milvusc explain attu`",
-  messages: { closed: message`${"component"} is not exposed, so no browser can reach it` },
+  messages: {
+    closed: message`${"component"} has no published port, so you can't open it in a browser`,
+  },
   examples: {
     wrong: "attu",
     right: "attu; expose attu 127.0.0.1:3000",
@@ -42,7 +44,8 @@ export const unexposedAttu = defineRule({
   },
   yaml: {
     via: "never",
-    reason: "A reverse proxy or `kubectl port-forward` can reach an Attu that is not published.",
+    reason:
+      "You may be reaching an unpublished Attu through a reverse proxy or `kubectl port-forward`.",
   },
 });
 
@@ -51,7 +54,10 @@ function ownPage(deployment: Deployment): string {
   if (compareVersions(deployment.milvusVersion, "2.5.0") < 0) return "";
   if (closesWebUi(deployment)) return "";
   const statement = `expose ${accessRole(deployment)}.metrics 127.0.0.1:9091`;
-  return ` Milvus also has a read-only page of its own: add \`${statement}\` and open http://127.0.0.1:9091/webui/.`;
+  return (
+    " Milvus also has its own read-only web UI. To use it, add " +
+    `\`${statement}\` and open http://127.0.0.1:9091/webui/.`
+  );
 }
 
 /** Suggests an `expose` for a web page, on a free port that only this machine can reach. */
@@ -72,7 +78,7 @@ export function exposure(component: string, { deployment, origins }: Resolved) {
     networks.every(({ internal, members }) => internal || !members.includes(component));
   if (isEnclosed)
     return {
-      help: `Add \`${statement}\`, and put ${component} into a network that is not internal.`,
+      help: `Add \`${statement}\`, and put ${component} on a network that isn't \`internal\`.`,
       fixes: [],
     };
   return {

@@ -11,11 +11,11 @@ const tls = 'tls server { certificate secret "milvus-tls" }';
 export const unexposedRest = defineRule({
   code: "unexposed-rest",
   severity: "note",
-  summary: "`tls` moves the REST API to a port that is not published",
-  why: "With TLS, the client port serves only gRPC. The SDKs keep working, but calls of the REST API fail.",
-  help: "Publish the port with `expose`, or write `off` there if no client uses REST.",
+  summary: "`tls` moves the REST API to a port that isn't published",
+  why: "With TLS, the client port only serves gRPC. The SDKs will keep working, but REST API calls will fail.",
+  help: "Publish the REST port with `expose`, or set that `expose` to `off` if no client uses the REST API.",
   source: "milvus-io/milvus#46312, #36724",
-  messages: { moved: message`"tls" moves REST to port ${"port"}, which is not published` },
+  messages: { moved: message`\`tls\` moves the REST API to port ${"port"}, which isn't published` },
   examples: {
     wrong: tls,
     right: `${tls}; expose standalone.rest 8080`,
@@ -42,13 +42,13 @@ export const unexposedRest = defineRule({
     report("moved", {
       at: ["tls"],
       params: { port: rest.port },
-      help: `Add \`${statement}\`, or \`${expose} off\` if no client uses REST.`,
+      help: `Add \`${statement}\`, or \`${expose} off\` if no client uses the REST API.`,
       fixes: fixAt(place([]), addStatements(statement)),
     });
   },
   yaml: {
     via: "never",
-    reason: "A file that sets the port of REST has chosen whether to publish it.",
+    reason: "If your YAML sets the REST port, you've already chosen whether to publish it.",
   },
 });
 

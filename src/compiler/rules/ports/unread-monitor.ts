@@ -6,15 +6,15 @@ import { sendsAlerts } from "./unsent-alerts.ts";
 export const unreadMonitor = defineRule({
   code: "unread-monitor",
   severity: "warning",
-  summary: "nobody sees the metrics or gets the alerts of `monitor`",
-  why: "Nobody can open the dashboard, and nobody is notified.",
-  help: 'Add `expose grafana 127.0.0.1:PORT`, or `alert "URL"` in `monitor`.',
+  summary: "`monitor` is on, but nobody can see its metrics or receive its alerts",
+  why: "You can't open the dashboard, and nobody will be notified of a failure.",
+  help: "Add `expose grafana 127.0.0.1:PORT`, or add an `alert` with a webhook URL to `monitor`.",
   source:
     "`milvusc explain monitor`; prometheus-community/helm-charts " +
     "charts/kube-prometheus-stack/values.yaml, podMonitorSelectorNilUsesHelmValues",
   messages: {
-    hidden: message`failures go unnoticed: Grafana is not exposed, and "monitor" has no "alert" setting`,
-    unlabelled: message`kube-prometheus-stack ignores this monitor: it has no label "release"`,
+    hidden: message`failures will go unnoticed, because Grafana isn't exposed and \`monitor\` has no \`alert\` setting`,
+    unlabelled: message`kube-prometheus-stack will ignore this monitor, because it has no "release" label`,
   },
   examples: {
     wrong: "monitor",
@@ -27,10 +27,8 @@ export const unreadMonitor = defineRule({
     if (targets.some(isKubernetes) && Object.keys(monitoring.labels).length === 0) {
       report("unlabelled", {
         at,
-        why: "Prometheus then collects no metrics of this cluster, and sends no alerts.",
-        help:
-          'Add `label "release" "NAME"` to `monitor`. NAME is the Helm release of ' +
-          "kube-prometheus-stack.",
+        why: "Prometheus won't collect this cluster's metrics or send alerts for it.",
+        help: 'Add `label "release" "NAME"` to `monitor`, where NAME is your Helm release of kube-prometheus-stack.',
       });
     }
     // `written(["publications"])` marks an invalid `expose`. It is already reported, and may be meant for Grafana.
@@ -42,6 +40,6 @@ export const unreadMonitor = defineRule({
   yaml: {
     via: "never",
     reason:
-      "It is about what `monitor` deploys. A Prometheus in a YAML file has its own configuration.",
+      "It checks what `monitor` deploys. A Prometheus in your own YAML has its own configuration.",
   },
 });

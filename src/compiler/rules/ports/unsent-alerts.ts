@@ -5,13 +5,13 @@ import { defineRule, message } from "../rule.ts";
 export const unsentAlerts = defineRule({
   code: "unsent-alerts",
   severity: "note",
-  summary: "`monitor` has no `alert`, or only the start of its address, so nobody is notified",
-  why: "A failure goes unnoticed until someone opens Grafana.",
+  summary: "`monitor` has no `alert` URL, or an incomplete one, so nobody is notified",
+  why: "A failure will go unnoticed until someone opens Grafana.",
   help: 'Add `alert "URL"` to `monitor`, with a webhook URL.',
   source: "`milvusc explain monitor`",
   messages: {
-    shown: message`alerts are only shown in Grafana, and nobody is notified`,
-    unset: message`no alert arrives unless ${"variable"} is set, because its default is only the start of an address`,
+    shown: message`alerts will only be shown in Grafana, and nobody will be notified`,
+    unset: message`alerts won't be delivered unless ${"variable"} is set, because its default is an incomplete URL`,
   },
   examples: {
     wrong: "monitor; expose grafana 127.0.0.1:3000",
@@ -25,8 +25,8 @@ export const unsentAlerts = defineRule({
         at: ["monitoring", "alertVariable"],
         params: { variable },
         severity: "warning",
-        why: "All containers start without the variable, so its absence goes unnoticed.",
-        help: `Set ${variable} in .env. Then write \`allow unsent-alerts "${variable} is in .env"\`.`,
+        why: "All containers start normally without the variable, so you may not notice that it's missing.",
+        help: `Set ${variable} in .env. Then add \`allow unsent-alerts "${variable} is in .env"\`.`,
       });
     // If Grafana is not exposed either, `unread-monitor` reports the missing `alert`.
     const isShown = publications.some(({ component }) => component === "grafana");
@@ -36,7 +36,7 @@ export const unsentAlerts = defineRule({
   yaml: {
     via: "never",
     reason:
-      "It is about what `monitor` deploys. A Prometheus in a YAML file has its own configuration.",
+      "It checks what `monitor` deploys. A Prometheus in your own YAML has its own configuration.",
   },
 });
 

@@ -9,12 +9,12 @@ import { defineRule, message } from "../rule.ts";
 export const wrongMetricsPort = defineRule({
   code: "wrong-metrics-port",
   severity: "error",
-  summary: "METRICS_PORT is not the port that health checks use",
-  why: "The health checks fail, so the process never becomes ready.",
+  summary: "METRICS_PORT differs from the port that the health checks use",
+  why: "The health checks will fail, so Milvus will never become ready.",
   help: "Remove the variable.",
   source: "milvus-io/milvus internal/http/server.go @2.4.0 (METRICS_PORT)",
   messages: {
-    moved: message`METRICS_PORT of ${"component"} is "${"written"}", but health checks use port ${"port"}`,
+    moved: message`METRICS_PORT is "${"written"}" for "${"component"}", but its health checks use port ${"port"}`,
   },
   examples: {
     wrong: 'standalone { variables { METRICS_PORT "9095" } }',
@@ -34,7 +34,7 @@ export const wrongMetricsPort = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Remove the variable, or change the port of the health checks.",
+    help: "Remove the variable, or change the health checks to use the same port.",
     examples: {
       wrong: { standalone: "METRICS_PORT: 9095" },
       right: { standalone: "METRICS_PORT: 9091" },

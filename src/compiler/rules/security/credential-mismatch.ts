@@ -18,16 +18,19 @@ import type { LintContext } from "../yaml.ts";
 export const credentialMismatch = defineRule({
   code: "credential-mismatch",
   severity: "error",
-  summary: "Milvus and its object store have different users or passwords",
-  why: 'Milvus cannot log in: it logs "Access Denied" and exits with code 134.',
-  help: "Replace the variables with `credentials` on the object store, which configures both sides.",
+  summary: "Milvus and its object store are configured with different credentials",
+  why: `Milvus won't be able to log in to the object store. It will log "Access Denied" and exit with code 134.`,
+  help:
+    "Replace the variables with a `credentials` setting on the object store, " +
+    "which configures both Milvus and the object store.",
   source: "milvus-io/milvus#24864, #22553; milvus-io/milvus-docs#2251",
   messages: {
-    differ: message`${"component"} and ${"store"} are configured with different ${"what"}s`,
-    both: message`${"component"} and ${"store"} are configured with different users and passwords`,
-    inFile: message`${"role"} and ${"server"} are configured with a different ${"what"}`,
-    cloud: message`Milvus logs in to ${"host"} as minioadmin`,
-    oneSided: message`${"server"} takes its ${"what"} from outside the file, but ${"role"} always uses the default`,
+    differ: message`${"component"} logs in to ${"store"} with a different ${"what"} than ${"store"} expects`,
+    both: message`${"component"} logs in to ${"store"} with a different user and password than ${"store"} expects`,
+    inFile: message`"${"role"}" logs in to "${"server"}" with a different ${"what"} than "${"server"}" expects`,
+    cloud: message`Milvus will try to log in to ${"host"} with the default user "minioadmin"`,
+    oneSided: message`"${"server"}" gets its ${"what"} from outside this file, but "${"role"}" always logs in with the
+      default`,
   },
   examples: {
     wrong: 'storage minio { variables { MINIO_ROOT_PASSWORD "something" } }',
@@ -52,7 +55,7 @@ export const credentialMismatch = defineRule({
       report("both", {
         at: user.at,
         params,
-        see: [{ at: password.at, message: "and here" }],
+        see: [{ at: password.at, message: "the password is set here" }],
         fixes: withoutBoth(written(user.at), written(password.at)),
       });
       return;
@@ -90,7 +93,7 @@ export const credentialMismatch = defineRule({
           at: address.at,
           params: { host },
           severity: "warning",
-          help: "Set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY, or `minio.useIAM`.",
+          help: "Set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY to your credentials, or turn on `minio.useIAM`.",
         });
       const store = context.stores.find(({ product }) => productOf(product)?.server !== undefined);
       const [server] = store ? serversOf(context, store) : [];
@@ -131,8 +134,10 @@ export const credentialMismatch = defineRule({
         },
         severity: isError ? "error" : "warning",
         help: [ours, theirs].some((one) => currentText(one).endsWith("\n"))
-          ? "The value in the Secret ends with a line break. Encode it with `echo -n`."
-          : `Give Milvus the same credentials: set ${variables} in \`${context.spell("variables", role)}\`.`,
+          ? "The value in the Secret ends with a line break. Encode it again " +
+            "with `echo -n`, which leaves the line break out."
+          : `Give Milvus the object store's credentials by setting ${variables} ` +
+            `in \`${context.spell("variables", role)}\`.`,
       });
     },
   },

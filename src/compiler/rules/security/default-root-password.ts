@@ -12,16 +12,16 @@ export const defaultRootPassword = defineRule({
   code: "default-root-password",
   severity: { development: "off", test: "off", production: "warning" },
   hasOwnSeverities: true,
-  summary: "authentication is on, but the user `root` has the public default password",
+  summary: "authentication is on, but the root user still has the well-known default password",
   why: 'Until the password is changed, anyone can log in as "root" with the password "Milvus".',
   help:
-    "Add `root secret NAME` to the block of `authorization`. If the cluster already runs, also " +
-    "see `milvusc explain passwords`. If you set the password in another way, add " +
-    '`allow default-root-password "REASON"`.',
+    "Add `root secret NAME` to the block of `authorization`. If the cluster is " +
+    "already running, also see `milvusc explain passwords`. If you set the password " +
+    'some other way, add `allow default-root-password "REASON"`.',
   source: "milvus-io/milvus configs/milvus.yaml @2.4.7, common.security.defaultRootPassword",
   messages: {
-    known: message`the user root has the public default password`,
-    unset: message`Milvus ${"version"} cannot set the root password at startup`,
+    known: message`the root user has the well-known default password`,
+    unset: message`Milvus ${"version"} can't set the root password at startup`,
   },
   examples: {
     wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi }; authorization on >`,
@@ -40,10 +40,12 @@ export const defaultRootPassword = defineRule({
       report("unset", {
         at,
         params: { version },
-        why: 'Until `milvusc apply` has replaced it, anyone can log in as "root" with the password "Milvus".',
+        why:
+          "Until `milvusc apply` has replaced the default password, anyone " +
+          'can log in as "root" with the password "Milvus".',
         help:
-          "Start the cluster with `milvusc apply`, which sets your password as soon as Milvus is ready. " +
-          "If you deploy in another way, log in as root and change the password, or use Milvus 2.4.7 or newer.",
+          "Start the cluster with `milvusc apply`, which sets your password as soon as Milvus is ready. If you " +
+          "deploy some other way, log in as root and change the password, or use Milvus 2.4.7 or later.",
         ...(environment !== "production" && { severity: "note" }),
       });
       return;
@@ -52,7 +54,7 @@ export const defaultRootPassword = defineRule({
     const severity = mayOverridePassword(deployment)
       ? undefined
       : severityOfDefault(context, ["authorization", "root"], "default-root-password");
-    const fix = edit(`use the secret "${name}-root"`, (words) =>
+    const fix = edit(`read the root password from the secret "${name}-root"`, (words) =>
       withSetting(words, `root secret "${name}-root"`),
     );
     report("known", { at, fixes: [fix], ...(severity && { severity }) });
@@ -60,7 +62,7 @@ export const defaultRootPassword = defineRule({
   yaml: {
     via: "program",
     needs: ["version", "settings"],
-    help: "Change the password of root with a Milvus client, unless you already have.",
+    help: "Change the root password with a Milvus client, unless you've already done so.",
     examples: {
       wrong: { standalone: 'COMMON_SECURITY_AUTHORIZATION_ENABLED: "true"' },
       right: {

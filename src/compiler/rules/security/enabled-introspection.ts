@@ -5,11 +5,11 @@ import { defineRule, message } from "../rule.ts";
 export const enabledIntrospection = defineRule({
   code: "enabled-introspection",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the expression endpoint of Milvus is on",
+  summary: "Milvus's debug endpoint /expr is enabled",
   why:
-    "Anyone who reaches the metrics port can evaluate expressions inside Milvus. Its password is just the etcd root " +
-    "path, `by-dev` by default.",
-  help: "Remove the key when you have finished debugging.",
+    "Anyone who can reach the metrics port can evaluate expressions inside Milvus. The " +
+    "endpoint's password is just the etcd root path, which is `by-dev` by default.",
+  help: "Remove this setting when you've finished debugging.",
   source: "GHSA-7ppg-37fh-vcr6; milvus-io/milvus configs/milvus.yaml @2.6.10, exprEnabled",
   messages: { on: message`the debug endpoint /expr is enabled` },
   examples: {

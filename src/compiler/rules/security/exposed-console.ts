@@ -12,14 +12,17 @@ export const exposedConsole = defineRule({
   code: "exposed-console",
   severity: { development: "warning", test: "error", production: "error" },
   summary: "a web UI or administration port is open to other hosts",
-  why: "Anyone who gets in has full admin access.",
-  help: "Publish it on 127.0.0.1 and use a tunnel, or put an authenticating reverse proxy in front of it.",
+  why: "Anyone who gets in through this port has full admin access.",
+  help:
+    "Publish the port on 127.0.0.1 only and connect through a tunnel, or put " +
+    "a reverse proxy with authentication in front of it.",
   source: "milvus-io/milvus deployments/docker/standalone/docker-compose.yml publishes it",
   messages: {
-    loginless: message`the ${"endpoint"} port of ${"component"} is open to ${"who"} and has no authentication`,
-    known: message`the ${"endpoint"} port of ${"component"} is open to ${"who"}, and its password is not secret`,
-    login: message`the ${"endpoint"} port of ${"component"} is open to ${"who"}`,
-    service: message`a ${"service"} opens ${"name"} to other hosts`,
+    loginless: message`${"component"}'s ${"endpoint"} port is open to ${"who"} without authentication`,
+    known: message`${"component"}'s ${"endpoint"} port is open to ${"who"}, and its password is a default or written
+      in plain text`,
+    login: message`${"component"}'s ${"endpoint"} port is open to ${"who"}`,
+    service: message`"${"name"}" is open to other hosts through a ${"service"}`,
   },
   examples: {
     wrong: "attu; expose attu 3000",
@@ -51,7 +54,9 @@ export const exposedConsole = defineRule({
   yaml: {
     via: "program",
     withoutLabels: true,
-    help: "Put `127.0.0.1:` before the host port (`host_ip` in the long form), or remove the entry from `ports`.",
+    help:
+      "Put `127.0.0.1:` before the host port (or set `host_ip` in the long " +
+      "syntax), or remove the entry from `ports`.",
     examples: {
       wrong: {
         attu: ["image: zilliz/attu:v2.6.3", "MILVUS_URL: standalone:19530", "ports: [8000:3000]"],
@@ -70,7 +75,7 @@ export const exposedConsole = defineRule({
         context.report("service", {
           ...opening,
           severity: "warning",
-          help: `Set \`${opening.params.field}\` to ClusterIP, and use \`kubectl port-forward\`.`,
+          help: `Set \`${opening.params.field}\` to ClusterIP, and connect with \`kubectl port-forward\`.`,
         });
       for (const opening of randomPortsOf(context, isMeant))
         context.report("service", { ...opening, severity: "warning" });

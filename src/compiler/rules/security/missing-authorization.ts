@@ -24,12 +24,12 @@ const bypass: AdvisoryId = "CVE-2025-64513";
 function bypassAdvice(version: string | undefined): string {
   const isOpen = version && vulnerabilitiesOf(version).some(({ id }) => id === bypass);
   return isOpen
-    ? ` A login protects only after an upgrade: in ${version}, anyone can bypass it (${bypass}).`
+    ? ` Upgrade Milvus too, because anyone can bypass authentication in ${version} (${bypass}).`
     : "";
 }
 
 const programHelp =
-  'Write `authorization on { root secret "NAME" }`. If the cluster runs, see `milvusc explain passwords`.';
+  'Add `authorization on { root secret "NAME" }`. If the cluster is already running, see `milvusc explain passwords`.';
 
 /** Returns the first load balancer, node port, Ingress or gateway that leads to the client port. */
 function findWayIn(
@@ -52,15 +52,16 @@ export const missingAuthorization = defineRule({
   code: "missing-authorization",
   severity: { development: "off", test: "off", production: "warning" },
   hasOwnSeverities: true,
-  summary: "authorization is off in production, or anywhere with a way in from outside",
-  why: "Anyone who reaches the port can read, change and drop every collection.",
+  summary: "authentication is off in production, or in a cluster that can be reached from outside",
+  why: "Anyone who can reach Milvus's client port can read, change and drop every collection.",
   help: programHelp,
   source: "milvus-io/milvus configs/milvus.yaml, common.security.authorizationEnabled",
   messages: {
-    open: message`authorization is off, and other hosts can reach the client port`,
-    inside: message`authorization is off`,
-    outside: message`authorization is off, and ${"door"} lets clients in from outside`,
-    unstated: message`${"door"} lets clients in from outside, but "authorization" is not set`,
+    open: message`authentication is off, and other hosts can reach Milvus's client port`,
+    inside: message`authentication is off`,
+    outside: message`authentication is off, and ${"door"} makes Milvus reachable from outside`,
+    unstated: message`${"door"} makes Milvus reachable from outside, but the cluster file doesn't say whether clients
+      must log in`,
   },
   examples: {
     wrong: `${withoutLogin}; standalone { cpu 2; memory 8Gi } >`,
@@ -85,8 +86,8 @@ export const missingAuthorization = defineRule({
         params: { door: wayIn.name },
         severity,
         help:
-          `To require a login, add \`${statement}\`. To let in anyone who reaches that address, add ` +
-          `\`authorization off\`.${bypassAdvice(deployment.milvusVersion)}`,
+          `To require a login, add \`${statement}\`. To let in anyone who can reach that address, ` +
+          `add \`authorization off\`.${bypassAdvice(deployment.milvusVersion)}`,
         fixes,
       });
       return;
@@ -111,7 +112,7 @@ export const missingAuthorization = defineRule({
     via: "program",
     needs: ["settings"],
     help: ({ key, version }) =>
-      `Set ${key(switchKey)} to true, and change the password of root.${bypassAdvice(version)}`,
+      `Set ${key(switchKey)} to true, and change the root password.${bypassAdvice(version)}`,
     examples: {
       wrong: {},
       right: {
@@ -144,8 +145,8 @@ export const missingAuthorization = defineRule({
         );
         if (port === undefined) continue;
         const help =
-          `Put \`127.0.0.1:\` before the host port, or set \`${switchKey}\` to true for ${role.name}. ` +
-          `See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
+          `Put \`127.0.0.1:\` before the host port, or turn on authentication by setting \`${switchKey}\` to ` +
+          `true for "${role.name}". See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
         const see = others.map(({ at }) => ({ span: at, message: "also published here" }));
         report("open", { at: port.at, see, component: role.component, severity: "warning", help });
       }
@@ -154,9 +155,9 @@ export const missingAuthorization = defineRule({
       if (wayIn === undefined) return;
 
       const help =
-        `Set \`${switchKey}\` to true, and change the password of root. ` +
-        `See \`milvusc explain passwords\`.${bypassAdvice(version)}`;
-      const see = furtherWays.map(({ at }) => ({ span: at, message: "and here" }));
+        `Set \`${switchKey}\` to true, and change the root password. See ` +
+        `\`milvusc explain passwords\`.${bypassAdvice(version)}`;
+      const see = furtherWays.map(({ at }) => ({ span: at, message: "also exposed here" }));
       report("outside", {
         at: wayIn.at,
         see,

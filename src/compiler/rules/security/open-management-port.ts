@@ -24,30 +24,32 @@ const authorized = [
 ];
 
 /** Who reaches the port. If these are only the cluster's own containers, the finding is a note. */
-const own = "the other containers of the project";
-const pastPolicies = "if no network policy is enforced, other pods";
+const own = "other containers in the Compose project";
+const pastPolicies = "if network policies aren't enforced, other pods";
 const pods = "other pods";
-const published = "clients of the published port";
+const published = "anyone who can reach the published port";
 
 const sideEffects: Readonly<Record<ManagementSwitch["effect"], string>> = {
   closes:
-    "That turns off the web UI, profiling, the API that switches the message queue, " +
-    "and the pause of garbage collection during backups.",
+    "This turns off the web UI, profiling and the API for switching message " +
+    "queues, and backups can no longer pause garbage collection.",
   authenticates:
-    "The web UI, profiling and the API that switches the message queue then need root's password. " +
-    "Backups cannot pause garbage collection.",
+    "The web UI, profiling and the API for switching message queues will then need the " +
+    "root password, and backups can no longer pause garbage collection.",
 };
 
 // `known-vulnerability` reports the releases that have no switch.
 export const openManagementPort = defineRule({
   code: "open-management-port",
   severity: "warning",
-  summary: "authentication is on, but port 9091 accepts management requests without it",
-  why: "Whoever reaches that port can stop Milvus, and on the coordinator or a standalone turn authentication off.",
-  help: "Close the management API: see `milvusc explain security`.",
+  summary: "authentication is on, but port 9091 accepts management requests without a password",
+  why:
+    "Anyone who can reach port 9091 can stop Milvus. On the coordinator or a " +
+    "standalone instance, they can also turn authentication off.",
+  help: "Protect the management API as described in `milvusc explain security`.",
   source: "GHSA-v48h-wg8v-4qxq; milvus-io/milvus#49846, #52580",
   messages: {
-    open: message`${"who"} can manage Milvus without a password, through port 9091`,
+    open: message`${"who"} can manage Milvus through port 9091 without a password`,
   },
   examples: {
     wrong: `${authorization}; ${exposed}`,
@@ -64,13 +66,13 @@ export const openManagementPort = defineRule({
     const statement = values.has(guard.key)
       ? `\`config { ${guard.key} true }\``
       : "`authorization on { management closed }`";
-    const close = edit(`write ${statement}`, (name) =>
+    const close = edit(`use ${statement}`, (name) =>
       withSettings(name, [{ ...setting, words: written(["authorization"]) }]),
     );
     const finding = (who: string) => ({
       at: ["authorization"] as const,
       params: { who },
-      help: `Write ${statement}. ${sideEffects[guard.effect]} Probes and metrics stay open.`,
+      help: `Use ${statement}. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
       fixes: values.has(guard.key) ? [] : close(place([])),
     });
 
@@ -110,11 +112,11 @@ export const openManagementPort = defineRule({
       const section = spell("config");
       const key = section
         ? `\`${guard.key}\` in \`${section}\``
-        : `the variable ${environmentName(guard.key)} (\`${guard.key}\`) of all roles`;
+        : `the variable ${environmentName(guard.key)} (\`${guard.key}\`) on every Milvus container`;
       report("open", {
         at,
         params: { who },
-        help: `Set ${key} to true. ${sideEffects[guard.effect]} Probes and metrics stay open.`,
+        help: `Set ${key} to true. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
         severity: who === own ? "note" : undefined,
       });
     },
@@ -123,7 +125,7 @@ export const openManagementPort = defineRule({
 
 function audienceOf(row: Reach, deployment: Deployment): string {
   const join = joinBehind(row, deployment);
-  if (join !== undefined) return `containers on network ${join.label}`;
+  if (join !== undefined) return `containers on network "${join.label}"`;
   return row.origin.kind === "expose" ? published : pods;
 }
 
@@ -135,7 +137,7 @@ function containersThatReach({ view, roles }: LintContext): string {
   const shared = roles
     .flatMap(({ networks }) => networks)
     .find(({ key, isExternal }) => isExternal || key === "host" || theirs.includes(key));
-  return shared === undefined ? own : `containers on network ${shared.key}`;
+  return shared === undefined ? own : `containers on network "${shared.key}"`;
 }
 
 /** Undefined if the files have NetworkPolicies, and none of them opens the port to all pods. */

@@ -11,14 +11,14 @@ const known: readonly string[] = ["minioadmin", "rustfsadmin-local", "rustfssecr
 export const plaintextCredentials = defineRule({
   code: "plaintext-credentials",
   severity: { development: "off", test: "off", production: "error" },
-  summary: "in production the user and password of a store are in the file",
+  summary: "a data store's user and password are written in plain text in production",
   why:
     "Anyone who can read the file, its history or the generated files can read and delete all " +
     "data.",
-  help: 'Use `credentials secret "NAME"`. See `milvusc explain passwords`.',
+  help: 'Use `credentials secret "NAME"` to read them from a secret. See `milvusc explain passwords`.',
   source: "zilliztech/milvus-helm#140, #128",
   messages: {
-    literal: message`the user and password of ${"component"} are in plain text`,
+    literal: message`the user and password for ${"component"} are written in plain text`,
     known: message`${"component"} uses its well-known default user and password`,
   },
   examples: {
@@ -30,7 +30,7 @@ export const plaintextCredentials = defineRule({
       const at = ["dependencies", kind, "credentials"] as const;
       const secret = `${deployment.name}-${product}`;
       const setting = `credentials secret "${secret}"`;
-      const title = `use the secret "${secret}"`;
+      const title = `read the credentials from the secret "${secret}"`;
       const missing = {
         statement: statementOf(deployment, product),
         words: written(["components", product]),
@@ -40,12 +40,12 @@ export const plaintextCredentials = defineRule({
       report(isKnown ? "known" : "literal", {
         at,
         ...(isKnown && {
-          why: `Anyone who reaches ${nameOf(product)} can log in, and read and delete all data.`,
+          why: `Anyone who can reach ${nameOf(product)} can log in, and then read and delete all data.`,
         }),
         // Without a statement for the store, the user has no block for the setting.
         ...(missing.words === undefined &&
           written(at) === undefined && {
-            help: `Write \`${missing.statement} { ${setting} }\`. See \`milvusc explain passwords\`.`,
+            help: `Add \`${missing.statement} { ${setting} }\`. See \`milvusc explain passwords\`.`,
           }),
         component: product,
         params: { component: nameOf(product) },
@@ -61,7 +61,7 @@ export const plaintextCredentials = defineRule({
     needs: ["settings"],
     // An installer writes an empty login if it gets none, as when `--set` brings it.
     unless: (_, view) => settingOf(view, "minio.secretAccessKey")?.text === "",
-    help: ({ secret }) => `Take the credentials from ${secret}, for both the store and Milvus.`,
+    help: ({ secret }) => `Read the credentials from ${secret}, in both the data store and Milvus.`,
     examples: {
       wrong: {
         minio: ["MINIO_ROOT_USER: milvus", "MINIO_ROOT_PASSWORD: long-enough"],

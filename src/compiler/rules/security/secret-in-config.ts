@@ -7,11 +7,11 @@ import { defineRule, message } from "../rule.ts";
 export const secretInConfig = defineRule({
   code: "secret-in-config",
   severity: { development: "off", test: "off", production: "error" },
-  summary: "in production a password is in `config`",
+  summary: "`config` contains a password in plain text in production",
   why: "Anyone who can read the file, its history or the generated ConfigMap can see the value.",
-  help: 'Write `secret "NAME" "KEY"` instead of the value.',
+  help: 'Use `secret "NAME" "KEY"` instead of the value.',
   source: "milvus-io/milvus-helm#411; zilliztech/milvus-helm#140, #128, #296",
-  messages: { literal: message`"${"key"}" holds a secret in plain text` },
+  messages: { literal: message`the setting "${"key"}" contains a secret in plain text` },
   examples: {
     wrong: `${standalone}; standalone { cpu 2; memory 8Gi }; config { etcd.auth.password "something" } >`,
     right:
@@ -32,7 +32,7 @@ export const secretInConfig = defineRule({
   },
   yaml: {
     via: "program",
-    help: ({ secret }) => `Take the value from ${secret}.`,
+    help: ({ secret }) => `Read the value from ${secret} instead.`,
     examples: {
       wrong: {
         standalone: [

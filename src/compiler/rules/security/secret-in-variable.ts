@@ -18,8 +18,8 @@ function helpFor(name: string, deployment: Deployment): { readonly help?: string
     const role =
       externalOf(deployment, "objects") === undefined
         ? ""
-        : " In a cloud, the identity of the pod or host, such as an IAM role, can replace the password.";
-    const help = 'Replace the variable with `credentials secret "NAME"` for the object store.';
+        : " In a cloud, you can use the pod's or host's identity, such as an IAM role, instead of a password.";
+    const help = 'Replace the variable with `credentials secret "NAME"` on the object store.';
     return { help: `${help}${role}` };
   }
   const provider = keyOfProvider.exec(name)?.[1]?.toLowerCase() ?? "";
@@ -27,21 +27,21 @@ function helpFor(name: string, deployment: Deployment): { readonly help?: string
   if (provider === "" || findKey(deployment.milvusVersion, key)?.isWithin !== false) return {};
   return {
     help:
-      `Remove the variable, and write \`config { credential.${provider}.apikey secret "NAME" "KEY"; ${key} ` +
-      `${provider} }\`.`,
+      `Remove the variable, and add \`config { credential.${provider}.apikey ` +
+      `secret "NAME" "KEY"; ${key} ${provider} }\`.`,
   };
 }
 
 export const secretInVariable = defineRule({
   code: "secret-in-variable",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production a password is in `variables`",
+  summary: "`variables` contains a password in plain text in production",
   why: "Anyone who can read the file or its history, or inspect the container, can see the value.",
-  help: 'Write `secret "NAME" "KEY"` in place of the value.',
+  help: 'Use `secret "NAME" "KEY"` instead of the value.',
   source: "12factor.net/config; kubernetes.io/docs concepts/configuration/secret",
   messages: {
-    literal: message`${"name"} holds a secret in plain text`,
-    address: message`${"name"} contains an address with a password`,
+    literal: message`the variable ${"name"} contains a secret in plain text`,
+    address: message`the variable ${"name"} contains a URL with a password in it`,
   },
   examples: {
     wrong: `${standalone}; standalone { cpu 2; memory 8Gi; variables { AWS_SECRET_ACCESS_KEY "something" } } >`,
@@ -69,7 +69,7 @@ export const secretInVariable = defineRule({
   },
   yaml: {
     via: "program",
-    help: ({ secret }) => `Take the value from ${secret}.`,
+    help: ({ secret }) => `Read the value from ${secret} instead.`,
     examples: {
       wrong: { standalone: "OPENAI_API_KEY: long-enough" },
       right: { standalone: "OPENAI_API_KEY: $OPENAI_API_KEY" },

@@ -10,12 +10,12 @@ const settings = { user: "access-key", password: "secret-key" } as const;
 export const shortCredentials = defineRule({
   code: "short-credentials",
   severity: "error",
-  summary: "the user or password of an object store is too short",
-  why: "MinIO rejects short values and exits at startup.",
+  summary: "the object store's user or password is too short",
+  why: "MinIO will reject the value and exit at startup.",
   help: "Use at least 3 characters for the user and 8 for the password. See `milvusc explain passwords`.",
   source: "minio/minio docs, MINIO_ROOT_USER and MINIO_ROOT_PASSWORD",
   messages: {
-    short: message`the ${"what"} of ${"component"} has ${"length"} characters, but needs at least ${"least"}`,
+    short: message`the ${"what"} for ${"component"} has ${"length"} characters, but needs at least ${"least"}`,
   },
   examples: {
     wrong: 'storage minio { credentials { access-key "abc"; secret-key "1234567" } }',

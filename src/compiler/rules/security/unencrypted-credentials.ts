@@ -8,12 +8,12 @@ import { defineRule, message } from "../rule.ts";
 export const unencryptedCredentials = defineRule({
   code: "unencrypted-credentials",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production credentials are sent to an external service unencrypted",
-  why: "Anyone on the network path can read all data, and the password if the protocol sends one.",
-  help: "Write `tls on`, and use the TLS port of the service.",
+  summary: "in production, Milvus logs in to an external service over an unencrypted connection",
+  why: "Anyone on the network path can read all the data, and also the password if the protocol sends it.",
+  help: "Add `tls on`, and use the service's TLS port.",
   dataWarning: dataWarnings.otherAddress,
   source: "milvus-io/milvus configs/milvus.yaml, minio.useSSL, etcd.ssl, kafka.securityProtocol",
-  messages: { clear: message`the connection to ${"external"} is not encrypted` },
+  messages: { clear: message`Milvus's connection to the external ${"external"} isn't encrypted` },
   examples: {
     wrong:
       `${withoutObjects}; ` +
@@ -36,8 +36,8 @@ export const unencryptedCredentials = defineRule({
     via: "program",
     needs: ["settings"],
     help: ({ key }) =>
-      "Turn TLS on for this connection, and use the TLS port of the service. For an object store, also set " +
-      `${key(authorityKey)} to "", so that Milvus verifies the certificate.`,
+      "Turn on TLS for this connection, and use the service's TLS port. For an object store, also " +
+      `set ${key(authorityKey)} to "", so that Milvus verifies the certificate.`,
     examples: {
       wrong: {
         minio: [],

@@ -9,12 +9,13 @@ import { isStore } from "../versions/image-changes.ts";
 export const unknownImage = defineRule({
   code: "unknown-image",
   severity: "warning",
-  summary: "milvusc does not know how to configure an image",
-  why: "Another image may use different variables and data folders, so settings and data could be lost.",
-  help: "Use the image that milvusc selects, or a mirror with the same name.",
+  summary: "milvusc doesn't know how to configure an image",
+  why: "This image may use different variables and data folders, so it could ignore your settings and lose data.",
+  help: "Use milvusc's default image, or a mirror of it with the same name.",
   source: "apache/kafka docker/README.md; bitnami/containers#83267",
   messages: {
-    other: message`"${"image"}" may not support the settings that milvusc writes for ${"product"}`,
+    other: message`milvusc doesn't recognize image "${"image"}", which may not support the settings generated for
+      ${"product"}`,
   },
   examples: {
     wrong: 'storage kafka { image "confluentinc/cp-kafka:7.9.0" }',
@@ -37,6 +38,7 @@ export const unknownImage = defineRule({
   yaml: {
     via: "never",
     reason:
-      "The author of a YAML file configures the image. `partly-checked` says what could not be read.",
+      "In your own YAML, you configure the image yourself. " +
+      "`partly-checked` reports anything that milvusc couldn't read.",
   },
 });

@@ -11,11 +11,13 @@ const mirror = 'registry "registry.example.com/mirror"';
 export const unmirroredImage = defineRule({
   code: "unmirrored-image",
   severity: "warning",
-  summary: "the cluster has a `registry`, but an `image` comes from elsewhere",
-  why: "`registry` does not change an image that you name. A host that reaches only your registry cannot pull it.",
-  help: "Copy the image to your registry, and name that copy.",
+  summary: "the cluster has a `registry`, but an `image` is pulled from a different one",
+  why:
+    "`registry` doesn't apply to images that you set with `image`. A host that can " +
+    "only reach your registry won't be able to pull this one.",
+  help: "Copy the image to your registry, and point `image` at the copy.",
   source: "the language: milvusc explain offline",
-  messages: { elsewhere: message`image "${"image"}" does not come from your registry` },
+  messages: { elsewhere: message`image "${"image"}" isn't pulled from your registry` },
   examples: {
     wrong: `${mirror}; storage etcd { image "quay.io/coreos/etcd:v3.5.35" }`,
     right: `${mirror}; storage etcd { version 3.5.35 }`,
@@ -29,7 +31,7 @@ export const unmirroredImage = defineRule({
       report("elsewhere", {
         at,
         params: { image },
-        help: `Copy it to ${copy}, and write \`${setting}\` in place of this \`image\`.`,
+        help: `Copy the image to ${copy}, and use \`${setting}\` instead of this \`image\`.`,
         fixes: [write(setting)],
       });
     };
@@ -38,7 +40,10 @@ export const unmirroredImage = defineRule({
       checkImage(image, product, ["components", name, "image"]);
     checkImage(deployment.balancerImage, "haproxy", ["balancerImage"]);
   },
-  yaml: { via: "never", reason: "It is about the statement `registry`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `registry` statement, which only cluster files have.",
+  },
 });
 
 /** Whether a `registry` replaces the image's registry. Any path on a private host of the user's counts as theirs. */

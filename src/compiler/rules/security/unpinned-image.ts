@@ -6,18 +6,18 @@ import { isStore } from "../versions/image-changes.ts";
 
 const moving = ["latest", "stable", "edge", "nightly", "dev", "main", "master", "release"];
 
-const pinRunning = "Write the tag of the release that runs now.";
+const pinRunning = "Pin the image to the tag of the release that is running now.";
 
 export const unpinnedImage = defineRule({
   code: "unpinned-image",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "an image has no tag, or one that moves",
+  summary: "an image has no tag, or a floating tag such as `latest`",
   why: "Each pull may get a different release.",
-  help: "Use the tag of a release, or remove `image`: milvusc selects a suitable one.",
+  help: "Use a release tag, or remove `image` to let milvusc choose a suitable one.",
   source: "zilliztech/milvus-operator#446",
   messages: {
     none: message`image "${"image"}" has no tag`,
-    floating: message`tag "${"tag"}" moves: pin a release`,
+    floating: message`the image tag "${"tag"}" isn't pinned to a release`,
   },
   examples: {
     wrong: 'storage etcd { image "quay.io/coreos/etcd" }',

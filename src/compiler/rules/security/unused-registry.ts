@@ -4,12 +4,12 @@ import { defineRule, message } from "../rule.ts";
 export const unusedRegistry = defineRule({
   code: "unused-registry",
   severity: "warning",
-  summary: "no image comes from the original registry that `registry` replaces",
-  why: "Images may still be pulled from a registry that your hosts cannot reach.",
-  help: `Name the registry to replace: ${upstreams.join(" or ")}.`,
+  summary: "`registry` replaces a registry that no default image comes from",
+  why: "Images may still be pulled from a registry that your hosts can't reach.",
+  help: `Specify the registry that you want to replace: ${upstreams.join(" or ")}.`,
   source: "the language: milvusc explain language",
   messages: {
-    upstream: message`this \`registry\` has no effect: no default image comes from ${"upstream"}`,
+    upstream: message`this \`registry\` has no effect, because no default image comes from ${"upstream"}`,
   },
   examples: {
     wrong: 'registry "hub.docker.com" "registry.example.com/hub"',
@@ -21,5 +21,8 @@ export const unusedRegistry = defineRule({
       if (upstream !== undefined && !upstreams.includes(upstream))
         report("upstream", { at: ["registries", upstream], params: { upstream } });
   },
-  yaml: { via: "never", reason: "It is about the statement `registry`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `registry` statement, which only cluster files have.",
+  },
 });

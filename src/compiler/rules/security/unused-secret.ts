@@ -5,12 +5,12 @@ import { defineRule, message } from "../rule.ts";
 export const unusedSecret = defineRule({
   code: "unused-secret",
   severity: "warning",
-  summary: "no process uses a secret",
-  why: "The password or certificate seems to be set, but nothing reads it.",
-  help: "Remove the setting that names it.",
+  summary: "no container uses a secret",
+  why: "It looks as if the password or certificate is set, but it has no effect.",
+  help: "Remove the setting that refers to this secret.",
   source: "`milvusc explain security`",
   messages: {
-    idle: message`no process reads the secret "${"secret"}" (${"purpose"})`,
+    idle: message`no container reads the secret "${"secret"}" (${"purpose"})`,
   },
   examples: {
     wrong: 'attu { certificate secret "attu-tls" }; expose attu 127.0.0.1:3000',
@@ -23,7 +23,7 @@ export const unusedSecret = defineRule({
       report("idle", { at: ["secrets", name], params: { secret: name, purpose } });
     }
   },
-  yaml: { via: "never", reason: "Other objects may use a Secret of the files." },
+  yaml: { via: "never", reason: "A Secret in your YAML may be used by objects in other files." },
 });
 
 function usedNames({ components, jobs }: Deployment): ReadonlySet<string> {

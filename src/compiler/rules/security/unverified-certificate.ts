@@ -15,22 +15,23 @@ const withTls = [
   'MINIO_USE_SSL: "true"',
 ];
 
-const ownImage = "add the CA to an image of your own with `update-ca-certificates`";
+const ownImage = "build your own Milvus image that adds the CA with `update-ca-certificates`";
 
 export const unverifiedCertificate = defineRule({
   code: "unverified-certificate",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production Milvus accepts any certificate of its object store",
+  summary: "in production, Milvus doesn't verify the object store's TLS certificate",
   why:
-    "While the key has any value, the client that moves segments and indexes does not verify the certificate. " +
-    "Whoever can answer for the store's name gets that data.",
-  help: `Remove the key. For a private CA, ${ownImage}.`,
+    "While this setting has any value, the client that transfers segments and indexes skips certificate " +
+    "verification. Anyone who can impersonate the object store can get that data.",
+  help: `Remove the setting. If you use a private CA, ${ownImage}.`,
   source:
     "milvus-io/milvus internal/core/src/storage/ChunkManager.cpp, #49436; " +
     "milvus-io/milvus-storage cpp/src/filesystem/s3/s3_client.cpp",
   messages: {
-    set: message`Milvus does not verify the certificate of the object store, because "${"key"}" is set`,
-    placeholder: message`Milvus ${"version"} does not verify the store's certificate until "${"key"}" is emptied`,
+    set: message`Milvus won't verify the object store's TLS certificate, because "${"key"}" is set`,
+    placeholder: message`Milvus ${"version"} won't verify the object store's TLS certificate unless "${"key"}" is set
+      to an empty string`,
   },
   examples: {
     wrong: `${store} { ${settings}; tls on { ca secret "ca" } } >`,
@@ -50,7 +51,7 @@ export const unverifiedCertificate = defineRule({
   },
   yaml: {
     via: "view",
-    help: `Set the variable MINIO_SSL_TLS_CA_CERT to "". For a private CA, also ${ownImage}.`,
+    help: `Set the variable MINIO_SSL_TLS_CA_CERT to "". If you use a private CA, also ${ownImage}.`,
     examples: {
       wrong: { minio: [], standalone: withTls },
       right: { minio: [], standalone: [...withTls, 'MINIO_SSL_TLS_CA_CERT: ""'] },

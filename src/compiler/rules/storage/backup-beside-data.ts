@@ -8,13 +8,13 @@ import { bucketOf } from "./sharing.ts";
 export const backupBesideData = defineRule({
   code: "backup-beside-data",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "backups are in the object store that they protect",
-  why: "Losing that storage destroys both the data and its backups.",
-  help: "Use an object store outside of the cluster.",
+  summary: "backups are kept in the same object store as the data",
+  why: "If you lose that storage, you'll lose both the data and its backups.",
+  help: "Back up to an object store outside the cluster.",
   source: "zilliztech/milvus-backup configs/backup.yaml: the default is the bucket of Milvus",
   messages: {
-    store: message`the backups are stored in "${"store"}", together with the data of Milvus`,
-    bucket: message`the backups are stored in the same bucket as the data of Milvus: "${"bucket"}"`,
+    store: message`backups are stored in "${"store"}", which also stores Milvus's data`,
+    bucket: message`backups are stored in bucket "${"bucket"}", which also stores Milvus's data`,
   },
   examples: {
     wrong: 'backup "0 2 * * *" { to s3 "minio:9000" { bucket "dumps" } }',
@@ -46,12 +46,12 @@ export const backupBesideData = defineRule({
       report("bucket", {
         at,
         params: { bucket: backup.bucket },
-        help: "Use another bucket, ideally in another object store.",
+        help: "Back up to a different bucket, ideally in a different object store.",
       });
   },
   yaml: {
     via: "never",
     reason:
-      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+      "It checks the `backup` statement. milvusc doesn't read the configuration of your own milvus-backup setup.",
   },
 });

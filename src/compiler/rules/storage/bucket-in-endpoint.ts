@@ -9,8 +9,8 @@ const serverNames = ["minio", "storage"];
 export const bucketInEndpoint = defineRule({
   code: "bucket-in-endpoint",
   severity: "error",
-  summary: "the endpoint of the object store contains the bucket name",
-  why: "Requests would contain the name twice, so the store looks for a bucket that does not exist.",
+  summary: "the object store's endpoint contains the bucket name",
+  why: "Requests will contain the name twice, so the object store will look for a bucket that doesn't exist.",
   help: "Remove the bucket name from the endpoint.",
   dataWarning: dataWarnings.otherAddress,
   source: "zilliztech/milvus-helm#99; milvus-io/milvus#25748",

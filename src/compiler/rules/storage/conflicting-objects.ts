@@ -41,8 +41,8 @@ export const conflictingObjects = defineWorkspaceRule({
   code: "conflicting-objects",
   // Unless both name one context, the two Milvus clusters may be deployed to different Kubernetes clusters.
   severity: "warning",
-  summary: "two clusters generate the same Kubernetes objects",
-  why: "Applying one cluster overwrites the other's workloads and Services, and takes over its data.",
+  summary: "two clusters generate Kubernetes objects with the same names",
+  why: "Applying one cluster will overwrite the other's workloads and Services, and take over its data.",
   help: helpFor("namespace"),
   dataWarning: dataWarnings.otherDisk,
   source:
@@ -80,18 +80,18 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
             namespace: later.namespace,
             name: later.name,
           },
-          see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
+          see: [{ at: other, message: isShared ? "both clusters use this" : "also used here" }],
           fixes: ownName(later, isShared ? [] : [later, earlier]),
           help: helpFor(words[later.variant]),
           ...(isCertain(later, earlier) && {
             severity: "error",
-            help: `Use a different ${words[later.variant]} for each: both have the same \`context\`.`,
+            help: `Both clusters have the same \`context\`, so use a different ${words[later.variant]} for each.`,
           }),
           ...(later.variant === "backup" && {
-            why: "Applying one cluster stops the backups of the other.",
+            why: "Applying one cluster will stop the other cluster's backups.",
           }),
           ...(later.variant === "alias" && {
-            why: "Clients that use this name may reach the wrong cluster.",
+            why: "Clients that use this name may connect to the wrong cluster.",
           }),
         });
       }
@@ -99,14 +99,15 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 
 function helpFor(what: string): string {
   return (
-    `Use a different ${what} for each. If they run on different Kubernetes clusters, name these with ` +
-    '`context` or `host "NAME"` in each.'
+    `Use a different ${what} for each cluster. If they run on different Kubernetes ` +
+    'clusters, say which with `context` or `host "NAME"` in each.'
   );
 }
 

@@ -26,12 +26,12 @@ const yamlExample = (...more: readonly string[]): YamlExample => ({
 export const costlyUploads = defineRule({
   code: "costly-uploads",
   severity: "warning",
-  summary: "Woodpecker uploads to a cloud's object store more often than by default",
-  why: "A busy channel uploads one object in each interval, and most clouds bill each upload.",
-  help: "Remove the key, which gives 200ms. For quicker writes, send more rows in each insert.",
+  summary: "Woodpecker uploads to a cloud object store more often than the default",
+  why: "Each busy channel uploads one object per interval, and most cloud providers charge for every upload.",
+  help: "Remove this setting to get the default of 200ms. For faster writes, send more rows in each insert.",
   source: "milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go @2.6.11",
   messages: {
-    short: message`the write-ahead log is uploaded to ${"host"} every ${"interval"}`,
+    short: message`Milvus will upload its write-ahead log to ${"host"} every ${"interval"}, which can be expensive`,
   },
   examples: { wrong: `${onAmazon}; config { ${syncIntervalKey} 30ms }`, right: onAmazon },
   check({ deployment, report }) {

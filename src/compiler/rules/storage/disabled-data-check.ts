@@ -5,11 +5,15 @@ import { defineRule, message } from "../rule.ts";
 export const disabledDataCheck = defineRule({
   code: "disabled-data-check",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production the data check is turned off",
-  why: "If etcd is empty or an old copy, as after a reboot without its disk, Milvus starts and deletes its segments.",
+  summary: "milvusc's startup data check is turned off in production",
+  why:
+    "If etcd is empty or out of date, for example after a reboot without its " +
+    "disk, Milvus will start anyway and delete its data files.",
   help: "Remove `data-check off`.",
   source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
-  messages: { off: message`with "data-check off", Milvus starts even on an empty or wrong etcd` },
+  messages: {
+    off: message`\`data-check off\` lets Milvus start even if etcd is empty or has the wrong data`,
+  },
   examples: {
     wrong: `${standalone}; standalone { cpu 2; memory 8Gi }; data-check off >`,
     right: "data-check off",
@@ -18,5 +22,8 @@ export const disabledDataCheck = defineRule({
     if (deployment.dataCheck === "off")
       report("off", { at: ["dataCheck"], fixes: [remove("`data-check off`")] });
   },
-  yaml: { via: "never", reason: "Only the files that milvusc writes can have the data check." },
+  yaml: {
+    via: "never",
+    reason: "Only files that milvusc generates can include its startup data check.",
+  },
 });

@@ -14,10 +14,10 @@ import { isSamePlace } from "./sharing.ts";
 export const duplicateProject = defineWorkspaceRule({
   code: "duplicate-project",
   severity: "error",
-  summary: "two clusters on one host use the same Compose project",
+  summary: "two clusters on the same host use the same Compose project name",
   why:
-    "Containers and volumes are named after the project: starting one cluster replaces the other " +
-    "and uses its data.",
+    "Containers and volumes are named after the project, so starting one " +
+    "cluster will replace the other and use its data.",
   help: "Give each cluster its own `project` in `target compose`.",
   dataWarning: dataWarnings.otherDisk,
   source: "compose-spec/compose-spec 04-version-and-name.md",
@@ -51,7 +51,13 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
         at: isInherited ? ([] as const) : path,
         in: one,
         params: { names: bothNames(one, earlier), project, host },
-        see: [{ at: path, in: earlier, message: isInherited ? "shared by both" : "also here" }],
+        see: [
+          {
+            at: path,
+            in: earlier,
+            message: isInherited ? "both clusters use this" : "also used here",
+          },
+        ],
       };
       if (certain !== undefined) report("same", place);
       else
@@ -64,12 +70,13 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
   },
   yaml: {
     via: "never",
-    reason: "Two YAML files are often two versions of one deployment, so they are not compared.",
+    reason:
+      "Two YAML files are often two versions of the same deployment, so milvusc doesn't compare them.",
   },
 });
 
 const uncertainHelp =
-  "Give each cluster its own `project` in `target compose`. If they run on different hosts, name those with `host`.";
+  "Give each cluster its own `project` in `target compose`. If they run on different hosts, say which with `host`.";
 
 function isCertain(one: Deployment, other: Deployment): boolean {
   return isSameProject(one, other) && isDockerConflictCertain("duplicate-project", one, other);

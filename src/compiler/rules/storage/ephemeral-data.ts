@@ -7,13 +7,13 @@ import { lossesOf } from "./losses.ts";
 export const ephemeralData = defineRule({
   code: "ephemeral-data",
   severity: { development: "off", test: "off", production: "error" },
-  summary: "in production data is lost when a container is replaced",
-  why: "Data outside a volume is deleted whenever an update replaces the container.",
-  help: "Write a disk size instead of `off`, or remove `disk`.",
+  summary: "in production, data would be lost when a container is replaced",
+  why: "Data that isn't on a volume is deleted whenever an update replaces the container.",
+  help: "Give `disk` a size instead of `off`, or remove the `disk` setting.",
   dataWarning: dataWarnings.otherDisk,
   source: "zilliztech/milvus-helm#156; milvus-io/milvus#36648, #40418",
   messages: {
-    lost: message`${"component"} has no persistent disk: ${"what"} would be lost with the container`,
+    lost: message`${"component"} has no persistent disk, so ${"what"} will be lost when its container is replaced`,
   },
   examples: {
     wrong: `${withoutObjects}, minio { cpu 1; memory 4Gi; credentials secret "minio"; disk off } >`,
@@ -30,5 +30,5 @@ export const ephemeralData = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
+  yaml: { via: "never", reason: "For YAML files, `unmounted-data` reports this problem." },
 });

@@ -15,15 +15,16 @@ export const expiringQueue = defineRule({
   severity: { development: "off", test: "off", production: "note" },
   // A short time that the user has set is reported in each environment.
   hasOwnSeverities: true,
-  summary: "the message queue can delete rows that Milvus has not flushed",
+  summary: "the message queue can delete rows before Milvus has flushed them",
   why:
-    "A row is only in the queue until Milvus flushes it. If Milvus is stopped or cannot flush for longer than the " +
-    "queue keeps messages, the row is lost without an error.",
-  help: "Flush each collection before a long stop. See `milvusc explain stopping`.",
+    "Until Milvus flushes a row to the object store, the message queue has the only copy. If Milvus is " +
+    "stopped, or can't flush, for longer than the queue's retention, the row is lost without an error.",
+  help: "Flush every collection before you stop the cluster for a long time. See `milvusc explain stopping`.",
   source: "milvus-io/milvus#53581; pkg/streaming/walimpls/impls/kafka/builder.go",
   messages: {
-    stop: message`${"queue"} deletes messages by age, so a long stop can lose the last rows`,
-    age: message`${"queue"} deletes rows after ${"age"}, even if Milvus has not flushed them`,
+    stop: message`${"queue"} deletes old messages, so stopping the cluster for a long time can lose the most recent
+      rows`,
+    age: message`${"queue"} will delete rows after ${"age"}, even if Milvus hasn't flushed them yet`,
   },
   examples: { wrong: example(1), right: example(168) },
   check({ deployment, targets, report }) {
@@ -39,8 +40,8 @@ export const expiringQueue = defineRule({
         severity: "note",
         params: { queue, age: formatDuration(age.seconds) },
         help:
-          "Remove the variable, so that the queue keeps a week of writes. " +
-          "Its disk must hold them: see `milvusc explain disks`.",
+          "Remove the variable, so that the queue keeps a week of writes. Its disk " +
+          "must be large enough for them. See `milvusc explain disks`.",
       });
       return;
     }
@@ -53,6 +54,6 @@ export const expiringQueue = defineRule({
   yaml: {
     via: "never",
     reason:
-      "Kafka and Pulsar also take their retention from files, and from settings of each topic.",
+      "Kafka and Pulsar can also get their retention from configuration files and per-topic settings.",
   },
 });

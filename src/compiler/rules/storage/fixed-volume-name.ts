@@ -12,14 +12,16 @@ import { defineWorkspaceRule, message } from "../rule.ts";
 export const fixedVolumeName = defineWorkspaceRule({
   code: "fixed-volume-name",
   severity: "warning",
-  summary: "the fixed name of a volume only repeats the name of the project",
+  summary: "a volume has a fixed name that only repeats the project name",
   why:
-    "Under any other project name, Compose mounts this same volume. " +
-    "`COMPOSE_PROJECT_NAME=test docker compose down -v` deletes it while its own project is down.",
-  help: "Write the volume's key. This project keeps its volume, and any other gets its own.",
+    "Compose will mount this same volume under any other project name. For example, " +
+    "`COMPOSE_PROJECT_NAME=test docker compose down -v` would delete it while the real project is down.",
+  help:
+    "Specify the volume by its `key` instead of its full name. This project will " +
+    "keep its volume, and any other project will get its own.",
   source: "compose-spec/compose-spec 07-volumes.md, name",
   messages: {
-    fixed: message`the volume "${"name"}" keeps this name outside the project ${"project"}`,
+    fixed: message`volume "${"name"}" has a fixed name, so it isn't private to project "${"project"}"`,
   },
   examples: {
     wrong: 'target compose { project shop; data etcd "shop_meta" }',
@@ -48,7 +50,8 @@ export const fixedVolumeName = defineWorkspaceRule({
   yaml: {
     via: "never",
     reason:
-      "Most Compose files have another project name in each checkout, so the edit could move data.",
+      "Most Compose files get a different project name in each checkout, " +
+      "so this change could switch to a different volume.",
   },
 });
 

@@ -9,10 +9,10 @@ import { bucketOf } from "./sharing.ts";
  */
 function findProblem(name: string, isCreatedByMilvus: boolean): string | undefined {
   const characters = isCreatedByMilvus ? /^[a-z\d.-]*$/ : /^[\w.:-]*$/;
-  if (!characters.test(name)) return "use only lower-case letters, digits, `-` and `.`";
-  if (name.length < 3 || name.length > 63) return "use 3 to 63 characters";
-  if (/^[^a-z\d]|[^a-z\d]$/i.test(name)) return "begin and end with a letter or a digit";
-  if (/\.[.-]|-\./.test(name)) return "put a letter or a digit on each side of a dot";
+  if (!characters.test(name)) return "it can only contain lower-case letters, digits, `-` and `.`";
+  if (name.length < 3 || name.length > 63) return "it must be 3 to 63 characters long";
+  if (/^[^a-z\d]|[^a-z\d]$/i.test(name)) return "it must start and end with a letter or digit";
+  if (/\.[.-]|-\./.test(name)) return "each dot must have a letter or digit on both sides";
   return /^\d+(?:\.\d+){3}$/.test(name) ? "it looks like an IP address" : undefined;
 }
 
@@ -22,12 +22,12 @@ const placeholder = /<.*>|\{.*\}|^\$|^__.*__$/;
 export const invalidBucketName = defineRule({
   code: "invalid-bucket-name",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "no object store accepts the name of the bucket",
-  why: "Milvus can neither find nor create the bucket, and exits at its start.",
-  help: "Choose another name, such as `vectors`. No data can be under this one.",
+  summary: "the bucket name isn't valid in any object store",
+  why: "Milvus won't be able to find or create the bucket, and will exit at startup.",
+  help: "Choose a different name, such as `vectors`. No data can have been stored under the invalid name.",
   source:
     "minio/minio-go pkg/s3utils/utils.go, CheckValidBucketName; Amazon S3, bucket naming rules",
-  messages: { invalid: message`"${"name"}" cannot be the name of a bucket: ${"problem"}` },
+  messages: { invalid: message`"${"name"}" isn't a valid bucket name: ${"problem"}` },
   examples: {
     wrong: 'external s3 "s3.example.com:443" { bucket "shop..vectors" }',
     right: 'external s3 "s3.example.com:443" { bucket "shop.vectors" }',

@@ -55,7 +55,7 @@ function findTmpfs(deployment: Deployment, name: string): Loss["inMemory"] {
   )?.backing?.path;
 
   const help =
-    "A tmpfs is emptied when its container stops. Use a volume with another `key`, without these options.";
+    "A tmpfs is emptied when its container stops. Use a volume with a different `key` and without these options.";
   return at && { at, help, fixes: [] };
 }
 

@@ -15,15 +15,15 @@ const largestDefault = 5242880;
 export const messageSizeMismatch = defineRule({
   code: "message-size-mismatch",
   severity: "error",
-  summary: "the broker accepts only smaller messages than Milvus sends",
+  summary: "Milvus can send larger messages than the message queue accepts",
   why:
-    "The broker rejects larger messages, so large inserts fail. `pulsar.maxMessageSize` also " +
-    "applies to Kafka.",
-  help: "Lower `pulsar.maxMessageSize`, or raise the broker's limit.",
+    "The message queue will reject the larger messages, so large inserts will fail. " +
+    "Despite its name, `pulsar.maxMessageSize` also applies to Kafka.",
+  help: "Lower `pulsar.maxMessageSize`, or raise the message queue's limit.",
   source:
     "milvus-io/milvus#51095; zilliztech/milvus-helm values.yaml (maxMessageSize, maxMessageBytes)",
   messages: {
-    large: message`Milvus sends messages of up to ${"sent"}, but ${"broker"} accepts only ${"taken"}`,
+    large: message`Milvus sends messages of up to ${"sent"}, but ${"broker"} only accepts ${"taken"}`,
   },
   examples: {
     wrong:

@@ -8,12 +8,14 @@ export const partlyEphemeralData = defineRule({
   code: "partly-ephemeral-data",
   // Off in production, where `ephemeral-data` reports each `disk off` as an error.
   severity: { development: "warning", test: "warning", production: "off" },
-  summary: "some of metadata, objects and messages are persistent, and some are not",
-  why: "After a restart, the stores no longer match: Milvus does not start, or collections are missing or empty.",
-  help: "Remove `disk off`, or set it on all of them.",
+  summary: "some data stores have persistent disks, and others don't",
+  why:
+    "After a restart, the data stores will no longer match. Milvus won't " +
+    "start, or collections will be missing or empty.",
+  help: "Remove `disk off`, or set it on all the data stores.",
   dataWarning: dataWarnings.otherDisk,
   source: "milvus-io/milvus#36648, #40418",
-  messages: { half: message`data is persistent for ${"kept"}, but not for ${"lost"}` },
+  messages: { half: message`data is stored persistently for ${"kept"}, but not for ${"lost"}` },
   examples: {
     wrong: "storage etcd { disk off }",
     right: "storage etcd { disk off }, minio { disk off }, woodpecker",
@@ -33,5 +35,5 @@ export const partlyEphemeralData = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "`unmounted-data` reports this mistake in YAML files." },
+  yaml: { via: "never", reason: "For YAML files, `unmounted-data` reports this problem." },
 });

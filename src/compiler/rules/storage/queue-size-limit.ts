@@ -25,16 +25,16 @@ const services = (bytes: string): Readonly<Record<string, readonly string[]>> =>
 export const queueSizeLimit = defineRule({
   code: "queue-size-limit",
   severity: "warning",
-  summary: "the message queue deletes by size, also rows that Milvus has not flushed",
+  summary: "the message queue has a size limit, so it can delete rows that Milvus hasn't flushed",
   why:
-    "Milvus goes on accepting rows while its flush lags, as in a bulk load or while the object store is away. " +
-    "It then skips what the queue has deleted, and reports no error.",
+    "Milvus keeps accepting rows when flushing falls behind, such as during a bulk load or an object store " +
+    "outage. It then skips whatever the queue has deleted, without reporting an error.",
   help:
-    'Set the size to "-1", and let the queue delete by age. Its disk must then hold all writes of that time: ' +
-    "see `milvusc explain disks`.",
+    'Set the size limit to "-1", so that the queue only deletes by age. Its disk must then be large ' +
+    "enough for all writes in the retention period. See `milvusc explain disks`.",
   source: "milvus-io/milvus#53581; measured by bench/cluster/events.py",
   messages: {
-    size: message`${"setting"} lets ${"queue"} delete rows that Milvus has not flushed`,
+    size: message`the size limit in ${"setting"} lets ${"queue"} delete rows that Milvus hasn't flushed yet`,
   },
   examples: { wrong: program("4294967296"), right: program("-1") },
   check({ deployment, targets, report }) {

@@ -7,14 +7,14 @@ import { defineRule, message } from "../rule.ts";
 export const regionMismatch = defineRule({
   code: "region-mismatch",
   severity: "error",
-  summary: "the region is missing, or differs from the one in the endpoint's name",
-  why: "Requests are signed for a region, and S3 rejects signatures for another one.",
-  help: "Use the region of the endpoint.",
+  summary: "the object store's region is missing, or doesn't match its endpoint",
+  why: "Requests are signed for one region, and S3 rejects a signature for the wrong region.",
+  help: "Set the region to match the endpoint.",
   source:
     "AWS General Reference, Amazon S3 endpoints; milvus-io/milvus configs/milvus.yaml (minio.region)",
   messages: {
-    other: message`the endpoint is in ${"found"}, but the region is set to ${"region"}`,
-    missing: message`${"host"} names no region, and none is set`,
+    other: message`the object store's endpoint is in ${"found"}, but the region is set to ${"region"}`,
+    missing: message`no region is set, and the endpoint ${"host"} doesn't include one`,
   },
   examples: {
     wrong:
@@ -40,9 +40,11 @@ export const regionMismatch = defineRule({
           params: { host },
           severity: "warning",
           why:
-            "Milvus' C++ client does not look up the region of a bucket. " +
-            "It assumes that of its EC2 machine or us-east-1, and Milvus panics if that is wrong.",
-          help: "Use the endpoint of the bucket's region, such as s3.us-east-1.amazonaws.com, and set that region.",
+            "Milvus's C++ client doesn't look up a bucket's region. It assumes the region of its " +
+            "EC2 instance, or us-east-1, and Milvus panics if that's wrong.",
+          help:
+            "Use the endpoint for the bucket's region, such as " +
+            "s3.us-east-1.amazonaws.com, and set the same region.",
         });
 
       const { name: cloud, region: found } = cloudAt(host) ?? {};

@@ -7,13 +7,13 @@ import { bucketOf, objectPrefix, placeOfSharing, sharedServices } from "./sharin
 export const sharedBucket = defineWorkspaceRule({
   code: "shared-bucket",
   severity: "error",
-  summary: "two clusters use the same root path in one bucket",
-  why: "Each cluster treats the other's files as garbage and deletes them.",
-  help: 'Set a different `bucket` or `root-path "…"` for each cluster before they store data.',
+  summary: "two clusters use the same root path in the same bucket",
+  why: "Each cluster will treat the other's files as garbage and delete them.",
+  help: 'Give each cluster a different `bucket` or `root-path "…"` before they store any data.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#38637; configs/milvus.yaml (minio.bucketName, minio.rootPath)",
   messages: {
-    same: message`clusters ${"names"} share the root path "${"prefix"}" in the bucket "${"bucket"}"`,
+    same: message`clusters ${"names"} both use the root path "${"prefix"}" in bucket "${"bucket"}"`,
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external s3 "s3.lan:9000" { bucket "all" } >
@@ -41,7 +41,7 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3.lan
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `minio.rootPath` or bucket before it stores data.",
+    help: "Give each cluster its own `minio.rootPath` or bucket before it stores any data.",
     examples: {
       wrong: twoStandalones([]),
       right: twoStandalones([], "MINIO_ROOT_PATH: second"),

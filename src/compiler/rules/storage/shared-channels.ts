@@ -8,13 +8,13 @@ const one = 'cluster one distributed < milvus 2.5.27; external kafka "kafka.lan:
 export const sharedChannels = defineWorkspaceRule({
   code: "shared-channels",
   severity: "error",
-  summary: "two clusters use the same topics of a message queue",
+  summary: "two clusters use the same topics in a message queue",
   why: "Data inserted into one cluster can end up in the other, or be dropped.",
-  help: 'Set a different `root-path "…"` for each cluster: it becomes part of the topic names.',
+  help: 'Give each cluster a different `root-path "…"`, which becomes part of its topic names.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#6363; configs/milvus.yaml (msgChannel.chanNamePrefix.cluster)",
   messages: {
-    same: message`clusters ${"names"} use the same topics of ${"kind"} ${"address"}`,
+    same: message`clusters ${"names"} use the same topics in ${"kind"} at ${"address"}`,
   },
   examples: {
     wrong: `cluster one distributed < milvus 2.5.27; external kafka "kafka.lan:9092" >
@@ -43,7 +43,7 @@ cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "ka
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster` before it stores data.",
+    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster` before it stores any data.",
     examples: {
       wrong: twoStandalones(["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"]),
       right: twoStandalones(

@@ -36,7 +36,7 @@ export const sharedDataFolder = defineWorkspaceRule({
     "milvus-io/milvus deployments/docker/standalone/docker-compose.yml: a folder for each service",
   messages: {
     same: message`${"later"} and ${"earlier"} both store their data in "${"place"}"`,
-    inFile: message`${"one"} and ${"other"} both store their data in "${"place"}"`,
+    inFile: message`"${"one"}" and "${"other"}" both store their data in "${"place"}"`,
   },
   examples: {
     wrong: 'target compose { data etcd "./data"; data minio "./data" }',
@@ -121,7 +121,7 @@ export const sharedDataFolder = defineWorkspaceRule({
 });
 
 const uncertainHelp =
-  "Use a different folder or volume for each. If the clusters run on different hosts, name those with `host`.";
+  "Use a different folder or volume for each. If the clusters run on different hosts, say which with `host`.";
 
 /** A variable can have another value for each cluster, and `..` depends on where each is built. */
 function isCertain(later: DataLocation, earlier: DataLocation): boolean {

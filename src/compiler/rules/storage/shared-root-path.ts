@@ -7,13 +7,13 @@ import { haveSameRootPath, metadataPrefix, placeOfSharing, sharedServices } from
 export const sharedRootPath = defineWorkspaceRule({
   code: "shared-root-path",
   severity: "error",
-  summary: "two clusters use the same root path in one etcd",
-  why: "Each cluster overwrites and deletes the other's metadata. Milvus' default root path is `by-dev`.",
-  help: 'Set a different `root-path "…"` for each cluster before they store data.',
+  summary: "two clusters use the same root path in the same etcd",
+  why: "Each cluster will overwrite and delete the other's metadata. Milvus's default root path is `by-dev`.",
+  help: 'Give each cluster a different `root-path "…"` before they store any data.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#6363, #7905; configs/milvus.yaml (etcd.rootPath)",
   messages: {
-    same: message`clusters ${"names"} share the root path "${"prefix"}" in etcd ${"address"}`,
+    same: message`clusters ${"names"} both use the root path "${"prefix"}" in etcd at ${"address"}`,
   },
   examples: {
     wrong: `cluster one standalone < milvus 2.5.27; external etcd "etcd.lan:2379" >
@@ -33,7 +33,7 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `etcd.rootPath` before it stores data.",
+    help: "Give each cluster its own `etcd.rootPath` before it stores any data.",
     examples: {
       wrong: twoStandalones([]),
       right: twoStandalones([], "ETCD_ROOT_PATH: second"),

@@ -18,31 +18,35 @@ const two = `cluster two standalone < milvus 2.6.27; expose client 19531;
 const mixed = {
   severity: "warning",
   why:
-    "The older Milvus writes Woodpecker's keys below `woodpecker/`. Milvus 3.0 switches to that prefix at its next " +
-    "start. If it ran in this etcd before the older one, it then no longer finds its own log.",
+    "The older Milvus stores the metadata of Woodpecker, its write-ahead log, under " +
+    "`woodpecker/` in etcd. Milvus 3.0 will switch to that prefix the next time it starts. If " +
+    "Milvus 3.0 was using this etcd first, it will then no longer find its own log.",
   help:
-    "Give the cluster that has no data yet an etcd of its own, or the same release series. The mix is safe only if " +
-    "the older Milvus wrote to this etcd before Milvus 3.0 first started.",
+    "Give the cluster that has no data yet its own etcd, or the same minor version as the other. Mixing " +
+    "versions is only safe if the older Milvus wrote to this etcd before Milvus 3.0 first started.",
 } as const;
 
 export const sharedWoodpeckerEtcd = defineWorkspaceRule({
   code: "shared-woodpecker-etcd",
   severity: "error",
-  summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in one etcd",
+  summary: "two Milvus 2.6 clusters with Woodpecker use the same channel names in the same etcd",
   why:
-    "Both clusters use the same keys in etcd for Woodpecker, Milvus' write-ahead log. They take over each other's " +
-    "log, and writes hang. Before Milvus 3.0, `root-path` and `woodpecker.meta.prefix` do not change those keys.",
+    "Clusters with the same channel names use the same etcd keys for Woodpecker, Milvus's " +
+    "write-ahead log. They take over each other's log, and writes hang. Before Milvus 3.0, " +
+    "`root-path` and `woodpecker.meta.prefix` don't change those keys.",
   help:
-    'Before the newer cluster stores data, write `config { msgChannel.chanNamePrefix.cluster "NAME" }` into it, ' +
-    "with a name that no other cluster has. Or give it an etcd of its own.",
+    "Before the newer cluster stores any data, add `config { msgChannel.chanNamePrefix.cluster " +
+    '"NAME" }` to it, with a name that no other cluster uses. Or give it its own etcd.',
   dataWarning: dataWarnings.otherName,
   source:
     "zilliztech/woodpecker#165, meta/constant.go (v0.1.13), meta/metadata_etcd.go (v0.1.33); " +
     " milvus-io/milvus PR #50201",
   messages: {
-    same: message`clusters ${"names"} use the same Woodpecker channels in etcd ${"address"}`,
-    mixed: message`clusters ${"names"} mix Milvus 3.0 with an older one in etcd ${"address"}, both with Woodpecker`,
-    alone: message`the root path "${"path"}" does not separate Woodpecker's metadata from that of other clusters`,
+    same: message`clusters ${"names"} use the same Woodpecker channel names in etcd at ${"address"}`,
+    mixed: message`clusters ${"names"} both use Woodpecker with the etcd at ${"address"}, but one runs Milvus 3.0 and
+      the other an older version`,
+    alone: message`the root path "${"path"}" won't keep Woodpecker's metadata separate from other clusters in the same
+      etcd`,
   },
   examples: {
     wrong: `${one}\n${two} >`,
@@ -89,14 +93,17 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
         severity: "warning",
         params: { path: metadataPrefix(deployment) },
         help:
-          'If this cluster has no data yet, write `config { msgChannel.chanNamePrefix.cluster "NAME" }`, with a ' +
-          "name that no other cluster has. If it has data, make sure that the others in this etcd have such a prefix.",
+          "If this cluster has no data yet, add `config { msgChannel.chanNamePrefix.cluster " +
+          '"NAME" }`, with a name that no other cluster uses. If it already has data, make ' +
+          "sure that every other cluster in this etcd has its own prefix.",
       });
     }
   },
   yaml: {
     via: "view",
-    help: "Give the newer cluster its own `msgChannel.chanNamePrefix.cluster` before it stores data, or its own etcd.",
+    help:
+      "Before the newer cluster stores any data, give it its own " +
+      "`msgChannel.chanNamePrefix.cluster` or its own etcd.",
     examples: {
       wrong: twoStandalones(["MQ_TYPE: woodpecker"], "ETCD_ROOT_PATH: second"),
       right: twoStandalones(
@@ -119,8 +126,8 @@ export const sharedWoodpeckerEtcd = defineWorkspaceRule({
           severity: "warning",
           params: { path: rootPath.text },
           help:
-            "If this cluster has no data yet, give it its own `msgChannel.chanNamePrefix.cluster`. If it has data, " +
-            "make sure that the others in this etcd have such a prefix.",
+            "If this cluster has no data yet, give it its own `msgChannel.chanNamePrefix.cluster`. If it " +
+            "already has data, make sure that every other cluster in this etcd has its own prefix.",
         });
       for (const shared of sharersOf(context, "metadata")) {
         const otherChannels = woodpeckerChannels(shared.other);

@@ -72,7 +72,7 @@ export function placeOfSharing(
   return {
     at: isShared ? later.origins.placeOf([]) : place,
     in: later,
-    see: [{ at: other, message: isShared ? "shared by both" : "also here" }],
+    see: [{ at: other, message: isShared ? "both clusters use this" : "also used here" }],
     fixes: ownRootPath(later, earlier, kind),
     help: settings.length > 0 ? helpForKeys(later.deployment) : undefined,
   };
@@ -90,7 +90,7 @@ function helpForKeys(deployment: Deployment): string | undefined {
   const keys = deployment.dependencies
     .filter(({ placement }) => placement === "external")
     .map(({ kind }) => `${prefixKeys[kind]} "${deployment.name}"`);
-  return `Before "${deployment.name}" stores data, write \`config { ${keys.join("; ")} }\` into it.`;
+  return `Before cluster "${deployment.name}" stores any data, add \`config { ${keys.join("; ")} }\` to it.`;
 }
 
 const prefixKeys = {
@@ -116,8 +116,9 @@ function ownRootPath(
   if (hasOwn || prefixKeysOf(deployment).length > 0 || deployment.environment === "production")
     return [];
   const warning =
-    `with \`root-path ${name}\`, cluster "${name}" starts empty, and "${earlier.deployment.name}" keeps the shared ` +
-    `prefixes. If "${name}" already has data, give the other cluster a root path instead`;
+    `with \`root-path ${name}\`, cluster "${name}" will start empty, and ` +
+    `"${earlier.deployment.name}" will keep the data under the shared prefixes. If ` +
+    `"${name}" already has data, give the other cluster a root path instead`;
   return addStatements(`root-path ${name}`)(cluster).map((fix) => ({ ...fix, warning }));
 }
 

@@ -9,11 +9,11 @@ const ownQuota = 2 * 2 ** 30;
 export const smallEtcdDisk = defineRule({
   code: "small-etcd-disk",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the disk of etcd is smaller than its quota",
-  why: "The disk can fill up before the quota applies. etcd then stops and may not start again.",
-  help: "Use a disk that is larger than the quota. For a running cluster, see `milvusc explain disks`.",
+  summary: "etcd's disk is smaller than its storage quota",
+  why: "The disk can fill up before etcd reaches its quota. etcd will then stop, and may not start again.",
+  help: "Make the disk larger than the quota. For a running cluster, see `milvusc explain disks`.",
   source: "milvus-io/milvus#44614, #16511, #36748; etcd-io/website op-guide (space quota)",
-  messages: { small: message`a disk of ${"disk"} is smaller than etcd's quota of ${"quota"}` },
+  messages: { small: message`etcd's ${"disk"} disk is smaller than its ${"quota"} storage quota` },
   examples: {
     wrong: "milvus 2.5.27; storage etcd { disk 2Gi }",
     right: "milvus 2.5.27; storage etcd { disk 5Gi }",

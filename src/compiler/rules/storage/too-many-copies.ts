@@ -10,14 +10,14 @@ const nothing = { names: [], storedBy: "" };
 export const tooManyCopies = defineRule({
   code: "too-many-copies",
   severity: "error",
-  summary: "a message queue must store more copies than it has replicas",
-  why: "The queue refuses to create topics or to write to them, and Milvus stops at the first insert.",
-  help: "Remove the variable: milvusc derives it from the number of replicas.",
+  summary: "the message queue is set to keep more copies of each message than it has replicas",
+  why: "The message queue will refuse to create topics or write to them, and Milvus will stop at the first insert.",
+  help: "Remove the variable, and milvusc will set it from the number of replicas.",
   source:
     "apache/kafka docker/examples/docker-compose-files/cluster/combined; " +
     "apache/pulsar conf/broker.conf",
   messages: {
-    more: message`${"variable"} requires ${"copies"} copies, but ${"holder"} has ${"members"}`,
+    more: message`${"variable"} requires ${"copies"} copies of each message, but ${"holder"} only has ${"members"}`,
   },
   examples: {
     wrong:

@@ -12,14 +12,14 @@ const most = 8 * 2 ** 30;
 export const unboundedEtcd = defineRule({
   code: "unbounded-etcd",
   severity: "warning",
-  summary: "etcd never compacts its history, or has an invalid quota",
-  why: 'Without compaction or enough quota, etcd fails with "mvcc: database space exceeded".',
-  help: "Remove the variable: milvusc keeps 1000 revisions and sets a quota of 4Gi.",
+  summary: "etcd never compacts its history, or has an invalid storage quota",
+  why: 'Without compaction or a large enough quota, etcd will fail with "mvcc: database space exceeded".',
+  help: "Remove the variable. By default, milvusc keeps 1000 revisions and sets a 4Gi quota.",
   source: "milvus-io/milvus#44614, #16511; deployments/docker/standalone/docker-compose.yml",
   messages: {
-    history: message`with ${"variable"} "${"value"}", etcd never compacts its history`,
-    quota: message`${"variable"} is ${"value"}, but should be from 1 to 8589934592 (8Gi)`,
-    never: message`${"name"} never compacts its history`,
+    history: message`${"variable"} is "${"value"}", so etcd will never compact its history`,
+    quota: message`${"variable"} is ${"value"}, but should be between 1 and 8589934592 (8Gi)`,
+    never: message`${"name"} has no auto-compaction, so its history will keep growing`,
   },
   examples: {
     wrong: 'milvus 2.5.27; storage etcd { variables { ETCD_AUTO_COMPACTION_RETENTION "0" } }',
@@ -35,7 +35,7 @@ export const unboundedEtcd = defineRule({
           ...atVariable(component.name, variable),
           params: { variable, value },
           ...(Number(value) > most && {
-            why: "etcd recommends at most 8Gi: a larger database is slow to run and to recover.",
+            why: "etcd recommends at most 8Gi, because a larger database is slow to run and to recover.",
           }),
         });
       };
@@ -45,7 +45,7 @@ export const unboundedEtcd = defineRule({
   },
   yaml: {
     via: "program",
-    help: "Keep 1000 revisions, and set a quota of 4294967296 bytes.",
+    help: "Configure etcd to keep 1000 revisions, with a quota of 4294967296 bytes.",
     examples: {
       wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
       right: {},
@@ -68,10 +68,10 @@ export const unboundedEtcd = defineRule({
         if (!compacts)
           report("never", {
             at: store.at ?? role.at,
-            params: { name: "embedded etcd" },
+            params: { name: "the embedded etcd" },
             help:
-              "Name a file with `auto-compaction-mode: revision` and `auto-compaction-retention: '1000'` in " +
-              "ETCD_CONFIG_PATH.",
+              "Point ETCD_CONFIG_PATH at a file that contains `auto-compaction-mode: " +
+              "revision` and `auto-compaction-retention: '1000'`.",
           });
       }
       const server =

@@ -9,12 +9,16 @@ const backup =
 export const unpausedBackup = defineRule({
   code: "unpaused-backup",
   severity: "note",
-  summary: "a backup cannot pause garbage collection, because port 9091 is protected",
-  why: "milvus-backup only logs a warning. During a long backup, Milvus may delete a file that is not yet copied.",
-  help: "Set `dataCoord.gc.dropTolerance` to more seconds than a backup takes. Its default is 10800, three hours.",
+  summary: "backups can't pause garbage collection, because port 9091 is protected",
+  why: "During a long backup, Milvus may delete a file before it has been copied. milvus-backup only logs a warning.",
+  help:
+    "Set `dataCoord.gc.dropTolerance` to more seconds than a backup " +
+    "takes. Milvus's default is 10800 (three hours).",
   source:
     "zilliztech/milvus-backup core/backup/gc_controller.go, internal/client/milvus/manage.go @f81df44",
-  messages: { unpaused: message`with ${"key"}, backups run without pausing garbage collection` },
+  messages: {
+    unpaused: message`backups can't pause garbage collection, because ${"key"} protects port 9091`,
+  },
   examples: {
     wrong: `${backup}; config { ${key} }`,
     right: `${backup}; config { ${key}; dataCoord.gc.dropTolerance 86400 }`,
@@ -25,5 +29,8 @@ export const unpausedBackup = defineRule({
     if (guard === undefined || keyValuesOf(deployment).has("dataCoord.gc.dropTolerance")) return;
     report("unpaused", { at: ["configuration", guard.key], params: { key: guard.key } });
   },
-  yaml: { via: "never", reason: "milvus-backup usually runs from outside of the files." },
+  yaml: {
+    via: "never",
+    reason: "milvus-backup usually runs outside the YAML files that milvusc checks.",
+  },
 });

@@ -9,7 +9,7 @@ import { isUnchosen } from "../survival/missing-store-choice.ts";
 import { serversOf } from "../view-queries.ts";
 
 const messages = {
-  unsynced: message`${"product"} confirms writes before they are on disk, so a power cut can lose ${"loss"}`,
+  unsynced: message`${"product"} acknowledges writes before they're on disk, so a power cut can lose ${"loss"}`,
 };
 
 type Context = DeploymentContext<typeof messages>;
@@ -22,9 +22,9 @@ export const unsyncedStore = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   // A written `sync on` that cannot work is reported in each environment.
   hasOwnSeverities: true,
-  summary: "a store acknowledges writes that are not on disk yet",
-  why: "Clients get no error for the lost rows. Replicas do not help if their hosts lose power together.",
-  help: `Write \`sync on\` in the block of the store. ${manual}`,
+  summary: "a data store acknowledges writes before they're on disk",
+  why: "Clients won't get an error for the lost rows. Replicas don't help if their hosts lose power at the same time.",
+  help: `Set \`sync on\` in the data store's block. ${manual}`,
   source: "measured with power cuts on ext4 and XFS; src/compiler/catalog/stores/durability.ts",
   messages,
   examples: {
@@ -105,15 +105,17 @@ function adviseOnProgram(
     return {
       at,
       help:
-        `\`sync on\` is not enough here, because ${obstacle}. ${adviseMountOption(durability)} ` +
-        `Then write \`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
+        `\`sync on\` isn't enough here, because ${obstacle}. ${adviseMountOption(durability)} Then add ` +
+        `\`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
     };
 
   const words = written(["dependencies", kind]);
   const statement = storeHead(deployment, product, words, place([]));
   const addition = { statement, words, setting: "sync on" };
-  const add = edit("write `sync on`", (cluster) => withSettings(cluster, [addition]));
-  const advice = setting ? "Replace it with `sync on`." : `Write \`${statement} { sync on }\`.`;
+  const add = edit("use `sync on`", (cluster) => withSettings(cluster, [addition]));
+  const advice = setting
+    ? "Replace this setting with `sync on`."
+    : `Add \`${statement} { sync on }\`.`;
   return {
     at,
     help: [advice, durability.caveat, manual].filter(Boolean).join(" "),
@@ -124,15 +126,19 @@ function adviseOnProgram(
 function adviseOnYaml(finding: UnsyncedServer, target: string): string {
   const { server, durability, remedy, folders } = finding;
   if (remedy !== undefined) return [remedy, durability.caveat].filter(Boolean).join(" ");
-  if (target !== "compose") return `${adviseMountOption(durability)} Then allow this finding.`;
+  if (target !== "compose")
+    return (
+      `${adviseMountOption(durability)} Then suppress this finding ` +
+      "with a `# milvusc: allow` comment."
+    );
 
   const script = `mkdir -p ${folders.join(" ")}; ${printFolderSync(folders)} || true`;
   const hook = `{ command: [sh, -c, ${JSON.stringify(script)}] }`;
   return get(server.node, "post_start")
-    ? `Add \`${hook}\` to the list \`post_start\` of the service.`
+    ? `Add \`${hook}\` to the service's \`post_start\` list.`
     : `With Compose 2.30 or later, add \`post_start: [${hook}]\` to the service.`;
 }
 
 function adviseMountOption({ mountOption }: Durability): string {
-  return `Add \`mountOptions: [${mountOption}]\` to the StorageClass, and to a PersistentVolume that exists.`;
+  return `Add \`mountOptions: [${mountOption}]\` to the StorageClass, and to any existing PersistentVolume.`;
 }

@@ -21,18 +21,26 @@ import { canForceCopies, isTied, type Problem, withoutForcing } from "./remedies
 import { judgedTargets } from "./wording.ts";
 
 const messages = {
-  external: message`"survive" is not checked for external ${"names"}`,
-  spread: message`the chart only prefers to spread ${"names"}, and "survive" assumes that the scheduler does`,
-  healing: message`the chart cannot delay a drain until ${"names"} has healed, and "survive" assumes that you wait`,
-  place: message`"survive" assumes that the nodes which "place" chooses for ${"names"} span ${"domains"}`,
-  taints: message`${"names"} cannot start on ${"domains"} if a further node is tainted, such as a control plane`,
-  zones: message`"survive" assumes hosts in ${"zones"} zones, as only "spread zone" separates the pods of ${"names"}`,
-  copies: message`"survive" assumes that no client loads a collection only once, as Milvus ${"names"} allows`,
-  groups: message`"survive" is not checked for the size of the collections in ${"names"}`,
-  range: message`without a "workload", "survive" is checked only for the smallest number of ${"names"}`,
-  variables: message`"survive" assumes the usual redundancy, which ${"names"} may lower`,
-  keepalive: message`Milvus ${"names"} can stop for minutes if a member of etcd is lost silently`,
-  overrides: message`"survive" is not checked for the overrides of target ${"names"}`,
+  external: message`milvusc can't check \`survive\` for the external ${"names"}`,
+  spread: message`\`survive\` assumes that the pods of ${"names"} are spread out, but the Helm chart only makes that a
+    scheduling preference`,
+  healing: message`\`survive\` assumes that you wait for ${"names"} to heal between node drains, because the Helm
+    chart can't enforce that`,
+  place: message`\`survive\` assumes that the nodes that \`place\` selects for ${"names"} span ${"domains"}`,
+  taints: message`${"names"} won't be able to start on ${"domains"} if there's also a tainted node, such as a control
+    plane node`,
+  zones: message`\`survive\` assumes that your hosts are in ${"zones"} zones, because only \`spread zone\` keeps the
+    pods of ${"names"} apart`,
+  copies: message`\`survive\` assumes that no client loads a collection with just one in-memory replica, which Milvus
+    ${"names"} can't prevent`,
+  groups: message`milvusc can't check whether the collections in ${"names"} still fit in memory after the failure that
+    \`survive\` covers`,
+  range: message`without a \`workload\` statement, \`survive\` is only checked for the minimum number of ${"names"}
+    replicas`,
+  variables: message`\`survive\` assumes the default level of redundancy, but ${"names"} may reduce it`,
+  keepalive: message`Milvus ${"names"} can hang for minutes if an etcd member disappears without closing its
+    connections`,
+  overrides: message`milvusc can't check \`survive\` against the overrides in \`target ${"names"}\``,
 };
 
 /** The first release with a keepalive for etcd (milvus-io/milvus pkg/util/etcd/etcd_util.go). */
@@ -40,27 +48,37 @@ const firstWithKeepalive = "2.6.7";
 
 const advice: Partial<Record<Assumption, { readonly why: string; readonly step: string }>> = {
   spread: {
-    why: "If a node is full or missing at the first start, another gets its pods, and volumes keep them there.",
-    step: "Check the placement with `milvusc doctor`.",
+    why:
+      "If a node is full or missing when the cluster first starts, its pods go " +
+      "to another node, and their volumes keep them there.",
+    step: "Check where the pods are running with `milvusc doctor`.",
   },
   healing: {
-    why: "The chart's members are ready while they still heal. A disk that fails meanwhile can lose files.",
+    why:
+      "The Helm chart's replicas report ready while they're still healing. If " +
+      "a disk fails during that time, you can lose files.",
     step: "Run `milvusc doctor --before-drain` before you drain or replace the next node.",
   },
   taints: {
-    why: "`spread` counts that node as an empty one, so each other node takes only one member.",
-    step: "Write `tainted-nodes skip` in the `target` block.",
+    why:
+      "`spread` counts the tainted node as an empty one, so the scheduler " +
+      "puts only one replica on each of the other nodes.",
+    step: "Add `tainted-nodes skip` in the `target` block.",
   },
   zones: {
-    why: "All pods of a zone may share one host. With fewer zones, that host can hold a majority.",
-    step: "With fewer zones, replace it with `spread host`.",
+    why:
+      "All the pods in a zone may end up on one host. With fewer zones, " +
+      "that host could run a majority of the replicas.",
+    step: "If you have fewer zones, replace `spread zone` with `spread host`.",
   },
   copies: {
-    why: "LangChain, Haystack and Attu ask for one copy by default.",
+    why: "LangChain, Haystack and Attu ask for one in-memory replica by default.",
     step: withoutForcing,
   },
   keepalive: {
-    why: "A lost host does not close its connections, and this release has no keepalive for those to etcd.",
+    why:
+      "A failed host doesn't close its connections, and this Milvus " +
+      "version has no keepalive on its etcd connections.",
     step: `Upgrade to Milvus ${firstWithKeepalive} or later.`,
   },
 };
@@ -73,9 +91,11 @@ const example = (allowance: string): string =>
 export const assumedSurvival = defineRule({
   code: "assumed-survival",
   severity: "note",
-  summary: "`survive` is met only if something holds that the program does not show",
-  why: "milvusc can check only what the program's statements deploy.",
-  help: "Check it yourself, and then `allow` that one assumption. Without `for`, an `allow` accepts all.",
+  summary: "`survive` depends on an assumption that milvusc can't check from the cluster file",
+  why: "milvusc can only check what the cluster file's statements deploy.",
+  help:
+    "Check the assumption yourself, and then accept it with `allow assumed-survival for " +
+    "NAME`. Without `for`, the `allow` accepts every assumption.",
   source: "zilliztech/milvus-helm charts/milvus 5.0.19, the StatefulSets of its subcharts",
   messages,
   examples: {
@@ -97,7 +117,7 @@ export const assumedSurvival = defineRule({
       const names = [...new Set(ofTargets.flatMap((ofTarget) => ofTarget[assumption]))];
       if (names.length === 0) continue;
 
-      const { why, step = "Check it yourself." } = advice[assumption] ?? {};
+      const { why, step = "Check this yourself." } = advice[assumption] ?? {};
       context.report(assumption, {
         at: ["survival"],
         component: assumption,
@@ -107,11 +127,14 @@ export const assumedSurvival = defineRule({
           zones: Math.min(domains, usualDomains),
         },
         ...(why && { why }),
-        help: `${step} To accept it, write \`allow assumed-survival for ${assumption} "REASON"\`.`,
+        help: `${step} To accept the assumption, add \`allow assumed-survival for ${assumption} "REASON"\`.`,
       });
     }
   },
-  yaml: { via: "never", reason: "It is about the statement `survive`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `survive` statement, which only cluster files have.",
+  },
 });
 
 function assumptionsOf(

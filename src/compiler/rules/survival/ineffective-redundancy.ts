@@ -19,12 +19,14 @@ export const ineffectiveRedundancy = defineRule({
   code: "ineffective-redundancy",
   severity: { development: "off", test: "off", production: "warning" },
   summary:
-    "in production, `spread zone` or several query nodes do not give the availability that they suggest",
-  why: "Clients wait until the lost processes run again.",
-  help: "Write which loss the cluster must outlast, such as `survive host`, and follow the helps.",
+    "in production, `spread zone` or multiple query nodes don't provide the availability that you'd expect",
+  why: "Clients will have to wait until the failed processes are running again.",
+  help:
+    "Declare the failure that the cluster must survive, such as `survive " +
+    "host`, and milvusc will say what to change.",
   source:
     "milvus-io/milvus internal/querycoordv2/meta/replica_manager_helper.go; minio/minio cmd/erasure.go",
-  messages: { part: message`${"effect"} if ${"loss"} is lost: ${"cause"}` },
+  messages: { part: message`if ${"loss"} fails, ${"effect"}, because ${"cause"}` },
   examples: { wrong: example(4), right: example(6) },
   check({ deployment, targets, written, place, report }) {
     // With a goal, `unmet-survival` decides. A standalone suggests no availability.
@@ -70,7 +72,7 @@ export const ineffectiveRedundancy = defineRule({
         loss,
         hasCopiesSetting: hasCopiesSetting(written),
       });
-      const fix = edit(`write \`${printStatements(statements)}\``, (name) =>
+      const fix = edit(`use \`${printStatements(statements)}\``, (name) =>
         editCluster(name, deployment.name, statements),
       );
       report("part", {
@@ -90,6 +92,6 @@ export const ineffectiveRedundancy = defineRule({
   yaml: {
     via: "never",
     reason:
-      "It needs `spread` and `workload`, and YAML files do not say how clients load their collections.",
+      "It needs the `spread` and `workload` statements, and YAML files don't say how clients load their collections.",
   },
 });

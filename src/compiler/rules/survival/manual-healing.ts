@@ -9,8 +9,8 @@ import { isUnchosen } from "./missing-store-choice.ts";
 import { judgedTargets } from "./wording.ts";
 
 const byHand =
-  "`heal on` may not work with this image or layout of the store. Heal the store after each node, " +
-  "as `milvusc explain drain` shows, or use a cloud's object store.";
+  "`heal on` may not work with this object store's image or layout. Heal the object store manually after " +
+  "each node is back, as shown in `milvusc explain drain`, or use a cloud object store.";
 
 const example = (setting: string): string =>
   "distributed < survive host; workload { vectors 1M; dim 768 }; roles { spread host }; mixcoord x2; proxy x2; " +
@@ -20,15 +20,15 @@ const example = (setting: string): string =>
 export const manualHealing = defineRule({
   code: "manual-healing",
   severity: "warning",
-  summary: "somebody must heal the object store whenever a member was away",
+  summary: "the object store must be healed manually whenever a replica has been down",
   why:
-    "A member of MinIO or Silo that returns does not catch up. After a node upgrade, many files lack parts, " +
-    "and the loss of one node's disks destroys them.",
-  help: "Set `heal on` in the store's block.",
+    "Without healing, a MinIO or Silo replica doesn't catch up on the writes that it missed. After a node " +
+    "upgrade, many files are missing parts, and losing one node's disks would destroy them.",
+  help: "Set `heal on` in the object store's block.",
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
-    production: message`a member of ${"store"} that was away does not catch up until you heal it by hand`,
-    goal: message`"survive" holds only if you heal ${"store"} by hand whenever a node was away`,
+    production: message`after a ${"store"} replica has been down, it won't catch up until you heal it manually`,
+    goal: message`\`survive\` is only met if you heal ${"store"} manually whenever a node has been down`,
   },
   examples: { wrong: example("; heal off"), right: example("") },
   check(context) {
@@ -49,7 +49,7 @@ export const manualHealing = defineRule({
       words: written(["components", name]),
       setting: "heal on",
     };
-    const turnOn = edit("write `heal on`", (cluster) => withSettings(cluster, [setting]));
+    const turnOn = edit("use `heal on`", (cluster) => withSettings(cluster, [setting]));
     report(isForGoal ? "goal" : "production", {
       severity: isForGoal ? "warning" : "note",
       at: turnedOff ?? ["dependencies", "objects"],
@@ -61,7 +61,9 @@ export const manualHealing = defineRule({
   },
   yaml: {
     via: "never",
-    reason: "It is about the statements `survive` and `heal`. The doctor compares the disks.",
+    reason:
+      "It checks the `survive` and `heal` statements. For a running " +
+      "cluster, `milvusc doctor` compares the disks.",
   },
 });
 

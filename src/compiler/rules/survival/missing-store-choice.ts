@@ -21,7 +21,7 @@ export const missingStoreChoice = defineRule({
   source: "milvusc explain unsafe-woodpecker-store",
   messages: {
     queue: message`${"store"} has several replicas, so you must choose a message queue`,
-    settings: message`${"store"} holds Woodpecker's log, so you must set ${"settings"}`,
+    settings: message`${"store"} stores Woodpecker's write-ahead log, so you must set ${"settings"} explicitly`,
   },
   examples: {
     wrong: "distributed < storage minio(4) >",
@@ -58,15 +58,15 @@ export const missingStoreChoice = defineRule({
         at,
         params: { store, settings: missing.map((setting) => `"${setting}"`).join(" and ") },
         why:
-          "Other stores sync and heal by default. Turning that on restarts the replicas, " +
-          "and Woodpecker loses rows if they restart one at a time.",
+          "Other object stores sync and heal by default. Turning that on restarts the " +
+          "replicas, and Woodpecker loses rows if they restart one at a time.",
         help:
           `For a new cluster, give ${store} \`${blockWith("on")}\`. If the cluster is already running, ` +
           `use \`${blockWith("off")}\`, which restarts nothing. See \`milvusc explain drain\`.`,
       });
     }
   },
-  yaml: { via: "never", reason: "It is about statements that a cluster file leaves out." },
+  yaml: { via: "never", reason: "It checks for statements that are missing from a cluster file." },
 });
 
 /** Returns the settings that another store would get by default, and that the cluster file leaves out for this one. */

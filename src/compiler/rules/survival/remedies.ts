@@ -49,7 +49,9 @@ export function remedyFor(part: Part, problem: Problem): Remedy {
     const holdsCopy =
       part.resourceGroup && problem.topology.pools.some((pool) => pool.part === part.name);
     return {
-      help: holdsCopy ? `${removal} Or place another group with \`default\` elsewhere.` : removal,
+      help: holdsCopy
+        ? `${removal} Or add another \`group\` with \`default\`, and place it somewhere else.`
+        : removal,
     };
   }
   if (part.product !== "milvus") return storeRemedy(part, problem);
@@ -64,7 +66,7 @@ export function remedyFor(part: Part, problem: Problem): Remedy {
 }
 
 export function writing(statements: readonly Statement[]): Remedy {
-  return { help: `Write \`${printStatements(statements)}\`.`, statements };
+  return { help: `Use \`${printStatements(statements)}\`.`, statements };
 }
 
 /** Returns the statements on one line. Those with the same head share a block. */
@@ -142,7 +144,8 @@ function withCount(problem: Problem, part: Part, count: number): Problem {
 }
 
 export const dataSize =
-  "the size of your data, as in `workload { vectors 1M; dim 768 }`, which also derives the sizes that you omit.";
+  "the size of your data, as in `workload { vectors 1M; dim 768 }`. milvusc will " +
+  "also use it to calculate any sizes that you haven't set.";
 
 /** Without a known size of the data, more nodes prove nothing: only a copy that keeps its nodes does. */
 function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
@@ -161,7 +164,7 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
   const hasKey = keyValuesOf(deployment).get(groupKeys.replicas) !== undefined;
   if (choice === undefined || !hasKey || topology.pools.length > 1)
     // With tiered storage, a `workload` does not say what fits.
-    return { help: deployment.workload ? groupsHelp(loss) : `State ${dataSize}` };
+    return { help: deployment.workload ? groupsHelp(loss) : `Specify ${dataSize}` };
 
   const { copies, count } = choice;
   const edited = withCount(withCopies(copies), part, count);
@@ -175,10 +178,10 @@ function copiesRemedy(part: Part, pool: Pool, problem: Problem): Remedy {
     ...(leader ? resized(leader, leaderCount, problem) : []),
     ...copiesStatements(problem, copies),
   ]);
-  const sizeHelp = deployment.workload ? "" : ` Or state ${dataSize}`;
+  const sizeHelp = deployment.workload ? "" : ` Or specify ${dataSize}`;
   const share = counted(smallestShare(count, copies), "query node");
   return {
-    help: `${help} The data must then fit ${share}.${sizeHelp}`,
+    help: `${help} Your data must then fit on ${share}.${sizeHelp}`,
     statements,
     after: leader ? withCount(edited, leader, leaderCount) : edited,
   };
@@ -190,7 +193,7 @@ export function canForceCopies(deployment: Deployment): boolean {
 }
 
 export const withoutForcing =
-  "Pass `replica_number` in each client, or upgrade to Milvus 2.6.22 or later.";
+  "Pass `replica_number` in every client, or upgrade to Milvus 2.6.22 or later.";
 
 /** Returns whether the number of copies comes from `copies`, and not from its key. */
 export function hasCopiesSetting(written: (path: IrPath) => Span | undefined): boolean {
@@ -225,8 +228,11 @@ export function copiesStatements(
 }
 
 function groupsHelp({ unit }: Loss): string {
-  const where = unit === "process" ? "" : ", and `place` each in another zone";
-  return `Give each copy a \`group\` with \`default\`${where}: see \`milvusc explain high-availability\`.`;
+  const where = unit === "process" ? "" : ", and use `place` to put each group in a different zone";
+  return (
+    "Give each in-memory replica its own `group` with " +
+    `\`default\`${where}. See \`milvusc explain high-availability\`.`
+  );
 }
 
 function storeRemedy(part: Part, problem: Problem): Remedy {
@@ -238,14 +244,14 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   if (holds({ ...part, spread }, problem))
     return {
       help:
-        `Write \`storage ${part.group}(${members}) { spread ${spread} }\`. ` +
-        "Members that have started stay where their volumes are, so check their nodes.",
+        `Use \`storage ${part.group}(${members}) { spread ${spread} }\`. Replicas that have already ` +
+        "started will stay where their volumes are, so check which nodes they're on.",
       store: { replaces: part.group, product: part.group, count: members ?? part.count, spread },
     };
 
   const dataWarning = dataWarnings.otherMembers;
   if (part.name === chartZookeepers)
-    return { help: "Before the first start, remove `zookeepers`.", dataWarning };
+    return { help: "Remove `zookeepers` before the cluster first starts.", dataWarning };
 
   const kind = productOf(part.group)?.kind;
   const external = kind === "objects" ? "s3" : part.group === "woodpecker" ? "kafka" : part.group;
@@ -261,8 +267,8 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   if (count === undefined)
     return {
       help:
-        `No number of members is enough for ${domains} ${unit}s. ` +
-        `Add a third, and write \`survive ${unit}\`. Or use \`external ${external}\`.`,
+        `With only ${domains} ${unit}s, no number of replicas is enough. Add a third one, ` +
+        `and use \`survive ${unit}\`. Or use \`external ${external}\`.`,
       dataWarning: dataWarnings.otherStore,
     };
 
@@ -271,7 +277,7 @@ function storeRemedy(part: Part, problem: Problem): Remedy {
   const holdsLog = kind === "objects" && hasLogInObjects(deployment.dependencies);
   const otherQueue = holdsLog ? ` and replace Woodpecker with \`${queue}\`` : "";
   return {
-    help: `Before the first start, write \`${statement}\`${otherQueue}, or use \`external ${external}\`.`,
+    help: `Before the cluster first starts, use \`${statement}\`${otherQueue}. Or use \`external ${external}\`.`,
     dataWarning,
     store: { replaces: part.group, product, count, spread: edited.spread },
   };

@@ -54,7 +54,8 @@ export function withLastValues(statements: readonly Statement[]): readonly State
   return [...bySetting.values()];
 }
 
-export const priceOfForcing = "Collections that are loaded once then need memory for each copy.";
+export const priceOfForcing =
+  "Collections that now have one in-memory replica will need memory for every replica.";
 
 /** Returns sentences on the added pods, and on the room that is left for data. */
 export function describePrice(before: Problem, after: Problem): string {
@@ -73,7 +74,7 @@ export function describePrice(before: Problem, after: Problem): string {
     ...(memory > 0 ? [`${formatAmount(memory)} of memory`] : []),
   ];
   const pods = added.containers === 0 ? "no pods" : counted(added.containers, "pod");
-  const size = requests.length > 0 ? `, with ${listed(requests)}` : "";
+  const size = requests.length > 0 ? `, requesting ${listed(requests)}` : "";
 
   const capacities = after.topology.pools.flatMap(({ part, copies }) => {
     const earlierCopies = before.topology.pools.find((pool) => pool.part === part)?.copies ?? 1;
@@ -81,10 +82,10 @@ export function describePrice(before: Problem, after: Problem): string {
     const earlierCount = components.find(({ name }) => name === part)?.count ?? 1;
     const earlierShare = smallestShare(earlierCount, earlierCopies);
     const share = smallestShare(countAfter(part) ?? earlierCount, copies);
-    const change = share === earlierShare ? "as before" : `not ${earlierShare} as before`;
-    return `With ${copies} loaded copies, the data must fit ${counted(share, "query node")}, ${change}.`;
+    const change = share === earlierShare ? "the same as before" : `instead of ${earlierShare}`;
+    return `With ${copies} in-memory replicas, your data must fit on ${counted(share, "query node")}, ${change}.`;
   });
-  return [`In cluster ${before.deployment.name}, this adds ${pods}${size}.`, ...capacities].join(
+  return [`This adds ${pods} to cluster "${before.deployment.name}"${size}.`, ...capacities].join(
     " ",
   );
 }

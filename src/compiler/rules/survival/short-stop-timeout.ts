@@ -17,14 +17,16 @@ const example = (settings: string): string =>
 export const shortStopTimeout = defineRule({
   code: "short-stop-timeout",
   severity: { development: "off", test: "off", production: "note" },
-  summary: "in production, a node may be killed before it has handed over its loaded data",
+  summary: "in production, a Milvus node may be killed before it has handed off its loaded data",
   why:
-    "In an update or a drain, searches then fail until another node has loaded that data. " +
-    "A second copy does not prevent it in an update.",
-  help: `Write \`${setting}\` in the block of each. A node still stops as soon as others have its data.`,
+    "During an update or a node drain, searches will then fail until another node has loaded " +
+    "that data. A second in-memory replica doesn't prevent this during an update.",
+  help:
+    `Add \`${setting}\` in the block of each role to lengthen its grace period. A ` +
+    "node will still stop as soon as other nodes have its data.",
   source: "milvus-io/milvus internal/querynodev2/server.go; measured: milvusc explain verification",
   messages: {
-    unset: message`${"components"} may be killed before other nodes have taken over the loaded data`,
+    unset: message`${"components"} may be killed during shutdown, before other nodes have taken over the loaded data`,
   },
   examples: { wrong: example(""), right: example(` { ${setting} }`) },
   check({ deployment, targets, written, report }) {
@@ -41,11 +43,11 @@ export const shortStopTimeout = defineRule({
     report("unset", {
       at: [],
       params: { components: nameComponents(unset) },
-      fixes: [edit(`write \`${setting}\``, (cluster) => withSettings(cluster, unset))],
+      fixes: [edit(`add \`${setting}\``, (cluster) => withSettings(cluster, unset))],
     });
   },
   yaml: {
     via: "never",
-    reason: "`milvusc diff` names the time whenever an edit replaces these nodes.",
+    reason: "`milvusc diff` shows the grace period whenever a change replaces these nodes.",
   },
 });

@@ -17,15 +17,16 @@ export const singleReplica = defineRule({
   code: "single-replica",
   severity: { development: "off", test: "off", production: "warning" },
   summary:
-    "in production some roles have replicas, but a role that clients need has only one process",
-  why: "No other replica can take over during a restart or failure.",
-  help: "Write `x2`.",
+    "in production, some roles have several replicas, but another role that clients need has only one",
+  why: "There's no other replica to take over during a restart or failure.",
+  help: "Add `x2` to the role to run two replicas.",
   source:
     "milvus-io/milvus.io docs, High availability; measured: one proxy of two killed, clients " +
     "go on",
   messages: {
-    single: message`there is only one ${"role"}: if it fails, ${"what"}`,
-    several: message`${"roles"} have only one replica each: if one fails, the cluster stops until it runs again`,
+    single: message`${"role"} has only one replica, so ${"what"} if it fails`,
+    several: message`${"roles"} each have only one replica, so if any of them fails, the cluster will be down until
+      it's running again`,
   },
   examples: {
     wrong:
@@ -70,7 +71,7 @@ export const singleReplica = defineRule({
     report(other === undefined ? "single" : "several", {
       at: ["components", first.role],
       params: { ...first, roles: listed(names) },
-      help: `Write \`${statements.join("; ")}\`.`,
+      help: `Use \`${statements.join("; ")}\`.`,
       fixes: mayScale ? addStatements(...statements)(place([])) : [],
     });
   },

@@ -34,7 +34,7 @@ export function adviseStorage(
     ),
   );
   const statement = `\`storage ${line.join(", ")}\``;
-  const replaces = items.length > 0 ? ", to replace your `storage`" : "";
+  const replaces = items.length > 0 ? " instead of your current `storage` statement" : "";
 
   const keepsMembers = changes.every(({ product, count }) =>
     problem.deployment.dependencies.some(
@@ -44,16 +44,16 @@ export function adviseStorage(
   if (keepsMembers)
     return {
       help:
-        `Write ${statement}${replaces}. ` +
-        "Members that have started stay where their volumes are, so check their nodes.",
+        `Use ${statement}${replaces}. Replicas that have already started will stay ` +
+        "where their volumes are, so check which nodes they're on.",
     };
 
   const reason =
     queueChanges.length > 0
-      ? " Woodpecker would lose rows on an object store with several members."
+      ? " This also replaces Woodpecker, which would lose rows on an object store with several replicas."
       : "";
   return {
-    help: `Before the first start, write ${statement}${replaces}.${reason} Or use \`external\` stores.`,
+    help: `Before the cluster first starts, use ${statement}${replaces}.${reason} Or use \`external\` data stores.`,
     dataWarning: dataWarnings.otherMembers,
   };
 }

@@ -22,15 +22,16 @@ const example = (copies: string): string =>
 export const unforcedCopies = defineRule({
   code: "unforced-copies",
   severity: "warning",
-  summary: "the cluster should have several loaded copies, and a client can ask for one",
+  summary: "collections should have several in-memory replicas, but a client can ask for just one",
   why:
-    "LangChain, Haystack and Attu ask for one copy by default, and Milvus then drops the others. " +
-    "A lost query node stops searches until its data is loaded again.",
-  help: "Force the number of copies.",
+    "LangChain, Haystack and Attu ask for one in-memory replica by default, and Milvus then drops the " +
+    "others. If a query node fails, searches will stop until its data has been loaded again.",
+  help: "Enforce the number of in-memory replicas, so that clients can't override it.",
   source: "milvus-io/milvus internal/querycoordv2/job/load_config.go, load_config_watcher.go",
   messages: {
-    unforced: message`"survive" needs each collection loaded more than once, but a client can load it only once`,
-    configured: message`each collection should have ${"copies"} loaded copies, but a client can ask for one`,
+    unforced: message`\`survive\` needs several in-memory replicas of each collection, but a client can ask for just
+      one`,
+    configured: message`each collection should have ${"copies"} in-memory replicas, but a client can ask for just one`,
   },
   examples: {
     wrong: example(`; config { ${groupKeys.replicas} 2 }`),
@@ -58,7 +59,7 @@ export const unforcedCopies = defineRule({
     if (statements.length === 0) return;
 
     const advise = () => {
-      const title = `write \`${printStatements(statements)}\``;
+      const title = `use \`${printStatements(statements)}\``;
       const edits = editCluster(place([]), deployment.name, statements);
       const fixes =
         edits.length > 0 ? [{ title, safe: false, warning: priceOfForcing, edits }] : [];
@@ -82,5 +83,5 @@ export const unforcedCopies = defineRule({
       );
     if (needsCopies) report("unforced", { at: ["survival"], ...advise() });
   },
-  yaml: { via: "never", reason: "It is about what a program asks for, above all with `survive`." },
+  yaml: { via: "never", reason: "It checks what a cluster file asks for, mainly with `survive`." },
 });

@@ -40,11 +40,12 @@ import {
 } from "./wording.ts";
 
 const messages = {
-  part: message`${"effect"} if ${"loss"} is lost: ${"cause"}`,
-  several: message`${"parts"} cannot survive the loss of ${"loss"}`,
-  standalone: message`a standalone is one process, so it cannot survive the loss of a ${"unit"}`,
-  host: message`Compose runs on one host, so it cannot survive the loss of a ${"unit"}`,
-  balancer: message`on Compose, clients reach the proxies through one balancer, and stop if it is lost`,
+  part: message`if ${"loss"} fails, ${"effect"}, because ${"cause"}`,
+  several: message`${"parts"} can't survive the loss of ${"loss"}`,
+  standalone: message`a standalone instance is a single process, so it can't survive the loss of a ${"unit"}`,
+  host: message`Compose runs everything on one host, so the cluster can't survive the loss of a ${"unit"}`,
+  balancer: message`on Compose, clients reach the proxies through a single load balancer, so they'll be cut off if it
+    fails`,
 };
 
 type Context = DeploymentContext<typeof messages>;
@@ -58,9 +59,9 @@ const example = (members: number): string =>
 export const unmetSurvival = defineRule({
   code: "unmet-survival",
   severity: "error",
-  summary: "the cluster does not survive the loss that `survive` names",
-  why: "Clients wait until the lost processes run again.",
-  help: "Add replicas or members, and `spread` them. See `milvusc explain high-availability`.",
+  summary: "the cluster wouldn't survive the failure that `survive` specifies",
+  why: "Clients will have to wait until the failed processes are running again.",
+  help: "Add replicas, and distribute them with `spread`. See `milvusc explain high-availability`.",
   source:
     "milvus-io/milvus internal/querycoordv2/meta/replica_manager_helper.go; minio/minio cmd/erasure.go; " +
     "kubernetes.io/docs concepts/scheduling-eviction/topology-spread-constraints",
@@ -73,7 +74,7 @@ export const unmetSurvival = defineRule({
 
     if (deployment.mode === "standalone") {
       const help =
-        "Write `survive off` in this cluster. To make it distributed, see `milvusc explain moving-data`.";
+        "Set `survive off` in this cluster. To switch to a distributed cluster, see `milvusc explain moving-data`.";
       report("standalone", { at: ["survival"], params: { unit: loss.unit }, help });
       return;
     }
@@ -95,7 +96,10 @@ export const unmetSurvival = defineRule({
       .find(({ topology }) => counterexamples(topology, loss).length > 0);
     if (problem) reportProblem(context, problem);
   },
-  yaml: { via: "never", reason: "It is about the statement `survive`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `survive` statement, which only cluster files have.",
+  },
 });
 
 /** Reports what no number of replicas can give on Compose. Returns whether that is an error. */
@@ -111,8 +115,8 @@ function checkCompose({ deployment, targets, report }: Context, loss: Loss): boo
     at: ["survival"],
     params: { unit: loss.unit },
     help: isNamed
-      ? "Write `survive off` in the cluster for Compose, or deploy to Kubernetes."
-      : "If the cluster is only for Kubernetes, write `target k8s { }`.",
+      ? "Set `survive off` in the cluster that runs on Compose, or deploy to Kubernetes."
+      : "If the cluster is only meant for Kubernetes, add `target k8s { }`.",
     severity: isNamed ? "error" : "warning",
   });
   return isNamed;
@@ -204,7 +208,7 @@ function adviseRoles(
   const addsCopies = after.topology.pools !== before.topology.pools && !deployment.workload;
   const help =
     writing(statements).help +
-    (addsCopies ? ` Fewer copies may be enough if you first state ${dataSize}` : "");
+    (addsCopies ? ` Fewer in-memory replicas may be enough if you first specify ${dataSize}` : "");
   const forces = statements
     .flat()
     .some(([key]) => key === "copies" || key === groupKeys.override || key === groupKeys.load);
@@ -215,7 +219,7 @@ function adviseRoles(
   if (edits.length === 0) return { help: `${help} ${warning}` };
   return {
     help,
-    fixes: [{ title: `write \`${printStatements(statements)}\``, safe: false, warning, edits }],
+    fixes: [{ title: `use \`${printStatements(statements)}\``, safe: false, warning, edits }],
   };
 }
 
@@ -242,7 +246,7 @@ function reportFailures(
     ...place,
     ...advice,
     params,
-    why: `In the worst placement, ${cause}.`,
+    why: `In the worst case, ${cause}.`,
   });
 }
 
@@ -250,5 +254,5 @@ function reportFailures(
 function placeInCluster({ place }: Context, words: Span | undefined): RulePlace {
   const [name, goal] = [place([]), place(["survival"])];
   const at = [words, goal].find((span) => span && isWithin(span, name)) ?? name;
-  return at === goal ? { at } : { at, see: [{ at: goal, message: "asked for here" }] };
+  return at === goal ? { at } : { at, see: [{ at: goal, message: "required by this statement" }] };
 }

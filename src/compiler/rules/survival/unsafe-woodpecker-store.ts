@@ -13,24 +13,24 @@ import { defineRule, type Environment, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 import { fixStores, leaveWoodpecker } from "./store-patch.ts";
 
-const maintenance = "Stop Milvus before you drain nodes: see `milvusc explain drain`.";
+const maintenance = "Stop Milvus before you drain nodes (see `milvusc explain drain`).";
 
 const woodpeckerValues = ["pulsarv3: { enabled: false }", "woodpecker: { enabled: true }"] as const;
 
 export const unsafeWoodpeckerStore = defineRule({
   code: "unsafe-woodpecker-store",
   severity: "warning",
-  summary: "Woodpecker keeps its log on an object store with several members",
+  summary: "Woodpecker stores its write-ahead log on an object store with several replicas",
   why:
-    "While a member is down, the store can report an existing object as missing. Woodpecker, the message queue, " +
-    "takes that for the end of its log, and drops acknowledged rows without an error. " +
-    "A routine node upgrade is enough.",
-  help: `${maintenance} To end the risk, replace Woodpecker with Kafka or Pulsar, or use a cloud's object store.`,
+    "While a replica is down, the object store can report an existing object as missing. Woodpecker, " +
+    "Milvus's message queue, mistakes that for the end of its log, and drops acknowledged rows " +
+    "without an error. A routine node upgrade is enough to cause this.",
+  help: `${maintenance} To remove the risk, replace Woodpecker with Kafka or Pulsar, or use a cloud object store.`,
   dataWarning: dataWarnings.otherStore,
   source:
     "zilliztech/woodpecker server/storage/objectstorage, recoverFromFullListing @0.1.35; measured with Milvus 2.6.11",
   messages: {
-    members: message`if the ${"members"} members of ${"product"} go down in turn, Woodpecker loses rows`,
+    members: message`Woodpecker will lose rows if the ${"members"} ${"product"} replicas restart one at a time`,
   },
   examples: {
     wrong: "distributed < storage woodpecker, minio(4) { sync on; heal on } >",
@@ -50,13 +50,13 @@ export const unsafeWoodpeckerStore = defineRule({
 
     const { product, members } = store;
     const queue = replicatedQueueFor(targets);
-    const edit = queueWords ? `replace Woodpecker with \`${queue}\`` : `write \`storage ${queue}\``;
+    const edit = queueWords ? `replace Woodpecker with \`${queue}\`` : `add \`storage ${queue}\``;
     report("members", {
       at: queueWords ?? ["dependencies", "objects"],
       component: product,
       harm: "data",
       params: { product, members },
-      help: `${maintenance} To end the risk, ${edit}, or use a cloud's object store.`,
+      help: `${maintenance} To remove the risk, ${edit}, or use a cloud object store.`,
       fixes:
         environment === "production"
           ? fixStores(place([]), deployment, [leaveWoodpecker(targets)])

@@ -2,7 +2,7 @@ import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
 import { placeOfKey } from "../../model/own-values.ts";
 import { defineRule, message } from "../rule.ts";
 
-const byHand = "Remove `heal on`, and heal the store by hand: see `milvusc explain drain`.";
+const byHand = "Remove `heal on`, and heal the object store manually. See `milvusc explain drain`.";
 
 const helps = {
   sets: byHand,
@@ -11,26 +11,25 @@ const helps = {
   shell: "Use the same release without `-distroless`, or remove `heal on`.",
   old: "Use a release from November 2023 or later, or remove `heal on`.",
   unknown:
-    "If the image is built on that of MinIO or Silo, `allow` this. If not, remove `heal on`.",
+    "If your image is based on MinIO's or Silo's, suppress this finding with `allow`. Otherwise, remove `heal on`.",
 };
 
 export const unsupportedHealing = defineRule({
   code: "unsupported-healing",
   severity: "error",
-  summary: "`heal on` cannot work in this object store",
+  summary: "`heal on` can't work with this object store",
   why:
-    "`heal on` adds a script that repairs a returning member. " +
-    "It uses the tools and the entry point of the official image, " +
-    "and expects a part of every object on every disk.",
+    "`heal on` adds a script that repairs a replica when it comes back. The script needs the official " +
+    "image's tools and entrypoint, and expects every disk to have a part of every object.",
   help: byHand,
   source: "minio/minio Dockerfile.release and cmd/endpoint-ellipses.go",
   messages: {
-    sets: message`"heal on" needs all members of ${"store"} in one erasure set, which has at most 16`,
-    drives: message`"heal on" needs exactly one disk for each member of ${"store"}`,
-    tls: message`"heal on" cannot connect to ${"store"} with TLS`,
-    shell: message`"heal on" needs bash, which the image of ${"store"} lacks`,
-    old: message`"heal on" needs mc, which the image of ${"store"} lacks`,
-    unknown: message`"heal on" needs bash, mc and docker-entrypoint.sh, which the image of ${"store"} may lack`,
+    sets: message`\`heal on\` needs all ${"store"} replicas to be in one erasure set, which is limited to 16`,
+    drives: message`\`heal on\` needs exactly one disk for each ${"store"} replica`,
+    tls: message`\`heal on\` can't connect to ${"store"} over TLS`,
+    shell: message`\`heal on\` needs bash, which isn't in the ${"store"} image`,
+    old: message`\`heal on\` needs the \`mc\` client, which isn't in the ${"store"} image`,
+    unknown: message`\`heal on\` needs bash, mc and docker-entrypoint.sh, which may not be in the ${"store"} image`,
   },
   examples: {
     wrong: "distributed < storage kafka(3), minio(18) { heal on } >",
@@ -58,5 +57,5 @@ export const unsupportedHealing = defineRule({
       help: helps[reason],
     });
   },
-  yaml: { via: "never", reason: "It is about the setting `heal`." },
+  yaml: { via: "never", reason: "It checks the `heal` setting, which only cluster files have." },
 });

@@ -25,31 +25,34 @@ export function lossText({ unit, domains = usualDomains }: Loss): string {
 
 /** `writes stop`. Of a store, it names only the writes: searches that need no fresh rows may go on. */
 export function effectText({ cause, services, isReload }: Failure): string {
-  if (cause === "quorum") return "writes stop";
-  return `${listed(services)} ${isReload ? "may stop" : "stop"}`;
+  if (cause === "quorum") return "writes will stop";
+  return `${listed(services)} ${isReload ? "may stop" : "will stop"}`;
 }
 
 /** `minio keeps 2 of 4 members, and needs 3`. */
 export function causeText({ cause, part, lost }: PartFailure, { pools }: Topology): string {
   const { name, group, product, count } = part;
   if (name === chartZookeepers)
-    return `ZooKeeper keeps ${count - lost} of ${count}, which is no majority`;
-  if (count === 1) return `there is only one ${group}`;
+    return `ZooKeeper would have ${count - lost} of its ${count} servers left, which isn't a majority`;
+  if (count === 1) return `there's only one ${group}`;
 
-  const kept = `${group} keeps ${count - lost} of ${count}`;
+  const kept = `${group} would have ${count - lost} of its ${count}`;
   const { copies = 1, nodesForData } = pools.find((pool) => pool.part === name) ?? {};
-  const forCopies = `${kept} nodes for ${counted(copies, "loaded copy", "loaded copies")}`;
+  const forCopies = `${kept} nodes left for ${counted(copies, "in-memory replica")}`;
   switch (cause) {
     case "quorum":
-      return `${kept} members, and needs ${count - spareMembers(product, count)}`;
+      return (
+        `${kept} ${product === "etcd" ? "members" : "replicas"} left, but ` +
+        `needs ${count - spareMembers(product, count)}`
+      );
     case "leaders":
-      return `${kept} nodes, and each loaded copy needs its own`;
+      return `${kept} nodes left, but each in-memory replica needs its own`;
     case "no-fit":
-      return `${forCopies}, and one copy of the data needs ${nodesForData}`;
+      return `${forCopies}, but each one needs ${nodesForData}`;
     case "unknown-fit":
       return `${forCopies}, and the data may not fit`;
     default:
-      return `${kept} replicas`;
+      return `${kept} replicas left`;
   }
 }
 

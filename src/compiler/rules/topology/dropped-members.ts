@@ -12,11 +12,12 @@ const example = (store: string): string =>
 export const droppedMembers = defineRule({
   code: "dropped-members",
   severity: "warning",
-  summary: "a child names a store without its parent's number of replicas, and so gets only one",
+  summary:
+    "a cluster redeclares an inherited data store without its replica count, and so gets only one replica",
   why:
-    "A store without a number has one replica: `extends` does not pass the number on. " +
-    "If that replica fails, no other takes over.",
-  help: "Write the number in this cluster too.",
+    "A data store without a number has one replica, and `extends` doesn't carry the " +
+    "number over. If that replica fails, there's no other to take over.",
+  help: "Repeat the number of replicas in this cluster.",
   dataWarning: dataWarnings.otherMembers,
   source: "`milvusc explain environments`",
   messages: {
@@ -35,13 +36,15 @@ export const droppedMembers = defineRule({
         at: ["dependencies", kind],
         component: firstComponent(deployment, dependency),
         params: { product, count: parent.count },
-        see: [{ at: parent.span, message: "the parent's number" }],
-        help: `If one replica is intended or already runs, write \`${single}\`. Otherwise, write \`${inherited}\`.`,
+        see: [{ at: parent.span, message: "the parent cluster's replica count" }],
+        help:
+          "If you want one replica, or the cluster already runs with one, use " +
+          `\`${single}\`. Otherwise, use \`${inherited}\`.`,
         fixes: [write(inherited), write(single)],
       });
     }
   },
-  yaml: { via: "never", reason: "It is about `extends`." },
+  yaml: { via: "never", reason: "It checks `extends`, which only cluster files have." },
 });
 
 /** Returns the parent's number of members, if the cluster names the store without a number. */

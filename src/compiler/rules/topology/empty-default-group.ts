@@ -7,16 +7,19 @@ import { hasQueryGroups, nodesByGroup, overriddenProperties } from "./groups.ts"
 export const emptyDefaultGroup = defineRule({
   code: "empty-default-group",
   severity: "note",
-  summary: "all query nodes are in groups, so Milvus' own default group has none",
+  summary: "all query nodes are in resource groups, so Milvus's default resource group is empty",
   why:
-    `Milvus puts such a load into ${milvusDefaultGroup}, and refuses it. ` +
-    "A client that names neither a number nor a group gets the groups that the program chooses. " +
+    `Milvus will try to load the collection into ${milvusDefaultGroup}, which has no ` +
+    "query nodes, and fail. If a client specifies neither a replica count nor a " +
+    "group, Milvus uses the groups from the cluster file. " +
     overriddenProperties,
-  help: "Pass both `resource_groups` and `replica_number`, or neither. Or add a `querynode` outside of the groups.",
+  help:
+    "In your clients, pass both `resource_groups` and `replica_number`, or " +
+    "neither. Or add a `querynode` outside the groups.",
   source:
     "milvus-io/milvus internal/querycoordv2, getDefaultResourceGroupsAndReplicaNumber, load_config_watcher.go",
   messages: {
-    empty: message`a client cannot load a collection if it names ${"names"}`,
+    empty: message`loading a collection will fail if the client specifies ${"names"}`,
   },
   examples: {
     wrong: "distributed < group hot { querynode x2 } >",
@@ -32,12 +35,17 @@ export const emptyDefaultGroup = defineRule({
     report("empty", {
       at: ["components", first.name, "resourceGroup"],
       params: {
-        names: hasDefaults ? "a number of replicas, but no resource group" : "no resource group",
+        names: hasDefaults ? "a replica count but no resource group" : "no resource group",
       },
       ...(!hasDefaults && {
-        why: `The empty ${groupKeys.load} leaves such a load in ${milvusDefaultGroup}.`,
+        why:
+          `${groupKeys.load} is empty, so Milvus will try to load the collection ` +
+          `into ${milvusDefaultGroup}, which has no query nodes.`,
       }),
     });
   },
-  yaml: { via: "never", reason: "A YAML file does not show the groups that clients have created." },
+  yaml: {
+    via: "never",
+    reason: "YAML files don't show the resource groups that clients have created.",
+  },
 });

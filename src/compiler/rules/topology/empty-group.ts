@@ -11,14 +11,15 @@ const groups = "querynode; group hot { querynode }";
 export const emptyGroup = defineRule({
   code: "empty-group",
   severity: "error",
-  summary: "the configuration needs nodes that a resource group does not have",
-  why: "Milvus cannot load a collection into a group without nodes.",
-  help: "Name another group, or add the nodes to this one.",
+  summary: "a setting needs nodes that a resource group doesn't have",
+  why: "Milvus can't load a collection into a resource group that has no nodes.",
+  help: "Use a different group, or add the nodes to this one.",
   source:
     "milvus-io/milvus internal/querycoordv2/utils/meta.go, meta/replica_manager.go; milvus-io/milvus#49552",
   messages: {
-    named: message`${"key"} names the group "${"group"}", which has no ${"role"}`,
-    isolated: message`resource groups share no streaming nodes, but the group "${"group"}" has no streamingnode`,
+    named: message`${"key"} refers to resource group "${"group"}", which has no ${"role"}`,
+    isolated: message`resource group "${"group"}" has no streamingnode, and this setting keeps it from using another
+      group's`,
   },
   examples: {
     wrong: `distributed < ${groups}; config { ${groupKeys.load} warm } >`,
@@ -37,25 +38,30 @@ export const emptyGroup = defineRule({
         report("named", {
           at: keyPath(context, groupKeys.load),
           params: { key: groupKeys.load, group, role: "querynode" },
-          help: `Name a group with query nodes: ${listed([...searchers.keys()])}.`,
+          help: `Use a group that has query nodes: ${listed([...searchers.keys()])}.`,
         });
     const primary = values.get(groupKeys.log);
     if (primary && !writers.has(primary))
       report("named", {
         at: keyPath(context, groupKeys.log),
         params: { key: groupKeys.log, group: primary, role: "streamingnode" },
-        why: "The key chooses the streaming nodes that write the log.",
+        why: "This setting selects the streaming nodes that write the write-ahead log.",
       });
     if (!isTrue(values.get(groupKeys.isolation))) return;
     for (const [group, { name, resourceGroup }] of searchers)
       if (!writers.has(group))
         report("isolated", {
           at: keyPath(context, groupKeys.isolation),
-          see: [{ at: ["components", name], message: "its query nodes" }],
+          see: [{ at: ["components", name], message: "the group's query nodes" }],
           params: { group },
-          why: "A replica then uses only the streaming nodes of its own group, and cannot be searched without one.",
-          help: `Write \`${inGroup(resourceGroup, "streamingnode")}\`, or remove the key.`,
+          why:
+            "With this setting, an in-memory replica only uses streaming nodes in " +
+            "its own group, and can't be searched without one.",
+          help: `Add \`${inGroup(resourceGroup, "streamingnode")}\`, or remove the setting.`,
         });
   },
-  yaml: { via: "never", reason: "A YAML file does not show the groups that clients have created." },
+  yaml: {
+    via: "never",
+    reason: "YAML files don't show the resource groups that clients have created.",
+  },
 });

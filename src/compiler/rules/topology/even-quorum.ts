@@ -14,13 +14,13 @@ export const evenQuorum = defineRule({
   code: "even-quorum",
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "etcd, Pulsar or Kafka has an even number of voting members",
-  why: "A majority of the members must be running.",
-  help: "Use an odd number: 3 members survive one failure, 5 survive two.",
+  why: "A majority of the members must be running for the cluster to work.",
+  help: "Use an odd number. Three members survive one failure, and five survive two.",
   dataWarning: dataWarnings.otherMembers,
   source: "etcd.io/docs faq, why an odd number of cluster members",
   messages: {
-    two: message`2 ${"voters"} are less reliable than 1: if either fails, both stop`,
-    even: message`${"count"} ${"voters"} are no safer than ${"less"}: only ${"survived"} may fail`,
+    two: message`2 ${"voters"} are less reliable than 1, because both stop working if either one fails`,
+    even: message`${"count"} ${"voters"} are no safer than ${"less"}, because either way only ${"survived"} can fail`,
   },
   examples: {
     wrong: "distributed < storage etcd(4) >",
@@ -48,7 +48,7 @@ export const evenQuorum = defineRule({
     via: "program",
     // The program has one number for all parts of a queue, so `check` counts its voters.
     unless: ({ component }) => component !== "etcd",
-    help: ({ field }) => `Use 3 or 5 members (${field("count")}). Make a backup first.`,
+    help: ({ field }) => `Set ${field("count")} to 3 or 5 members. Make a backup first.`,
     examples: {
       wrong: values("etcd: { replicaCount: 2 }"),
       right: values("etcd: { replicaCount: 3 }"),
@@ -64,7 +64,7 @@ export const evenQuorum = defineRule({
         at,
         component: queue?.product,
         severity: "warning",
-        help: "Use 3 or 5 of them.",
+        help: "Run 3 or 5 of them.",
       } as const;
       const params = { voters, count, less: count - 1, survived: count / 2 - 1 };
       context.report(count === 2 ? "two" : "even", { ...place, params });

@@ -7,12 +7,12 @@ import { values } from "../yaml-examples.ts";
 export const extraStandby = defineRule({
   code: "extra-standby",
   severity: "warning",
-  summary: "a coordinator has more than one standby",
-  why: "Only one replica is active, and failover needs only one standby.",
-  help: "Write `x2`.",
+  summary: "a coordinator has more than one standby replica",
+  why: "Only one replica is active at a time, and failover only needs one standby.",
+  help: "Reduce the number of replicas to `x2`.",
   source: "milvus-io/milvus configs/milvus.yaml, enableActiveStandby; milvus-io/milvus#28063",
   messages: {
-    idle: message`${"count"} replicas of ${"role"} are too many: 2 are enough`,
+    idle: message`${"role"} has ${"count"} replicas, but 2 are enough`,
   },
   examples: {
     wrong: "distributed < mixcoord x3 >",

@@ -14,16 +14,16 @@ const example = (channels: number): string =>
 export const fewChannels = defineRule({
   code: "few-channels",
   severity: { development: "off", test: "note", production: "warning" },
-  summary: "the number of channels limits writes and shards",
+  summary: "Milvus has too few channels, which limits writes and shards",
   why:
-    "One streaming node writes each channel, and each shard of a collection needs its own. " +
-    "A backup of a collection with more shards cannot be restored.",
-  help: `Raise ${channelsKey}. Milvus' default is ${usualChannels}, and channels cannot be removed later.`,
+    "Each channel is written by a single streaming node, and each shard of a collection needs its own " +
+    "channel. You also can't restore a backup of a collection that has more shards than there are channels.",
+  help: `Increase ${channelsKey}. Milvus's default is ${usualChannels}, and channels can't be removed later.`,
   source:
     "milvus-io/milvus internal/rootcoord/create_collection_task.go, internal/streamingcoord/server/balancer @2.6.11",
   messages: {
-    nodes: message`${"nodes"} streaming nodes share ${"channels"}, so some get no writes`,
-    shards: message`with ${"channels"}, a collection can have only ${"shards"}`,
+    nodes: message`there are ${"nodes"} streaming nodes but only ${"channels"}, so some nodes won't get any writes`,
+    shards: message`with only ${"channels"}, a collection can have at most ${"shards"}`,
   },
   examples: { wrong: example(2), right: example(usualChannels) },
   check({ deployment, report }) {

@@ -9,20 +9,24 @@ import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { addressPath, pairExample, pairsIn, type Side } from "./pairs.ts";
 
 const messages = {
-  version: message`${"primary"} has Milvus ${"ours"}, but ${"standby"} has ${"theirs"}`,
-  store: message`${"primary"} and ${"standby"} both depend on ${"product"} ${"address"}`,
-  closed: message`${"name"} does not publish its client port to other hosts`,
-  clients: message`\`clients\` decides who may connect to ${"name"}, and must include cdc of ${"other"}`,
-  inside: message`"${"host"}" is only known inside one Kubernetes cluster`,
-  service: message`no Service of ${"name"} is open outside Kubernetes, so "${"host"}" cannot lead to it`,
-  password: message`cdc sends a password and all data to ${"name"} unencrypted`,
+  version: message`primary cluster "${"primary"}" runs Milvus ${"ours"}, but its standby "${"standby"}" runs
+    ${"theirs"}`,
+  store: message`primary cluster "${"primary"}" and its standby "${"standby"}" both depend on the ${"product"} at
+    ${"address"}`,
+  closed: message`cluster "${"name"}" doesn't publish its client port to other hosts`,
+  clients: message`\`clients\` limits who can connect to cluster "${"name"}", so it must include the \`cdc\`
+    replicator of cluster "${"other"}"`,
+  inside: message`"${"host"}" only resolves inside one Kubernetes cluster`,
+  service: message`cluster "${"name"}" has no Service that is reachable from outside Kubernetes, so "${"host"}" can't
+    lead to it`,
+  password: message`replication will send a password and all data to cluster "${"name"}" unencrypted`,
 };
 
 export const fragileStandby = defineWorkspaceRule({
   code: "fragile-standby",
   severity: "warning",
-  summary: "a standby may get no data, or fail together with its primary",
-  why: "The standby may be of no use when you need it.",
+  summary: "a standby cluster may not receive data, or may fail together with its primary",
+  why: "The standby may not be usable when you need it.",
   help: "See `milvusc explain standby` for what both clusters need.",
   source: "milvus-io/web-content v3.0.x/site/en/userGuide/tools/milvus-cdc",
   messages,
@@ -39,8 +43,8 @@ export const fragileStandby = defineWorkspaceRule({
           at: ["milvusVersion"],
           in: standby.resolved,
           params: { ...names, ours, theirs },
-          why: "An older Milvus may not understand the log of a newer one.",
-          help: "Use one version. During an upgrade, upgrade the current standby first.",
+          why: "An older Milvus version may not understand a newer version's write-ahead log.",
+          help: "Run the same version on both. When you upgrade, upgrade the current standby first.",
         });
       // Object stores are left out: the regions of a cloud may have one address.
       for (const kind of ["metadata", "queue"] as const) {
@@ -52,15 +56,18 @@ export const fragileStandby = defineWorkspaceRule({
             at: ["externals", store.name],
             in: standby.resolved,
             params: { ...names, product: store.name, address },
-            why: "If it fails, both clusters stop.",
-            help: `Give ${names.standby} stores of its own.`,
+            why: "If that service fails, both clusters will stop.",
+            help: `Give cluster "${names.standby}" its own data stores.`,
           });
       }
       checkWay(primary, standby, targetsOf(primary.deployment), report);
       checkWay(standby, primary, targetsOf(standby.deployment), report);
     }
   },
-  yaml: { via: "never", reason: "Clusters are paired by an API call, which no file shows." },
+  yaml: {
+    via: "never",
+    reason: "Clusters are paired through an API call, which doesn't show up in any file.",
+  },
 });
 
 /** SERVICE.NAMESPACE, which a pod of the same Kubernetes cluster can resolve. */
@@ -105,14 +112,16 @@ function checkWay(
   if (!isPublished && !isRouted)
     report("closed", {
       ...place,
-      why: `${params.other} can replicate data to it only through a proxy or tunnel of your own.`,
-      help: "Write `expose client PORT`, with an address that the other site reaches, or without one.",
+      why:
+        `Cluster "${params.other}" can only replicate data to it through ` +
+        "a proxy or tunnel that you set up yourself.",
+      help: "Add `expose client PORT`, either without an address or with one that the other site can reach.",
     });
   else if (/\.svc\b/.test(host))
     report("inside", {
       ...place,
       params: { host },
-      why: "Both clusters must run there, and are lost together.",
+      why: "Both clusters would have to run in that Kubernetes cluster, and would fail together.",
       help: "Use the address of a load balancer, an Ingress or a Gateway.",
     });
   else if (
@@ -123,19 +132,21 @@ function checkWay(
     report("service", {
       ...place,
       params: { name: site.name, host },
-      why: `Its Service is a ClusterIP, so ${params.other} can replicate data to it only through a route of your own.`,
-      help: "Write `target k8s { service load-balancer }`, or add an `ingress` or a `gateway`.",
+      why:
+        `Its Service is a ClusterIP, so cluster "${params.other}" can only replicate ` +
+        "data to it through a route that you set up yourself.",
+      help: "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`.",
     });
   if (has("clients"))
     report("clients", {
       ...place,
       severity: "note",
-      help: "Add the address from which the other site connects, or its namespace.",
+      help: "Make sure that `clients` lists the address or namespace that the other site connects from.",
     });
   if (protocol === "http:" && deployment.tls === "off" && deployment.environment === "production")
     report("password", {
       ...place,
-      why: "Anybody on the way between the sites can read them.",
-      help: "Use `tls server`, or `allow` this if the sites have a private link.",
+      why: "Anyone on the network path between the sites can read them.",
+      help: "Use `tls server`. If the sites have a private link, you can suppress this finding with `allow` instead.",
     });
 }

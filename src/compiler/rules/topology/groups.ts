@@ -29,5 +29,6 @@ export function loadGroupsOf(deployment: Deployment): readonly string[] {
 
 /** For the notes on where collections are loaded. */
 export const overriddenProperties =
-  "Each start of the coordinator applies the program's groups and number of replicas, and overrides the properties " +
-  "of collections and databases: 2 replicas can become 1. Only a load that names a number of replicas is exempt.";
+  "Whenever the coordinator starts, it applies the cluster file's groups and replica count, overriding " +
+  "the properties of collections and databases. For example, 2 in-memory replicas can become 1. Only " +
+  "collections that were loaded with an explicit replica count are exempt.";

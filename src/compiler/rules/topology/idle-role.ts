@@ -11,11 +11,11 @@ export const idleRole = defineRule({
   code: "idle-role",
   severity: "warning",
   summary: "a role does nothing in this Milvus version",
-  why: "The process starts and reports that it is healthy, but opens no port and does nothing.",
-  help: "Remove it.",
+  why: "The process will start and report that it's healthy, but it won't open a port or do any work.",
+  help: "Remove the role.",
   source: "milvus-io/milvus cmd/components/index_coord.go @2.4.0",
   messages: {
-    idle: message`${"role"} does nothing in Milvus ${"line"}: ${"successor"} does its work`,
+    idle: message`${"role"} does nothing in Milvus ${"line"}, because ${"successor"} has taken over its work`,
   },
   examples: {
     wrong: "distributed < milvus 2.5.27; indexcoord >",

@@ -11,14 +11,15 @@ const program = (mark: string): string =>
 export const implicitDefaultGroup = defineRule({
   code: "implicit-default-group",
   severity: { development: "note", test: "note", production: "warning" },
-  summary: "the sizes of the groups decide where collections are loaded",
+  summary: "no resource group is marked `default`, so collections are loaded into the largest one",
   why:
-    "No group has more memory than this one. If another outgrows it, Milvus moves these collections there. " +
+    "milvusc chose this group because no other has more memory. If another group " +
+    "grows larger, Milvus will move these collections there. " +
     overriddenProperties,
-  help: "Write `default` in the group that they belong in.",
+  help: "Add `default` to the group that these collections belong in.",
   source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
   messages: {
-    largest: message`collections whose client names no resource group are loaded into "${"group"}"`,
+    largest: message`collections will be loaded into group "${"group"}" unless the client specifies a resource group`,
   },
   examples: { wrong: program(""), right: program("default; ") },
   check(context) {
@@ -32,8 +33,8 @@ export const implicitDefaultGroup = defineRule({
     report("largest", {
       at: ["components", searchers.get(group)?.name ?? "", "resourceGroup"],
       params: { group },
-      fixes: [edit("write `default`", (words) => withSetting(words, "default"))],
+      fixes: [edit("add `default`", (words) => withSetting(words, "default"))],
     });
   },
-  yaml: { via: "never", reason: "Only milvusc chooses a group by its size." },
+  yaml: { via: "never", reason: "Only milvusc chooses a resource group by its size." },
 });

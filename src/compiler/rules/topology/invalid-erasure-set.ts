@@ -6,24 +6,24 @@ import { dependencyOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
-const whySmall = "Writes need more than half of the replicas, and reads at least half.";
+const whySmall = "Writes need more than half of the replicas, and reads need at least half.";
 
 export const invalidErasureSet = defineRule({
   code: "invalid-erasure-set",
   severity: "error",
-  summary: "the number of object store replicas is invalid or too small",
-  why: "The object store does not start with this number of replicas.",
-  help: `Use ${safeMembers.objects} replicas. 1, 4, 8, 12 and 16 are valid too.`,
+  summary: "the object store has an invalid or unsafe number of replicas",
+  why: "The object store won't start with this number of replicas.",
+  help: `Use ${safeMembers.objects} replicas. 1, 4, 8, 12 and 16 are also valid.`,
   dataWarning: dataWarnings.otherMembers,
   source:
     "minio/minio cmd/endpoint-ellipses.go, docs/distributed/README.md; measured with " +
     "RELEASE.2025-01-20",
   messages: {
-    uneven: message`${"count"} replicas of ${"product"} cannot form equal erasure sets of 2 to 16`,
-    few: message`${"product"} needs 1 replica or at least 4, not ${"count"}`,
-    single: message`${"product"} runs as one server, not as ${"count"}`,
-    two: message`with 2 replicas, ${"product"} cannot write data while one of them is down`,
-    three: message`with 3 replicas, ${"product"} loses all data if 2 disks fail`,
+    uneven: message`${"count"} ${"product"} replicas can't be split into equal erasure sets of 2 to 16`,
+    few: message`${"product"} needs either 1 replica or at least 4, not ${"count"}`,
+    single: message`${"product"} can only run as a single server, not as ${"count"} replicas`,
+    two: message`with 2 replicas, ${"product"} can't accept writes while either one is down`,
+    three: message`with 3 replicas, ${"product"} will lose all data if 2 disks fail`,
   },
   examples: {
     wrong: "distributed < storage pulsar, minio(17) >",
@@ -40,10 +40,10 @@ export const invalidErasureSet = defineRule({
         at: ["dependencies", "objects"],
         component: name,
         params: { count, product: name },
-        why: "Each server would have its own objects.",
+        why: "Each server would have its own separate set of objects.",
         help:
-          "Use one server. To survive its loss, use `external s3`, " +
-          `or \`minio(${safeMembers.objects})\` beside Kafka or Pulsar.`,
+          "Run a single server. If you need to survive its loss, use `external s3`, or " +
+          `\`minio(${safeMembers.objects})\` together with Kafka or Pulsar.`,
         fixes: [write(name)],
       });
       return;

@@ -5,16 +5,17 @@ import { defineWorkspaceRule, message, type RuleReport } from "../rule.ts";
 import { addressPath, pairExample, pairsIn, type Side } from "./pairs.ts";
 
 const messages = {
-  id: message`${"primary"} and ${"standby"} have the same cluster ID, "${"id"}"`,
-  unknown: message`the ID or the channels of ${"name"} are not known before it starts`,
-  channels: message`${"primary"} has ${"ours"} channels, but ${"standby"} has ${"theirs"}`,
-  logins: message`${"name"} has \`authorization on\`, but ${"other"} has not`,
-  address: message`${"other"} has no address for ${"name"}`,
-  form: message`the address of ${"name"} must be only a scheme, a host and a port`,
-  local: message`for ${"other"}, "${"host"}" is ${"other"} itself, not ${"name"}`,
-  same: message`${"primary"} and ${"standby"} have the same address, ${"url"}`,
-  plain: message`${"name"} accepts only TLS, but its address starts with http://`,
-  certificate: message`${"name"} has \`tls mutual\`, but ${"other"} has no certificate to show`,
+  id: message`primary cluster "${"primary"}" and its standby "${"standby"}" have the same cluster ID, "${"id"}"`,
+  unknown: message`milvusc can't determine the cluster ID or the channels of "${"name"}" before it starts`,
+  channels: message`primary cluster "${"primary"}" has ${"ours"} channels, but its standby "${"standby"}" has
+    ${"theirs"}`,
+  logins: message`cluster "${"name"}" has \`authorization on\`, but "${"other"}" doesn't`,
+  address: message`cluster "${"other"}" has no address at which to reach "${"name"}"`,
+  form: message`the address of cluster "${"name"}" must consist of only a scheme, a host and a port`,
+  local: message`cluster "${"other"}" would resolve "${"host"}" to itself, not to "${"name"}"`,
+  same: message`primary cluster "${"primary"}" and its standby "${"standby"}" have the same address, ${"url"}`,
+  plain: message`cluster "${"name"}" only accepts TLS, but its address starts with http://`,
+  certificate: message`cluster "${"name"}" has \`tls mutual\`, but "${"other"}" has no client certificate`,
 };
 
 type Report = RuleReport<typeof messages>;
@@ -22,8 +23,8 @@ type Report = RuleReport<typeof messages>;
 export const invalidStandby = defineWorkspaceRule({
   code: "invalid-standby",
   severity: "error",
-  summary: "a cluster and its standby do not fit together, or cannot reach each other",
-  why: "Milvus refuses to set up the standby, or accepts it and replicates no data.",
+  summary: "a cluster and its standby are incompatible, or can't reach each other",
+  why: "Milvus will refuse to set up the standby, or will accept it and not replicate any data.",
   help: "See `milvusc explain standby` for what both clusters need.",
   source:
     "milvus-io/milvus pkg/util/replicateutil/config_validator.go, internal/cdc/cluster/milvus_client.go @3.0.0",
@@ -44,7 +45,10 @@ export const invalidStandby = defineWorkspaceRule({
       }
     }
   },
-  yaml: { via: "never", reason: "Clusters are paired by an API call, which no file shows." },
+  yaml: {
+    via: "never",
+    reason: "Clusters are paired through an API call, which doesn't show up in any file.",
+  },
 });
 
 function checkNames(primary: Side, standby: Side, report: Report): void {
@@ -58,36 +62,40 @@ function checkNames(primary: Side, standby: Side, report: Report): void {
       ...place,
       params: { name: unknown.site.name },
       help:
-        "Write `msgChannel.chanNamePrefix` and `rootCoord.dmlChannelNum` as plain values without spaces, " +
-        "and do not use `common.preCreatedTopic`.",
+        "Set `msgChannel.chanNamePrefix` and `rootCoord.dmlChannelNum` to literal " +
+        "values without spaces, and don't use `common.preCreatedTopic`.",
     });
   else if (id !== undefined && id === standby.site.id)
     report("id", {
       ...place,
       params: { ...names, id },
       help:
-        `The ID is the prefix of the channels. Before its first start, give ${names.standby} a \`root-path\` of ` +
-        "its own, or another `msgChannel.chanNamePrefix.cluster`.",
+        `The cluster ID is the prefix of its channel names. Before "${names.standby}" first starts, give ` +
+        "it its own `root-path` or a different `msgChannel.chanNamePrefix.cluster`.",
     });
   if (ours && theirs && ours.count !== theirs.count)
     report("channels", {
       ...place,
       params: { ...names, ours: ours.count, theirs: theirs.count },
-      help: `Write \`config { rootCoord.dmlChannelNum ${ours.count} }\` in ${names.standby}, before its first start.`,
+      help:
+        `Add \`config { rootCoord.dmlChannelNum ${ours.count} }\` in ` +
+        `"${names.standby}" before that cluster first starts.`,
     });
   if (url !== undefined && url === standby.site.url)
     report("same", {
       at: addressPath(standby),
       in: standby.resolved,
       params: { ...names, url },
-      help: "Give each cluster an address that always leads to it, whichever is the primary.",
+      help: "Give each cluster an address that always points to that cluster, whichever one is the primary.",
     });
 }
 
 function checkAddress(one: Side, other: Side, report: Report): void {
   const { name, url } = one.site;
   const params = { name, other: other.site.name };
-  const help = `Write \`address ${name} "http://HOST:PORT"\` in the block of \`standby-of\`, as ${params.other} reaches it.`;
+  const help =
+    `Add \`address ${name} "http://HOST:PORT"\` in the block of ` +
+    `\`standby-of\`, with an address that "${params.other}" can reach.`;
   if (url === undefined) {
     report("address", { at: ["replication"], in: one.resolved, params, help });
     return;
@@ -100,11 +108,14 @@ function checkAddress(one: Side, other: Side, report: Report): void {
     !/^https?:\/\/[^/?#@]+\/?$/.test(url) ||
     (protocol === "http:" && !port && !/:80\/?$/.test(url))
   )
-    report("form", { ...place, help: 'Write it as "https://milvus.example.com:19530".' });
+    report("form", {
+      ...place,
+      help: 'Use an address such as "https://milvus.example.com:19530".',
+    });
   else if (isOwn || isLoopback(host) || /^(?:(?:.*\.)?localhost|0\.0\.0\.0|\[::\])$/.test(host))
     report("local", { ...place, params: { ...params, host }, help });
   else if (protocol === "http:" && one.deployment.tls !== "off")
-    report("plain", { ...place, help: "Write https://." });
+    report("plain", { ...place, help: "Start the address with https://." });
 }
 
 function checkAccess(one: Side, other: Side, report: Report): void {
@@ -115,8 +126,8 @@ function checkAccess(one: Side, other: Side, report: Report): void {
       at: ["authorization"],
       in: one.resolved,
       params,
-      why: `Anybody could read the same data from ${params.other}.`,
-      help: "Write the same `authorization` for both, for example in a common parent.",
+      why: `Anyone could read the same data from cluster "${params.other}".`,
+      help: "Give both clusters the same `authorization`, for example in a parent that they both extend.",
     });
   // One `certificate` serves both clusters, so it is asked for once.
   const isAsked =
@@ -127,6 +138,6 @@ function checkAccess(one: Side, other: Side, report: Report): void {
       at: ["tls"],
       in: one.resolved,
       params,
-      help: "Write `certificate secret NAME` and `ca secret NAME` in the block of `standby-of`.",
+      help: "Add `certificate secret NAME` and `ca secret NAME` in the block of `standby-of`.",
     });
 }

@@ -12,11 +12,11 @@ export const mixedCoordinators = defineRule({
   severity: "error",
   summary: "a cluster has both `mixcoord` and separate coordinators",
   why:
-    "Duplicate coordinators compete for one etcd key. The loser exits with a CompareAndSwap error and keeps " +
-    "restarting.",
+    "Duplicate coordinators compete for the same etcd key. The one that loses " +
+    "will exit with a CompareAndSwap error and keep restarting.",
   help: "Remove either `mixcoord` or the separate coordinators.",
   source: "milvus-io/milvus#28063, #33421",
-  messages: { both: message`mixcoord already runs ${"roles"}` },
+  messages: { both: message`mixcoord already includes ${"roles"}` },
   examples: {
     wrong: "distributed < milvus 2.5.27; mixcoord; rootcoord >",
     right: "distributed < milvus 2.5.27; mixcoord >",

@@ -5,11 +5,11 @@ import { defineRule, message } from "../rule.ts";
 export const replicatedStandalone = defineRule({
   code: "replicated-standalone",
   severity: "error",
-  summary: "a standalone has several replicas",
-  why: "The replicas conflict: all but one exit, or they change the same metadata.",
-  help: "Use a `distributed` cluster to run several processes.",
+  summary: "a standalone instance has several replicas",
+  why: "The replicas will conflict. Either all but one will exit, or they'll all change the same metadata.",
+  help: "Use a `distributed` cluster if you need several replicas.",
   source: "milvus-io/milvus#28063; zilliztech/milvus-helm templates: strategy Recreate",
-  messages: { several: message`a standalone cannot have ${"count"} replicas` },
+  messages: { several: message`a standalone instance can't have ${"count"} replicas` },
   examples: {
     wrong: "expose client off; standalone x2",
     right: "standalone x1",
@@ -28,7 +28,7 @@ export const replicatedStandalone = defineRule({
     via: "program",
     harm: "data",
     isTolerated: true,
-    help: "Run one replica, or a distributed cluster.",
+    help: "Run one replica, or switch to a distributed cluster.",
     examples: {
       wrong: { standalone: "deploy: { replicas: 2 }" },
       right: { standalone: "deploy: { replicas: 1 }" },

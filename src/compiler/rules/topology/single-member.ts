@@ -16,16 +16,17 @@ import { findDroppedCount } from "./dropped-members.ts";
 export const singleMember = defineRule({
   code: "single-member",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "a dependency in production has only one replica",
-  why: "No other replica can take over during a restart or disk failure.",
+  summary: "a data store has only one replica in production",
+  why: "There's no other replica to take over during a restart or disk failure.",
   help: "Add replicas, or use an `external` service.",
   dataWarning: dataWarnings.otherMembers,
   source: "milvus-io/milvus.io src/utils/sizingTool.ts",
   messages: {
-    metadata: message`if the only ${"product"} fails, all Milvus processes lose their session and exit`,
-    objects: message`if the only ${"product"} fails, flushing, loading and index builds stop`,
-    several: message`${"products"} have only one replica each: if one fails, the cluster stops`,
-    queue: message`if the only ${"product"} fails, inserts, deletes and new searches stop`,
+    metadata: message`${"product"} has only one member, so if it fails, all Milvus processes will lose their sessions
+      and exit`,
+    objects: message`${"product"} has only one replica, so if it fails, flushing, loading and index builds will stop`,
+    several: message`${"products"} each have only one replica, so if any of them fails, the cluster will stop`,
+    queue: message`${"product"} has only one replica, so if it fails, inserts, deletes and new searches will stop`,
   },
   examples: {
     wrong: `${distributed}; storage kafka(3) { disk 96Gi }, etcd(1), minio(6) { ${safeMinio} } >`,
@@ -57,7 +58,7 @@ export const singleMember = defineRule({
           at,
           component: firstComponent(deployment, dependency),
           params: { product },
-          help: `Use a cloud's object store, or replace Woodpecker and ${product} with \`${stores}\`.`,
+          help: `Use a cloud object store, or replace Woodpecker and ${product} with \`${stores}\`.`,
           fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets), grown]),
         });
         continue;
@@ -67,7 +68,7 @@ export const singleMember = defineRule({
         continue;
       }
       if (!canGrow) {
-        const help = "Use a product that can have several replicas, or an `external` service.";
+        const help = "Use a product that supports several replicas, or an `external` service.";
         report(kind, {
           at,
           component: firstComponent(deployment, dependency),
@@ -79,7 +80,7 @@ export const singleMember = defineRule({
       }
       const more = `${product}(${count})`;
       // If the statement has an error, `words` may be the whole statement, which must not be replaced.
-      const replace = edit(`write \`${more}\``, (words) =>
+      const replace = edit(`use \`${more}\``, (words) =>
         textOfSpan(words).startsWith(product) ? replaced(words, more) : [],
       );
       report(kind, {
@@ -97,7 +98,7 @@ export const singleMember = defineRule({
     report(other === undefined ? first.kind : "several", {
       at: [],
       params: { product: first.product, products: listed(unwritten.map(({ product }) => product)) },
-      help: `Write \`${statement}\`.`,
+      help: `Use \`${statement}\`.`,
       fixes: isFree ? [addStatements(statement)] : [],
     });
   },
@@ -105,8 +106,8 @@ export const singleMember = defineRule({
     via: "program",
     needs: ["settings"],
     help:
-      "Use a managed service, or several replicas. " +
-      "An object store with replicas needs Kafka or Pulsar as the queue.",
+      "Use a managed service, or run several replicas. A replicated object " +
+      "store needs Kafka or Pulsar as the message queue.",
     examples: {
       wrong: values("etcd: { replicaCount: 1 }"),
       right: values("etcd: { replicaCount: 3 }"),

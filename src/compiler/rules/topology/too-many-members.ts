@@ -7,7 +7,7 @@ import { values } from "../yaml-examples.ts";
 export const tooManyMembers = defineRule({
   code: "too-many-members",
   severity: "warning",
-  summary: "a dependency has more replicas than recommended",
+  summary: "a data store has more replicas than recommended",
   why: "More replicas need more coordination, which can slow writes down.",
   help: "Use fewer replicas.",
   dataWarning: dataWarnings.otherMembers,

@@ -12,12 +12,14 @@ const key = groupKeys.replicas;
 export const unloadableReplicas = defineRule({
   code: "unloadable-replicas",
   severity: "error",
-  summary: "collections are to have more replicas than there are nodes",
-  why: "Each replica needs a query node, and from 2.6 on a streaming node, of its own. Milvus refuses the load.",
-  help: "Remove the key, or make the cluster `distributed`.",
+  summary: "collections are set to have more in-memory replicas than there are nodes",
+  why:
+    "Each in-memory replica needs its own query node and, in Milvus 2.6 and later, its " +
+    "own streaming node. Milvus will refuse to load the collection.",
+  help: "Remove the setting, or make the cluster `distributed`.",
   source: "milvus-io/milvus internal/querycoordv2/utils/meta.go; milvus-io/milvus#46925",
   messages: {
-    few: message`each collection is to be loaded as ${"copies"} replicas, but the cluster has only ${"nodes"}`,
+    few: message`each collection is set to have ${"copies"} in-memory replicas, but the cluster only has ${"nodes"}`,
   },
   examples: {
     wrong: "distributed < querynode x4 { copies 2 }; streamingnode x1 >",
@@ -42,7 +44,7 @@ export const unloadableReplicas = defineRule({
         nodes: listed(few.map(({ role, group, count }) => `${nameInGroup(role, group)} x${count}`)),
       },
       ...(deployment.mode === "distributed" && {
-        help: `Write \`${enough}\`, or lower the number.`,
+        help: `Use \`${enough}\`, or lower the number of in-memory replicas.`,
       }),
     });
   },
@@ -50,7 +52,7 @@ export const unloadableReplicas = defineRule({
     via: "program",
     needs: ["version", "settings"],
     isTolerated: true,
-    help: "Lower the number, or add query nodes.",
+    help: "Lower the number of in-memory replicas, or add query nodes.",
     examples: {
       wrong: values(userYaml("queryCoord: { clusterLevelLoadReplicaNumber: 2 }")),
       right: values(

@@ -10,11 +10,13 @@ import { manifests } from "../yaml-examples.ts";
 export const unsafeAutoscaling = defineRule({
   code: "unsafe-autoscaling",
   severity: "error",
-  summary: "a role that cannot follow its load has a range of replicas",
-  why: "Only one coordinator or standalone works at a time, and writes wait whenever a streaming node comes or goes.",
-  help: `Write a fixed number. A range is for ${autoscalingRoles.join(", ")}.`,
+  summary: "a role that can't be autoscaled has a range of replicas",
+  why:
+    "Only one coordinator or standalone instance is active at a time, and writes " +
+    "pause whenever a streaming node is added or removed.",
+  help: `Use a fixed number of replicas. Only these roles accept a range: ${autoscalingRoles.join(", ")}.`,
   source: "milvus-io/milvus configs/milvus.yaml (enableActiveStandby, streaming.walBalancer)",
-  messages: { role: message`${"role"} cannot be scaled automatically` },
+  messages: { role: message`"${"role"}" can't be autoscaled` },
   examples: {
     wrong: "distributed < streamingnode x2..4; target k8s { } >",
     right: "distributed < querynode x2..8; target k8s { } >",
@@ -30,7 +32,7 @@ export const unsafeAutoscaling = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Remove the autoscaler. Only proxies and query, data and index nodes can follow their load.",
+    help: "Remove the autoscaler. Only proxies, query nodes, data nodes and index nodes can be autoscaled.",
     examples: {
       wrong: manifests("", "", autoscaler(4)),
       right: manifests("", "", autoscaler(1)),

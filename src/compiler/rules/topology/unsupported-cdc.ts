@@ -13,16 +13,19 @@ const replacements: Readonly<Record<string, string>> = {
 export const unsupportedCdc = defineRule({
   code: "unsupported-cdc",
   severity: "error",
-  summary: "the role `cdc`, which copies data to a standby, cannot work in this cluster",
-  why: "Milvus accepts a standby, but replicates no data to it.",
-  help: "Use Milvus 2.6.17 or later, one `cdc`, and no store that is a folder of the standalone.",
+  summary: "the `cdc` role, which replicates data to a standby, can't work in this cluster",
+  why: "Milvus will accept a standby, but won't replicate any data to it.",
+  help:
+    "Use Milvus 2.6.17 or later, a single `cdc` replica, and no data " +
+    "store that is embedded in the standalone instance.",
   source:
     "milvus-io/milvus internal/util/streamingutil/util/wal_selector.go, pkg/util/paramtable/service_param.go " +
     "@3.0.0; #49533; zilliztech/milvus-helm values.yaml (cdc.replicas)",
   messages: {
-    version: message`${"what"} needs Milvus ${"first"} or later, not ${"version"}`,
-    replicas: message`cdc cannot have more than one replica`,
-    inside: message`cdc is a process of its own, and does not start with "storage ${"product"}"`,
+    version: message`${"what"} needs Milvus ${"first"} or later, but this cluster runs ${"version"}`,
+    replicas: message`\`cdc\` can't have more than one replica`,
+    inside: message`\`cdc\` runs as a separate process, so it won't start with \`storage ${"product"}\`, which is
+      embedded in Milvus`,
   },
   examples: { wrong: "storage rocksmq; cdc", right: "storage woodpecker; cdc" },
   check({ deployment, report }) {
@@ -32,7 +35,7 @@ export const unsupportedCdc = defineRule({
     const [what, first] = replication ? ["a standby", firstWithStandby] : ["cdc", firstWithCdc];
     const see = [{ at: ["components", cdc.name] as const, message: "cdc is added here" }];
     if (!isAtLeast(version, first)) {
-      const help = "Upgrade the cluster first: see `milvusc explain upgrades`.";
+      const help = "Upgrade the cluster first. See `milvusc explain upgrades`.";
       report("version", { at: ["milvusVersion"], params: { what, first, version }, see, help });
       return;
     }
@@ -40,7 +43,7 @@ export const unsupportedCdc = defineRule({
       report("replicas", {
         at: ["components", cdc.name, "count"],
         why: "Each replica would copy all channels.",
-        help: "Remove the number.",
+        help: "Remove the replica count.",
       });
     for (const { kind, product } of dependencies) {
       const other = replacements[product];
@@ -55,5 +58,5 @@ export const unsupportedCdc = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "The files of one cluster do not show whether it has a standby." },
+  yaml: { via: "never", reason: "One cluster's YAML files don't show whether it has a standby." },
 });

@@ -4,11 +4,13 @@ import { defineRule, message } from "../rule.ts";
 export const unusedSpread = defineRule({
   code: "unused-spread",
   severity: "warning",
-  summary: "`spread` is set for a single process",
-  why: "Spreading needs at least two processes.",
-  help: "Use more replicas, or remove `spread`.",
+  summary: "`spread` is set on a component with only one replica",
+  why: "Spreading needs at least two replicas.",
+  help: "Add replicas, or remove `spread`.",
   source: "kubernetes.io/docs concepts/scheduling-eviction/topology-spread-constraints",
-  messages: { single: message`"spread ${"what"}" has no effect: there is only one ${"component"}` },
+  messages: {
+    single: message`\`spread ${"what"}\` has no effect, because ${"component"} has only one replica`,
+  },
   examples: {
     wrong: "distributed < querynode { spread zone }; target k8s { } >",
     right: "distributed < querynode x2 { spread zone }; target k8s { } >",
@@ -28,5 +30,8 @@ export const unusedSpread = defineRule({
       });
     }
   },
-  yaml: { via: "never", reason: "It is about the statement `spread`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `spread` statement, which only cluster files have.",
+  },
 });

@@ -16,7 +16,7 @@ export function changeContainer(
   const { workload, container, at } = pulled;
   refuseVariable(at);
   if (textAt(container, "imagePullPolicy") === "Never")
-    throw new Unfixable(`the image of ${workload.name} is not pulled from a registry`);
+    throw new Unfixable(`the image for "${workload.name}" isn't pulled from a registry`);
 
   // All containers of a pod are replaced together.
   const replaces = [...view.workloads, ...view.neighbours].filter(
@@ -61,6 +61,7 @@ function findCallOfMinio({ workload, container }: PulledImage): Span | undefined
   if (call && !another && /\bminio +server\b/.test(line)) return call;
 
   throw new Unfixable(
-    `${workload.name} has its own start command: write ${siloImage}, and call \`silo\` in place of \`minio\``,
+    `"${workload.name}" has a custom start command, so you need to switch it to ` +
+      `${siloImage} yourself and run \`silo\` instead of \`minio\``,
   );
 }

@@ -35,12 +35,16 @@ export const fixCredentialMismatch: Fixer = ({ view, roles, servers, finding }) 
   const fields = roles.map((role) => {
     const own = Object.keys(variables).find((name) => get(role.node, "environment", name));
     const hasList = layersOf(view, role).some((layer) => get(layer, "environment")?.items);
-    if (own && hasList) throw new Unfixable(`${role.name} has another ${own} in a list`, noCaution);
+    if (own && hasList)
+      throw new Unfixable(
+        `"${role.name}" already sets ${own} to a different value in a list`,
+        noCaution,
+      );
     return addVariables(view, role, variables);
   });
   return {
-    title: `give ${namesOf(roles)} the login of ${server.name}`,
-    warning: `Milvus gets the root login of ${server.name}, which opens all of its buckets.`,
+    title: `give ${namesOf(roles)} the credentials for "${server.name}"`,
+    warning: `Milvus will use the root credentials for "${server.name}", which give access to all of its buckets.`,
     fields,
   };
 };
@@ -50,7 +54,9 @@ function refuseOwnUser({ login }: Store, server: Workload): void {
   const user = currentText(login?.user) || defaultLogin;
   const isRoot = user === currentText(serverCredential(server, "user"));
   if (user !== defaultLogin && !isRoot)
-    throw new Unfixable(`Milvus has a user of its own, which may exist in ${server.name}`);
+    throw new Unfixable(
+      `Milvus logs in with its own user, which may already exist in "${server.name}"`,
+    );
 }
 
 /** Returns a part of MinIO's login as the file writes it, so that a variable stays a variable. */
@@ -59,7 +65,7 @@ function writtenLogin(server: Workload, side: (typeof sides)[number]): string {
   const name = names.find((candidate) => server.variables.get(candidate)?.value.text);
   if (name === undefined) return defaultLogin;
   if (server.variables.get(name)?.isShared)
-    throw new Unfixable(`${server.name} takes its login from an env_file`, noCaution);
+    throw new Unfixable(`"${server.name}" reads its credentials from an \`env_file\``, noCaution);
 
   // If the variable is not set, MinIO uses its default, but Milvus would log in with an empty text.
   const written = textAt(server.node, "environment", name) ?? `$${name}`;

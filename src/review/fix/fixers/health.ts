@@ -49,7 +49,7 @@ function workingHealthOf(context: LintContext, server: Workload): Health {
       variables.has("http_proxy") && !/localhost/.test(option("no_proxy") || option("NO_PROXY"));
     if (listening && isReachable && !isProxied) return health;
     throw new Unfixable(
-      `the usual health check may not reach ${name}, because of its address, TLS or start script`,
+      `the standard health check may not be able to reach "${name}", due to its address, TLS or start script`,
     );
   };
 
@@ -80,7 +80,10 @@ function workingHealthOf(context: LintContext, server: Workload): Health {
     );
   }
 
-  throw new Unfixable(`milvusc knows no health check that the image of ${name} can run`, noCaution);
+  throw new Unfixable(
+    `milvusc doesn't know a health check that works with the image for "${name}"`,
+    noCaution,
+  );
 }
 
 export function workingTestOf(context: LintContext, server: Workload): readonly string[] {
@@ -96,7 +99,7 @@ function addHealthCheck(context: LintContext, server: Workload): FieldEdit {
     layersOf(context.view, server).some((layer) => layer.fields?.has("healthcheck")) ||
     get(server.node, "healthcheck")
   )
-    throw new Unfixable(`the health check of ${server.name} is turned off on purpose`);
+    throw new Unfixable(`the health check for "${server.name}" is explicitly turned off`);
 
   const health = workingHealthOf(context, server);
   const healthcheck = {
@@ -121,7 +124,7 @@ function setInHealthCheck(
   const checks = layersOf(view, server).flatMap((layer) => get(layer, "healthcheck") ?? []);
   const check = checks.findLast((written) => get(written, key)) ?? checks.at(-1);
   if (check === undefined)
-    throw new Unfixable(`${server.name} inherits its health check`, noCaution);
+    throw new Unfixable(`"${server.name}" inherits its health check`, noCaution);
 
   const { at } = get(check, key) ?? check;
   return serviceEdit(server, "healthcheck", at, ...setEntries(check, { [key]: value }));
@@ -161,8 +164,8 @@ function quickenHealthCheck(view: View, server: Workload): readonly FieldEdit[] 
   const interval = secondsOf(server, "interval", 30) || 30;
   if (interval > longestShortenedSeconds)
     throw new Unfixable(
-      `Milvus could wait ${interval} seconds for the first health check of ${server.name}: ` +
-        "shorten its `interval`, or add `start_period` and `start_interval`",
+      `Milvus could wait ${interval} seconds for the first health check of "${server.name}", unless ` +
+        "you shorten its `interval` or add `start_period` and `start_interval`",
     );
 
   const retries = Number(textAt(server.node, "healthcheck", "retries") ?? 3);
@@ -245,7 +248,7 @@ export const fixUnorderedStart: Fixer = (context) => {
   const steps = [
     unchecked.length > 0 && `add a health check to ${namesOf(unchecked)}`,
     slow.length > 0 && `check ${namesOf(slow)} every ${awaitedSeconds} seconds`,
-    `let Milvus wait for ${namesOf(late)}`,
+    `make Milvus wait for ${namesOf(late)}`,
   ];
   return { title: steps.filter(Boolean).join("; "), fields: [...checks, ...waits] };
 };
@@ -266,7 +269,7 @@ function findMixedLists(
   const layers = layersOf(view, role);
   const awaited = (role.waitsFor ?? []).map(({ workload }) => workload);
   if (isMixed(awaited) && layers.some((layer) => get(layer, "extends")))
-    throw new Unfixable(`${role.name} may inherit a part of \`depends_on\``, noCaution);
+    throw new Unfixable(`"${role.name}" may inherit part of its \`depends_on\``, noCaution);
 
   return layers.filter((layer) => isMixed(itemsAt(layer, "depends_on").map(({ value }) => value)));
 }
@@ -278,7 +281,7 @@ function layerForWait(view: View, role: Workload, server: Workload): YamlNode {
   const startsWithRole =
     needed.length === 0 || (own.length > 0 && own.every((name) => needed.includes(name)));
   if (!startsWithRole && !get(role.node, "depends_on")?.fields?.has(server.name))
-    throw new Unfixable(`${server.name} and ${role.name} have different profiles`);
+    throw new Unfixable(`"${server.name}" and "${role.name}" have different \`profiles\``);
 
   const documents = documentsOf(view);
   const has = (key: string) => (document: YamlNode) => get(document, "services", server.name, key);
@@ -298,7 +301,7 @@ function layerForWait(view: View, role: Workload, server: Workload): YamlNode {
   const layer = layers.findLast(decides) ?? layers[0];
   if (layer === undefined)
     throw new Unfixable(
-      `the health check of ${server.name} belongs in a later file than ${role.name}`,
+      `the health check for "${server.name}" belongs in a later Compose file than the one that defines "${role.name}"`,
     );
   return layer;
 }

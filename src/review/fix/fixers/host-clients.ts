@@ -29,12 +29,15 @@ export function refuseClientsOfHostPort(context: LintContext, server: Workload, 
   for (const client of [...view.workloads, ...view.neighbours]) {
     const source = findAddressOfHost(view, client, server, currentText(port.published));
     if (source)
-      throw new Unfixable(`${source} of ${client.name} may use this port through the host`);
+      throw new Unfixable(
+        `${source} in "${client.name}" may connect to this port through the host`,
+      );
 
     const hasReadFile = [...client.variables.values()].some(({ isShared }) => isShared);
     if (servesData && mayBeClient(client, server) && get(client.node, "env_file") && !hasReadFile)
       throw new Unfixable(
-        `the env_file of ${client.name} is missing or empty here, and may use this port through the host`,
+        `the \`env_file\` for "${client.name}" is missing or empty here, so milvusc ` +
+          "can't tell whether it connects to this port through the host",
       );
   }
 }

@@ -22,18 +22,18 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
   const { name: series, newest } = lineOf(version);
   if (vulnerabilitiesOf(version).every(({ fixedIn }) => fixedIn === undefined))
     throw new Unfixable(
-      `no release of Milvus ${series} has the fix: see \`milvusc explain upgrades\``,
+      `no Milvus ${series} release has the fix (see \`milvusc explain upgrades\`)`,
       noCaution,
     );
   if (view.values?.take("components", "version"))
-    throw new Unfixable("`components.version` names the version too");
+    throw new Unfixable("`components.version` also sets the version");
 
   const roles = view.workloads.filter(({ product }) => product === "milvus");
   const fields = [...roles, ...findOwnerJobs(view)].map((role) => {
     const image = currentText(role.image);
     if (!isPlainRelease(image, version))
       throw new Unfixable(
-        `the image of ${role.name} is not the plain release ${version}`,
+        `"${role.name}" doesn't use the standard image tag for Milvus ${version}`,
         noCaution,
       );
     return changeImage(view, role, withRelease(image, releaseOf(image).replace(version, newest)));
@@ -41,8 +41,8 @@ export const fixKnownVulnerability: Fixer = ({ view, version, marks }) => {
 
   const formatChange = formatChangeBetween(version, newest);
   const reason = formatChange
-    ? `${formatChange}, so you cannot go back`
-    : "Milvus does not promise a way back";
+    ? `${formatChange}, so you won't be able to downgrade`
+    : "Milvus doesn't guarantee that you can downgrade";
   return {
     title: `upgrade Milvus from ${version} to ${newest}`,
     warning: `Make a backup first: ${reason}.`,
@@ -56,11 +56,11 @@ export const fixAttuVersion: Fixer = ({ view, servers, version, marks }) => {
 
   const release = releaseOf(imageOf("attu", lineName(version)));
   if (lineName(release) !== lineName(version) || !release.startsWith("2."))
-    throw new Unfixable(`Attu ${release} needs other settings than this release`);
+    throw new Unfixable(`Attu ${release} needs different settings from your current version`);
 
   return {
     title: `use Attu ${release}`,
-    warning: `Attu ${release} may not work with another Milvus that you open in it.`,
+    warning: `Attu ${release} may not work with other Milvus instances that you open in it.`,
     fields: [changeImage(view, attu, withRelease(currentText(attu.image), release))],
   };
 };
@@ -74,9 +74,9 @@ export function changeImage(view: View, workload: Workload, image: string): Fiel
   const [old, at] = [currentText(workload.image), workload.image?.at];
   const isDefaultOfVariable = workload.image?.text.replace(/^\$\{\w+:?-/, "") === `${old}}`;
   if (at && !isDefaultOfVariable) refuseVariable(at);
-  if (old.includes("@")) throw new Unfixable(`the image of ${name} is pinned by a digest`);
+  if (old.includes("@")) throw new Unfixable(`the image for "${name}" is pinned to a digest`);
   if (get(node, "build") || textAt(node, "pull_policy") === "never")
-    throw new Unfixable(`the image of ${name} is not pulled from a registry`);
+    throw new Unfixable(`the image for "${name}" isn't pulled from a registry`);
 
   if (at && view.target === "compose")
     return serviceEdit(workload, "image", at, replaceWithin(at, old, image));

@@ -38,7 +38,7 @@ export const fixHostPort: Fixer = (context) => {
   const subject = `port ${numbers} of ${namesOf([...new Set(open.map(({ server }) => server))])}`;
   return {
     title: `publish ${subject} on ${loopback} only`,
-    warning: `Other hosts can no longer reach ${subject}.`,
+    warning: `Other hosts will no longer be able to reach ${subject}.`,
     fields: open.flatMap(({ server, port }) => bindToLoopback(context, server, port)),
   };
 };
@@ -49,16 +49,18 @@ function bindToLoopback(context: FixContext, server: Workload, port: Port): read
     ({ at }) =>
       at.source.name === port.at.source.name && at.start <= port.at.start && port.at.start < at.end,
   );
-  if (marked === undefined) throw new Unfixable(`${server.name} inherits this port`, noCaution);
+  if (marked === undefined) throw new Unfixable(`"${server.name}" inherits this port`, noCaution);
 
   refuseVariable(marked.at);
-  if (port.address) throw new Unfixable(`the address ${port.address.text} is chosen on purpose`);
+  if (port.address) throw new Unfixable(`the address ${port.address.text} was chosen on purpose`);
   refuseClientsOfHostPort(context, server, port);
 
   const isAttu3 =
     server.product === "attu" && releaseOf(currentText(server.image)).startsWith("3.");
   if (isAttu3 && server.mounts.length === 0)
-    throw new Unfixable(`${server.name} has no volume, and may lose its users with its container`);
+    throw new Unfixable(
+      `"${server.name}" has no volume, so recreating its container may lose Attu's user accounts`,
+    );
 
   // Compose makes one port of equal entries in several files, but only as long as they are equal.
   return entries
@@ -91,11 +93,13 @@ export const fixServiceType: Fixer = ({ view, servers, marks, finding: { primary
   const [dependent] = entriesAt(view.root, ...path.slice(0, -1)).filter(
     ([key, { value }]) => /^(?:nodePort|loadBalancer|external)/.test(key) && value,
   );
-  if (dependent) throw new Unfixable(`\`${dependent[0]}\` needs this type of Service`);
+  if (dependent) throw new Unfixable(`\`${dependent[0]}\` requires the current Service type`);
 
   return {
-    title: `give ${server.name} a Service of type ClusterIP`,
-    warning: `Clients outside Kubernetes can no longer reach ${server.name}, and its external address is released.`,
+    title: `change the Service for "${server.name}" to ClusterIP`,
+    warning:
+      "Clients outside Kubernetes will no longer be able to reach " +
+      `"${server.name}", and its external address will be released.`,
     fields: [{ path, replaces: [], at: primary, edits: [replaceValue(type, "ClusterIP")] }],
   };
 };

@@ -32,12 +32,14 @@ function refuseShortLived(
 ): void {
   if (environment === "production") return;
   if (environment === "test" || shortLived.test(pathInRepository(file)))
-    throw new Unfixable("a stack for tests, CI or examples should not start again after a reboot");
+    throw new Unfixable(
+      "this looks like a stack for tests, CI or examples, which shouldn't restart after a reboot",
+    );
 
   const services = [...view.workloads, ...view.neighbours];
   if (services.every(({ restart }) => currentText(restart) === "no"))
     throw new Unfixable(
-      "no service has a restart policy, so only `--as production` adds one",
+      "no service has a restart policy, and in that case milvusc only adds one with `--as production`",
       noCaution,
     );
 }
@@ -53,7 +55,7 @@ export const fixMissingRestartPolicy: Fixer = (context) => {
   const fields = lacking.map((server) => {
     if (server.restart.at) {
       refuseVariable(server.restart.at);
-      throw new Unfixable(`restarts of ${server.name} are turned off on purpose`);
+      throw new Unfixable(`restarts are explicitly turned off for "${server.name}"`);
     }
     const layer = findLayer(view, server, ({ tag }) => tag);
     refuseShortLived(context, layer.at.source);
@@ -83,10 +85,10 @@ export const fixUnboundedEtcd: Fixer = ({ view, servers, unread, marks }) => {
     const { ETCD_AUTO_COMPACTION_MODE: usualMode, ...retention } = etcdCompaction;
     const mode = etcdOption(member, "auto-compaction-mode");
     if (mode && mode.text !== usualMode)
-      throw new Unfixable(`${member.name} has its own mode of compaction`);
+      throw new Unfixable(`"${member.name}" has a custom compaction mode`);
     return addVariables(view, member, mode ? retention : etcdCompaction);
   });
-  return { title: `let ${namesOf(members)} compact old revisions`, fields };
+  return { title: `turn on auto-compaction for ${namesOf(members)}`, fields };
 };
 
 export function addVariables(
@@ -120,7 +122,7 @@ export const fixAdvertisedLoopback: Fixer = (context) => {
   const port = Number(/^http:\/\/[\w.-]+:(\d+)$/.exec(urls.text)?.[1]);
   if (!listeningOf(context, server)?.client.includes(port))
     throw new Unfixable(
-      `${server.name} advertises several addresses, TLS or another port`,
+      `"${server.name}" advertises several addresses, uses TLS, or advertises a different port`,
       noCaution,
     );
 
@@ -129,16 +131,16 @@ export const fixAdvertisedLoopback: Fixer = (context) => {
     /advertise-client-urls/.test(String(get(server.node, key)?.value));
   const key = ["command", "entrypoint"].find(holdsAddress) ?? "environment";
   return {
-    title: `let ${server.name} advertise http://${server.name}:${port}`,
+    title: `make "${server.name}" advertise http://${server.name}:${port}`,
     warning: server.ports.some(({ target }) => target === port)
-      ? `Clients outside Docker cannot follow the address that ${server.name} advertises.`
+      ? `Clients outside Docker won't be able to use the address that "${server.name}" advertises.`
       : undefined,
     fields: [serviceEdit(server, key, at, replaceWithin(at, advertisedHost, server.name))],
   };
 };
 
 export const fixDeletedClaims: Fixer = ({ view, marks }) => ({
-  title: "write `pvcDeletion: false`",
+  title: "set `pvcDeletion: false`",
   fields: leavesOf(view.root)
     .filter(([, { at, keyAt }]) => marks(at) || marks(keyAt))
     .map(([path, node]) => ({

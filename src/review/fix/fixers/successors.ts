@@ -17,7 +17,7 @@ import type { View } from "../../../compiler/read/view.ts";
 import { membersOf } from "../../../compiler/rules/view-queries.ts";
 import { noCaution, Unfixable } from "../editor.ts";
 
-const nameTheChart = "name it with --chart VERSION, which `helm list` shows";
+const nameTheChart = "pass your version (shown by `helm list`) with `--chart VERSION`";
 
 export function chooseSuccessor(
   view: View,
@@ -35,23 +35,24 @@ export function chooseSuccessor(
 
   if (successor === undefined)
     throw new Unfixable(
-      `no public image is known to read the data of ${image}: copy the objects into a new store`,
+      `no public image is known to read the data written by ${image}, so you ` +
+        "need to copy the objects into a new object store",
       noCaution,
     );
   if (!keepsNothing && hasOldFormat(releaseOf(image)))
-    throw new Unfixable(`${image} is too old for an upgrade without a test`);
+    throw new Unfixable(`${image} is too old to upgrade without testing first`);
 
   // Only the first charts for Milvus 2.2 have such a MinIO. Without a sign of that Milvus, the warning suffices.
   if (possibleTags?.some(hasOldFormat) && view.milvus.kind !== "unknown")
-    throw new Unfixable(`the chart's version decides which image reads the data: ${nameTheChart}`);
+    throw new Unfixable(`the right image depends on the chart version, so ${nameTheChart}`);
   return view.target === "operator" ? siloImage : successor;
 }
 
 export function describeOperators(successor: string): string {
   return successor === siloImage
-    ? `; it fits operators before and since ${firstSiloOperator}`
-    : `; it fits operators before ${firstSiloOperator} and the stores that they installed, ` +
-        `but a new store of a later one needs ${siloImage}`;
+    ? ` (works with Milvus Operator versions both before and after ${firstSiloOperator})`
+    : ` (works with Milvus Operator versions before ${firstSiloOperator} and the object stores that ` +
+        `they installed, but a new object store from a later operator needs ${siloImage})`;
 }
 
 /** Returns undefined for a copy of the same release. */
@@ -65,16 +66,21 @@ export function describeRisk(
   const isOfUnknownChart =
     possibleTags && view.chart && compareVersions(view.chart.text, firstChartWithQuay) > 0;
   if (isSameRelease(image, successor) && isOfUnknownChart)
-    return `milvusc does not know the images of chart ${view.chart?.text}: check that you run no newer release.`;
+    return (
+      `milvusc doesn't know which images Helm chart ${view.chart?.text} uses, so ` +
+      "check that you aren't already running a newer release."
+    );
   if (isSameRelease(image, successor)) return undefined;
   if (isClientImage(image))
-    return "Try your scripts: this client is newer, and lacks `mc config` and `mc policy`.";
+    return "Test your scripts, because this client is newer and no longer has `mc config` or `mc policy`.";
 
   const isMinio = originOf(image) === "minio";
   return [
     describeDataRisk(image, successor, possibleTags),
-    membersOf(view, workload) > 1 && isMinio && "Restart all members together.",
-    possibleTags && view.isChartAssumed && `The chart's version is assumed: ${nameTheChart}.`,
+    membersOf(view, workload) > 1 && isMinio && "Restart all replicas at the same time.",
+    possibleTags &&
+      view.isChartAssumed &&
+      `milvusc had to assume a chart version, so ${nameTheChart}.`,
   ]
     .filter(Boolean)
     .join(" ");

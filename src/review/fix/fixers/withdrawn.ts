@@ -62,12 +62,12 @@ export const fixUnavailableImage: Fixer = ({ view, finding, marks, isDisposable 
 function replaceImage(view: View, user: WithdrawnImage, successor: string): readonly FieldEdit[] {
   const { image, workload, container, valuesPath } = user;
   if (image.includes("@"))
-    throw new Unfixable(`the image of ${workload.name} is pinned by a digest`);
+    throw new Unfixable(`the image for "${workload.name}" is pinned to a digest`);
   if (container) return changeContainer(view, user, successor);
   if (valuesPath === undefined) return [changeImage(view, workload, successor)];
 
   if (textAt(view.root, ...valuesPath, "pullPolicy") === "Never")
-    throw new Unfixable(`the image of ${workload.name} is not pulled from a registry`);
+    throw new Unfixable(`the image for "${workload.name}" isn't pulled from a registry`);
   return [changeImageValues(view, workload, valuesPath, successor)];
 }
 
@@ -79,13 +79,14 @@ function refuseMisfitOfSilo({ workload, container }: WithdrawnImage): void {
   const isPlain = /^(?:minio )?server\b/.test(command.map(currentText).join(" "));
   if (!container && (!isPlain || get(node, "entrypoint")))
     throw new Unfixable(
-      `${name} has its own start command: write ${siloImage}, and call \`silo\` in place of \`minio\``,
+      `"${name}" has a custom start command, so you need to switch it to ` +
+        `${siloImage} yourself and run \`silo\` instead of \`minio\``,
     );
 
   const inHome = mounts.find(({ path }) => path.startsWith("/root/"));
   if (inHome)
     throw new Unfixable(
-      `${siloImage} reads the data of ${name}, but may ignore ${inHome.path}: its home folder is /tmp`,
+      `${siloImage} can read the data of "${name}", but may ignore ${inHome.path} since its home folder is /tmp`,
     );
 }
 
@@ -93,8 +94,8 @@ function refuseFormerCommands({ workload, container, valuesPath }: WithdrawnImag
   const { name, command } = workload;
   if (valuesPath)
     throw new Unfixable(
-      "the jobs of MinIO's chart run `mc config`, which current clients lack: " +
-        "turn off its buckets and monitors, or copy the image into a registry of your own",
+      "the jobs in MinIO's Helm chart run `mc config`, which current clients no longer have, so you need " +
+        "to turn off the chart's buckets and monitors or copy the image to your own registry",
     );
 
   const words = container
@@ -104,7 +105,8 @@ function refuseFormerCommands({ workload, container, valuesPath }: WithdrawnImag
   const former = formerClientCommands.find(({ old }) => script.includes(` ${old}`));
   if (former)
     throw new Unfixable(
-      `${name} runs \`mc ${former.old}\`, which current clients lack: change it to \`mc ${former.now}\` first`,
+      `"${name}" runs \`mc ${former.old}\`, which current clients no ` +
+        `longer have, so change it to \`mc ${former.now}\` first`,
     );
 }
 
@@ -112,6 +114,6 @@ function refuseKafkaWithZookeeper({ name, image, variables }: Workload): void {
   const needsZookeeper = [...variables.keys()].some((key) => key.endsWith("ZOOKEEPER_CONNECT"));
   if (needsZookeeper && !/\d/.test(releaseOf(currentText(image))))
     throw new Unfixable(
-      `the newest Kafka cannot use ZooKeeper: first write the release that ${name} runs`,
+      `the newest Kafka can't use ZooKeeper, so first pin "${name}" to the release that it's running now`,
     );
 }
