@@ -224,7 +224,7 @@ export function unusedAllowances(
       at,
       params: { code: allowance.code },
       // Not a safe fix: with another environment or other targets, the `allow` may be needed.
-      fixes: remove("it")(at),
+      fixes: remove("the statement")(at),
     });
   }
   return diagnostics;
@@ -238,7 +238,7 @@ function formerCodes(about: Resolved): Finding[] {
   for (const allowance of deployment.allowances.filter(({ code }) => isFormerCode(code))) {
     const { code, component } = allowance;
     const at = origins.placeOf(allowedCodePath(allowance));
-    const removal = remove("it")(origins.placeOf(allowancePath(allowance)));
+    const removal = remove("the statement")(origins.placeOf(allowancePath(allowance)));
     const current = renamedCodes.get(code);
     if (current === undefined) {
       const params = { code, reason: removedCodes.get(code) as string };

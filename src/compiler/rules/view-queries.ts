@@ -28,7 +28,7 @@ export function membersOf({ stores }: View, { name, count }: Workload): number {
 }
 
 export function namesOf(workloads: readonly Workload[]): string {
-  const names = workloads.map(({ name }) => name);
+  const names = workloads.map(({ name }) => `"${name}"`);
   return listed(names.length > 5 ? [...names.slice(0, 4), `${names.length - 4} more`] : names);
 }
 
@@ -36,7 +36,7 @@ interface Lack {
   readonly first: Workload;
   readonly at: Span;
   readonly component: string;
-  /** `etcd and minio have`. */
+  /** `"etcd" and "minio" have`. */
   readonly params: { readonly subject: string };
 }
 

@@ -68,7 +68,7 @@ function withSizeWarning(result: LintResult): LintResult {
   const [first] = result.diagnostics;
   if (first?.code !== "oversized-yaml") return result;
 
-  const reason = first.message.replace(/^the file/, "it");
+  const reason = first.message;
   return {
     ...unreadResult({ path: first.primary.source.name, reason, isOversized: true }),
     sources: result.sources,

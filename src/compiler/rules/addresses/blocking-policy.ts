@@ -57,7 +57,7 @@ export const blockingPolicy = defineFileRule({
       report("blocked", {
         at: spanOfNode(get(found, "spec", direction ?? "") ?? get(found, "spec") ?? found),
         component: from.component,
-        params: { policy: titleOf(found), from: from.name, to: to?.name ?? "DNS", port },
+        params: { policy: titleOf(found), from: from.name, to: to ? `"${to.name}"` : "DNS", port },
         help: `Add an \`${direction}\` rule that allows the connection.`,
       });
     }

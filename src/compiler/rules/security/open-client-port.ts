@@ -37,7 +37,7 @@ export function clientPortLabels(
 
   const at = publicationPath(client);
   const isGuarded = deployment.authorization || deployment.tls === "mutual";
-  const message = `port ${client.port} is open too, and without authentication anyone can use it to access every collection`;
+  const message = `port ${client.port} is open too, and lets anyone access every collection without authentication`;
   return isGuarded || written(at) === undefined ? [] : [{ at, message }];
 }
 

@@ -48,7 +48,7 @@ export function sharersOf(
       at: role.at,
       other,
       store,
-      params: { names: names.join(" and "), address },
+      params: { names: names.map((name) => `"${name}"`).join(" and "), address },
       severity: "warning",
     };
   });

@@ -34,7 +34,12 @@ export const tooManyCopies = defineRule({
         if (count === undefined || !(copies > count)) continue;
         report("more", {
           ...atVariable(component.name, variable),
-          params: { variable, copies, holder: nameOf(storedBy), members: counted(count, "member") },
+          params: {
+            variable,
+            copies,
+            holder: nameOf(storedBy),
+            members: counted(count, "replica"),
+          },
         });
       }
     }

@@ -56,7 +56,7 @@ export const missingStoreChoice = defineRule({
     } else if (missing.length > 0) {
       report("settings", {
         at,
-        params: { store, settings: missing.map((setting) => `"${setting}"`).join(" and ") },
+        params: { store, settings: missing.map((setting) => `\`${setting}\``).join(" and ") },
         why:
           "Other object stores sync and heal by default. Turning that on restarts the " +
           "replicas, and Woodpecker loses rows if they restart one at a time.",

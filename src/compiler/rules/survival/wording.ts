@@ -23,13 +23,13 @@ export function lossText({ unit, domains = usualDomains }: Loss): string {
   return unit === "process" ? "one process" : `one of ${domains} ${unit}s`;
 }
 
-/** `writes stop`. Of a store, it names only the writes: searches that need no fresh rows may go on. */
+/** `writes will stop`. Of a store, it names only the writes: searches that need no fresh rows may go on. */
 export function effectText({ cause, services, isReload }: Failure): string {
   if (cause === "quorum") return "writes will stop";
   return `${listed(services)} ${isReload ? "may stop" : "will stop"}`;
 }
 
-/** `minio keeps 2 of 4 members, and needs 3`. */
+/** `minio would have 2 of its 4 replicas left, but needs 3`. */
 export function causeText({ cause, part, lost }: PartFailure, { pools }: Topology): string {
   const { name, group, product, count } = part;
   if (name === chartZookeepers)
