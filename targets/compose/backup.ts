@@ -153,7 +153,7 @@ function startLines(
 ): readonly string[] {
   if (schedule === undefined || schedule === manual) return [`Backup: ${byHand}`];
   return [
-    "Backup: add this line with `crontab -e`. FOLDER is the folder of this file:",
+    "Backup: to schedule backups, run `crontab -e` and add this line, replacing FOLDER with this file's folder:",
     `        ${schedule} ${byCron}`,
   ];
 }

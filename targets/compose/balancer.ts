@@ -113,8 +113,11 @@ function secondsToStart({ health }: Component): number {
 function balancerComment(components: readonly Component[], { attachments }: Layout): string {
   const names = components.map(({ name }) => name).join(", ");
   if (attachments.joined.some(({ setting }) => setting.isClientOnly))
-    return `Forwards clients to ${names}, so that shared networks do not reach the internal ports of Milvus.`;
-  return `Forwards the published ports of ${names} to all their replicas.`;
+    return (
+      `Forwards client connections to ${names}, so that containers on shared networks can't ` +
+      "reach Milvus's internal ports."
+    );
+  return `Load balancer: spreads connections to the published ports across all replicas of ${names}.`;
 }
 
 /** Picks the balancer's listening ports. Prefers each endpoint's own port, which other components expect. */

@@ -69,7 +69,7 @@ function merge(first: Fields | undefined, second: Fields | undefined): Fields | 
 
 /** milvus-io/milvus#26717, #27028; deployments/docker/standalone/docker-compose.yml. */
 const seccompReason =
-  'As in the official Compose file: on some hosts, Milvus otherwise exits with "Operation not permitted".';
+  'The official Compose file sets this too. Without it, Milvus exits with "Operation not permitted" on some hosts.';
 
 /** Linux capabilities, privilege escalation and seccomp. */
 export function privileges({

@@ -59,8 +59,8 @@ export function scriptLines(layout: Layout): readonly string[] {
   if (layout.checkScript === "file") return [`Needs ${checkFileName} in the same folder.`];
   if (!hasInlineScript(layout)) return [];
   return [
-    "Script: the data check, which starts Milvus only on its own data. " +
-      `\`target compose { data-check-script extends }\` moves it into ${checkServicesName}.`,
+    "Script: the long script below is milvusc's startup data check, which stops Milvus from starting on the " +
+      `wrong data. To move it into ${checkServicesName}, add \`target compose { data-check-script extends }\`.`,
   ];
 }
 
@@ -83,14 +83,21 @@ function fileMounts({ deployment, checkScript: form }: Layout): readonly Yaml[] 
   if (form !== "file") return [];
   const source = `./${checkFileName}`;
   const isLabelled = selinuxOf(deployment) !== "off";
-  const limit = { after: "under SELinux, Docker Compose also needs `selinux shared`" };
+  const limit = {
+    after: "with SELinux, Docker Compose also needs `selinux shared` in the cluster file",
+  };
   const bind = noted(
     { create_host_path: false, selinux: "z" },
     { flow: true, ...(!isLabelled && limit) },
   );
   const script = { type: "bind", source, target: mountedFile, read_only: true, bind };
   if (!isLabelled) return [script];
-  return [script, noted(`${source}:/data-check-label:ro`, { after: "only for its label" })];
+  return [
+    script,
+    noted(`${source}:/data-check-label:ro`, {
+      after: "mounted only to set the file's SELinux label",
+    }),
+  ];
 }
 
 /** The variables that the check adds to those of a component. */
@@ -164,7 +171,9 @@ export function extractCommands(services: readonly Service[], layout: Layout): E
     return { ...service, fields: new Map([["extends", reference], ...others]) };
   });
 
-  const header = ["The services of compose.yaml extend these. Keep and commit the two together."];
+  const header = [
+    "The services in compose.yaml extend the ones in this file. Keep and commit the two files together.",
+  ];
   return {
     services: extending,
     files: [yamlFile(checkServicesName, header, [{ services: commands }])],
@@ -185,7 +194,8 @@ function withInlineScript(fields: Fields, definesAnchor: boolean, layout: Layout
   );
   // The word after the script becomes its $0.
   const words = ["bash", "-c", script, "data-check", ...itemsOf(fields.get("command"))];
-  const before = "The data check. It ends by running the words that follow it.";
+  const before =
+    "milvusc's startup data check. If the check passes, it runs the command that follows the script.";
   const command = noted(words, definesAnchor ? { before } : { flow: true });
   return new Map([...[...fields].filter(([key]) => key !== "command"), ["command", command]]);
 }
@@ -222,7 +232,9 @@ function manualCheckService(
       : noted(inlineScriptOf(layout), { alias: scriptAnchor });
   return {
     name,
-    before: `Never starts by itself. To check the running stores: ${printRun(layout.deployment)} ${name}`,
+    before:
+      "This service never starts automatically. To check the running data stores, run: " +
+      `${printRun(layout.deployment)} ${name}`,
     fields: fieldsOf({
       image: fields.get("image"),
       profiles: noted([name], { flow: true }),

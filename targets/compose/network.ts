@@ -38,7 +38,7 @@ export function networkDeclarations({ deployment, attachments }: Layout): Yaml {
       name,
       internal && opened !== undefined
         ? noted(network, {
-            before: `Not internal, because ${opened.component} connects to ${opened.external}.`,
+            before: `This network isn't internal, because ${opened.component} connects to ${opened.external}.`,
           })
         : network,
     );
@@ -70,7 +70,7 @@ export function serviceNetworks(component: Component, service: string, layout: L
   ]);
   return attachments.pinned.has(component.name) && names.length === 1
     ? noted(networks, {
-        after: "only one network, because peers connect to one registered address",
+        after: "only one network, because this role registers a single address for its peers",
       })
     : networks;
 }

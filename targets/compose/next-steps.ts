@@ -57,7 +57,7 @@ export function nextSteps({ deployment }: Resolved, written: Written): readonly 
     ];
 
   const beside =
-    "          To start it with the Compose file one folder up: milvusc explain application";
+    "          To start Milvus from the Compose file in the parent folder, see `milvusc explain application`.";
   const hasNeighbour =
     includedBy === undefined && mainNames.some((name) => written.exists(`../${name}`));
 
@@ -78,7 +78,9 @@ function firewallNotes({ authorization, tls }: Deployment, table: ReachTable): r
   const entrances = entrancesTo(table, table.client.name, table.client.port);
   const isOpen = entrances.some(({ from }) => from.kind === "anybody");
   if (!isOpen || authorization || tls === "mutual") return [];
-  return ["Note:     ufw does not protect a port that Docker publishes: milvusc explain compose"];
+  return [
+    "Note:     Docker bypasses ufw, so ufw won't protect the published port. See `milvusc explain compose`.",
+  ];
 }
 
 /** Returns the options without which Compose leaves a Milvus behind a profile alone. */
@@ -147,7 +149,7 @@ function untrackingSteps(generated: readonly string[], written: Written): readon
   if (generated.length === 0 || !written.isTracked(file)) return [];
 
   return [
-    `First:    git rm --cached ${pathWord(file)}  # or Git would get the passwords`,
+    `First:    git rm --cached ${pathWord(file)}  # otherwise Git would commit the generated passwords`,
     `          # ${untrackingCaveat}`,
   ];
 }
@@ -166,7 +168,7 @@ function variableSteps(layout: Layout, written: Folder): readonly string[] {
 
   // A copy would overwrite the values of an application.
   return written.includedBy !== undefined || written.exists(".env")
-    ? [`Add ${names.join(", ")} to ${file}, as in ${example}`]
+    ? [`Add ${names.join(", ")} to ${file} (see ${example} for an example)`]
     : [`Copy ${example} to ${file} and set ${names.join(", ")}`];
 }
 
@@ -191,7 +193,7 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
   const { deployment, componentByName } = layout;
   const { publications, authorization, tls } = deployment;
   const scheme = tls === "off" ? "http" : "https";
-  const login = `${loginText(deployment)}${authorization ? " as root" : ""}`;
+  const login = `${loginText(deployment)}${authorization ? " (log in as root)" : ""}`;
   const hasWebUi = !deployment.configuration.settings.some(
     ({ key, value }) => key === "common.security.managementMetricsOnly" && String(value) === "true",
   );
@@ -200,7 +202,7 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
     const place = `${hostOf(one)}:${one.port || "PORT"}`;
     if (component.group === accessRole(deployment) && one.endpoint === "metrics")
       return hasWebUi
-        ? `Open:     http://${place}/webui/ (the WebUI, from Milvus 2.5 on) or /metrics`
+        ? `Open:     http://${place}/webui/ (the web UI, in Milvus 2.5 and later) or /metrics`
         : `Open:     http://${place}/metrics`;
     if (!isMilvus(component) || one.endpoint === "metrics")
       return publishedEndpoint(deployment, one).appProtocol === "http"
@@ -218,7 +220,7 @@ function addresses(layout: Layout, table: ReachTable): readonly string[] {
     `${scheme}://${sharedName(access, network, layout)}:${access.endpoints[0]?.port}`;
   const shared = entrancesTo(table, table.client.name, table.client.port)
     .flatMap(({ from }) => (from.kind === "network" ? from.name : []))
-    .map((name) => `Connect:  ${url(name)} from containers on the network ${name}, ${login}`);
+    .map((name) => `Connect:  ${url(name)} from containers on network "${name}", ${login}`);
   const lines = [...new Set([...published, ...shared, ...portLines(layout)])].sort();
 
   // An override file can publish a port that the program does not.
@@ -238,12 +240,14 @@ function portLines(layout: Layout): readonly string[] {
   return deployment.publications.flatMap((publication) => {
     const { component, port, variable } = publication;
     if (port !== 0)
-      return variable === undefined ? [] : `Port:     ${port}, unless ${variable} is set`;
+      return variable === undefined
+        ? []
+        : `Port:     ${port} by default; set ${variable} to use another port`;
 
     const service = isBalanced(deployment, publication)
       ? ownName("balancer", deployment)
       : serviceOf(component, deployment);
-    return `Port:     \`${docker} compose ps ${service}\` shows the PORT that Docker chose`;
+    return `Port:     Docker picks PORT at startup. To see it, run \`${docker} compose ps ${service}\`.`;
   });
 }
 

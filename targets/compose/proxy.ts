@@ -19,7 +19,7 @@ export function proxyExceptions(component: Component, layout: Layout): readonly 
   const hosts = isStore ? "*" : directHosts(component, layout).join(",");
   const upper = isStore
     ? hosts
-    : noted(hosts, { before: "Not through an HTTP proxy that Docker may set:" });
+    : noted(hosts, { before: "If Docker sets an HTTP proxy, these hosts bypass it:" });
   return [
     ["NO_PROXY", upper],
     ["no_proxy", hosts],

@@ -95,7 +95,10 @@ function unknownRows({ deployment }: Layout, outward: ReadonlySet<string>): read
       ...neededRow(own(caller), { kind: "unknown", name }, port ? tcp(port) : [], origin),
       allowed: outward.has(caller),
       // The written brokers open the network already, unless the component is on none.
-      remedy: kind === "brokers" ? undefined : "Write `egress anywhere` in `target compose`.",
+      remedy:
+        kind === "brokers"
+          ? undefined
+          : "To allow the connection, add `egress anywhere` to the `target compose` block.",
     })),
   );
 }

@@ -71,7 +71,7 @@ export function componentServices(component: Component, layout: Layout): Service
 
 function membersComment({ name, count, volumes: all }: Component): string {
   const own = all.some(({ persistent }) => persistent) ? "name and data" : "name";
-  return `${count} replicas, each with a separate ${own}. The alias ${name} means all running ones.`;
+  return `${count} replicas, each with its own ${own}. The alias "${name}" resolves to all running replicas.`;
 }
 
 function memberService(
@@ -196,7 +196,7 @@ export function jobService(job: Job, layout: Layout): Service {
   const reader = { name: job.name, number: 0, component: job.component };
   return {
     name: job.name,
-    before: "Runs once at every start. It is safe to repeat.",
+    before: "Runs once each time the cluster starts. It is safe to run again.",
     fields: fieldsOf({
       image: literal(component.image),
       profiles: profileList(profilesOf(job.name, layout.deployment)),
@@ -300,7 +300,7 @@ function ownerService(component: Component, layout: Layout): Service | undefined
   if (user === undefined || mounts.size === 0) return undefined;
   return {
     name: ownName(`${name}-owner`, layout.deployment),
-    before: `Runs once: gives the data to ${user.uid}:${user.gid}, the user of ${name}.`,
+    before: `Runs once to make ${user.uid}:${user.gid}, the user that ${name} runs as, the owner of the data.`,
     fields: fieldsOf({
       image: literal(image),
       profiles: profileList(profilesOf(name, layout.deployment)),

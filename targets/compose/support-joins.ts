@@ -13,7 +13,7 @@ export function checkJoinedRoles(
   { unsupported }: ComposeLimits,
 ): void {
   const roles = deployment.components.filter(isMilvus).map(({ name }) => name);
-  const all = `Write \`members ${roles.join(", ")}\``;
+  const all = `Use \`members ${roles.join(", ")}\``;
   for (const one of joined) {
     const absent = roles
       .filter((name) => name !== accessRole(deployment) && one.setting.members.includes(name))
@@ -24,7 +24,8 @@ export function checkJoinedRoles(
       "someRoles",
       one.setting.path,
       { roles: absent.join(", "), network: one.name, others },
-      `Roles must reach each other on all their networks. ${all}, or only \`proxy\` for clients.`,
+      `Milvus roles must be able to reach each other on every network they join. ${all}, or list only \`proxy\` ` +
+        "if the network is just for clients.",
     );
   }
 }

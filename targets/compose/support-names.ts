@@ -56,14 +56,15 @@ function checkVolumeOptions({ deployment }: Layout, { unsupported }: ComposeLimi
         "noVolume",
         path,
         { key },
-        "Write the key of `data`, or the name of a component without one.",
+        "Use the key that you set in `data`, or the component's name if you didn't set one.",
       );
     else if (lacksDevice(volume))
       unsupported(
         "noDevice",
         path,
         { key },
-        'Add what is mounted. For NFS, that is the export, as in `option "device" ":/data/milvus"`.',
+        'Add a "device" option that says what to mount. For NFS, that\'s the export, as in ' +
+          '`option "device" ":/data/milvus"`.',
       );
   }
 }
@@ -77,7 +78,8 @@ function checkDataPaths(
     const component = componentByName.get(subject);
     if (subject === "" || (component && hasMovableData(component))) continue;
 
-    const help = "Remove it. It is for an etcd or MinIO with one replica and a disk.";
+    const help =
+      "Remove `data-path`. It only applies to an etcd or MinIO that has a disk and a single replica.";
     unsupported("dataPath", ["targets", "compose", `data-path:${subject}`], { subject }, help);
   }
 }
@@ -101,7 +103,7 @@ function checkVolumeKeys({ deployment }: Layout, { unsupported }: ComposeLimits)
     if (keys.length > 0 && own.length > 0 && keys.length !== own.length) {
       const params = { given: String(keys.length), needed: String(own.length) };
       const order = own.map(({ name }) => name).join(", ");
-      unsupported("keys", path, params, `Write them in this order: ${order}.`);
+      unsupported("keys", path, params, `List one key for each volume, in this order: ${order}.`);
     }
   }
 
@@ -119,7 +121,12 @@ function checkVolumeKeys({ deployment }: Layout, { unsupported }: ComposeLimits)
       );
     // In a mount, Compose takes one letter for a Windows drive, and a first dot for a folder.
     if (!/^\w[\w.-]+$/.test(key))
-      unsupported("name", setting.path, { name: key }, `${characters} Begin with two letters.`);
+      unsupported(
+        "name",
+        setting.path,
+        { name: key },
+        `${characters} Start the name with two letters.`,
+      );
     else if (isTaken || ofHelpers.includes(key))
       unsupported("takenKey", setting.path, { key }, "Give each volume its own key.");
     else if (source?.kind === "volume" && !isDockerName(knownText(source.base) ?? key))
@@ -134,7 +141,7 @@ function checkName(
 ): void {
   const component = componentByName.get(subject);
   if (component === undefined || !isSingle(component, kind)) {
-    const help = "Remove it. For another host name, write `alias`.";
+    const help = "Remove this setting. To add another host name, use `alias`.";
     unsupported("notSingle", path, { subject, kind }, help);
     return;
   }
@@ -203,7 +210,7 @@ function checkAliases({ deployment }: Layout, { unsupported }: ComposeLimits): v
         "alias",
         path,
         { name, owners: owners.join(", ") },
-        "Give each name to one component.",
+        "Use each host name for only one component.",
       );
   }
 }

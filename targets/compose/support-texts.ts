@@ -23,7 +23,7 @@ export function checkTexts(input: Resolved, limits: ComposeLimits): void {
 /** No GPU has `$` in its ID, so a variable is meant. */
 function checkDevices({ deployment }: Resolved, limits: ComposeLimits): void {
   const help =
-    "Write the ID itself. To read it from a variable, set `device_ids` in compose.override.yaml.";
+    "Use the literal device ID. To read it from an environment variable, set `device_ids` in compose.override.yaml.";
   for (const { name, requirements } of deployment.components) {
     const ids = requirements.gpu && "devices" in requirements.gpu ? requirements.gpu.devices : [];
     for (const id of ids.filter((text) => text.includes("$")))

@@ -78,7 +78,7 @@ interface Loss {
 const losses: readonly Loss[] = [
   {
     variant: "spread",
-    help: "Remove `spread`, or use Kubernetes for several hosts.",
+    help: "Remove `spread`, or use Kubernetes to run on several hosts.",
     path: ["spread"],
     isLost: ({ spread }) => spread !== undefined,
   },
@@ -93,13 +93,13 @@ const losses: readonly Loss[] = [
   {
     variant: "disk",
     isMinor: true,
-    help: "To limit it, put the data on a disk of its own: `target compose { data … }`.",
+    help: "To cap how much space it can use, put the data on a separate disk with `target compose { data … }`.",
     path: ["volumes"],
     isLost: ({ volumes }) => volumes.some(({ persistent }) => persistent),
   },
   {
     variant: "range",
-    help: "Write one number of replicas, or use Kubernetes.",
+    help: "Set a fixed number of replicas, or use Kubernetes.",
     path: ["count"],
     isLost: ({ maxCount }) => maxCount !== undefined,
   },
@@ -140,9 +140,9 @@ function checkLosses(
         "logClaim",
         ["logFiles", setting],
         { setting },
-        "Remove it, or write `target k8s { }`.",
+        "Remove this setting. If the cluster is only for Kubernetes, add `target k8s { }`.",
       );
-  const remove = "Remove it: it is for a Prometheus on Kubernetes.";
+  const remove = "Remove this setting. It only applies to Prometheus on Kubernetes.";
   const from = ["monitoring", "namespace"] as const;
   if (isWritten(from)) dropped("monitor", from, { setting: "from" }, remove);
   if (Object.keys(deployment.monitoring?.labels ?? {}).length > 0)
@@ -159,7 +159,7 @@ function checkOpenedNetworks(
     const isAsked = external === anyAddress;
     if (!isWritten(at)) {
       const help =
-        "Nothing needs to change. The network lets connections out, and still lets none in.";
+        "You don't need to change anything. The network allows outgoing connections, and still blocks incoming ones.";
       if (!isAsked) mentioned("opened", at, { network, component, external }, help);
       continue;
     }
@@ -167,9 +167,9 @@ function checkOpenedNetworks(
     const hasOneNetwork =
       deployment.mode === "distributed" && componentByName.get(component)?.product === "milvus";
     const help = hasOneNetwork
-      ? "Remove `internal`. On Compose, the roles and their stores share one network."
-      : `Add ${component} to a network that is not internal, or remove \`internal\`.`;
-    const peer = isAsked ? external : `external ${external}`;
+      ? "Remove `internal`. On Compose, the Milvus roles and their data stores share one network."
+      : `Add ${component} to a network that isn't internal, or remove \`internal\`.`;
+    const peer = isAsked ? external : `the external service ${external}`;
     dropped("notInternal", at, { network, component, peer }, help);
   }
 }
@@ -186,7 +186,8 @@ function checkNetworks({ attachments, deployment }: Layout, { unsupported }: Com
   );
   const peer = peers.find((one) => !home?.members.includes(one)) ?? "others";
   const help =
-    "On Compose, a Milvus role can join only one network. Put it and its peers on the same one.";
+    "On Compose, a Milvus role can only join one network. Put the role and everything it " +
+    "connects to on the same network.";
   const network = home?.name ?? "";
   unsupported("unattachable", ["networks", network], { component: torn, network, peer }, help);
 }
@@ -206,8 +207,8 @@ function checkSharedNetworks(
         "members",
         path,
         { network: key },
-        `Add \`members ${accessRole(deployment)}\` to it. ` +
-          "For a network that exists, also write `join` in place of `network`.",
+        `Add \`members ${accessRole(deployment)}\` to the network's block. If the network already exists in ` +
+          "Docker, also replace `network` with `join`.",
       );
     // Compose gives this name to another project's default network.
     else if (name === undefined && key.endsWith("_default"))
@@ -215,7 +216,7 @@ function checkSharedNetworks(
         "newNetwork",
         path,
         { network: key },
-        "To use that network, write `join` in place of `network`.",
+        "To use the existing network, replace `network` with `join`.",
       );
     if (typeof name === "object" && !isValidDefault(name.default ?? ""))
       unsupported("fallback", path, { variable: name.variable });
@@ -233,7 +234,7 @@ function checkClientNetworks({ deployment }: Layout, limits: ComposeLimits): voi
         "ownNetwork",
         path,
         { network },
-        "Give the shared network a key that no `network` of the cluster has.",
+        "Give the shared network a key that none of the cluster's `network` statements uses.",
       );
     else if (!members.includes(role))
       limits.dropped("noClientPort", path, { role }, `Add ${role} to \`members\`.`);
@@ -243,8 +244,8 @@ function checkClientNetworks({ deployment }: Layout, limits: ComposeLimits): voi
 /** `enable_ipv6` is not written: it recreates the network, and an engine before 27 also needs a subnet for it. */
 function checkIpv6({ deployment }: Layout, { dropped }: ComposeLimits): void {
   const help =
-    "Use an IPv4 address. Or set `enable_ipv6: true` for the networks of Milvus in compose.override.yaml, " +
-    "and `allow` this.";
+    "Use an IPv4 address. Or set `enable_ipv6: true` on Milvus's networks in compose.override.yaml, and accept " +
+    "this finding with `allow`.";
   for (const { name, addresses } of deployment.externals) {
     const address = addresses.find(({ host }) => host.includes(":") && !isLoopback(host));
     if (address) dropped("ipv6", ["externals", name], { external: name, host: address.host }, help);
@@ -260,7 +261,7 @@ function checkBrokerPorts({ deployment }: Layout, { unsupported }: ComposeLimits
         "brokerPort",
         publicationPath(publication),
         { component: publication.component },
-        "Write one port, without `env`.",
+        "Use a single fixed port, without `env`.",
       );
 }
 
@@ -279,12 +280,12 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
         "volumes",
         path,
         { subject },
-        "Remove it. Only stores and a standalone instance keep their data in a volume. " +
-          "The disk of a Milvus node is a cache inside its container.",
+        "Remove this setting. Only data stores and a standalone instance keep their data in a volume. A Milvus " +
+          "node's disk is a cache inside its container.",
       );
     else if (isEach && names.length > 0 && sources.length !== names.length) {
       const params = { given: String(sources.length), needed: String(names.length) };
-      const help = `Write them in this order: ${names.join(", ")}.`;
+      const help = `List one location for each volume, in this order: ${names.join(", ")}.`;
       unsupported("places", path, params, help);
     }
     for (const { kind, base } of sources)
@@ -293,7 +294,7 @@ function checkPlaces({ deployment }: Layout, { dropped, unsupported }: ComposeLi
           "name",
           path,
           { name: base },
-          "`external` takes the name of a volume. Remove it for a folder.",
+          "`external` only works with the name of a volume. To use a folder, remove `external`.",
         );
   }
 }
@@ -313,14 +314,16 @@ function checkMounts({ deployment }: Layout, { dropped, unsupported }: ComposeLi
           "configMap",
           ["components", name, "mounts", one.path],
           { name: one.object.name },
-          'Add `from "./PATH"` to the block of `mount`.',
+          'Add `from "./PATH"` to the `mount` block to mount a file or folder from the host.',
         );
   // Only a warning: such a folder may hold the data of a cluster that runs.
   for (const { path, sources } of dataSettingsOf(deployment))
     for (const { base } of sources) {
       const [suffix] = /:[zZ]$/.exec(typeof base === "string" ? base : (base.default ?? "")) ?? [];
       const choice = suffix === ":Z" ? "private" : "shared";
-      const help = `Remove it, and add \`selinux ${choice}\`. If the folder has data, \`build\` prints how to move it.`;
+      const help =
+        `Remove the suffix, and add \`selinux ${choice}\`. If the folder already has data, \`milvusc build\` will ` +
+        "show you how to move it.";
       if (suffix !== undefined) dropped("label", path, { suffix }, help);
     }
 }
@@ -338,7 +341,7 @@ function checkSchedule({ deployment }: Layout, { ignored }: ComposeLimits): void
     "schedule",
     job === undefined ? ["folderBackup"] : ["components", job.name],
     {},
-    "Run `crontab -e` on the host, and add the line from the top of compose.yaml.",
+    "Run `crontab -e` on the host, and add the cron line from the comments at the top of compose.yaml.",
   );
 }
 
@@ -352,7 +355,7 @@ function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeL
   const unhardened = deployment.components.filter((one) => isWritten(pathOf(one)));
 
   const help =
-    "If this release starts with both, add them yourself: see `milvusc explain compose`.";
+    "If this version starts with both settings, you can add them yourself. See `milvusc explain compose`.";
   for (const store of unhardened.filter(hasVersion))
     ignored("ownVersion", pathOf(store), { store: store.group }, help);
 
@@ -362,7 +365,7 @@ function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeL
     "ownImage",
     found.map(pathOf),
     { components: found.map(({ name }) => name).join(", ") },
-    "For a mirror, write `registry` in place of `image`. Otherwise add both yourself: " +
-      "see `milvusc explain compose`.",
+    "If the image is only a mirror, use `registry` instead of `image`. Otherwise, add both settings yourself " +
+      "(see `milvusc explain compose`).",
   );
 }

@@ -83,8 +83,8 @@ function example(used: readonly UserVariable[]): Artifact[] {
       kind: "text",
       path: ".env.example",
       header: [
-        "Add these lines to the file .env, with your values. Keep .env out of Git.",
-        "Use single quotes for values with $, # or spaces.",
+        "Copy these lines into .env and fill in your values. Don't commit .env to Git.",
+        "Put single quotes around any value that contains $, # or spaces.",
       ],
       comment: "#",
       text: `${text.trimEnd()}\n`,
@@ -108,17 +108,19 @@ function composeHeader(layout: Layout, hasConfigs: boolean): readonly string[] {
     ...(hasConfigs ? [`Needs Docker Compose ${minimumVersions.compose} or later.`] : []),
     ...(hasQuickStart(deployment)
       ? [
-          `Needs Docker ${minimumVersions.quickStartDocker} or later. ` +
-            "For an older one or Podman, remove `quick-start on` from the program.",
+          `Needs Docker ${minimumVersions.quickStartDocker} or later. For older versions or Podman, remove ` +
+            "`quick-start on` from the cluster file.",
         ]
       : []),
     ...(values === "" ? [] : [`Before the first start: set ${values} in .env (see .env.example).`]),
     ...generationLines(layout),
-    ...(needsLogin(deployment) ? ["Before the first start: docker login, for your registry."] : []),
+    ...(needsLogin(deployment)
+      ? ["Before the first start: log in to your registry with `docker login`."]
+      : []),
     ...secretFileLines(deployment),
     ...scriptLines(layout),
     `Start:  ${printUp(deployment)}`,
-    `Stop:   ${toolText("docker", context)} compose ${down}      (keeps the data)`,
+    `Stop:   ${toolText("docker", context)} compose ${down}      (keeps your data)`,
     "Manual: milvusc explain compose",
     ...backupLines(deployment),
     ...noticeLines(deployment),
@@ -130,7 +132,7 @@ function generationLines(layout: Layout): readonly string[] {
   const commands = generationCommands(generatedVariables(layout), { folder: "." });
   if (commands.length === 0) return [];
   return [
-    "`milvusc apply` generates the passwords in .env. Without it, run this before the first start:",
+    "`milvusc apply` generates the passwords in .env. If you don't use it, run this before the first start:",
     ...commands.map((command) => `        ${command}`),
   ];
 }
@@ -144,19 +146,19 @@ function size({ deployment }: Resolved): string {
   const { containers: count, memoryBytes } = sizeOf({ ...deployment, components: limited });
   const all = `${containers} ${containers === 1 ? "container" : "containers"}`;
   const memory = `${formatAmount(memoryBytes.limit)} of memory`;
-  if (count === 0) return `${all}, without a memory limit`;
-  if (count === containers) return `${all}, limited to ${memory} in all`;
+  if (count === 0) return `${all}, with no memory limits`;
+  if (count === containers) return `${all}, limited to ${memory} in total`;
 
   const unlimited = components.filter((component) => !limited.includes(component));
   const roles = unlimited.some(isMilvus) ? "some roles" : "Milvus";
-  const rest = unlimited.every(isMilvus) && !limited.some(isMilvus) ? "Milvus" : "others";
+  const rest = unlimited.every(isMilvus) && !limited.some(isMilvus) ? "Milvus" : "the others";
   const limits = [
     ...groupBy(limited, (component) => (isMilvus(component) ? roles : component.group)),
   ].map(
     ([name, same]) =>
       `${name} ${formatAmount(sizeOf({ ...deployment, components: same }).memoryBytes.limit)}`,
   );
-  return `${all}. Memory: ${limits.join(", ")}, ${rest} unlimited`;
+  return `${all}. Memory limits: ${limits.join(", ")}, none for ${rest}`;
 }
 
 /** Whether `docker login` is needed. Inferred from `pull-secret` in a Kubernetes target, which has the same images. */
@@ -170,7 +172,7 @@ function secretFileLines({ components, secrets }: Deployment): readonly string[]
   if (readers.length === 0) return [];
   const [user] = readers.flatMap((one) => (one.user === undefined ? [] : [one.user.uid]));
   return [
-    `Put the secret files into ./secrets${user === undefined ? "" : `, readable for user ${user}`}.`,
+    `Put these secret files in ./secrets${user === undefined ? "" : `, and make them readable by user ${user}`}.`,
     ...secrets.flatMap(({ name, purpose, keys }) => {
       const files = keys.flatMap(({ key, file }) => (file ? `${name}/${key}` : []));
       return files.length === 0 ? [] : `        ${files.join(", ")}: ${purpose}`;

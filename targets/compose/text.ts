@@ -233,22 +233,25 @@ function purposeOf(
     ] as const;
   });
   const uses: readonly (readonly [boolean, string])[] = [
-    [isIn(deployment.rootPassword), "the password of the Milvus user root, at most 72 characters"],
+    [isIn(deployment.rootPassword), "the Milvus root password, at most 72 characters"],
     ...logins,
     [isIt(projectOf(deployment)), "the name of the Compose project"],
     ...nameSettingsOf(deployment).map(
-      ({ subject, name }) => [isIt(name), `the name of the container of ${subject}`] as const,
+      ({ subject, name }) => [isIt(name), `the container name for ${subject}`] as const,
     ),
     ...deployment.publications.map(
       (port) =>
         [
           port.variable === variable,
-          `the host port of ${port.component}.${port.endpoint}`,
+          `the host port for ${port.component}.${port.endpoint}`,
         ] as const,
     ),
     ...dataSettingsOf(deployment).map(({ subject, sources }) => {
       const owner = subject === "all" ? "all components" : subject;
-      return [sources.some(({ base }) => isIt(base)), `where the data of ${owner} is`] as const;
+      return [
+        sources.some(({ base }) => isIt(base)),
+        `where the data of ${owner} is stored`,
+      ] as const;
     }),
     [dockerNetworksOf(deployment).some(({ name }) => isIt(name)), "the name of a Docker network"],
     ...deployment.components.flatMap(({ name: owner, variables }) =>
@@ -258,7 +261,7 @@ function purposeOf(
     ),
   ];
   if (variable === deployment.monitoring?.alertVariable)
-    return `the whole address that gets the alerts, which starts with ${fallback}`;
+    return `the full URL that receives alerts, starting with ${fallback}`;
   const purpose = uses.find(([isUse]) => isUse)?.[1] ?? `the value of \`env ${variable}\``;
   return fallback === undefined ? purpose : `optional: ${purpose}`;
 }
@@ -269,5 +272,8 @@ function describeKey(
 ): Pick<UserVariable, "hint" | "isGenerated"> {
   const secret = deployment.secrets.find(({ name }) => name === part.secret);
   const key = secret?.keys.find((one) => one.key === part.key);
-  return { hint: key?.hint ?? `${part.key} of ${part.secret}`, isGenerated: key?.isGenerated };
+  return {
+    hint: key?.hint ?? `the key ${part.key} of secret ${part.secret}`,
+    isGenerated: key?.isGenerated,
+  };
 }

@@ -66,8 +66,8 @@ function argoFiles(
 ): readonly Artifact[] {
   const { name: releaseName, namespace, chart } = layout;
   const header = [
-    "Name this folder as the `path` of an Application.",
-    "The ConfigMap argocd-cm needs `kustomize.buildOptions: --enable-helm`.",
+    "Set the `path` of your Argo CD Application to this folder.",
+    "Argo CD must have `kustomize.buildOptions: --enable-helm` in its ConfigMap argocd-cm.",
   ];
   const kustomization = {
     ...kustomizationKind,
@@ -113,7 +113,7 @@ function fluxFiles(
   return [
     yamlFile(
       wrapperFiles.kustomization,
-      ["Name this folder as the `path` of a Kustomization of Flux."],
+      ["Set the `path` of your Flux Kustomization to this folder."],
       [kustomization],
     ),
     yamlFile(
@@ -123,7 +123,9 @@ function fluxFiles(
     ),
     yamlFile(
       wrapperFiles.nameReferences,
-      ["New values get a ConfigMap with a new name, which makes Flux upgrade the release."],
+      [
+        "When the values change, their ConfigMap gets a new name, which makes Flux upgrade the release.",
+      ],
       [{ nameReference: [{ kind: "ConfigMap", fieldSpecs }] }],
     ),
   ];
@@ -161,7 +163,9 @@ function findPullSecret(
  */
 function helmRelease(layout: Installation, configMap: string): Yaml {
   const { name, namespace, fullName, chart } = layout;
-  const neverUninstalled = noted("disabled", { after: "Pruning it would uninstall Milvus." });
+  const neverUninstalled = noted("disabled", {
+    after: "Pruning this HelmRelease would uninstall Milvus.",
+  });
   const sourceRef = { kind: "HelmRepository", name: fullName };
   const secret = passwordsSecretOf(layout);
   const patches = nonEmpty([

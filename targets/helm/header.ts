@@ -43,7 +43,10 @@ export function leftOut(layout: Installation, contents: string, form: Form): str
     tool && `the files for ${gitOpsNames[tool]}`,
   ].filter(Boolean);
   if (form !== "stream" || parts.length === 0) return undefined;
-  return `Left out: ${parts.join(", ")}. The chart has no values for them. \`milvusc build --out FOLDER\` writes them.`;
+  return (
+    `This output is missing ${parts.join(", ")}, which Helm values can't include. To generate everything, run ` +
+    "`milvusc build --out FOLDER`."
+  );
 }
 
 /** `contents` says what the second file holds. */
@@ -79,11 +82,14 @@ export function listSteps(
   const beside: InstallStep = {
     label: "Also",
     action: applyFile(objectsFile),
-    why: `holds ${contents}`,
+    why: `creates ${contents}`,
     file: objectsFile,
   };
   const script = form === "stream" ? [] : startScriptSteps(layout);
-  const namespace = namespaceSteps(layout).map((step) => ({ ...step, why: "unless it exists" }));
+  const namespace = namespaceSteps(layout).map((step) => ({
+    ...step,
+    why: "skip this if it already exists",
+  }));
   return [
     ...(script.length === 0 ? [] : [...namespace, ...script]),
     ...passwordSteps(layout),
@@ -110,7 +116,9 @@ function passwordsSecretSteps(layout: Installation): readonly InstallStep[] {
 }
 
 function startSteps(layout: Installation): readonly InstallStep[] {
-  const notes = withRepeatedLogin(layout) ? ["With Helm 4, add --server-side=false."] : [];
+  const notes = withRepeatedLogin(layout)
+    ? ["If you use Helm 4, add --server-side=false to this command."]
+    : [];
   const parent = layout.options.lastArgumentOf("parent");
   // An upgrade with Milvus' chart would delete everything else that the parent deploys.
   if (parent !== undefined) {
@@ -199,14 +207,15 @@ function retryLines(layout: Installation): readonly string[] {
 
   if (gitOpsOf(layout.deployment, layout.target))
     return [
-      "Retry:  if the first installation has never started, a corrected commit is not enough.",
-      "        See `milvusc explain gitops`.",
+      "Retry:  if the first installation failed before Milvus ever started, pushing a fix isn't enough.",
+      "        For the steps, see `milvusc explain gitops`.",
     ];
 
   const uninstall = printAction(["helm", "uninstall", name, "--namespace", namespace], context);
   return [
-    "Retry:  if the first installation has never started, an upgrade does not set its stores up. Use `milvusc apply`,",
-    `        or run \`${uninstall}\` before you start again.`,
+    "Retry:  if the first installation failed before Milvus ever started, `helm upgrade` won't " +
+      "initialize the data stores.",
+    `        Use \`milvusc apply\`, or run \`${uninstall}\` before you install again.`,
   ];
 }
 
@@ -272,7 +281,7 @@ function gracePatches(layout: Installation): readonly WantedPatch[] {
     subject: "stop timeout",
     fields: graceFields(seconds),
     podField: { path: "terminationGracePeriodSeconds", yaml: String(seconds) },
-    why: `the chart allows ${chartSeconds} s to stop`,
+    why: `sets the grace period, which the chart leaves at ${chartSeconds} seconds`,
   }));
 }
 
@@ -289,7 +298,7 @@ function drainPatches({ client, deployment, fullName }: Installation): readonly 
         path: "containers/0/lifecycle",
         yaml: `{ preStop: { exec: { command: [sleep, "${drainSeconds}"] } } }`,
       },
-      why: "or requests fail while a proxy stops",
+      why: "keeps requests from failing while a proxy shuts down",
     },
   ];
 }

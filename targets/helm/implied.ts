@@ -31,18 +31,22 @@ function noteOn(leaf: Leaf, layout: Installation): string | undefined {
 
   const isSwitch = key === "enabled" && extraSections.includes(section);
   if (isSwitch && value === false && section !== consoleSection)
-    return "The program does not need this part of the chart, which may run all the same.";
+    return "The cluster file doesn't need this part of the chart, but it can run anyway.";
   if (key === "broker.replicaCount" && pulsarSections.some((name) => name === section))
-    return "The number of brokers. `pulsar(N)` decides only that of the bookies.";
+    return "This is the number of brokers. `pulsar(N)` only sets the number of bookies.";
   if (isSamePath(path, ["metrics", "enabled"]) && value === false)
-    return "The Service also publishes port 9091, which takes management requests. To close it, remove this.";
-  if (isSamePath(path, usualAccount.path)) return "The cloud identity trusts this name.";
+    return (
+      "The Service also publishes port 9091, which accepts management requests. To close the " +
+      "port, remove this value."
+    );
+  if (isSamePath(path, usualAccount.path))
+    return "The cloud identity trusts this ServiceAccount name.";
 
   const isPublished = layout.deployment.publications.some(
     (publication) => publication.component === component?.name,
   );
   if (section === consoleSection && key === "service.port" && !isPublished)
-    return "The port of Attu.";
+    return "This is Attu's port.";
 
   const isStandby = /^activeStandby\.enabled$|^extraEnv\.\w+COORD_ENABLEACTIVESTANDBY$/.test(key);
   // Beside this `omit`, milvusc 0.8 wrote the variables.
@@ -51,7 +55,7 @@ function noteOn(leaf: Leaf, layout: Installation): string | undefined {
   );
   const hasReplicas = component !== undefined && component.count > 1;
   if (isStandby && hasReplicas && !isOmitted && !isWrittenVariable(leaf, layout))
-    return "This alone decides whether the further replicas wait as standbys.";
+    return "Only this value decides whether the extra replicas wait as standbys.";
   return undefined;
 }
 

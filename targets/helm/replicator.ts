@@ -44,7 +44,7 @@ export function checkReplicator(layout: Installation, limits: Limits<typeof summ
   const { name: component, variables } = placed.component;
   const at = ["components", component] as const;
   if (!chart.reads(placed.slot.section, "enabled")) {
-    limits.unsupported("product", at, { component }, "Use chart 5.0.8 or later.");
+    limits.unsupported("product", at, { component }, "Use Helm chart 5.0.8 or later.");
     return;
   }
   if (chart.reads(placed.slot.section, "extraEnv")) return;
@@ -53,13 +53,13 @@ export function checkReplicator(layout: Installation, limits: Limits<typeof summ
     ({ name }) => needed.test(name) || (isLate && name === "ETCD_ROOT_PATH"),
   );
   if (lacking !== undefined) {
-    const other = lacking.name.startsWith("ETCD_") ? "" : ", or add `certificate` beside `ca`";
-    const help = `Use \`--target k8s\` or \`operator\`${other}.`;
+    const other = lacking.name.startsWith("ETCD_") ? "" : ", or add `certificate` next to `ca`";
+    const help = `Build with \`--target k8s\` or \`--target operator\`${other}.`;
     limits.unsupported("noVariables", at, { component, variable: lacking.name }, help);
   }
   for (const { name: variable } of variables) {
     const written = [...at, "variables", variable] as const;
-    const help = "Use `config` for keys of Milvus, or `--target k8s`.";
+    const help = "Set Milvus settings in `config` instead, or build with `--target k8s`.";
     if (limits.isWritten(written))
       limits.dropped("noVariables", written, { component, variable }, help);
   }

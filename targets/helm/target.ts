@@ -76,8 +76,9 @@ function objectsFiles(layout: Installation): readonly Artifact[] {
   if (objects.length === 0) return [];
 
   const header = [
-    `Holds what the chart lacks: ${contentsOf(objects)}.`,
-    `Apply in addition to the release ${layout.name}: ${printAction(applyFile(objectsFile), layout.context)}`,
+    `Contains resources that the Helm chart doesn't create: ${contentsOf(objects)}.`,
+    `Apply this file in addition to Helm release "${layout.name}": ` +
+      `${printAction(applyFile(objectsFile), layout.context)}`,
   ];
   const marked = withOwnerMarks(withMetadata(objects, layout), layout, layout.name);
   return [yamlFile(objectsFile, header, marked)];

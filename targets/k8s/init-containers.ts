@@ -92,7 +92,7 @@ function waitForJob(job: Job, layout: Layout, { resources, folders }: Frame): re
         env: nonEmpty(environment),
         volumeMounts: nonEmpty(mounts.map(({ name, path }) => ({ name, mountPath: path }))),
       }),
-      { before: `Waits for the Job ${job.name}.` },
+      { before: `Waits for Job "${job.name}" to finish.` },
     ),
   ];
 }

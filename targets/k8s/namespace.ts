@@ -51,8 +51,10 @@ function restrictionNotes(layout: Layout): readonly string[] {
 
   const { namespace } = layout;
   return [
-    `This enforces Pod Security \`${securityLevel}\` in the namespace ${namespace}, which rejects most other pods.`,
-    `If other applications run there, first write \`target k8s { namespace ${namespace} existing }\`.`,
+    `This enforces the \`${securityLevel}\` Pod Security level in namespace "${namespace}", ` +
+      "which rejects most other pods.",
+    `If other applications run in that namespace, first add \`target k8s { namespace ${namespace} existing }\` ` +
+      "to the cluster file.",
   ];
 }
 
@@ -78,9 +80,9 @@ export function listSteps(layout: Layout): readonly InstallStep[] {
   if (!isShared(layout)) return [{ ...start, notes: restrictionNotes(layout) }];
 
   const action = ["kubectl", "get", "-k", ".", "--ignore-not-found"];
-  const why = "lists what exists, and would be changed";
+  const why = "lists existing objects that the next step would change";
   const warning =
-    "`kubectl delete -k .` would delete the whole namespace, also for other applications.";
+    "Don't run `kubectl delete -k .`: it would delete the whole namespace, including other applications.";
   const notes = namespaceObjects(layout).length === 0 ? [] : [warning];
   return [{ label: "Before", action, why, notes }, start];
 }

@@ -131,7 +131,8 @@ const syncHook = {
 const expiry = {
   activeDeadlineSeconds: deadlineSeconds,
   ttlSecondsAfterFinished: noted(ttlSeconds, {
-    before: "Deleted after this time, so that it can be applied again. It is safe to repeat.",
+    before:
+      "The finished Job is deleted after this time, so that it can be applied again. It is safe to run again.",
   }),
 };
 
@@ -177,7 +178,7 @@ function statefulFields(
     ordinals:
       first === 0
         ? undefined
-        : noted({ start: first }, { before: "Pods and replicas must have the same numbers." }),
+        : noted({ start: first }, { before: "Numbers the pods in the same way as the replicas." }),
     persistentVolumeClaimRetentionPolicy:
       claims.length === 0 ? undefined : { whenDeleted: "Retain", whenScaled: "Retain" },
   };
@@ -185,7 +186,10 @@ function statefulFields(
 
 function strategy({ exclusive }: Component): Yaml {
   if (exclusive)
-    return noted({ type: "Recreate" }, { before: "Only one may run, so the old one stops first." });
+    return noted(
+      { type: "Recreate" },
+      { before: "Only one pod may run at a time, so the old pod stops before the new one starts." },
+    );
   return { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } };
 }
 
@@ -197,7 +201,7 @@ function allExemptions(component: Component, layout: Layout) {
     if (component.exclusive)
       found.push({ score: "deployment-strategy", reason: "two pods would compete for one role" });
     if (component.count === 1)
-      found.push({ score: "deployment-replicas", reason: "the program asks for one replica" });
+      found.push({ score: "deployment-replicas", reason: "the cluster file asks for one replica" });
   }
   return found;
 }

@@ -5,14 +5,15 @@ import type { TargetSummary } from "../../src/compiler/emit/target.ts";
 const codes = defineCodes({
   "unsupported-by-k8s": {
     severity: "error",
-    summary: "a setting is not supported by Kubernetes",
-    why: "The manifests would be rejected, or would not do what the program says.",
+    summary: "Kubernetes doesn't support a setting",
+    why: "Kubernetes would reject the manifests, or they wouldn't do what the cluster file says.",
     source:
       "kubernetes/kubernetes api/openapi-spec; kubernetes/pod-security-admission policy; " +
       "kubernetes/enhancements keps 3960 (sleep), 4017 (pod-index)",
     messages: {
-      version: message`the manifests need Kubernetes 1.${"oldest"} or newer, not 1.${"found"}`,
-      monitor: message`the manifests have no ${"awaited"}, so nothing waits for it`,
+      version: message`the generated manifests need Kubernetes 1.${"oldest"} or later, but the cluster file
+        specifies 1.${"found"}`,
+      monitor: message`nothing will wait for ${"awaited"}, because the generated manifests don't deploy it`,
     },
     examples: {
       wrong: `cluster prod distributed <

@@ -90,7 +90,12 @@ function checkSupport(input: Resolved): readonly Diagnostic[] {
       layout.componentByName.has(wait.component) &&
       !layout.componentByName.has(wait.for)
     )
-      limits.dropped("monitor", waitPath(wait), { awaited: wait.for }, "Remove it from `after`.");
+      limits.dropped(
+        "monitor",
+        waitPath(wait),
+        { awaited: wait.for },
+        "Remove it from the `after` statement.",
+      );
   const emitted = () => [...namespaceObjects(layout), ...objects(layout)];
   const services = layout.deployment.components
     .filter((component) => publicationsOf(component, layout).length > 0)

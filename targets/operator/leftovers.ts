@@ -190,7 +190,7 @@ function lostDefaults({ name, before, after }: Update): readonly Removal[] {
       now.length > 0 && (old.length === 0 || missing(old, now).some((key) => defaulted.test(key)))
     );
   });
-  const what = `the mark that ${fields.join(", ")} got the operator's defaults`;
+  const what = `the annotation saying that the operator has already applied its defaults to ${fields.join(", ")}`;
   const options = ["milvus.io/dependency-values-merged-"];
   return fields.length === 0
     ? []
@@ -223,7 +223,7 @@ function oldConfiguration(update: Update): readonly Removal[] {
   if (old === now || isReplaced) return [];
   const podAnnotations = { "milvusc/config": contentHash(now ?? "") };
   const spec = { components: { podAnnotations } };
-  return [patchResource(update, "the old configuration in the pods of Milvus", spec)];
+  return [patchResource(update, "the old configuration in the Milvus pods", spec)];
 }
 
 /** The operator lists the members of its etcd only while the resource has no such list. */
@@ -232,7 +232,7 @@ function oldEndpoints(update: Update): readonly Removal[] {
   const countIn = (etcd: unknown) => at(etcd, "inCluster", "values").replicaCount;
   if (old?.endpoints || now?.endpoints || countIn(old) === countIn(now)) return [];
   const spec = { dependencies: { etcd: { endpoints: null } } };
-  return [patchResource(update, "the old list of etcd's members", spec)];
+  return [patchResource(update, "the old list of etcd members", spec)];
 }
 
 /** The sections that the second resource lacks, and in which the operator has stored its defaults for these stores. */

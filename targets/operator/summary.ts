@@ -7,30 +7,33 @@ import type { TargetSummary } from "../../src/compiler/emit/target.ts";
 const codes = defineCodes({
   "unsupported-by-operator": {
     severity: "error",
-    summary: "a setting is not supported by the Milvus operator",
+    summary: "the Milvus Operator doesn't support a setting",
     background:
-      "The operator has no field for it or changes it, so the setting would have no effect.",
+      "The Milvus Operator has no field for the setting, or overwrites it, so the setting would have no effect.",
     source:
       "zilliztech/milvus-operator apis/milvus.io/v1beta1, pkg/controllers @1.3.8 " +
       "(milvus_webhook.go, dependencies_types.go, configmaps.go)",
     messages: {
       ...subchartMessages,
-      product: message`the operator cannot deploy ${"component"}`,
-      inside: message`the operator does not support "storage ${"product"}"`,
-      service: message`the operator cannot deploy woodpecker as a service`,
-      secret: message`the operator reads MinIO credentials from Secret ${"wanted"}, not ${"secret"}`,
-      keys: message`the operator needs the keys "${"user"}" and "${"password"}" in Secret ${"secret"}`,
-      literal: message`the operator reads the credentials of ${"external"} only from a Secret`,
-      login: message`the operator cannot read the etcd password from a Secret`,
-      address: message`the operator cannot write etcd's IPv6 address into Milvus' configuration`,
-      encrypted: message`the operator cannot check Pulsar over TLS, so Milvus would never start`,
-      removed: message`the operator ignores ${"key"} and sets the addresses of dependencies itself`,
-      disk: message`the operator gives a standalone a PVC only if its queue runs inside it`,
-      sharedClaim: message`the operator mounts the standalone's PVC in ${"component"} too`,
-      keeper: message`the PVCs of Kafka's ZooKeeper have the default class, not ${"class"}`,
-      spare: message`the operator starts a new ${"component"} before it stops an old one, which needs free GPUs`,
-      ids: message`the operator names fixed user IDs in the pods of Milvus`,
-      authority: message`the operator reads Kafka's CA only from the Secret of its credentials`,
+      product: message`the Milvus Operator can't deploy ${"component"}`,
+      inside: message`the Milvus Operator doesn't support \`storage ${"product"}\``,
+      service: message`the Milvus Operator can't deploy Woodpecker as a separate service`,
+      secret: message`the Milvus Operator reads the MinIO credentials from Secret "${"wanted"}", not from
+        "${"secret"}"`,
+      keys: message`the Milvus Operator needs Secret "${"secret"}" to have the keys "${"user"}" and "${"password"}"`,
+      literal: message`the Milvus Operator can only read the credentials for ${"external"} from a Secret`,
+      login: message`the Milvus Operator can't read the etcd password from a Secret`,
+      address: message`the Milvus Operator can't write an IPv6 address for etcd into the Milvus configuration`,
+      encrypted: message`Milvus would never start, because the Milvus Operator can't check Pulsar's health over TLS`,
+      removed: message`the Milvus Operator ignores ${"key"}, because it sets the addresses of the data stores itself`,
+      disk: message`the Milvus Operator only gives a standalone instance a PVC if the message queue runs inside Milvus`,
+      sharedClaim: message`the Milvus Operator also mounts the standalone instance's PVC in ${"component"}`,
+      keeper: message`the PVCs for Kafka's ZooKeeper will use the default storage class, not "${"class"}"`,
+      spare: message`the Milvus Operator starts a new ${"component"} pod before it stops an old one, so updates need
+        spare GPUs`,
+      ids: message`the Milvus Operator sets fixed user IDs in the Milvus pods, so the platform can't assign them`,
+      authority: message`the Milvus Operator only reads Kafka's CA certificate from the Secret with Kafka's
+        credentials`,
     },
     examples: {
       wrong: `cluster prod distributed <
@@ -51,7 +54,7 @@ const codes = defineCodes({
 
 export const summary = {
   name: "operator",
-  summary: "Milvus operator: the custom resource Milvus",
+  summary: "Milvus Operator: a Milvus custom resource",
   codes,
-  startsInstead: "starts the stores first, and then all of Milvus",
+  startsInstead: "starts the data stores first, and then all Milvus roles at once",
 } satisfies TargetSummary;

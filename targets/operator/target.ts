@@ -160,8 +160,8 @@ export const operator: Target = {
     if (objects.length === 0) return [alone(), ...scripts];
     const apply = printAction(applyFile(servicesFile), layout.context);
     const header = [
-      `Holds what the operator lacks: ${contentsOf(objects)}.`,
-      `Apply in addition to the resource ${layout.name}: ${apply}`,
+      `Contains resources that the Milvus Operator doesn't create: ${contentsOf(objects)}.`,
+      `Apply this file in addition to Milvus resource "${layout.name}": ${apply}`,
     ];
     return [
       yamlFile(resourceFile, resourceHeader(layout, objects, form), [main]),

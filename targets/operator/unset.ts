@@ -75,7 +75,8 @@ export function unsetVariables(layout: Installation): Yaml {
   );
   names.push(...new Set(configured.map(({ name }) => name)));
   const before =
-    "These are not set: the ConfigMap does not exist. The operator would keep their earlier values.";
+    "These refer to a ConfigMap that doesn't exist, which unsets them. Otherwise the operator " +
+    "would keep their old values.";
   const entries = nonEmpty(
     names.map((name) => ({ name, valueFrom: noted(nowhere, { flow: true }) })),
   );
@@ -108,7 +109,7 @@ export function unsetVolumes(
     name: `secrets-${index + 1}`,
     emptyDir: {},
   }));
-  const before = "Replaces a certificate that was mounted earlier.";
+  const before = "Replaces any certificate that was mounted here before.";
   return volumes
     .slice(used)
     .map((volume, index) => (index === 0 ? noted(volume, { before }) : volume));

@@ -128,7 +128,7 @@ const expectations = {
   "Reset a forgotten password of root": {
     program: withLogin,
     has: {
-      "compose.yaml": ["DEFAULTROOTPASSWORD: $", "# Data:   metadata in etcd(1) under by-dev; "],
+      "compose.yaml": ["DEFAULTROOTPASSWORD: $", "# Data:   metadata in etcd under by-dev; "],
     },
   },
   "Replace `minioadmin`": { has: { "compose.yaml": ["MINIO_ROOT_PASSWORD: $"] } },

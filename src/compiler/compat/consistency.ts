@@ -128,7 +128,7 @@ function checkStartOrder(deployment: Deployment, need: Require): void {
   const blocked = blockedByCycle(deployment);
   need(
     blocked.length === 0,
-    `a cycle keeps ${blocked.join(", ")} from starting`,
+    `${blocked.join(", ")} can't start because of a dependency cycle`,
     "startDependencies",
   );
 }

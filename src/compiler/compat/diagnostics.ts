@@ -6,10 +6,10 @@ import type { SourceFile } from "../../base/text/source.ts";
 export const irCodes = defineCodes({
   "invalid-ir": {
     severity: "error",
-    summary: "an IR file does not match its schema, or contradicts itself",
+    summary: "an IR file doesn't match its schema, or contradicts itself",
     source: "milvusc explain compatibility",
     background: "The rules can only check a complete deployment.",
-    help: "Compare it with the output of `milvusc build FILE --emit ir`.",
+    help: "Compare the file with the output of `milvusc build FILE --emit ir`.",
     messages: {
       json: message`invalid JSON: ${"problem"}`,
       value: message`${"path"}: ${"problem"}`,

@@ -35,18 +35,23 @@ export function restoreLines(
   return [
     ...(original === undefined
       ? []
-      : [`Fill:   this cluster from a backup of ${original}: ${commandFor(`${original}/BACKUP`)}`]),
-    "Restore: into a new cluster. This one stays as it is. Try it before you need it: milvusc explain backups",
-    `        1. Save these two lines as ${copy}.mvs, beside ${file}:`,
+      : [
+          `Restore: to load a backup of "${original}" into this cluster, run: ${commandFor(`${original}/BACKUP`)}`,
+        ]),
+    "Restore: these steps restore into a new cluster, and leave this one unchanged. Try them before you need " +
+      "them (see `milvusc explain backups`).",
+    `        1. Save these two lines as ${copy}.mvs, next to ${file}:`,
     ...copyProgram(deployment, target).map((line) => `           ${line}`),
     ...(deployment.ownValues?.[target]
       ? [
-          "           It inherits your own values. With `set`, give it other host names, node ports and prefixes.",
+          "           The new cluster inherits your overrides. Use `set` to give it its own " +
+            "host names, node ports and prefixes.",
         ]
       : []),
-    `        2. Build it, and start it as its header says: ${build}`,
-    `        3. There, restore a backup. A wrong name lists all: ${commandFor(`${deployment.name}/BACKUP`)}`,
-    "        To move this cluster to another target, with its name and port: milvusc explain moving-data",
+    `        2. Build the new cluster, and start it as its header describes: ${build}`,
+    "        3. In that folder, restore a backup (an unknown name lists the backups): " +
+      `${commandFor(`${deployment.name}/BACKUP`)}`,
+    "        To migrate this cluster to another target and keep its name and port, see `milvusc explain moving-data`.",
   ];
 }
 

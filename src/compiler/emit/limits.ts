@@ -29,11 +29,11 @@ export function asAssumedLimit(limit: Diagnostic): Diagnostic {
     ...limit,
     ...(severity === "error" && {
       severity: "warning",
-      why: "`milvusc build --target compose` refuses this cluster.",
+      why: "`milvusc build --target compose` will fail for this cluster.",
     }),
     message: message.includes("Compose") ? message : `on Compose, ${message}`,
     help: help.includes("target k8s")
       ? help
-      : `${help} If the cluster is only for Kubernetes, write \`target k8s { }\`.`.trimStart(),
+      : `${help} If the cluster is only for Kubernetes, add \`target k8s { }\`.`.trimStart(),
   };
 }

@@ -51,11 +51,11 @@ export function quotaLines(
   const names = [...new Set(open.map(({ name }) => name))].join(", ");
   return [
     ...autoscaledSize(scaled),
-    `Quota:  ${sums.join(",")}, and room for one more pod in an update`,
+    `Quota:  a ResourceQuota must allow ${sums.join(",")}, plus one extra pod during an update`,
     ...(names === ""
       ? []
       : [
-          `        Add what your LimitRange gives to pods that lack a CPU or memory limit: ${names}`,
+          `        These pods are missing a CPU or memory limit, so add your LimitRange's defaults for them: ${names}`,
         ]),
   ];
 }

@@ -34,10 +34,10 @@ function rowsOf({ clusters, configuration }: Comparison): readonly Row[] {
       ? [row("GPUs", ({ size }) => String(size.gpus))]
       : []),
     ...(clusters.some(({ hasOwnValues }) => hasOwnValues)
-      ? [row("Own values", ({ hasOwnValues }) => (hasOwnValues ? "not compared" : "none"))]
+      ? [row("Overrides", ({ hasOwnValues }) => (hasOwnValues ? "not compared" : "none"))]
       : []),
     ...(clusters.some(({ builders }) => builders)
-      ? [row("Only to build indexes sooner", buildersText)]
+      ? [row("Only used to build indexes faster", buildersText)]
       : []),
     hasSameData
       ? row(`Vectors that fit (${dataText(one)})`, vectorsText)
@@ -75,13 +75,14 @@ function amountText(amount: Amount, format: (amount: number) => string): string 
 
 function buildersText({ builders }: Summary): string {
   if (builders === undefined) return "nothing";
-  return `${describeSaving(builders)}, which \`${builders.statement}\` saves`;
+  return `${describeSaving(builders)}, which you can save with \`${builders.statement}\``;
 }
 
 /** Such as `768 dimensions, float16, HNSW`. */
 function dataText({ shapes }: Summary): string {
   const [shape] = shapes;
-  if (shape === undefined || shapes.length > 1) return `${shapes.length} workloads that grow alike`;
+  if (shape === undefined || shapes.length > 1)
+    return `${shapes.length} workloads, growing at the same rate`;
 
   const { dimensions, type, index, scalarBytes } = shape;
   if (dimensions === 0) return "sparse";
@@ -92,7 +93,7 @@ function dataText({ shapes }: Summary): string {
 
 /** Rounds down to two significant digits, so that the table never overstates the capacity. */
 function vectorsText({ vectors }: Summary): string {
-  if (vectors === null) return "depends on the host: no memory limit";
+  if (vectors === null) return "depends on the host, as there is no memory limit";
   const unit = 10 ** Math.max(0, String(vectors).length - 2);
   return formatCount(Math.floor(vectors / unit) * unit);
 }
@@ -104,7 +105,7 @@ function lossText({ losses, machines, dependencies }: Summary, unit: Unit): stri
 
   const remarks = [
     ...(loss.domains ? [`one of ${loss.domains} ${unit === "zone" ? "zones" : "hosts"}`] : []),
-    ...external.map(({ product }) => `external ${product} not judged`),
+    ...external.map(({ product }) => `external ${product} not checked`),
   ];
   return verdictText(loss, unit) + (remarks.length > 0 ? ` (${remarks.join("; ")})` : "");
 }
@@ -115,15 +116,18 @@ function describePowerCut({ unsynced, withoutDisk, dependencies }: Summary): Cel
     ...unsynced.map(({ product, loss }) => `${product} can lose ${loss}`),
     ...dependencies
       .filter(({ placement }) => placement === "external")
-      .map(({ product }) => `external ${product} not judged`),
+      .map(({ product }) => `external ${product} not checked`),
   ];
-  return lines.length > 0 ? lines : ["each store syncs before it answers"];
+  return lines.length > 0 ? lines : ["every data store writes to disk before it acknowledges"];
 }
 
 function verdictText({ irreplaceable, together, searches, isSurvived }: Loss, unit: Unit): string {
   if (irreplaceable.length + together.length === 0) {
-    if (searches === "pause") return "pause: the others take over";
-    return `writes pause, and searches wait for a reload${isSurvived ? "" : " that may not fit"}`;
+    if (searches === "pause") return "a pause while the other replicas take over";
+    return (
+      "writes pause, and searches wait until the data is " +
+      `reloaded${isSurvived ? "" : ", which may not fit in memory"}`
+    );
   }
 
   const verb = unit === "process" ? "is" : "runs";

@@ -108,8 +108,8 @@ function vertexLabel(
 
 function ownText(own: readonly number[], ports: readonly number[] | undefined): string {
   return own.join() === ports?.join()
-    ? "also between members"
-    : `between members ${own.join(", ")}`;
+    ? "also between replicas"
+    : `between replicas: ${own.join(", ")}`;
 }
 
 /** If all vertices in a box have the same arrow, draws it once for the box. Outgoing arrows are merged first. */

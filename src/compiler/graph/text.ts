@@ -7,7 +7,7 @@ import { sizeLine } from "../model/size.ts";
 import type { Entrance, Graph } from "./graph.ts";
 
 export function graphText(graph: Graph): string {
-  const limit = graph.hasOwnValues ? ", without own values and the defaults of the charts" : "";
+  const limit = graph.hasOwnValues ? ", not counting overrides and the charts' defaults" : "";
   const size = sizeLine(graph.size) + limit;
   const sections = [
     `${graph.cluster}: ${graph.mode}, Milvus ${graph.milvusVersion}\n${size}`,
@@ -71,8 +71,8 @@ function entranceLine(entrance: Entrance): string {
 
 function networkLine(network: Graph["networks"][number]): string {
   const { name, internal, members, neighbours = [] } = network;
-  const kind = internal ? " (internal: closed to the outside, but its host reaches it)" : "";
-  const others = neighbours.length === 0 ? "" : `; of the application: ${neighbours.join(", ")}`;
+  const kind = internal ? " (internal: closed to the outside, but reachable from the host)" : "";
+  const others = neighbours.length === 0 ? "" : `; application services: ${neighbours.join(", ")}`;
   return `${name}${kind}: ${members.join(", ")}${others}`;
 }
 
@@ -88,20 +88,20 @@ function reachSections(graph: Graph, target: NonNullable<Graph["target"]>): stri
   const optional = (title: string, rows: readonly Reach[]) =>
     rows.length === 0 ? [] : [section(title, reachLines(rows))];
   return [
-    ...optional("Connections that own values add", added),
-    section(`Let in by ${name}`, reachLines(incoming)),
+    ...optional("Connections added by overrides", added),
+    section(`Incoming connections allowed by ${name}`, reachLines(incoming)),
     section("What protects these ports", protectionLines(target)),
-    section(`Let out by ${name}`, reachLines(outgoing)),
+    section(`Outgoing connections allowed by ${name}`, reachLines(outgoing)),
     ...optional(`Needed, but blocked by ${name}`, blocked),
   ];
 }
 
 const protectionTexts: Readonly<Record<Protection, string>> = {
   none: "nothing",
-  "known-password": "a password that is not secret",
-  login: "a login",
+  "known-password": "a password that isn't secret",
+  login: "authentication",
   certificate: "a client certificate",
-  "metrics-only": "they serve only metrics",
+  "metrics-only": "they only serve metrics",
 };
 
 function protectionLines({ openPorts }: NonNullable<Graph["target"]>): string[] {

@@ -17,15 +17,28 @@ export function dataLine(deployment: Deployment): string {
 
 const contents = { metadata: "metadata", objects: "objects", queue: "messages" };
 
-/** The data line in words, for a header: `metadata in etcd(1) under by-dev; objects in …`. */
+/** The data line in words, for a header: `metadata in etcd under by-dev; objects in …`. */
 export function dataSentence(deployment: Deployment): string {
   const clauses = deployment.dependencies.map((dependency) => {
-    const store = `${contents[dependency.kind]} in ${visible(storeOf(deployment, dependency))}`;
+    const store = `${contents[dependency.kind]} in ${describeStore(deployment, dependency)}`;
     const names = namesOf(deployment, dependency).map(templateText);
     return names.length === 0 ? store : `${store} under ${visible(names.join("/"))}`;
   });
 
   return clauses.join("; ");
+}
+
+/** `etcd (3 members)`, `rocksmq` or `s3 at s3.example.com:443`. */
+function describeStore(deployment: Deployment, dependency: Dependency): string {
+  const { kind, product, placement, members } = dependency;
+  if (placement === "external")
+    return storeOf(deployment, dependency).split("@").map(visible).join(" at ");
+
+  const details = [
+    ...(members > 1 ? [`${members} ${kind === "metadata" ? "members" : "replicas"}`] : []),
+    ...(isDiskOff(deployment, dependency) ? ["no disk"] : []),
+  ];
+  return details.length === 0 ? product : `${product} (${details.join(", ")})`;
 }
 
 /** Percent-encodes whitespace (the separator between stores) and control characters (invalid in comments). */

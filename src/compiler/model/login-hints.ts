@@ -10,8 +10,11 @@ const cloudHints: Readonly<Record<string, LoginHints>> = {
     user: "the name of the Azure storage account",
     password: "the access key of the Azure storage account",
   },
-  gcs: { user: "the access ID of an HMAC key for gcs", password: "the secret of that HMAC key" },
-  s3: { user: "the access key ID for s3", password: "the secret access key for s3" },
+  gcs: {
+    user: "the access ID of an HMAC key for Google Cloud Storage",
+    password: "the secret of that HMAC key",
+  },
+  s3: { user: "the access key ID for S3", password: "the secret access key for S3" },
 };
 
 export function loginHints(product: string): LoginHints {

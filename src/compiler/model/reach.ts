@@ -238,7 +238,7 @@ export function isLockedIn(end: End, { closedNamespace }: ReachTable): boolean {
 /** Returns the table with a row to the client port for each of those who reach Attu. */
 export function withConsoleRows(table: ReachTable): ReachTable {
   const { client } = table;
-  const origin = { kind: "console", why: "Attu passes requests on" } as const;
+  const origin = { kind: "console", why: "Attu forwards requests" } as const;
   const rows = exposuresOf(table)
     .filter(({ listener }) => listener.component?.product === "attu")
     .map(({ row }) => ({

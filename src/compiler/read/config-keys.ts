@@ -16,9 +16,10 @@ export const readYamlKeys: FileKeysReader = once((source: SourceFile) => {
   if (repeated !== undefined)
     return { problem: `duplicate key "${textOfSpan(repeated)}"`, at: repeated.start };
   const [root, second] = file.documents;
-  if (second !== undefined) return { problem: "it has several documents", at: second.at.start };
+  if (second !== undefined)
+    return { problem: "it contains more than one YAML document", at: second.at.start };
   if (root !== undefined && root.fields === undefined)
-    return { problem: "it holds no keys", at: 0 };
+    return { problem: "it doesn't contain any keys", at: 0 };
   return {
     keys: leavesOf(root).map(([path, node]) => ({
       key: path.join("."),

@@ -12,30 +12,32 @@ export const readCodes = defineCodes({
     severity: "error",
     summary: "a file is not valid YAML, or a field has the wrong type",
     source: "milvusc explain checking-yaml",
-    background: "Docker Compose, Helm and kubectl refuse the file too.",
+    background: "Docker Compose, Helm and kubectl would also reject the file.",
     messages: {
       syntax: message`invalid YAML: ${"problem"}`,
       shape: message`${"path"} must be ${"expected"}`,
-      script: message`this is a script that starts Milvus, and milvusc reads only YAML`,
+      script: message`this is a shell script that starts Milvus, but milvusc only reads YAML`,
     },
     examples: { wrong: `${right}   restart: always\n`, right },
   },
   "unfilled-template": {
     severity: "error",
-    summary: "a YAML file is a template whose values are not filled in",
+    summary: "a YAML file is a template that hasn't been rendered",
     source: "milvusc explain checking-yaml",
-    background: "What the file deploys depends on the values.",
-    help: "Render it with its tool, such as `helm template` or `envsubst`, and pipe the result into milvusc.",
-    messages: { found: message`this file is a template: \`${"mark"}\` is not filled in` },
+    background: "milvusc can't tell what the file deploys until its placeholders are filled in.",
+    help:
+      "Render the template first, for example with `helm template` or " +
+      "`envsubst`, and pipe the result into milvusc.",
+    messages: { found: message`this file is a template, and \`${"mark"}\` hasn't been filled in` },
     examples: { wrong: "services:\n  standalone:\n    image: milvusdb/milvus:{{ tag }}\n", right },
   },
   "oversized-yaml": {
     severity: "error",
     summary: "a YAML file is too large or too deeply nested",
     source: "milvusc explain checking-yaml",
-    background: "The limits keep a broken file from using up time and memory.",
+    background: "These limits stop a broken file from using too much time and memory.",
     help: "Pass only the documents that deploy Milvus.",
-    messages: { found: message`the file has ${"problem"}` },
+    messages: { found: message`the file is beyond milvusc's limits: it has ${"problem"}` },
     examples: { wrong: `${right}x-list: &list [*list]\n`, right },
   },
 });
@@ -49,12 +51,12 @@ export function startScriptIn(source: SourceFile): Diagnostic | undefined {
   return diagnosticOf("invalid-yaml", readCodes["invalid-yaml"], "script", {
     at: spanOf(source, start, start + "docker run".length),
     params: {},
-    help: "`milvusc explain adopting` has the program for the data of Milvus' standalone_embed.sh.",
+    help: "For a cluster file that uses the data from Milvus's standalone_embed.sh, see `milvusc explain adopting`.",
   });
 }
 
 const pasted: readonly (readonly [RegExp, (line: string) => string])[] = [
-  [/^\s*```/, () => "Remove the lines with ```, which belong to Markdown."],
+  [/^\s*```/, () => "Remove the lines with ```, which are Markdown and not YAML."],
   [
     /[\u00a0\u3000]/,
     (line) => `${line} has a no-break or full-width space. Replace it with a plain space.`,

@@ -14,7 +14,7 @@ export const readOwnValues: OwnValuesReader = (parts) => {
     const text = get(root, ...userFilePath);
     const config = text && configIn(text);
     if (text && !config)
-      throw problemAt(text.keyAt ?? text.at, "user.yaml is no text with a YAML map");
+      throw problemAt(text.keyAt ?? text.at, "user.yaml must be a string that contains a YAML map");
     const layer = text ? layerOfText(text) : [];
     const keys = new Map("why" in layer ? [] : layer.map(({ key, at }) => [key, at]));
     const files = parts.filter((part) => "name" in part);
@@ -65,7 +65,7 @@ function readDocument(source: SourceFile): YamlNode | undefined {
   if (repeated) throw problemAt(repeated, `duplicate key "${textOfSpan(repeated)}"`);
   const [first, second] = file.documents;
   // Helm 3 reads only the first, and Helm 4 all of them.
-  if (second) throw problemAt(second.at, "the file has several documents");
+  if (second) throw problemAt(second.at, "the file contains more than one YAML document");
   const root = first && asGoReads(first);
   if (root) checkPrintable(root);
   return root;
@@ -73,9 +73,10 @@ function readDocument(source: SourceFile): YamlNode | undefined {
 
 /** The values are printed again, which must not change them. */
 function checkPrintable({ value, at, tag, fields, items }: YamlNode): void {
-  if (isInexact(value)) throw problemAt(at, "this number cannot be passed on exactly, so quote it");
+  if (isInexact(value))
+    throw problemAt(at, "this number would lose precision, so put it in quotes");
   if (tag !== undefined && !/:(?:str|int|float|bool|null|map|seq)$/.test(tag))
-    throw problemAt(at, `the tag ${tag} cannot be passed on`);
+    throw problemAt(at, `milvusc can't copy the YAML tag ${tag} into the generated values`);
   for (const inner of fields?.values() ?? items ?? []) checkPrintable(inner);
 }
 

@@ -28,7 +28,7 @@ export interface ExpectedPasswords extends PasswordKeys {
 }
 
 export interface VerifiedPasswords {
-  /** Clauses that follow the name of the file, such as "lacks minio.secretKey". */
+  /** Clauses that follow the name of the file, such as "is missing minio.secretKey". */
   readonly problems: readonly string[];
   /** The keys whose value another tool still has to fill in. */
   readonly placeholders: readonly string[];
@@ -95,7 +95,7 @@ export function verifyPasswords(
   return {
     problems: [
       ...clause(
-        "lacks",
+        "is missing",
         missing.map(({ name }) => name),
       ),
       ...clause("also sets", further),
@@ -113,13 +113,13 @@ export function verifyPasswords(
 /** The map of the file, or why it has none. The parser's own message would quote the file. */
 function documentOf(source: SourceFile): YamlNode | string {
   const file = parseYaml(source, "1.2");
-  if (file instanceof YamlProblem) return `is not valid YAML in line ${lineOf(file.at)}`;
+  if (file instanceof YamlProblem) return `has invalid YAML on line ${lineOf(file.at)}`;
 
   const [repeated] = file.repeatedKeys;
-  if (repeated) return `repeats a key in line ${lineOf(repeated)}`;
+  if (repeated) return `has a duplicate key on line ${lineOf(repeated)}`;
 
   const [document = mapNode([], { source, start: 0, end: 0 }), second] = file.documents;
-  if (second) return "has several documents";
+  if (second) return "contains more than one YAML document";
   return document.fields ? document : "is not a map of keys";
 }
 
@@ -149,7 +149,7 @@ function furtherKeys(
 /** After a forgotten space or colon, the password is a part of a key that has no value. */
 function describedKey(name: string, path: KeyPath, { value, keyAt, at }: YamlNode): string {
   const key = path.at(-1) ?? "";
-  if (value === null || !/^[\w./-]+$/.test(key)) return `a key in line ${lineOf(keyAt ?? at)}`;
+  if (value === null || !/^[\w./-]+$/.test(key)) return `a key on line ${lineOf(keyAt ?? at)}`;
   return path.length === 1 && key.includes(".") ? `"${key}" without nesting` : name;
 }
 
@@ -172,7 +172,7 @@ function configProblems(
   expected: ExpectedPasswords,
 ): readonly string[] {
   if (get(root, ...userFilePath) === undefined) return [];
-  if (config === undefined) return ["has a user.yaml that is no text with a YAML map"];
+  if (config === undefined) return ["has a user.yaml that isn't a string containing a YAML map"];
 
   const passwords = expected.settings.map(normalizeKey);
   const own = settingsIn(expected.config);
@@ -181,7 +181,7 @@ function configProblems(
     return !passwords.includes(id) && ours !== theirs;
   });
   const keys = differing.map(([, { key }]) => (/^[\w./-]+$/.test(key) ? key : "a malformed key"));
-  return clause("has another user.yaml than the program's own values, in", keys);
+  return clause("has a user.yaml that differs from your overrides in", keys);
 }
 
 const mostNames = 5;

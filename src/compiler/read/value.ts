@@ -119,6 +119,7 @@ export function amountOf(
 ): Value | undefined {
   if (value === undefined) return undefined;
   const amount = parse(currentText(value));
-  if (!Number.isFinite(amount)) return unknown(`${value.text} is not a known amount`, value.at);
+  if (!Number.isFinite(amount))
+    return unknown(`${value.text} isn't a quantity that milvusc can read`, value.at);
   return amount > 0 ? known(String(amount), value.at) : undefined;
 }

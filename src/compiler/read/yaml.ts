@@ -260,7 +260,7 @@ function tooLarge(text: string, at: Span): YamlProblem {
 }
 
 function tooDeep(at: Span): YamlProblem {
-  return tooLarge(`more than ${limits.depth} levels`, at);
+  return tooLarge(`more than ${limits.depth} levels of nesting`, at);
 }
 
 /** Marks of Go templates, Jinja, ERB and Terraform, outside quotes and comments. */

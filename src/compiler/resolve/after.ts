@@ -52,7 +52,7 @@ function reportAbsent(context: DeployContext, value: BoundValue, parts: Parts): 
   const store = parts.dependencies.find(({ product }) => product === name);
   if (store !== undefined) {
     const where = store.placement === "external" ? "is external" : "runs inside Milvus";
-    const help = `Remove it: ${name} ${where}, and \`after\` waits only for containers of this cluster.`;
+    const help = `Remove it from \`after\`, which can only wait for this cluster's containers, and ${name} ${where}.`;
     context.report("unknown-component", "unknown", { ...place, help });
     return;
   }
@@ -62,7 +62,7 @@ function reportAbsent(context: DeployContext, value: BoundValue, parts: Parts): 
   else
     context.report("unknown-component", "unknown", {
       ...place,
-      help: `Name what does this work here: \`after ${meant}\`.`,
+      help: `Wait for the component that does this job in this cluster: \`after ${meant}\`.`,
       fixes: [writeFix(at, meant, false)],
     });
 }

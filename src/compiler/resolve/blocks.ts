@@ -161,7 +161,7 @@ function reportUnknownCode(
     help:
       near || code.text.includes("-")
         ? "Run `milvusc explain --all` for a list of all codes."
-        : "`allow` accepts a finding: `milvusc explain --all` lists their codes. " +
-          "To say who may connect, write `target k8s { clients namespace NAME }`.",
+        : "`allow` suppresses a finding by its code (`milvusc explain --all` lists the codes). To control who can " +
+          "connect, use `target k8s { clients namespace NAME }`.",
   });
 }

@@ -108,7 +108,9 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
       at,
       params: { found },
       ...(isNewSeries && {
-        help: "Update milvusc, which does not know this series. Then name an exact release.",
+        help:
+          "This release of milvusc doesn't know that minor version. Update milvusc, and then " +
+          "specify an exact Milvus version.",
       }),
       ...(readPrerelease(found.replace(/^v/, "")) && {
         dataWarning: dataWarnings.leavesPrerelease,
@@ -128,8 +130,8 @@ function readMilvusVersion(report: DeployContext["report"], cluster: BoundCluste
       // `allow` suppresses only warnings.
       severity: isAllowed(cluster, "invalid-version") ? "warning" : "error",
       help:
-        `Update milvusc. To build it like Milvus ${lineOf(version).name} meanwhile, ` +
-        'add `allow invalid-version "REASON"`.',
+        'Update milvusc. Until then, you can add `allow invalid-version "REASON"` to build this version as if it ' +
+        `were Milvus ${lineOf(version).name}.`,
     });
   return version;
 }
@@ -167,7 +169,7 @@ export function requireSetting(
     at: words,
     params: { name, setting },
     ...(missing && {
-      help: help ?? `Write \`${written} { ${setting} ${describeForm(form)} }\`.`,
+      help: help ?? `Use \`${written} { ${setting} ${describeForm(form)} }\`.`,
     }),
   });
 }

@@ -68,13 +68,13 @@ function byDefault(
   const names = { metadata: "etcd", objects: "minio", queue: line.defaultQueue[mode] };
   const product = productOf(names[kind]) as Product;
   const at = attempt?.words ?? body.invalid?.get("storage") ?? body.invalid?.get("external");
-  const source = `${product.name}: the default of Milvus ${line.name} (${line.source})`;
+  const source = `${product.name} is the default for Milvus ${line.name} (${line.source})`;
   record.writtenOr(["dependencies", kind], at, source);
   record.writtenOr(["dependencies", kind, "members"], at, oneMember);
   return { product, count: countOf(product, undefined) };
 }
 
-const oneMember = "one replica, unless `storage` names more";
+const oneMember = "one replica, unless `storage` specifies more";
 
 function deployedDependency(
   { report, record }: DeployContext,
@@ -155,7 +155,7 @@ export function readExternal(
   if (!bound.args.has("endpoints") && !bound.args.has("endpoint")) {
     const words = textOfSpan(bound.words);
     const address = cloudAddresses.get(words.replace(/.*\s/s, "")) ?? "HOST:PORT";
-    const help = `Write \`${words === "to" ? "to s3" : words} "${address}"\`.`;
+    const help = `Use \`${words === "to" ? "to s3" : words} "${address}"\`.`;
     context.report("invalid-arguments", "address", {
       at: bound.words,
       params: { name: words },
@@ -220,7 +220,7 @@ function endpointOf(
     params: { found: text, expected: "HOST:PORT without a scheme" },
     fixes: [fix("remove the scheme", { span, text: `"${host}:${port}"` })],
     ...(hasTls !== wantsTls && {
-      help: `Remove the scheme, and write \`tls ${wantsTls ? "on" : "off"}\` into the block.`,
+      help: `Remove the scheme, and add \`tls ${wantsTls ? "on" : "off"}\` to the block.`,
     }),
   });
   return [];
@@ -233,11 +233,11 @@ const cloudAddresses: ReadonlyMap<string, string> = new Map([
 
 function helpForOtherService(name: string): string | undefined {
   if (/^(?:redpanda|msk|confluent|strimzi|warpstream)$/.test(name))
-    return 'For a service with the API of Kafka, replace it with `external kafka "HOST:PORT"`.';
+    return 'For a Kafka-compatible service, replace it with `external kafka "HOST:PORT"`.';
   if (/^(?:filesystem|fs|files?|disk|folder|none)$/.test(name))
-    return "A standalone needs no other containers with `storage local, embedded-etcd`.";
+    return "To run a standalone instance without any other containers, use `storage local, embedded-etcd`.";
   if (/^(?:prometheus|grafana|alertmanager)$/.test(name))
-    return "Replace it with `monitor`. For a Prometheus of your own, see `milvusc explain monitoring`.";
+    return "Replace it with `monitor`. To use your own Prometheus, see `milvusc explain monitoring`.";
   return undefined;
 }
 
@@ -280,7 +280,7 @@ function reportUnknownProducts(context: DeployContext): void {
         value?.quoted ? span : nameSpan,
         near && { ...near, only: near.only && value?.quoted === false },
       ),
-      help: `Use one of: ${candidates.join(", ")}.${near ? "" : " For another object store, write `external s3`."}`,
+      help: `Use one of: ${candidates.join(", ")}.${near ? "" : " For any other object store, use `external s3`."}`,
     });
   }
 }
@@ -295,7 +295,7 @@ function asS3({ cluster }: DeployContext, { words, settings }: Bound, kind: Span
   const block = ` { bucket "a-bucket"; credentials secret "${cluster.name}-minio" }`;
   const isBare = settings.size === 0 && settings.invalid === undefined;
   return {
-    title: "write `external s3`",
+    title: "use `external s3`",
     safe: isWhole,
     edits: [{ span: kind, text: "s3" }, ...(isBare ? [{ span: end, text: block }] : [])],
   };
@@ -354,14 +354,14 @@ function helpIfUnused(
   const isCounted = typeof written === "object" && written.kind === "product" && written.members;
   if (product.inside && !isCounted)
     return mode === "standalone"
-      ? "Set sizes and disk in `standalone { … }`, because it runs inside Milvus."
-      : "Set sizes and disk in the Milvus roles, because it runs inside Milvus.";
+      ? "This store runs inside Milvus, so set its CPU, memory and disk in `standalone { … }`."
+      : "This store runs inside Milvus, so set its CPU, memory and disk on the Milvus roles.";
   const owners = products.filter(({ ownSettings, members }) =>
     ownSettings?.(members.most).includes(setting),
   );
   if (owners.length > 0 && !product.ownSettings?.(isCounted || 1).includes(setting))
-    return `Remove it: it is for ${owners.map(({ name }) => `\`${name}(3)\``).join(" and ")}.`;
+    return `Remove this setting. It only applies to ${owners.map(({ name }) => `\`${name}(3)\``).join(" and ")}.`;
   if (setting === "credentials" && product.wellKnownCredentials === undefined)
-    return `Remove it: milvusc deploys ${product.name} without a login.`;
+    return `Remove this setting. milvusc deploys ${product.name} without authentication.`;
   return undefined;
 }

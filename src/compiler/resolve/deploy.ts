@@ -202,7 +202,7 @@ function survivalOf({ cluster, record, report }: DeployContext): Deployment["sur
   report("invalid-value", "wrong", {
     at: argumentOf(goal, "count")?.span ?? goal.words,
     params: { found: "1", expected: `at least 2 ${unit}s` },
-    help: `Write how many ${unit}s there are, and not how many are lost.`,
+    help: `Specify how many ${unit}s you have in total, not how many can fail.`,
   });
   return undefined;
 }

@@ -39,7 +39,7 @@ function isValid({ mode, report }: DeployContext, group: Bound): boolean {
   if (hasWord(group, "off")) return false;
   const at = group.words;
   if (mode === "standalone") {
-    const help = "Write `distributed` instead of `standalone`, or remove the group.";
+    const help = "Use `distributed` instead of `standalone`, or remove the group.";
     report("wrong-mode", "standalone", { at, params: { name: "group" }, help });
     return false;
   }
@@ -47,7 +47,9 @@ function isValid({ mode, report }: DeployContext, group: Bound): boolean {
   report("invalid-value", "wrong", {
     at,
     params: { found: "default", expected: "a name for a group" },
-    help: "It stands for the nodes outside of groups. Write `querynode` without a group, or choose another name.",
+    help:
+      'The name "default" is reserved for nodes that aren\'t in any group. Declare `querynode` outside a group, ' +
+      "or choose another name.",
   });
   return false;
 }
@@ -68,8 +70,9 @@ export function recordGroups(
   const reasons: Readonly<Record<string, string>> = {
     [groupVariable]: "the node joins this resource group",
     [environmentName(groupKeys.load)]:
-      marks.length > 0 ? "the groups with `default`" : "the group with the most memory",
-    [environmentName(groupKeys.replicas)]: "one replica in each group that collections load into",
+      marks.length > 0 ? "the groups that are marked `default`" : "the group with the most memory",
+    [environmentName(groupKeys.replicas)]:
+      "one in-memory replica in each group that collections are loaded into",
   };
   for (const { name, variables } of components)
     for (const variable of variables) {

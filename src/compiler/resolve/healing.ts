@@ -22,7 +22,11 @@ export function withHealing(
 
   const setting = settings?.get("heal");
   if (setting !== undefined || count > 1)
-    record.writtenOr(["components", name, "heals"], setting?.words, "see `milvusc explain drain`");
+    record.writtenOr(
+      ["components", name, "heals"],
+      setting?.words,
+      "the default for this store (see `milvusc explain drain`)",
+    );
   const isOn = setting === undefined ? healsByDefault(component) : hasWord(setting, "on");
   if (!isOn || count === 1) return component;
 

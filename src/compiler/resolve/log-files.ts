@@ -23,7 +23,7 @@ export function logFilesOf({
       report("unused-setting", "claim", {
         at: words,
         params: { name, claim },
-        help: "Remove one of the two.",
+        help: "Remove one of the two settings.",
       });
   return {
     path: logFolder,

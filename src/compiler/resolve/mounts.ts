@@ -24,7 +24,7 @@ function readMount(context: DeployContext, component: string, bound: Bound): Mou
     context.report("invalid-arguments", "either", {
       at: secret.words,
       params: { name: "mount", first: "configmap", second: "secret" },
-      help: "Remove one of them.",
+      help: "Remove either `configmap` or `secret`.",
     });
   const named = secret ?? configmap;
   if (named === undefined && bound.settings.invalid === undefined)

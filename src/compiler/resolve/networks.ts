@@ -41,7 +41,7 @@ export function planNetworks(
   if (networks.length > 0 && isWhole)
     return withReplicator(networks, components).sort((a, b) => compareText(a.name, b.name));
   const source =
-    "without `network`, `backend` has all components, and `frontend` the published ones";
+    "without a `network` statement, all components join `backend`, and those with published ports also join `frontend`";
   for (const name of ["frontend", "backend"])
     context.record.writtenOr(["networks", name], undefined, source);
   const names = components.map(({ name }) => name);
@@ -154,8 +154,7 @@ function adviseMembers({ mode }: DeployContext, network: Bound): string {
   const client = mode === "standalone" ? mode : "proxy";
   const join = `target compose { join ${textArgument(network, "name")} { members ${client} } }`;
   return (
-    "For a new network, add the block `{ members all }`. " +
-    `For a Docker network that exists, replace it with \`${join}\`. ` +
-    "The stores are private without any `network`."
+    "For a new network, add the block `{ members all }`. For an existing Docker network, replace this statement " +
+    `with \`${join}\`. The data stores are private even without a \`network\` statement.`
   );
 }

@@ -84,7 +84,7 @@ export function receivers(
   return [receiver];
 }
 
-const usualDeadline = "the longest time between two backups, at least 24 hours";
+const usualDeadline = "the longest interval between two backups, but at least 24 hours";
 
 /** Undefined unless the program has `backup { to FOLDER }`. */
 export function folderBackupOf({
@@ -102,12 +102,18 @@ export function folderBackupOf({
       report("unknown-statement", "setting", {
         at: setting.words,
         params: { owner: "a backup to a folder", name: setting.name },
-        help: "Remove it: it is for backups to an object store. A folder has `keep` and `deadline`.",
+        help:
+          "Remove this setting, which only applies to backups to an object store. A backup to a folder supports " +
+          "`keep` and `deadline`.",
       });
   record.written(["folderBackup"], bound.words);
   record.written(["folderBackup", "folder"], to.words);
   record.written(["folderBackup", "schedule"], bound.words);
-  record.writtenOr(["folderBackup", "keep"], keep?.words, "all, because `backup` has no `keep`");
+  record.writtenOr(
+    ["folderBackup", "keep"],
+    keep?.words,
+    "all backups are kept, because `backup` has no `keep`",
+  );
   record.writtenOr(["folderBackup", "deadlineSeconds"], deadline?.words, usualDeadline);
   const schedule = textArgument(bound, "schedule");
   const deadlineSeconds = deadlineOf(schedule ?? manual, numberOf(deadline, "time"));
@@ -126,7 +132,8 @@ export function backupOf(context: DeployContext, configured: Configured): Backup
     usualDeadline,
   );
   const places =
-    'Its block needs `to s3 "HOST:PORT" { bucket BUCKET }`, or on Compose a folder: `to "./backups"`.';
+    'Say where to store the backups: put `to s3 "HOST:PORT" { bucket BUCKET }` in its block ' +
+    'or, on Compose, `to "./backups"`.';
   requireSetting(context, bound, "to", "backup", places);
   const to = bound.settings.get("to");
   const product = productOf(wordOf(to) ?? "") as Product;
@@ -134,7 +141,7 @@ export function backupOf(context: DeployContext, configured: Configured): Backup
   if (to === undefined || store === undefined) return undefined;
   requireSetting(context, to, "bucket");
   const credentials = to.settings.get("credentials");
-  const owner = { product: { ...product, name: "the store for backups" }, external: store };
+  const owner = { product: { ...product, name: "the backup store" }, external: store };
   return {
     schedule: textArgument(bound, "schedule") ?? manual,
     keep: numberOf(bound.settings.get("keep"), "count"),

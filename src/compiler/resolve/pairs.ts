@@ -67,7 +67,9 @@ export function findPairs(
         at: statement.words,
         params: { name: taken.name },
         see: [{ span: (pairs.get(taken) as Pair).statement.words, message: "paired here" }],
-        help: "Remove one of the two statements. Each cluster of a pair can become the primary.",
+        help:
+          "Remove one of the two statements. One is enough, because either cluster in a pair can " +
+          "become the primary.",
       });
   }
   return { value: pairs, diagnostics: log.diagnostics };
@@ -86,10 +88,13 @@ function primaryOf(
     report("invalid-primary", "template", {
       at: template === standby ? statement.words : at,
       params: { name: template.name },
-      help: "Pair two clusters that are `standalone` or `distributed`. Children do not inherit `standby-of`.",
+      help: "Pair two clusters that are `standalone` or `distributed`. Child clusters don't inherit `standby-of`.",
     });
   else if (primary === standby)
-    report("invalid-primary", "itself", { at, help: "Name the cluster that takes the writes." });
+    report("invalid-primary", "itself", {
+      at,
+      help: "Specify the primary, which is the cluster that receives the writes.",
+    });
   else if (primary !== undefined) return primary;
   // A cluster with an unknown parent is not bound, and has its error already.
   else if (!standby.document.clusters.some((one) => one.name?.text === name)) {
@@ -103,7 +108,7 @@ function primaryOf(
       params: { name },
       // Never applied unasked: the wrong primary would send its data here.
       fixes: nearestFix(at, near && { ...near, only: false }),
-      help: "Declare both clusters in this file, because each needs settings of the other.",
+      help: "Declare both clusters in this file, because each one needs the other's settings.",
     });
   }
   return undefined;
@@ -118,7 +123,7 @@ function checkAddresses({ primary, standby, statement }: Pair, report: BindRepor
         at,
         params: { name },
         fixes: nearestFix(at, suggest(name, names)),
-        help: `Write ${names.join(" or ")}.`,
+        help: `Use ${names.join(" or ")}.`,
       });
   }
 }
@@ -192,7 +197,7 @@ function withReplication(deployment: Deployment, replication: Replication): Depl
   const added = cdc && showsCertificate(cdc) && tls ? certificateSettings(id) : [];
   const own = configuration.settings.filter(({ key }) => added.every((one) => one.key !== key));
   const settings = [...own, ...added].sort((a, b) => compareText(a.key, b.key));
-  const connection = { from: replicatorRole, to: peerName, why: "copies the log" };
+  const connection = { from: replicatorRole, to: peerName, why: "replicates the write-ahead log" };
   return {
     ...deployment,
     replication,

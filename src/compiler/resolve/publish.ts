@@ -107,8 +107,8 @@ function readExpose(
   if (meant !== undefined) {
     const help =
       meant === "client"
-        ? "Milvus' port is named `client`. Without `tls`, it serves both gRPC and REST."
-        : `Name the endpoint with its component: \`${meant}\`.`;
+        ? "The Milvus port is called `client`. Without `tls`, it serves both gRPC and REST."
+        : `Include the component in the endpoint's name: \`${meant}\`.`;
     context.report("unknown-component", "unknown", {
       at,
       params: { name },
@@ -140,8 +140,8 @@ function readExpose(
         params: { component: name },
         help:
           hasWord(context.cluster.body.get("tls"), "off") || !context.cluster.body.has("tls")
-            ? "Remove this statement: without `tls`, the client port also serves REST."
-            : "Remove this statement, or use a newer Milvus: this one serves REST on the metrics port.",
+            ? "Remove this statement. Without `tls`, the client port also serves REST."
+            : "Remove this statement, or use a newer Milvus version. This version serves REST on the metrics port.",
       });
     return [];
   }

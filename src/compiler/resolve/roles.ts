@@ -67,14 +67,18 @@ export function selectRoles(
     const sized = workload && sizeRole(workload, name, { nodes, ...writtenNodeSize(settings) });
     if (count === undefined && sized !== undefined) {
       const because =
-        copies > 1 ? `${sized.because}, for each of ${copies} loaded copies` : sized.because;
+        copies > 1 ? `${sized.because}, for each of ${copies} in-memory replicas` : sized.because;
       context.record.set(path, { kind: "derived", because, from: [["workload"]] });
       return { ...member, component, count: sized.count * copies, sized, settings };
     }
     const holdsCopies = isGroupRole(name) && member.resourceGroup === undefined;
     if (count === undefined && holdsCopies && writtenCopies !== undefined) {
       const from = [["configuration", groupKeys.replicas]] as const;
-      context.record.set(path, { kind: "derived", because: "one for each loaded copy", from });
+      context.record.set(path, {
+        kind: "derived",
+        because: "one for each in-memory replica",
+        from,
+      });
       return { ...member, component, count: writtenCopies, settings };
     }
     const source = "one replica of each role";
@@ -92,8 +96,8 @@ function reportMisplacedCopies({ mode, report }: DeployContext, { name, settings
     params: { owner: name, name: "copies" },
     help:
       mode === "standalone"
-        ? "Remove it: several loaded copies need a `distributed` cluster."
-        : `For more processes, write \`${name} x2\`. To load each collection twice, write \`querynode { copies 2 }\`.`,
+        ? "Remove this setting. Multiple in-memory replicas need a `distributed` cluster."
+        : `To run more processes, use \`${name} x2\`. To load each collection twice, use \`querynode { copies 2 }\`.`,
   });
 }
 
@@ -142,11 +146,11 @@ function belongs({ cluster, mode, report }: DeployContext, bound: Bound): boolea
   const see =
     cluster.modeSpan === undefined ? [] : [{ span: cluster.modeSpan, message: `${mode} here` }];
   if (isStandalone) {
-    const help = "Remove it, and move its settings to roles such as `querynode`.";
+    const help = "Remove this role, and move its settings to roles such as `querynode`.";
     report("wrong-mode", "distributed", { at: bound.words, see, help });
   } else {
     const help =
-      "Write `distributed` instead of `standalone`, or remove this role: `standalone` does its work.";
+      "Use `distributed` instead of `standalone`, or remove this role. A standalone instance already includes it.";
     report("wrong-mode", "standalone", {
       at: bound.words,
       see,

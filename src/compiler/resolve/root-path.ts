@@ -28,7 +28,9 @@ export function withRootPath(
   if (isUnused && isWithin(written.words, cluster.nameSpan))
     report("unused-setting", "rootPath", {
       at: written.words,
-      help: "Remove it. Stores that milvusc deploys belong to one cluster, and need no prefix.",
+      help:
+        "Remove `root-path`. Data stores that milvusc deploys belong to a single cluster, so " +
+        "they don't need a prefix.",
     });
   return result;
 }

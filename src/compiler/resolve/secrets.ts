@@ -96,7 +96,7 @@ export function credentialsIn(
   addSecret(
     context,
     name,
-    `user and password of ${product.name}`,
+    `user name and password for ${product.name}`,
     [
       {
         key: user,
@@ -149,13 +149,14 @@ function reportUnusedLogin({ report }: DeployContext, credentials: Bound, produc
         at,
         params: { name, secret },
         help:
-          'Remove it, and put both into the Secret. `keys "USER" "PASSWORD"` names its entries.' +
+          'Remove this setting, and put both the user name and the password in the Secret. Use `keys "USER" ' +
+          '"PASSWORD"` to say which keys contain them.' +
           (product === "kafka" ? ` ${literalKafkaUser}` : ""),
       });
     else if (secret === undefined && name === "keys")
       report("unused-setting", "keys", {
         at,
-        help: "Remove it, or write `credentials secret NAME { keys … }` without the two values.",
+        help: "Remove `keys`, or use `credentials secret NAME { keys … }` instead of the two literal values.",
       });
 }
 
@@ -193,17 +194,17 @@ export function rootPassword(context: DeployContext): Template | undefined {
 
   // An invalid setting in the block has its own error, and may be meant as `root`.
   const [attempt] = authorization?.settings.invalid?.values() ?? [];
-  const source = 'Milvus\'s own default, the public password "Milvus"';
+  const source = 'the Milvus default, which is the publicly known password "Milvus"';
   context.record.writtenOr(["authorization", "root"], root?.words ?? attempt, source);
   if (root === undefined) return undefined;
   if (!hasWord(root, "secret")) return valueText(root);
   const name = textArgument(root, "secret") ?? "";
-  const hint = "the password of the Milvus user root, at most 72 characters";
+  const hint = "the Milvus root password, at most 72 characters";
   const key = textArgument(root, "key") ?? "password";
   addSecret(
     context,
     name,
-    "password of the Milvus user root",
+    "Milvus root password",
     [{ key, file: false, hint, ...markGenerated(root) }],
     root,
   );
@@ -270,11 +271,11 @@ export function authorityOf(
 }
 
 const purposes = {
-  clients: ["server certificate and key", "CA of client certificates"],
-  attu: ["certificate and key that Attu shows to Milvus", ""],
+  clients: ["server certificate and key", "CA that signs the client certificates"],
+  attu: ["client certificate and key that Attu presents to Milvus", ""],
   etcd: [
-    "certificate and key that Milvus shows to etcd",
-    "authority that signed etcd's certificate",
+    "client certificate and key that Milvus presents to etcd",
+    "CA that signed etcd's certificate",
   ],
 } as const;
 

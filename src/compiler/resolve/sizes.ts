@@ -145,9 +145,9 @@ function readImage(
       at: release.span,
       params: {
         found: release.text,
-        expected: `a release of ${product} such as ${findRepository(product)?.release}`,
+        expected: `a ${product} version such as ${findRepository(product)?.release}`,
       },
-      help: "Name an exact release. For any other tag, write the whole `image`.",
+      help: "Specify an exact version. To use any other tag, set the full `image` instead.",
     });
   return image;
 }

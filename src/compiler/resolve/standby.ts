@@ -29,7 +29,7 @@ export function wordsOfRole(
 }
 
 const notice = {
-  text: "cdc copies nothing until you run `python3 standby.py pair`: milvusc explain standby",
+  text: "replication won't start until you run `python3 standby.py pair`. See `milvusc explain standby`.",
   unless: [],
 };
 
@@ -55,7 +55,7 @@ export function withStandby(context: DeployContext, plan: Plan): Plan {
     const hint =
       key === "ca.crt"
         ? "CA that signed the certificate of the other cluster"
-        : `certificate and key that ${replicatorRole} shows to the other cluster`;
+        : `client certificate and key that ${replicatorRole} presents to the other cluster`;
     addSecret(context, secret, hint, [{ key, file: true, hint }]);
   }
   const components = plan.components.map((one) =>

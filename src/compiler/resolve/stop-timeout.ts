@@ -34,13 +34,17 @@ export function withStopTimeout(
   const wanted = numberOf(written, "time");
   const own = ownTimeout(component, configuration, milvusVersion);
   if (own === undefined || own.seconds <= (wanted ?? component.stopSeconds)) {
-    record.writtenOr(path, written?.words, "see `milvusc explain sizes`, The time to stop");
+    record.writtenOr(
+      path,
+      written?.words,
+      "the default grace period (see `milvusc explain sizes`)",
+    );
     if (wanted !== undefined)
       return { ...component, stopSeconds: Math.ceil(wanted), isStopSet: true };
     return own === undefined ? component : { ...component, isStopSet: true };
   }
   const { key, seconds } = own;
-  const because = `Milvus must not be killed before the end of ${key}`;
+  const because = `Milvus must not be killed before ${key} has elapsed`;
   const variable = variableFor(key, component.variables)?.name ?? "";
   const inVariables: IrPath = ["components", component.name, "variables", variable];
   const from: IrPath = record.spanOf(inVariables) ? inVariables : ["configuration", key];
@@ -49,7 +53,7 @@ export function withStopTimeout(
     report("unused-setting", "stop", {
       at: written.words,
       params: { key, time: formatDuration(seconds) },
-      help: "Raise it, or lower the value of that key.",
+      help: "Increase `stop-timeout`, or lower the value of that key.",
     });
   return { ...component, stopSeconds: seconds, isStopSet: true };
 }

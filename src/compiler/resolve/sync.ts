@@ -29,7 +29,7 @@ export function readSync(
   record.writtenOr(
     ["dependencies", kind, "syncs"],
     setting?.words,
-    "see `milvusc explain power-cuts`",
+    "the default for this store (see `milvusc explain power-cuts`)",
   );
   return setting === undefined ? !holdsUnsafeLog : wordOf(setting) === "on";
 }
@@ -38,7 +38,7 @@ export function readSync(
 export function explainMissingSync(product: string): string | undefined {
   const durability = durabilityOf(product);
   if (durability === undefined || durability.hasSyncSetting) return undefined;
-  return `Remove it: ${product} has a write on disk ${durability.onDisk}.`;
+  return `Remove \`sync\`, which ${product} doesn't support. It writes to disk ${durability.onDisk}.`;
 }
 
 /** Returns the server of a store with the variables of `sync on`. SeaweedFS has its part in its health check. */
@@ -61,7 +61,7 @@ export function withSyncSwitches(
     record.writtenOr(
       ["components", planned.name, "variables", name],
       bound?.settings.get("sync")?.words,
-      "with `sync on`, the store writes to disk before it answers",
+      "with `sync on`, the store writes to disk before it acknowledges a write",
     );
   return { ...planned, variables: [...planned.variables, ...variables] };
 }

@@ -92,10 +92,10 @@ const otherWords = [
   {
     pattern: /^(?:sparse|bm25)/i,
     help:
-      "`index` is that of the dense vectors. " +
-      "Write `bm25 on` for full-text search, or the non-zero values of a row, as in `sparse 120`.",
+      "`index` only applies to dense vectors. Use `bm25 on` for full-text search, or give the number of non-zero " +
+      "values per row, as in `sparse 120`.",
   },
-  { pattern: /^bin[_-]/i, help: "Write `type binary` with `index flat` or `index ivf_flat`." },
+  { pattern: /^bin[_-]/i, help: "Use `type binary` with `index flat` or `index ivf_flat`." },
 ];
 
 function readParameters(
@@ -116,7 +116,7 @@ function readParameters(
         fixes: nearestFix(setting.nameSpan, meant),
         help:
           known.length === 0
-            ? "Remove it. This index has no parameters."
+            ? "Remove this setting. This index type has no parameters."
             : `Use one of: ${known.join(", ")}.`,
       });
       continue;

@@ -74,7 +74,7 @@ function installerRows(
 ): readonly Reach[] {
   const roles = pods.filter(({ owner }) => owner && isMilvus(owner));
   const ofRoles = calls.filter(({ from }) => roles.some(({ name }) => isOwn(from, name)));
-  const origin = { kind: "installer", why: "the operator tests the store" } as const;
+  const origin = { kind: "installer", why: "the operator checks the store's health" } as const;
 
   return pods
     .filter((store) => !roles.includes(store))

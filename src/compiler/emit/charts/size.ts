@@ -14,7 +14,7 @@ import { isPulsar, pulsarJobs, pulsarLabels } from "./slots.ts";
 
 export function installationSize(layout: Installation): string {
   const reason = whyUnsummed(layout);
-  if (reason !== undefined) return `not summed up, because it depends on ${reason}`;
+  if (reason !== undefined) return `unknown, because it depends on ${reason}`;
 
   return sizeLine(sizeOf({ components: lastingPods(layout) }));
 }
@@ -49,7 +49,7 @@ function whyUnsummed({ deployment, target, hasChartDefaults }: Installation): st
   const keys = [...new Set(paths.map(subjectOf))];
   const more = keys.length > mostKeys ? ` and ${keys.length - mostKeys} more` : "";
   const reasons = [
-    ...(hasChartDefaults ? ["the defaults of the charts"] : []),
+    ...(hasChartDefaults ? ["the charts' defaults"] : []),
     ...(keys.length > 0 ? [keys.slice(0, mostKeys).join(", ") + more] : []),
   ];
   return reasons.length === 0 ? undefined : reasons.join(", and on ");

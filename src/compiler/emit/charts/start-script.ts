@@ -114,7 +114,7 @@ exec ${hasCheck ? `bash ${folder}/data-check.sh ` : ""}"$@"
 /** Returns what the script is for, such as `the data check`, or undefined if there is no script. */
 export function describeStartScript(layout: Installation): string | undefined {
   const script = startScriptOf(layout);
-  return script && (script.hasCheck ? "the data check" : "the script for `sync on`");
+  return script && (script.hasCheck ? "milvusc's startup data check" : "the script for `sync on`");
 }
 
 /** Returns the step that must come before the pods start. */
@@ -129,7 +129,7 @@ export function startScriptFiles(layout: Installation): readonly Artifact[] {
   if (purpose === undefined) return [];
 
   const header = [
-    `Contains ${purpose}, which runs before Milvus. A pod that starts without this ConfigMap skips it.`,
+    `Contains ${purpose}, which runs before Milvus. If a pod starts without this ConfigMap, it skips the script.`,
     `Apply this file first: ${printAction(applyFile(startScriptFile), layout.context)}`,
   ];
   return [yamlFile(startScriptFile, header, startScriptObjects(layout))];

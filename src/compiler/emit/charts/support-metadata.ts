@@ -53,20 +53,20 @@ export function checkMetadata(
         "metadata",
         at,
         { target, keys, objects: "some objects" },
-        `Left out: ${objects}. ${help}`,
+        `These objects won't get it: ${objects}. ${help}`,
       );
   }
 }
 
 function helpFor(added: AddedMetadata, target: string, objects: string): string {
-  if (isChartLabel(added)) return "The charts use this label themselves. Choose another key.";
+  if (isChartLabel(added)) return "The Helm charts use this label themselves. Choose another key.";
   const way =
     target === "helm"
-      ? "Add it in a post-renderer: see `milvusc explain gitops`."
-      : "Use `--target k8s`.";
+      ? "You can add it with a post-renderer (see `milvusc explain gitops`)."
+      : "Build with `--target k8s` instead.";
   // The PVC templates of a StatefulSet cannot change.
   const claims = objects.includes("PVCs") ? " For PVCs, use kubectl." : "";
-  return `${way}${claims} If these objects do not need it, write \`allow unsupported-by-${target} "REASON"\`.`;
+  return `${way}${claims} If these objects don't need it, add \`allow unsupported-by-${target} "REASON"\`.`;
 }
 
 const kindNames: Readonly<Record<string, string>> = {
@@ -85,7 +85,7 @@ function missedObjects(added: AddedMetadata, layout: Installation, output: Metad
     const kinds = all.flatMap((placed) => [
       ...missedKinds(added, placed, layout, output).map((kind) => kindNames[kind]),
       ...objectsWithoutValue(added, placed, layout).filter((name) => isNamedBy(added, name)),
-      ...(missesAddedService(added, placed, layout, output) ? ["inner Service"] : []),
+      ...(missesAddedService(added, placed, layout, output) ? ["internal Service"] : []),
     ]);
     return { owner, kinds: [...new Set(kinds)].join(", ") };
   });
@@ -181,7 +181,7 @@ function objectsWithoutValue(
         ),
         ...when(
           !layout.servesClients && layout.options.serviceType !== "ClusterIP",
-          "inner Service",
+          "internal Service",
         ),
         ...claims,
       ];
@@ -230,7 +230,12 @@ function checkAccount(added: AddedMetadata, layout: Installation, limits: Report
   );
   const { at } = statementOf(added, limits.isWritten);
   if (isOverridden)
-    limits.dropped("account", at, { key, value }, "Write one value, or use `--target k8s`.");
+    limits.dropped(
+      "account",
+      at,
+      { key, value },
+      "Use the same value for all roles, or build with `--target k8s`.",
+    );
 }
 
 /** Reports a statement for a kind of object that its components do not have. */
@@ -254,7 +259,7 @@ function checkUse(
   if (isUsed || named.length === 0) return;
   const names =
     named.length === deployment.components.length ? "any component" : components.join(", ");
-  const help = "Name another kind of object, e.g. `pod`, or use `--target k8s`.";
+  const help = "Choose another kind of object, such as `pod`, or build with `--target k8s`.";
   limits.dropped(
     "absent",
     statementOf(added, limits.isWritten).at,

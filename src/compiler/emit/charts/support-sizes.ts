@@ -51,10 +51,10 @@ function checkDisk(
   const resize = "To resize the PVCs of a running cluster, see `milvusc explain disks`.";
   if (overriding === undefined) {
     const statement = `claims { ${claim} ${formatBytes(written)} }`;
-    const help = `For a new cluster, write \`${statement}\` in \`target ${layout.target}\`. ${resize}`;
+    const help = `For a new cluster, add \`${statement}\` to the \`target ${layout.target}\` block. ${resize}`;
     limits.ignored("splitDisk", at, params, help);
   } else {
-    const help = `Write the size in \`claims\`. ${resize}`;
+    const help = `Set the size in \`claims\` instead. ${resize}`;
     limits.dropped(
       "claimedDisk",
       [at, ["targets", layout.target, "claims", overriding]],
@@ -66,7 +66,8 @@ function checkDisk(
 
 function checkDeadline(layout: Installation, { mentioned, isWritten }: PartialEffects): void {
   const help =
-    "The pods still get the whole time, and `apply` waits for them. `kubectl rollout status` and Argo CD do not.";
+    "The pods still get their full startup time, and `milvusc apply` waits for them. `kubectl rollout status` " +
+    "and Argo CD won't wait that long.";
   for (const { component } of slotsOf(layout, "role")) {
     const at: IrPath = ["components", component.name, "health"];
     if (isWritten(at) && progressDeadline(component.health) !== undefined)

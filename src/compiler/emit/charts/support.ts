@@ -39,10 +39,10 @@ function checkDataCheck({ deployment, target }: Installation, limits: Reporter):
 
   const obstacle = storeParts(deployment).includes("objects")
     ? findStartScriptObstacle(deployment, target)
-    : "it can only read an S3 store with access keys";
+    : "it can only read an S3 store that uses access keys";
   if (obstacle === undefined) return;
 
-  const help = "Remove `data-check on`, or use `--target k8s`.";
+  const help = "Remove `data-check on`, or build with `--target k8s`.";
   limits.dropped("dataCheck", ["dataCheck"], { obstacle }, help);
 }
 
@@ -55,10 +55,10 @@ function checkImage({ component, slot }: Placed, limits: Reporter): void {
   const kind = slot.kind === "metadata" ? "metadata" : "queue";
   const at = ["components", name, "image"] as const;
   if (limits.isWritten(["dependencies", kind, "version"])) {
-    const help = "Remove `version`, or use `--target k8s`.";
+    const help = "Remove `version`, or build with `--target k8s`.";
     limits.dropped("storeVersion", at, { component: name }, help);
   } else if (limits.isWritten(at)) {
-    const help = "Remove `image`, or use `--target k8s`.";
+    const help = "Remove `image`, or build with `--target k8s`.";
     limits.unsupported("image", at, { component: name, image }, help);
   }
 }
@@ -74,13 +74,13 @@ function checkStore(placed: Placed, limits: Reporter): void {
       "identity",
       identity,
       {},
-      "Keep the old name with `release` or `name` in the `target` block.",
+      "To keep the old name, set `release` or `name` in the `target` block.",
     );
   const passed = new Set(passedVariables(placed));
   for (const variable of variables) {
     const at = ["components", name, "variables", variable.name] as const;
     if (passed.has(variable) || !isWritten(at)) continue;
-    const help = "Remove it, or use `--target k8s`.";
+    const help = "Remove the variable, or build with `--target k8s`.";
     dropped("variable", at, { component: component.group, variable: variable.name }, help);
   }
 }
@@ -96,8 +96,9 @@ function checkStop({ component, slot }: Placed, layout: Installation, limits: Re
 
   const help =
     slot.kind === "role"
-      ? "The operator waits up to a month. Remove it, and set `gracefulStopTimeout` in `config`."
-      : "Remove it, or use `--target k8s`.";
+      ? "The operator waits up to a month for a pod to stop. Remove `stop-timeout`, and set `gracefulStopTimeout` " +
+        "in `config` instead."
+      : "Remove `stop-timeout`, or build with `--target k8s`.";
   const name = slot.kind === "role" ? "Milvus" : component.group;
   limits.dropped("stop", at, { target, component: name }, help);
 }
@@ -111,12 +112,13 @@ function checkStopPatch(layout: Installation, { ignored, isWritten }: Reporter):
     .map(({ component }) => ["components", component.name, "stopSeconds"] as const)
     .filter(isWritten);
   const help =
-    "`milvusc apply` sets it with a patch. With Helm alone, run the `kubectl patch` at the top of values.yaml.";
+    "`milvusc apply` sets the grace period with a patch. If you run Helm yourself, also run the `kubectl patch` " +
+    "command at the top of values.yaml.";
   if (paths.length > 0) ignored("stop", paths, { target, component: "Milvus" }, help);
 }
 
 function checkAfter({ deployment, target }: Installation, { dropped, isWritten }: Reporter): void {
-  const help = "Remove `after`, or use `--target k8s`. Milvus' roles find each other in any order.";
+  const help = "Remove `after`, or build with `--target k8s`. Milvus roles can start in any order.";
   for (const { name } of deployment.components)
     if (isWritten(["startDependencies", name]))
       dropped("after", ["startDependencies", name], { target }, help);
@@ -149,7 +151,7 @@ function checkPlacement(layout: Installation, { entries }: Output, { dropped }: 
       "lost",
       at ?? ["components", name, "spread"],
       { setting: `"${setting}"`, component, chart: chart.version, key: path.join(".") },
-      "Use a newer chart for a new cluster, or `--target k8s`.",
+      "For a new cluster, you can use a newer chart. Otherwise, build with `--target k8s`.",
     );
   }
 }
@@ -164,7 +166,7 @@ function checkArchitecture(layout: Installation, { dropped }: Reporter): void {
 
   const at = settingPath(layout, `place:${kafka.name}`, "place:all");
   const help =
-    "Place Kafka on amd64 nodes. For a new cluster, you can also use Pulsar, `external kafka` or `--target k8s`.";
+    "Run Kafka on amd64 nodes. For a new cluster, you can also use Pulsar, `external kafka` or `--target k8s`.";
   dropped("architecture", at ?? ["dependencies", "queue"], {}, help);
 }
 
@@ -188,7 +190,7 @@ function checkPodSettings(
         .find(isWritten) ?? ["targets"];
     for (const same of groupBy(missed, (one) => pathOfSetting(one).join()).values()) {
       const components = [...new Set(same.map(({ component }) => component.group))].join(", ");
-      const help = "Let an admission policy add it to the pods, or use `--target k8s`.";
+      const help = "Add it to the pods with an admission policy, or build with `--target k8s`.";
       dropped("class", pathOfSetting(same[0] as Placed), { target, setting, components }, help);
     }
   }
@@ -204,11 +206,21 @@ function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): 
       setting === "zookeepers"
         ? ["targets", target, setting]
         : ["targets", target, "claims", setting];
-    dropped("unused", at, { setting, what: isKeeper ? "ZooKeeper" : "Pulsar" }, "Remove it.");
+    dropped(
+      "unused",
+      at,
+      { setting, what: isKeeper ? "ZooKeeper" : "Pulsar" },
+      "Remove this setting.",
+    );
   }
   const setting = "pulsar-limits";
   if (layout.options.choiceOf(setting) === "on" && slotsOf(layout, "messages").length === 0)
-    dropped("unused", ["targets", target, setting], { setting, what: "Pulsar" }, "Remove it.");
+    dropped(
+      "unused",
+      ["targets", target, setting],
+      { setting, what: "Pulsar" },
+      "Remove this setting.",
+    );
 
   for (const [name, claim] of claims.existing) {
     const { component, slot } = slots.find((one) => one.component.name === name) ?? {};
@@ -216,8 +228,8 @@ function checkClaims(layout: Installation, { unsupported, dropped }: Reporter): 
     if (hasKey && component?.count === 1 && component.volumes.some(({ persistent }) => persistent))
       continue;
     const help =
-      "Only a standalone, one MinIO and one Kafka can, if they have a disk. " +
-      "Other stores find their PVCs by the names that the chart gives them.";
+      "Only a standalone instance, a single MinIO server or a single Kafka broker can use an existing PVC, and " +
+      "only if it has a disk. Other data stores use the PVC names that the Helm chart assigns.";
     const at = ["targets", target, "claims", `existing:${name}`] as const;
     unsupported("claim", at, { component: component?.group ?? name, claim }, help);
   }
@@ -231,5 +243,5 @@ export function helpForUndeployedStore({
 }: Component): string | undefined {
   if (login === undefined || api === undefined) return undefined;
   const line = `external s3 "HOST:${api.port}" { bucket BUCKET; credentials secret s3 }`;
-  return `Use \`--target k8s\`. Or run ${product} yourself, and write \`${line}\`.`;
+  return `Build with \`--target k8s\`. Or run ${product} yourself, and use \`${line}\`.`;
 }

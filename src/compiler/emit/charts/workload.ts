@@ -94,7 +94,8 @@ export function spreadValues(
   const path = [...section, "topologySpreadConstraints"];
   if (chart.reads(...path) && !chart.isMap(...path))
     return { topologySpreadConstraints: spread(component, labels, layout) };
-  const before = "Only a preference: this chart has no usable value for a strict spread.";
+  const before =
+    "This is only a preference, because this chart has no usable setting for a strict spread.";
   const preference = noted(podAntiAffinity(component.spread, labels), { before });
   return { affinity: { podAntiAffinity: preference } };
 }

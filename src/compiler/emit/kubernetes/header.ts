@@ -7,8 +7,8 @@ import { type Layout, printKubectl } from "./layout.ts";
 import { listRequiredObjects } from "./requirements.ts";
 
 const changeLine =
-  "Change: edit the program, and run `milvusc apply`. Like `milvusc build --out` and `milvusc diff`, it finds a " +
-  "change that would cut Milvus off from its data.";
+  "Change: edit the cluster file and run `milvusc apply`. It detects changes that would cut Milvus off from its " +
+  "data, as do `milvusc build --out` and `milvusc diff`.";
 
 /** Returns the line for formats whose clusters keep no record of where the data is. */
 export function changeLines({ deployment, target }: Layout): readonly string[] {
@@ -22,8 +22,9 @@ export function gitOpsLines({ deployment, target }: Layout): readonly string[] {
 
   return [
     gitOpsTitle + tool,
-    `Change: edit the program, run \`milvusc build\`, commit and push. ${gitOpsNames[tool]} installs this folder,`,
-    "        so you need not start it with the commands below. See `milvusc explain gitops`.",
+    "Change: edit the cluster file, run `milvusc build`, then commit and push. " +
+      `${gitOpsNames[tool]} installs this folder,`,
+    "        so you don't need to run the install commands below. See `milvusc explain gitops`.",
   ];
 }
 
@@ -44,7 +45,7 @@ export function instructions(layout: Layout, what = "pods"): readonly string[] {
 
 /** Returns the line with the command that shows the state of the cluster. */
 export function lookLine(layout: Layout, what = "pods"): string {
-  return `Look:   ${printKubectl(layout)} get ${what}`;
+  return `Status: ${printKubectl(layout)} get ${what}`;
 }
 
 /** Says for which names backups verify the certificate of Milvus: `services`, unless there is an alias. */
@@ -55,7 +56,7 @@ export function certificateLines(
   if (deployment.tls === "off" || deployment.backup === undefined) return [];
   const [names = `${services.join(" and ")}, or for an \`alias\` that you add`] =
     client.component.aliases;
-  return [`Required: for backups, a certificate that is valid for ${names}.`];
+  return [`Required: backups need a Milvus certificate that is valid for ${names}.`];
 }
 
 function backupLines(layout: Layout): readonly string[] {
@@ -69,7 +70,7 @@ function backupLines(layout: Layout): readonly string[] {
       ...(cloudIdentity
         ? [
             `        The cloud identity must also trust the ServiceAccount ${namespace}/${name},`,
-            `        and the ServiceAccounts of the namespace ${copy}.`,
+            `        and the ServiceAccounts in namespace "${copy}".`,
           ]
         : []),
     ];

@@ -60,7 +60,8 @@ export function checkLogFiles(
   const { folder, claim, storageClass } = logFiles;
   if (mode === "distributed" && claim === undefined && storageClass === undefined) {
     const help =
-      "Name a class that offers it, such as NFS or EFS: `log-files { storage-class NAME }`. Or name a `claim`.";
+      "Choose a storage class that supports it, such as NFS or EFS, with `log-files { storage-class NAME }`. Or " +
+      "specify an existing PVC with `claim`.";
     unsupported("logClaim", ["logFiles"], {}, help);
   }
   if (folder !== undefined)
@@ -68,6 +69,6 @@ export function checkLogFiles(
       "logFolder",
       ["logFiles", "folder"],
       { folder },
-      "Remove it, or write `target compose { }`.",
+      "Remove the folder. If the cluster is only for Compose, add `target compose { }`.",
     );
 }

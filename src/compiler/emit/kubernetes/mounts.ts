@@ -39,8 +39,8 @@ const fileName =
 
 function sourceHelp(file: string | undefined): string {
   return file === undefined
-    ? "Add `configmap NAME` or `secret NAME` to the block of `mount`. For a single file, write its key after NAME."
-    : `Add \`configmap NAME "${file}"\` or \`secret NAME "${file}"\` to the block of \`mount\`.`;
+    ? "Add `configmap NAME` or `secret NAME` to the `mount` block. To mount a single file, put its key after NAME."
+    : `Add \`configmap NAME "${file}"\` or \`secret NAME "${file}"\` to the \`mount\` block.`;
 }
 
 export function checkMounts(
@@ -54,14 +54,14 @@ export function checkMounts(
       const file = fileName.exec(path)?.[0];
       if (object === undefined) unsupported("mount", at, { path }, sourceHelp(file));
       else if (object.key === undefined && file !== undefined) {
-        const help = `For a file, name its key: \`${object.kind} ${object.name} "${file}"\`.`;
+        const help = `To mount a single file, specify its key: \`${object.kind} ${object.name} "${file}"\`.`;
         dropped("mountedFolder", at, { path }, help);
       } else if (installerFolders[target]?.includes(path))
         unsupported(
           "mounted",
           at,
           { path },
-          'Mount it at a path of its own, such as "/milvus/dicts".',
+          'Mount your files at a different path, such as "/milvus/dicts".',
         );
     }
 }

@@ -80,14 +80,17 @@ function gitOpsSteps(
   const [name, manualPage] = [gitOpsNames[tool], "`milvusc explain gitops`"];
   const isWritten = gitOpsOf(deployment, target) !== undefined;
   const setUp = isWritten
-    ? `Once:   point ${name} at the folder ${pathWord(folder)}: see ${manualPage}.`
-    : `Note:   ${name} installs these files. To fit them to it, write \`gitops ${tool}\`: see ${manualPage}.`;
+    ? `Once:   point ${name} at the folder ${pathWord(folder)} (see ${manualPage}).`
+    : `Note:   ${name} installs these files. To generate them for it, add \`gitops ${tool}\` to the \`target\` ` +
+      `block (see ${manualPage}).`;
   return [
     ...printSteps([...listFirstSteps(layout, required), ...manual], context),
     ...(isNew(gitOpsTitle + tool) ? [setUp] : []),
     ...(isFirst || hasNewAddress ? connectLines(layout, installation) : []),
     ...(needsStep
-      ? [`Before: this edit needs more than a merge. ${manualPage} has the steps for ${name}.`]
+      ? [
+          `Before: merging isn't enough to apply this change. See ${manualPage} for the steps in ${name}.`,
+        ]
       : []),
     "Then:   commit and push",
   ];
@@ -101,7 +104,7 @@ function listNewObjects(layout: Layout, { earlierText }: Written) {
 /** Returns the first steps in short, for the file on standard output. That file has no Namespace. */
 export function prerequisiteLines(layout: Layout): readonly string[] {
   const titles = listRequiredObjects(layout).map(({ title }) => title);
-  const creation = `Create: ${titles.join(", ")}. The commands are at the top of the output.`;
+  const creation = `Create: ${titles.join(", ")}. You'll find the commands in the comments at the top of the output.`;
   return [
     ...printSteps(namespaceSteps(layout), layout.context),
     ...(titles.length === 0 ? [] : [creation]),
@@ -123,7 +126,7 @@ function printChoices(
   if (!commands.some(({ label }) => label === "Start")) return lines;
 
   const plain = [...enter, ...printSteps(commands, context), ...waits];
-  return [...lines, "Or by hand:", ...plain.map((line) => `  ${line}`)];
+  return [...lines, "Or run the steps yourself:", ...plain.map((line) => `  ${line}`)];
 }
 
 function withoutSetUp({ steps, mainFile }: Installation): readonly InstallStep[] {
@@ -131,7 +134,10 @@ function withoutSetUp({ steps, mainFile }: Installation): readonly InstallStep[]
   if (!steps.some(({ label }) => label === "Then")) return own;
   return [
     ...own,
-    { label: "Then", action: `run each \`kubectl patch\` at the top of ${mainFile}.` },
+    {
+      label: "Then",
+      action: `run each \`kubectl patch\` command listed at the top of ${mainFile}.`,
+    },
   ];
 }
 
@@ -152,11 +158,15 @@ function selectChangeSteps(
 function connectLines(layout: Layout, { service, table }: Installation): readonly string[] {
   const { deployment, namespace, client } = layout;
   const clients = clientsText(table);
-  const expose = `write \`expose client ${client.port}\``;
-  if (clients === undefined) return [`Connect: no port is exposed. For clients, ${expose}.`];
+  const expose = `add \`expose client ${client.port}\` to the cluster file`;
+  if (clients === undefined)
+    return [
+      `Connect: clients can't connect, because no port is exposed. To let them in, ${expose}.`,
+    ];
 
   const access = `${clients}, ${loginText(deployment)}`;
-  if (service === "") return [`Connect: at a pod's address, ${access}. For a Service, ${expose}.`];
+  if (service === "")
+    return [`Connect: use a pod's IP address, ${access}. To get a Service, ${expose}.`];
 
   const address = `${deployment.tls === "off" ? "http" : "https"}://${service}.${namespace}:${client.port}`;
   const advice = admissionAdvice(table, deployment);

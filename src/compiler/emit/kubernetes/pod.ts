@@ -121,7 +121,7 @@ export function fullPoolStrategy(component: Component, { choiceOf }: KubernetesS
   if (!isGpuNode(component) || choiceOf("spare-gpu") === "on") return undefined;
   return noted(
     { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
-    { before: "An old pod stops first, so that the new one gets its GPUs." },
+    { before: "Stops an old pod first, so that the new pod can use its GPUs." },
   );
 }
 
@@ -186,7 +186,7 @@ export function podAntiAffinity(over: keyof typeof topologyKeys, matchLabels: La
 /** Linters flag lower user IDs, because they may collide with users on the node. */
 const highId = 10_000;
 
-const groupsNote = { before: "Needed to execute programs of the image." };
+const groupsNote = { before: "The container needs this group to run the image's executables." };
 
 /**
  * The group that owns the files of the image, for a pod that runs as another user. OpenShift runs each container in

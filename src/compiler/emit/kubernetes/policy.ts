@@ -64,7 +64,7 @@ export function ingressRules(rows: readonly Reach[], pods: readonly PodSet[]): r
     if (from.kind === "anybody")
       return noted(
         { ports: portList(ports) },
-        { before: `${origin.why}, so it is open to all addresses.` },
+        { before: `Open to all addresses, because ${origin.why}.` },
       );
 
     const sources = group.map((row) => row.from);
@@ -91,19 +91,22 @@ export function egressRules(rows: readonly Reach[], pods: readonly PodSet[]): re
 /** Policies cannot match host names, so for those only the port is checked. */
 function exitRule({ to, ports: wanted, origin }: Reach): Yaml {
   const ports = portList(wanted);
-  if (to.kind === "anybody") return noted({ ports }, { before: "For `egress anywhere`." });
+  if (to.kind === "anybody") return noted({ ports }, { before: "Added by `egress anywhere`." });
   if (to.kind !== "host") {
     const rule = { to: peerList([to], []), ports };
     return origin.kind === "egress"
       ? rule
-      : noted(rule, { before: `All ports, because ${origin.why}.` });
+      : noted(rule, { before: `Allows all ports, because ${origin.why}.` });
   }
 
   const cidr = cidrOf(to.host);
-  const before = `Allows any address, because policies cannot contain the host name of ${to.name} (${to.host}).`;
+  const before = `Allows any address, because a network policy can't match ${to.name} by its host name (${to.host}).`;
   return cidr === undefined
     ? noted({ ports }, { before })
-    : noted({ to: [{ ipBlock: { cidr } }], ports }, { before: `For ${to.name}.` });
+    : noted(
+        { to: [{ ipBlock: { cidr } }], ports },
+        { before: `Allows connections to ${to.name}.` },
+      );
 }
 
 function portKey({ port, protocol }: Port): string {

@@ -40,7 +40,7 @@ export function listFirstSteps(
     }),
   );
   const isManual = creations.some((step) => step.isManual);
-  const why = "unless it exists";
+  const why = "skip this if it already exists";
   return [...namespaceSteps(layout).map((step) => ({ ...step, why, isManual })), ...creations];
 }
 
@@ -124,8 +124,8 @@ function describeSecret(
       title,
       isGenerated: true,
       explanation: isApplied
-        ? `(${purpose}), which \`milvusc apply\` generates. By hand:`
-        : `(${purpose}), before the first sync:`,
+        ? `(${purpose}). \`milvusc apply\` generates it. To create it yourself, run:`
+        : `(${purpose}). Before the first sync, run:`,
       lines: [`${values} | ${fromInput}`],
     };
   }
@@ -139,7 +139,7 @@ function describeSecret(
 
   return {
     title,
-    explanation: `(${purpose}). Run this, enter the lines below it, then press Ctrl-D:`,
+    explanation: `(${purpose}). Run this command, type the lines below it with your values, and press Ctrl-D:`,
     lines: [fromInput, ...keys.map(({ key, hint }) => `${key}=<${hint}>`)],
   };
 }

@@ -58,7 +58,7 @@ function autoscalerSpec(component: Component): Readonly<Record<string, Yaml>> {
       stabilizationWindowSeconds: 1800,
       policies: [{ type: "Pods", value: 1, periodSeconds: 900 }],
     },
-    { before: "One pod at a time, so that the others can take over its work." },
+    { before: "Removes one pod at a time, so that the remaining pods can take over its work." },
   );
   return { minReplicas: count, maxReplicas: maxCount, metrics, behavior: { scaleDown } };
 }

@@ -79,7 +79,7 @@ export function cronJob(
       ...(component.schedule === manual ? suspended : { schedule: component.schedule }),
       concurrencyPolicy: "Forbid",
       startingDeadlineSeconds: noted(lateSeconds, {
-        before: "Also runs if the cluster was down for a short time.",
+        before: "Still runs a missed job if the cluster was only down briefly.",
       }),
       // No retries: each backup gets a new name, so a retry would not complete the one that failed.
       jobTemplate: {
@@ -116,7 +116,7 @@ export function ofJobs(
 /** A CronJob must have a schedule, even if it is only the template for `kubectl create job --from`. */
 const suspended = {
   schedule: "0 0 1 1 *",
-  suspend: noted(true, { after: "never runs by itself" }),
+  suspend: noted(true, { after: "never runs automatically" }),
 };
 
 const lateSeconds = 3600;

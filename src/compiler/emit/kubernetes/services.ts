@@ -46,7 +46,7 @@ export function checkServicePorts(
         "servicePort",
         publicationPath({ component: component.name, endpoint: endpoint.name }),
         { service, port, one: nameOf(endpoint), other: nameOf(rival.endpoint) },
-        `Expose it on another port, such as ${endpoint.port}.`,
+        `Expose one of them on another port, such as ${endpoint.port}.`,
       );
     }
   return limits.diagnostics;

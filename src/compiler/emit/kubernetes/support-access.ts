@@ -37,7 +37,8 @@ function checkService({ options }: Layout, table: ReachTable, { dropped }: Share
   if (!isBlocked || isExposed) return;
 
   const help =
-    "Write `expose client 19530`, or remove `service`. Without enforced policies, the Service is open.";
+    "Add `expose client 19530`, or remove `service`. If your cluster doesn't enforce network policies, the " +
+    "Service is open anyway.";
   dropped("unpublished", options.pathOf("service"), { type: options.serviceType }, help);
 }
 
@@ -47,10 +48,12 @@ function checkIngress(layout: Layout, { unsupported, dropped, ignored }: SharedL
   if (ingress === undefined) return;
   const at = options.pathOf("ingress");
   const className = ingress.class ?? "";
-  if (ingress.rest === ingress.host) dropped("sameHost", at, {}, "Give `rest` another host name.");
+  if (ingress.rest === ingress.host)
+    dropped("sameHost", at, {}, "Give `rest` a different host name.");
   // GKE speaks HTTP/2 to a Service only over TLS (cloud.google.com/kubernetes-engine docs).
   if (gkeClasses.includes(className) && deployment.tls === "off") {
-    const help = "Use `service load-balancer`, or add `tls server` for Milvus itself.";
+    const help =
+      "Use `service load-balancer`, or add `tls server` to turn on TLS in Milvus itself.";
     unsupported("class", at, { class: className }, help);
   }
   if (isPassedThrough(layout)) {
@@ -63,7 +66,7 @@ function checkIngress(layout: Layout, { unsupported, dropped, ignored }: SharedL
       dropped("passthrough", at, {}, help);
     // AWS finds the certificate in its own certificate manager, not in a Secret.
   } else if (ingress.tls === undefined && className !== "alb")
-    ignored("plain", at, {}, "Add `tls secret NAME` to `ingress`.");
+    ignored("plain", at, {}, "Add `tls secret NAME` to the `ingress` block.");
 }
 
 function checkGateway(
@@ -78,7 +81,8 @@ function checkGateway(
     dropped("authority", at, {}, "Remove `ca`, or add `tls server`.");
   if (tls === "server" && !hasAuthority) {
     const help =
-      "Say in `gateway` who signed the certificate of Milvus: `ca configmap NAME`, or `ca system` for a public CA.";
+      "Tell the Gateway which CA signed Milvus's certificate: in the `gateway` block, put `ca configmap NAME`, " +
+      "or `ca system` for a public CA.";
     unsupported("encrypted", at, {}, help);
   }
 }
@@ -89,7 +93,12 @@ function checkRest({ deployment, options }: Layout, { dropped }: SharedLimits): 
   );
   for (const route of ["ingress", "gateway"] as const)
     if (isOff && options[route]?.rest !== undefined)
-      dropped("noRest", options.pathOf(route), {}, "Remove `rest`, or this key from `config`.");
+      dropped(
+        "noRest",
+        options.pathOf(route),
+        {},
+        "Remove `rest`, or remove that key from `config`.",
+      );
 }
 
 function checkEgress({ options }: Layout, { dropped }: SharedLimits): void {
@@ -100,7 +109,7 @@ function checkEgress({ options }: Layout, { dropped }: SharedLimits): void {
 
 function checkProxies({ rows }: ReachTable, { dropped }: SharedLimits): void {
   const help =
-    'Allow it in the `target` block: `egress "CIDR" PORT`, or `egress COMPONENT "CIDR" PORT`.';
+    'To allow the proxy, put `egress "CIDR" PORT` or `egress COMPONENT "CIDR" PORT` in the `target` block.';
   for (const { origin, allowed } of rows)
     if (origin.kind === "proxy" && origin.at !== undefined && !allowed)
       dropped("proxy", origin.at, { variable: origin.why }, help);
@@ -113,9 +122,10 @@ function checkIdentity({ deployment, options }: Layout, { dropped }: SharedLimit
   const { cloud, name } = identity;
   const { pattern, example } = bindings[cloud];
   // Only a warning: the text may be a placeholder that Flux or a pipeline fills in.
-  if (!pattern.test(name)) dropped("identity", at, { cloud, name }, `Write it like "${example}".`);
+  if (!pattern.test(name))
+    dropped("identity", at, { cloud, name }, `It should look like "${example}".`);
   if (identityUsers(identity, deployment).length === 0) {
-    const help = "Use a store of this cloud without `credentials`, or write `identity off`.";
+    const help = "Use that cloud's object store without `credentials`, or set `identity off`.";
     dropped("unusedIdentity", at, { cloud }, help);
   }
 }

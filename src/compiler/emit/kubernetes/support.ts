@@ -49,7 +49,7 @@ export function checkShared(
   checkInternal(layout, table, limits);
   checkBackupFolder(deployment, limits);
   // Only Compose can read the user's environment variables.
-  const help = 'Write the value itself, or use `secret "NAME"` for a password or key.';
+  const help = 'Use the literal value, or use `secret "NAME"` for a password or key.';
   for (const { variable, at } of environmentUses(deployment, target, input))
     limits.unsupported("environment", at, { variable }, help);
   checkMounts(deployment, target, limits);
@@ -60,7 +60,7 @@ export function checkShared(
   checkLogFiles(layout, limits, forCompose);
   // Only a note: a child without GPUs cannot remove what it inherits.
   if (layout.options.choiceOf("spare-gpu") === "on" && !deployment.components.some(isGpuNode))
-    limits.mentioned("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove it.");
+    limits.mentioned("noGpu", layout.options.pathOf("spare-gpu"), {}, "Remove this setting.");
   if (emitted !== undefined) checkMetadata(layout, emitted, limits);
   return [
     ...limits.diagnostics,
@@ -85,7 +85,7 @@ function checkStorageClasses({ deployment, target }: Layout, limits: SharedLimit
 }
 
 function checkLabels({ options }: Layout, { unsupported, isWritten }: SharedLimits): void {
-  const help = "Use another key, e.g. one with your own domain.";
+  const help = "Use another key, such as one that starts with your own domain.";
   for (const { field, key, at } of options.metadata)
     if (field === "labels" && key.startsWith("app.kubernetes.io/"))
       unsupported("label", at.find(isWritten) ?? ["targets"], { key }, help);
@@ -124,24 +124,30 @@ function checkMetadata(
     );
     const help =
       right !== undefined
-        ? `Write \`${right}\` or \`pod\` instead.`
-        : "Name another kind of object, e.g. `pod`.";
+        ? `Use \`${right}\` or \`pod\` instead.`
+        : "Choose another kind of object, such as `pod`.";
     const needed = optionalKinds[kind];
     if (needed === undefined) unsupported("object", place, { target, kind, owner }, help);
-    else dropped("object", place, { target, kind, owner }, `It exists only with ${needed}.`);
+    else
+      dropped(
+        "object",
+        place,
+        { target, kind, owner },
+        `That object is only generated with ${needed}.`,
+      );
   }
 }
 
 function checkComponents({ components }: Deployment, { unsupported, dropped }: SharedLimits): void {
   for (const { name, aliases, requirements, logging, schedule = "" } of components) {
     if (/[\s,-]0*7\S*\s*$/.test(schedule))
-      unsupported("sunday", ["components", name, "schedule"], {}, "Write 0 or `sun` for Sunday.");
+      unsupported("sunday", ["components", name, "schedule"], {}, "Use 0 or `sun` for Sunday.");
     for (const alias of aliases.filter((one) => !isServiceName(one))) {
-      const help = "Use only lower-case letters, digits and `-`, with a letter first.";
+      const help = "Use only lower-case letters, digits and `-`, and start with a letter.";
       unsupported("alias", ["components", name, "aliases"], { alias }, help);
     }
     if (requirements.gpu !== undefined && "devices" in requirements.gpu) {
-      const help = "Write the number of GPUs, e.g. `gpu 1`.";
+      const help = "Specify the number of GPUs instead, such as `gpu 1`.";
       const at = ["components", name, "requirements", "gpu"] as const;
       unsupported("devices", at, { component: name }, help);
     }
@@ -150,14 +156,14 @@ function checkComponents({ components }: Deployment, { unsupported, dropped }: S
         "logging",
         ["components", name, "logging"],
         {},
-        "Set `containerLogMaxSize` of the kubelet instead.",
+        "Set `containerLogMaxSize` in the kubelet configuration instead.",
       );
   }
 }
 
 /** Without a `target` block, `check` assumes Compose, and would ask for the setting again. */
 const eitherPlatform =
-  "Then write `target k8s { }`. Or keep it for Compose, and write `target compose { }`.";
+  "Then add `target k8s { }`. If the cluster is only for Compose, keep the setting and add `target compose { }`.";
 
 /** Reports settings for the built-in monitoring stack, which is not deployed on Kubernetes. */
 function checkMonitors(
@@ -175,7 +181,12 @@ function checkMonitors(
     ];
     const written = paths.filter(isWritten);
     if (written.length > 0)
-      dropped("monitor", written, { component }, `Set this in the existing ${component}.`);
+      dropped(
+        "monitor",
+        written,
+        { component },
+        `Change this setting in your existing ${component} instead.`,
+      );
   }
   for (const { component, endpoint } of whole.publications)
     if (!componentsByName(deployed).has(component))
@@ -183,7 +194,7 @@ function checkMonitors(
         "monitor",
         ["publications", `${component}.${endpoint}`],
         { component },
-        `Remove this \`expose\`, and open the existing one. ${eitherPlatform}`,
+        `Remove this \`expose\`, and use your existing installation instead. ${eitherPlatform}`,
       );
   for (const external of whole.externals)
     if (!deployed.externals.includes(external))
@@ -205,7 +216,7 @@ function checkHostPorts(whole: Deployment, deployed: Deployment, limits: SharedL
 
     const name = `${component}.${endpoint}`;
     const report = written.some(isAdvertisedPort) ? limits.unsupported : limits.dropped;
-    report("hostPort", ["publications", name], { endpoint: name, port }, "Write only that port.");
+    report("hostPort", ["publications", name], { endpoint: name, port }, "Specify only that port.");
   }
 }
 
@@ -216,7 +227,8 @@ function checkNetworks(
   for (const { component, endpoint, address } of publications) {
     if (address === undefined || isLoopback(address)) continue;
     const name = `${component}.${endpoint}`;
-    const help = "Write only the port. `service` in `target k8s` decides who can reach it.";
+    const help =
+      "Specify only the port. To control who can reach it, use `service` in the `target k8s` block.";
     unsupported("address", ["publications", name], { endpoint: name, address }, help);
   }
   for (const { name, mtuBytes } of networks)
@@ -225,7 +237,7 @@ function checkNetworks(
         "mtu",
         ["networks", name, "mtuBytes"],
         { network: name },
-        "Set it in the network plugin instead.",
+        "Set the MTU in your cluster's network plugin instead.",
       );
 }
 
@@ -234,15 +246,16 @@ function checkBackupFolder(deployment: Deployment, { unsupported }: SharedLimits
   const folder = deployment.folderBackup?.folder;
   if (folder !== undefined) {
     const help =
-      "Write `to s3 ENDPOINT { bucket BUCKET }`, or build this cluster only with `--target compose`.";
+      "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET }`, or only build this " +
+      "cluster with `--target compose`.";
     unsupported("folder", ["folderBackup", "folder"], { folder }, help);
   }
 }
 
 function checkInternal({ options }: Layout, table: ReachTable, limits: SharedLimits): void {
   const remedy = options.hasPolicies
-    ? "Add the components with such connections to a network that is not internal"
-    : "Write `network-policies on`";
+    ? "Add the components that make such connections to a network that isn't internal"
+    : "Set `network-policies on`";
   for (const { name: network, openedBecause: reason } of table.networks) {
     const at = ["networks", network] as const;
     if (reason !== undefined && limits.isWritten(at))

@@ -63,7 +63,7 @@ export function podVolumes(component: Component, layout: Layout): PodVolumes {
     mounts.push(
       noted(
         { name: "configuration", mountPath: file, subPath: key, readOnly: true },
-        { before: "Replaces a single file of the image." },
+        { before: "Replaces a single file in the image." },
       ),
     );
   }
@@ -166,7 +166,10 @@ export function temporaryDisk(volume: Volume, layout: Layout, owner: Component):
       name: volume.name,
       ephemeral: { volumeClaimTemplate: { spec: claimSpec(volume, layout, owner) } },
     },
-    { before: "A temporary disk that is deleted with the pod. It holds only copies of data." },
+    {
+      before:
+        "A temporary disk that is deleted with the pod. It only contains copies of data stored elsewhere.",
+    },
   );
 }
 

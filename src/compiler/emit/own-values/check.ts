@@ -77,9 +77,7 @@ export function checkOwnValues(
 
 function statementAt(from: IrPath | undefined, { origins }: Context): readonly Label[] {
   const span = origins.placeOf(from ?? []);
-  return span === origins.placeOf([])
-    ? []
-    : [{ span, message: "the program's value comes from here" }];
+  return span === origins.placeOf([]) ? [] : [{ span, message: "the cluster file sets it here" }];
 }
 
 function quoted(text: string): string {
@@ -97,7 +95,7 @@ function checkOmission({ path, key, value }: Omission, context: Context): void {
   const at = origins.placeOf(["targets", program.layout.target, `omit:${key}`]);
   const leaf = program.leaves.find((one) => isSamePath(one.path, path));
   const isOwn = valueAt(own.values, path) !== undefined;
-  const see = isOwn ? [{ span: context.placeOf(path), message: "the value in use" }] : [];
+  const see = isOwn ? [{ span: context.placeOf(path), message: "this value is used instead" }] : [];
   if (leaf === undefined)
     report("stale-omit", "none", { at, see, params: { key }, help: "Remove this `omit`." });
   else if (textOfLeaf(leaf) !== value)
@@ -106,8 +104,8 @@ function checkOmission({ path, key, value }: Omission, context: Context): void {
       see: [...statementAt(leaf.from, context), ...see],
       params: { key, value: quoted(textOfLeaf(leaf)), omitted: quoted(value) },
       help:
-        `To apply the new value, remove this \`omit\`${isOwn ? " and your override" : ""}. ` +
-        "To leave it out too, write it here.",
+        `To apply the new value, remove this \`omit\`${isOwn ? " and your override" : ""}. To leave the new value ` +
+        "out as well, put it in this `omit`.",
       fixes: isOwn ? [writeFix(at, `omit ${quoted(key)} ${quoted(textOfLeaf(leaf))}`, false)] : [],
     });
 }
@@ -119,14 +117,14 @@ function checkReserved({ program, own, report, placeOf }: Context): void {
       report("own-value-conflict", "reserved", {
         at: placeOf(key.split(".")),
         params: { key },
-        help: `Remove it, and write \`${setting}\` in \`target ${target}\`.`,
+        help: `Remove the override, and add \`${setting}\` to the \`target ${target}\` block.`,
       });
   for (const path of passwordsOf(deployment, target)?.paths ?? [])
     if (valueAt(own.values, path) !== undefined)
       report("own-value-conflict", "given", {
         at: placeOf(path),
         params: { key: keyText(path) },
-        help: "Remove it here.",
+        help: "Remove this override.",
       });
 }
 
@@ -140,7 +138,7 @@ function checkLeaf(leaf: Leaf, context: Context): void {
   if (taken && !isRepeated) {
     const value = namesSecret(ours) ? undefined : quoted(textOfLeaf(leaf));
     const keep = value
-      ? ` To use this value instead, write \`omit ${quoted(ours)} ${value}\`.`
+      ? ` To use the override instead, add \`omit ${quoted(ours)} ${value}\`.`
       : "";
     report("own-value-conflict", "both", {
       at: placeOf(taken),
@@ -150,14 +148,14 @@ function checkLeaf(leaf: Leaf, context: Context): void {
         ours: taken === path ? "it" : ours,
         value: value ?? "a password",
       },
-      help: `Remove it here, and let the program say it.${keep}`,
+      help: `Remove the override, and set the value with a statement in the cluster file.${keep}`,
     });
   }
   if (isGiven(leaf, program.layout))
     report("own-value-conflict", "given", {
       at: origins.placeOf(from ?? ["targets", program.layout.target, "passwords"]),
       params: { key: ours },
-      help: "Remove the statement, or take the key out of `passwords` and its file.",
+      help: "Remove the statement, or remove the key from both `passwords` and the passwords file.",
     });
   for (const other of leaf.hiddenBy ?? [])
     if (valueAt(own.values, other))
@@ -183,7 +181,7 @@ function checkOverridden(leaves: readonly Leaf[], context: Context): void {
         see: statementAt(from, context),
         severity: "warning",
         params: { key },
-        help: "Remove it here. If another cluster needs it, `allow` this warning.",
+        help: "Remove this override. If another cluster needs it, accept this warning with `allow`.",
       });
   }
 }
@@ -203,8 +201,8 @@ function checkReplaced(leaves: readonly Leaf[], { program, own, report, placeOf 
         at: placeOf([...replaces, ...lost]),
         severity: "warning",
         params: { key: keyText([...replaces, ...lost]), component: component?.name ?? "" },
-        why: "What a role has replaces the value for all roles as a whole.",
-        help: "If that role needs it, write it for the role too.",
+        why: "A role's own value completely replaces the value that is set for all roles.",
+        help: "If that role needs this value, set it for the role too.",
       });
   }
 }

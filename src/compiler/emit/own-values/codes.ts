@@ -14,14 +14,15 @@ const level = "set log.level warn";
 export const ownValueCodes = defineCodes({
   "own-value-conflict": {
     severity: "error",
-    summary: "the program and its overrides both set a key",
-    why: "One of the two would hide the other, so an edit of it would have no effect.",
+    summary: "the cluster file and its overrides both set the same key",
+    why: "One value would hide the other, so changing the hidden one would have no effect.",
     messages: {
-      both: message`${"key"} is set here, but the program sets ${"ours"} to ${"value"}`,
-      given: message`${"key"} is set here, but the file of \`passwords\` replaces it`,
-      reserved: message`${"key"} cannot be overridden, because milvusc must know the names of the objects`,
-      overridden: message`${"key"} is set here, but the program replaces it`,
-      replaced: message`${"key"} does not apply to ${"component"}, which has its own in the program`,
+      both: message`this override sets ${"key"}, but the cluster file already sets ${"ours"} to ${"value"}`,
+      given: message`${"key"} is set here, but the \`passwords\` file replaces it`,
+      reserved: message`${"key"} can't be overridden, because milvusc needs to know the names of the Kubernetes
+        objects`,
+      overridden: message`this override sets ${"key"}, but the cluster file replaces it`,
+      replaced: message`${"key"} doesn't apply to ${"component"}, which has its own value in the cluster file`,
     },
     examples: {
       wrong: example("querynode x2", "set queryNode.replicas 3"),
@@ -30,14 +31,15 @@ export const ownValueCodes = defineCodes({
   },
   "shadowed-statement": {
     severity: "error",
-    summary: "an override or an `omit` makes a statement untrue",
+    summary: "an override or an `omit` contradicts a statement in the cluster file",
     background:
-      "It is an error for authentication, TLS, exposure, the version and the place of the data. " +
-      "Other differences between the program and its merged output are warnings.",
-    why: "The program would say one thing, and the cluster would do another.",
+      "This is an error if it affects authentication, TLS, exposed ports, the version or where the data is " +
+      "stored. Other differences between the cluster file and the merged output are warnings.",
+    why: "The deployed cluster wouldn't match what the cluster file says.",
     messages: {
-      merged: message`${"subject"} is ${"stated"} in the program, but ${"deployed"} in the merged values`,
-      hidden: message`${"key"} overrides ${"ours"}, which the program sets`,
+      merged: message`${"subject"} is ${"stated"} in the cluster file, but ${"deployed"} once your overrides are
+        merged`,
+      hidden: message`${"key"} overrides ${"ours"}, which the cluster file sets`,
     },
     examples: {
       wrong: example("querynode x3", omitted),
@@ -46,11 +48,12 @@ export const ownValueCodes = defineCodes({
   },
   "unchecked-statement": {
     severity: "note",
-    summary: "only the file of `passwords` can tell whether a statement is true",
-    background: "That file replaces a whole text or list, which can hold any setting of Milvus.",
-    help: "Put the password into a Secret, and move the other settings into the file of `values`.",
+    summary: "a statement can't be checked without reading the `passwords` file",
+    background:
+      "The passwords file replaces a whole string or list, which could contain any Milvus setting.",
+    help: "Put the password in a Secret, and move the other settings into your `values` file.",
     messages: {
-      given: message`not checked: ${"subjects"}, because ${"file"} replaces ${"keys"}`,
+      given: message`couldn't check ${"subjects"}, because ${"file"} replaces ${"keys"}`,
     },
     examples: {
       wrong: example("proxy x2", 'defaults chart; passwords "passwords.yaml" proxy.extraEnv'),
@@ -59,12 +62,13 @@ export const ownValueCodes = defineCodes({
   },
   "value-left-behind": {
     severity: "warning",
-    summary: "a backup or another target does not get an override that concerns it",
+    summary: "an override doesn't apply to a backup or another target that also needs it",
     background:
-      "Overrides go into the output of their target. All else is planned from the statements.",
+      "Overrides only go into the files generated for their own target. Everything else is generated from the " +
+      "statements in the cluster file.",
     messages: {
-      backup: message`the backup does not get ${"what"}`,
-      target: message`target ${"target"} does not get ${"names"} from your overrides for ${"owner"}`,
+      backup: message`the backup won't use ${"what"}`,
+      target: message`target ${"target"} won't get ${"names"}, which you only set in your overrides for ${"owner"}`,
     },
     examples: {
       wrong: example("target k8s { }", level),
@@ -73,10 +77,12 @@ export const ownValueCodes = defineCodes({
   },
   "missing-passwords": {
     severity: "warning",
-    summary: "nothing gives the login that `credentials given` announces",
-    why: "The chart or the operator uses an empty or a well-known password, and reports no error.",
-    help: 'Name the file and its keys: `passwords "passwords.yaml" KEY…`.',
-    messages: { missing: message`neither \`passwords\` nor your overrides give the ${"purpose"}` },
+    summary: "`credentials given` is set, but nothing provides the credentials",
+    why: "The Helm chart or the operator will silently use an empty or well-known password.",
+    help: 'Specify the file that has the credentials, and its keys: `passwords "passwords.yaml" KEY…`.',
+    messages: {
+      missing: message`neither \`passwords\` nor your overrides provide the ${"purpose"}`,
+    },
     examples: {
       wrong: example("storage pulsar, minio(4) { credentials given }", "defaults chart"),
       right: example(
@@ -87,11 +93,13 @@ export const ownValueCodes = defineCodes({
   },
   "stale-omit": {
     severity: "error",
-    summary: "an `omit` names a value that the program does not give",
-    why: "`omit` leaves one exact value out of the output, so that it cannot hide a later edit of the program.",
+    summary: "an `omit` doesn't match the value that the cluster file generates",
+    why:
+      "`omit` only removes one exact value from the output, so that it can't hide a later change " +
+      "to the cluster file.",
     messages: {
-      other: message`the program now sets ${"key"} to ${"value"}, not to ${"omitted"}`,
-      none: message`the program does not set ${"key"}`,
+      other: message`the cluster file now sets ${"key"} to ${"value"}, but this \`omit\` expects ${"omitted"}`,
+      none: message`there is nothing to omit, because the cluster file doesn't set ${"key"}`,
     },
     examples: {
       wrong: example("querynode x3", "omit queryNode.replicas 2"),
@@ -113,14 +121,14 @@ export const passwordFileCodes = defineCodes({
   "invalid-passwords": {
     severity: "error",
     summary:
-      "the file of passwords has other keys than `passwords` names, or a value that does not work",
-    why: "A missing key becomes an empty or a well-known password. A further key overrides the program.",
-    help: "Give the file the keys that `passwords` names, nested as in values, and no other.",
+      "the passwords file doesn't have the keys that `passwords` lists, or has an invalid value",
+    why: "A missing key results in an empty or well-known password. An extra key overrides the cluster file.",
+    help: "Make the file contain exactly the keys that `passwords` lists, nested as in a Helm values file.",
     messages: {
-      keys: message`the file of passwords ${"file"} ${"problems"}`,
-      parent: message`the file of passwords ${"file"} has nothing below the key milvus`,
+      keys: message`the passwords file ${"file"} ${"problems"}`,
+      parent: message`the passwords file ${"file"} has nothing under the key "milvus"`,
       value: message`in ${"file"}, ${"problem"}`,
-      placeholder: message`${"file"} has a placeholder for ${"keys"}`,
+      placeholder: message`${"file"} still has a placeholder for ${"keys"}`,
     },
     examples: {
       wrong: `// passwords.yaml has both keys.\n${withPasswords('"passwords.yaml" minio.secretKey')}`,
@@ -129,12 +137,12 @@ export const passwordFileCodes = defineCodes({
   },
   "committed-passwords": {
     severity: "warning",
-    summary: "Git tracks a file with passwords or a private key, or does not ignore it",
-    why: "Whoever can read the repository gets the passwords, also from its history.",
+    summary: "a file with passwords or a private key is tracked by Git, or isn't ignored",
+    why: "Anyone who can read the repository can read the passwords, even from its history.",
     help: "Add the file to .gitignore.",
     messages: {
-      tracked: message`Git tracks ${"file"}, which holds passwords`,
-      unignored: message`Git does not ignore ${"file"}, which holds passwords`,
+      tracked: message`${"file"} contains passwords and is tracked by Git`,
+      unignored: message`${"file"} contains passwords, but isn't ignored by Git`,
     },
     examples: {
       wrong: `// .gitignore has only secrets/.\n${withPasswords(`"passwords.yaml" ${bothKeys}`)}`,

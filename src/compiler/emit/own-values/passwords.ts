@@ -49,6 +49,8 @@ export function passwordSteps({ deployment, target }: Layout): readonly InstallS
   const where = hasParentChart(deployment, target) ? ", below the key milvus" : "";
   const action = `write ${file} with the values of ${keys}${where}. Keep it out of Git.`;
   const notes =
-    settings.length > 0 ? ["Its user.yaml is that of the values, with the passwords added."] : [];
+    settings.length > 0
+      ? ["Its user.yaml must repeat the user.yaml from your values, with the passwords added."]
+      : [];
   return [{ label: "Before", action, notes, isManual: true }];
 }

@@ -60,8 +60,8 @@ function checkClosedNamespace({ origins }: Resolved, table: ReachTable, report: 
   report("blocked-traffic", "closed", {
     at: origins.placeOf(["targets", "k8s", "namespace"]),
     params: { namespace },
-    why: "In a dedicated namespace, the network policies let other pods connect only to DNS.",
-    help: "Remove `dedicated`, or let another namespace in: see `milvusc explain kubernetes`.",
+    why: "In a dedicated namespace, the network policies only let other pods connect to DNS.",
+    help: "Remove `dedicated`, or allow clients from another namespace (see `milvusc explain kubernetes`).",
   });
 }
 
@@ -83,7 +83,7 @@ function checkRoutes(input: Resolved, table: ReachTable, report: ReachReport): v
       report("widened-access", "route", {
         at: placeOfRow(input, table, row),
         params: { door: row.through, name, address },
-        help: "To let only its controller in, write `clients namespace NAME` with the controller's namespace.",
+        help: "To allow only the controller, add `clients namespace NAME` with the controller's namespace.",
       });
   }
 }
@@ -104,7 +104,7 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
         ports: portsText(rows[0] as Reach),
         names: listed(rows.map(({ to }) => endText(to))),
       },
-      help: "To let only one namespace in, write `monitor { from NAMESPACE }`. That also emits PodMonitors.",
+      help: "To allow only one namespace, use `monitor { from NAMESPACE }`. That also generates PodMonitors.",
     });
 }
 
@@ -128,6 +128,6 @@ function checkWebUi(input: Resolved, table: ReachTable, report: ReachReport): vo
     params: { queue },
     severity: "note",
     asksNothing: true,
-    help: "Milvus itself works without that connection. For the state of the queue, run `milvusc doctor`.",
+    help: "Milvus itself doesn't need that connection. To check the message queue's health, run `milvusc doctor`.",
   });
 }

@@ -47,7 +47,7 @@ function checkSources(group: ClientGroup, { unsupported, dropped }: SharedLimits
   const { at, isEverybody, labels, ranges } = group;
   // Kubernetes reads an empty list of sources as "everybody".
   if (isEmpty(group))
-    unsupported("nobody", at, {}, "Write `clients namespace NAME`, or `clients all`.");
+    unsupported("nobody", at, {}, "Use `clients namespace NAME` or `clients all`.");
   if (isEverybody && (labels || ranges.length > 0))
     dropped("everybody", at, { setting: labels ? "pod-label" : "address" }, "Remove `all`.");
 }
@@ -77,7 +77,7 @@ function checkPorts(group: ClientGroup, { input, layout, table, limits }: Contex
       "unexposed",
       [...at, "to"],
       { port },
-      `Add an \`expose\` for it, or name another port.${others}`,
+      `Add an \`expose\` statement for that port, or list a different one.${others}`,
     );
   }
 
@@ -87,15 +87,19 @@ function checkPorts(group: ClientGroup, { input, layout, table, limits }: Contex
   );
   if (ports !== undefined || isEverybody || hasEffect) return;
   if (!exposed.includes("client")) {
-    const help = "Write `expose client 19530`. On Compose, that opens the port to other hosts.";
+    const help =
+      "Add `expose client 19530`. Note that on Compose, this opens the port to other hosts.";
     limits.dropped("closed", at, {}, help);
     return;
   }
 
-  const help = "Add `to client` to its block. On Compose, the port stays on the loopback address.";
+  const help =
+    "Add `to client` to the `clients` block. On Compose, the port will stay on the loopback address.";
   const edits = addToBlock(input.origins.placeOf(at), "to client");
-  const warning = `On Kubernetes, the client port then admits ${listed(sources)}, in place of the cluster's namespace.`;
-  const fix = { ...unsafeFix("admit them to the client port", ...edits), warning };
+  const warning =
+    `On Kubernetes, the client port will then accept connections from ${listed(sources)} instead of from the ` +
+    "cluster's own namespace.";
+  const fix = { ...unsafeFix("let these clients connect to the client port", ...edits), warning };
   const fixes = edits.length === 0 ? [] : [fix];
   limits.dropped("closed", at, {}, help, fixes);
 }
@@ -107,7 +111,7 @@ function checkLockedOut({ layout, table, limits }: Context): void {
   if (!clients.every(({ ports }) => ports?.every((word) => admitted.includes(word)))) return;
 
   for (const port of publishedWords(layout).filter((word) => !admitted.includes(word))) {
-    const help = `Add ${port} to a \`to\`, or write a further \`clients\` for it.`;
+    const help = `Add ${port} to the \`to\` of a \`clients\` statement, or add another \`clients\` statement for it.`;
     limits.dropped("lockedOut", pathOf("clients"), { port }, help);
   }
 }
@@ -126,22 +130,27 @@ function checkDoors({ layout, table, limits }: Context): void {
     clients.some(({ ranges, ports }) => ranges.length > 0 && ports === undefined);
   if (!hasAddresses && (isCloud || serviceType !== "ClusterIP")) {
     const help =
-      'Add their addresses, as the pods see them: `clients … { address "10.0.0.0/16" }`.' +
+      'Allow the clients\' addresses, as the pods see them, with `clients … { address "10.0.0.0/16" }`.' +
       (serviceType === "LoadBalancer"
-        ? " Only `source-ranges` in `service` limits the load balancer itself."
+        ? " To restrict the load balancer itself, use `source-ranges` in the `service` block."
         : "");
     const what = isCloud ? "the Ingress" : `the ${serviceType} Service`;
     limits.dropped("outside", at, { what }, help);
   }
 
   const remedy = clients.every(({ labels }) => labels)
-    ? "Its pods may lack the labels of `pod-label`, so give it a `clients namespace NAME` of its own."
-    : "Add it if it is missing.";
+    ? "Its pods may not have the labels in `pod-label`, so give it a separate `clients namespace NAME` statement."
+    : "Add that namespace if it's missing.";
   for (const { origin, to, ports, through = "", allowed } of table.rows) {
     if (origin.kind !== "route" || !allowed || (isCloud && through === "the Ingress")) continue;
     if (admittedTo(endText(to), ports[0]?.port).includes("anybody")) continue;
 
     const what = through.replace(/^the /, "").replace(/^(?:Ingress|Route)$/, "$& controller");
-    limits.ignored("controller", at, { what }, `${remedy} All that it forwards can then connect.`);
+    limits.ignored(
+      "controller",
+      at,
+      { what },
+      `${remedy} Any traffic that it forwards can then reach Milvus.`,
+    );
   }
 }

@@ -4,16 +4,18 @@ import { defineCodes, message } from "../../../base/diagnostics/define.ts";
 export const reachCodes = defineCodes({
   "blocked-traffic": {
     severity: "warning",
-    summary: "the configuration needs a connection that the output does not allow",
+    summary: "the configuration needs a connection that the generated files block",
     background:
-      "Outbound traffic is closed, except to the addresses that the program and its overrides name. " +
-      "A blocked request fails, or hangs until its timeout.",
+      "Outgoing traffic is blocked, except to the addresses in the cluster file and its overrides. A blocked " +
+      "request fails, or hangs until it times out.",
     messages: {
-      outbound: message`${"filter"} may keep Milvus from connecting to ${"service"}`,
-      scrape: message`the network policies block the scraping of ${"names"} on port ${"ports"}`,
-      webUi: message`the WebUI shows ${"queue"} as unhealthy, because the network policies keep the proxy away from it`,
-      closed: message`only pods of the namespace ${"namespace"} may connect, but \`dedicated\` blocks them`,
-      inbound: message`the network policies block the connections from ${"door"} to ${"name"}`,
+      outbound: message`${"filter"} may block Milvus from connecting to ${"service"}`,
+      scrape: message`the network policies will block metrics scraping for ${"names"} on port ${"ports"}`,
+      webUi: message`the Milvus web UI will show ${"queue"} as unhealthy, because the network policies block the
+        proxy from connecting to it`,
+      closed: message`only pods in namespace "${"namespace"}" are allowed to connect, but \`dedicated\` blocks their
+        connections`,
+      inbound: message`the network policies will block connections from ${"door"} to ${"name"}`,
     },
     examples: {
       wrong:
@@ -25,12 +27,15 @@ export const reachCodes = defineCodes({
   },
   "widened-access": {
     severity: "note",
-    summary: "the network policies let more pods in than the program seems to say",
+    summary: "the network policies allow more pods to connect than the cluster file suggests",
     background:
-      "A route or a monitor works only if its pods may connect, and nothing says where they run.",
+      "An Ingress, Gateway or Prometheus only works if its pods can connect, and the cluster file doesn't say " +
+      "which namespace they run in.",
     messages: {
-      route: message`${"door"} opens ${"name"} to all pods, although it is exposed only on ${"address"}`,
-      monitor: message`Prometheus may reach ${"ports"} of ${"names"} from any namespace`,
+      route: message`because of ${"door"}, any pod can connect to ${"name"}, although it's only exposed on
+        ${"address"}`,
+      monitor: message`pods in any namespace can connect to ${"ports"} of ${"names"}, so that Prometheus can scrape
+        metrics`,
     },
     examples: {
       wrong:

@@ -100,7 +100,7 @@ export function exposedRows(
       .filter((endpoint) => openingOf(component, endpoint, doors, layout) === wanted)
       .flatMap((endpoint) => {
         const at = publicationPath({ component: component.name, endpoint: endpoint.name });
-        const origin = { kind: "expose", why: `${endpoint.name} is exposed`, at } as const;
+        const origin = { kind: "expose", why: `the ${endpoint.name} port is exposed`, at } as const;
         const sources = sourcesOf(portWords(component, endpoint.name), wanted, layout);
         return sources.map((from) => neededRow(from, own(pods.name), [portOf(endpoint)], origin));
       });
@@ -125,8 +125,8 @@ export function doorRows(
   const subject = endpoint === layout.client.endpoint ? "client" : component.name;
   const remedy =
     admitted.length === 0
-      ? `To open it, write \`expose ${subject} ${ports[0]?.port}\`, without an address.`
-      : 'Add its addresses, as the pods see them: `clients … { address "10.0.0.0/16" }`.';
+      ? `To allow them, use \`expose ${subject} ${ports[0]?.port}\` without an address.`
+      : 'Allow the clients\' addresses, as the pods see them, with `clients … { address "10.0.0.0/16" }`.';
 
   const sources = door.ranges?.map((cidr): End => ({ kind: "range", cidr })) ?? [anybody];
   return sources.map((from) => ({

@@ -36,7 +36,7 @@ function serviceRows(
   layout: Layout,
 ): readonly Reach[] {
   const namespaces = addresses.flatMap(({ host }) => namespaceOfHost(host, layout.namespace) ?? []);
-  const why = `the Service of ${name} may forward to another port`;
+  const why = `the Service for ${name} may forward to a different port`;
   return [
     ...addresses.map(({ host, port }) =>
       neededRow(from, { kind: "host", name, host }, tcp(port), origin),
@@ -94,7 +94,9 @@ function proxyRows(caller: Caller, ownKeys: NonNullable<Workloads["ownKeys"]>): 
     }
 
     const proxy: End = { kind: "unknown", name: `the proxy in ${name}` };
-    const remedy = origin.key && `Write \`egress "CIDR" PORT\` in \`target ${layout.target}\`.`;
+    const remedy =
+      origin.key &&
+      `To allow the connection, add \`egress "CIDR" PORT\` in \`target ${layout.target}\`.`;
     const allowed = egressRows(caller).length > 0;
     return { ...neededRow(from, proxy, [], origin), allowed, remedy };
   });
@@ -148,10 +150,14 @@ export function exitRows(
 
 function remedyFor({ kind, port }: UnknownService, { target }: Layout): string {
   const block = `in \`target ${target}\``;
-  if (kind === "provider") return `Write \`egress anywhere ${port}\` ${block}.`;
+  if (kind === "provider")
+    return `To allow the connection, add \`egress anywhere ${port}\` ${block}.`;
   if (kind === "brokers")
-    return `Write \`egress "CIDR" ${port}\` ${block}, with a range that has all brokers.`;
-  return `Write \`egress namespace NAME\` ${block}, or \`egress "CIDR" PORT\` for a server outside Kubernetes.`;
+    return `To allow the connection, add \`egress "CIDR" ${port}\` ${block}, with a range that includes all brokers.`;
+  return (
+    `To allow the connection, add \`egress namespace NAME\` ${block}, or \`egress "CIDR" PORT\` ` +
+    "for a server outside Kubernetes."
+  );
 }
 
 /** Whether a way out can lead to a service whose address is not known. What the user wrote is trusted to. */

@@ -17,14 +17,14 @@ import {
 import type { Deployment } from "../../model/schema.ts";
 
 export function loginText({ authorization, tls }: Deployment): string {
-  if (tls === "mutual") return `with a client certificate${authorization ? " and a login" : ""}`;
-  return authorization ? "with a login" : "without authentication";
+  if (tls === "mutual") return `with a client certificate${authorization ? " and a password" : ""}`;
+  return authorization ? "with authentication" : "without authentication";
 }
 
 function sourceText(end: End, table: ReachTable): string {
   if (end.kind === "anybody") return table.platform === "docker" ? "any host" : "inside Kubernetes";
   return isLockedIn(end, table)
-    ? `${endText(end)} if a policy of yours lets its pods out`
+    ? `${endText(end)} if one of your own network policies allows their outgoing traffic`
     : endText(end);
 }
 
@@ -69,7 +69,7 @@ export function admissionAdvice(table: ReachTable, deployment: Deployment): stri
   const [publication] = clientPublications(deployment);
   if (admitsOnlyNamespace(table)) {
     const statement = `clients namespace NAME${publication?.isDefault ? "" : " { to client }"}`;
-    return `To let another namespace in, add \`${statement}\` to the \`target\` block.`;
+    return `To allow clients from another namespace, add \`${statement}\` to the \`target\` block.`;
   }
 
   const entrances = entrancesTo(table, table.client.name, table.client.port);
@@ -78,7 +78,7 @@ export function admissionAdvice(table: ReachTable, deployment: Deployment): stri
 
   const hasLogin = deployment.authorization || deployment.tls === "mutual";
   const login = hasLogin ? "" : ", and turn on authentication";
-  return `To let other hosts in, add \`expose client ${publication.port}\` to the cluster${login}.`;
+  return `To allow clients on other hosts, add \`expose client ${publication.port}\` to the cluster file${login}.`;
 }
 
 /** Returns `from …` for those who reach Milvus only through Attu. */
@@ -115,9 +115,13 @@ export function accessLine(table: ReachTable, deployment: Deployment): string {
   const clients = clientsText(table);
   const [users, unprotected] = [consoleUsers(table), unprotectedTexts(table)];
   const parts = [
-    clients === undefined ? "no client can connect" : `${clients}, ${loginText(deployment)}`,
-    ...(users.length === 0 ? [] : [`Through Attu: ${listed(users)}`]),
-    ...(unprotected.length === 0 ? [] : [`Unprotected: ${unprotected.join("; ")}`]),
+    clients === undefined
+      ? "no client can connect"
+      : `clients can connect ${clients}, ${loginText(deployment)}`,
+    ...(users.length === 0 ? [] : [`Users can also reach Milvus through Attu ${listed(users)}`]),
+    ...(unprotected.length === 0
+      ? []
+      : [`Not protected by a secret password: ${unprotected.join("; ")}`]),
   ];
   return `Access: ${parts.join(". ")}`;
 }
@@ -141,5 +145,5 @@ export function outboundText(table: ReachTable, { components }: Deployment): str
   });
   const exceptions = [...(table.platform === "docker" ? [] : ["DNS"]), ...new Set(destinations)];
   const except = exceptions.length === 0 ? "" : `, except for ${listed(exceptions)}`;
-  return `Milvus cannot reach the internet${except}. To allow it, see \`milvusc explain egress\`.`;
+  return `Milvus can't connect to the internet${except}. To allow that, see \`milvusc explain egress\`.`;
 }

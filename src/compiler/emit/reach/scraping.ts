@@ -49,8 +49,8 @@ export function checkScraping(
         names: listed(closed.map(({ name }) => name)),
       },
       help:
-        "With the Prometheus operator, write `monitor { from NAMESPACE }`. " +
-        "For another agent, see `milvusc explain monitoring`.",
+        "If you use the Prometheus Operator, add `monitor { from NAMESPACE }`. For other agents, see `milvusc " +
+        "explain monitoring`.",
     });
   }
   return log.diagnostics;

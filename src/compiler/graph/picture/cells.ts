@@ -139,14 +139,14 @@ export function isLocal({ address }: Entrance): boolean {
 /** Returns who can use a published port, in the words of the target's platform. */
 export function describeReach({ target }: Graph, entrance: Entrance): string {
   if (target?.platform !== "kubernetes")
-    return isLocal(entrance) ? "open to this host only" : "open to other hosts";
+    return isLocal(entrance) ? "reachable from this host only" : "reachable from other hosts";
 
   const isForwarded = target.reach.some(
     ({ through, allowed, ports }) =>
       through !== undefined && allowed && ports.some(({ port }) => port === entrance.targetPort),
   );
-  if (isForwarded) return "open outside Kubernetes";
-  return isLocal(entrance) ? "meant for its namespace" : "open inside Kubernetes";
+  if (isForwarded) return "reachable from outside Kubernetes";
+  return isLocal(entrance) ? "intended for its own namespace" : "reachable from inside Kubernetes";
 }
 
 /** Draws one badge for all findings. It shows their count, in the colour of the highest severity. */

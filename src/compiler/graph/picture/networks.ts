@@ -44,7 +44,7 @@ export function zoneShape(
     y: (area.height - label.width) / 2,
   };
   const meaning = isInternal
-    ? "closed to the outside, but its host reaches it"
+    ? "closed to the outside, but reachable from the host"
     : "open to the outside";
   return {
     look: isInternal ? "network" : "open-network",

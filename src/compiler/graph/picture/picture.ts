@@ -143,6 +143,8 @@ function descriptionOf({ graph }: Subject): string {
   return [
     `Components: ${components.join(", ")}.`,
     ...(external.length === 0 ? [] : [`Uses ${external.map(({ name }) => name).join(", ")}.`]),
-    ...(entrances.length === 0 ? ["No port is published."] : [`Here ${entrances.join("; ")}.`]),
+    ...(entrances.length === 0
+      ? ["No port is published."]
+      : [`In this cluster, ${entrances.join("; ")}.`]),
   ].join(" ");
 }

@@ -50,7 +50,7 @@ export function findCluster(all: Found, given: Given): Cluster {
   const found = first ? { ...all, workloads: withoutNamesakes(all.workloads, first) } : all;
   if (first === undefined) {
     const { workloads: neighbours, unread } = found;
-    const milvus = unknown("the files deploy no Milvus");
+    const milvus = unknown("these files don't deploy Milvus");
     return {
       milvus,
       stores: [],
@@ -104,7 +104,7 @@ export function findCluster(all: Found, given: Given): Cluster {
 
 /** A view has one cluster. A change to another would go unnoticed, so its presence makes the stores unknown. */
 export function anotherCluster(name: string, at: Span): Unread {
-  return { why: `${name} is another Milvus in the same files`, at, hides: "clusters" };
+  return { why: `${name} is another Milvus instance in the same files`, at, hides: "clusters" };
 }
 
 function namespaceOf({ node }: Workload): string | undefined {
@@ -168,7 +168,7 @@ export function versionOf(image: Value | undefined, given: Given): Value {
     return known(version, image?.at);
   if (given.milvus) return known(given.milvus);
   return unknown(
-    `the image ${image?.text ?? "that is built here"} names no Milvus version`,
+    `the image ${image?.text ?? "that is built here"} doesn't specify a Milvus version`,
     image?.at,
   );
 }

@@ -99,7 +99,7 @@ function shipped({ configured }: Context, key: string, standard: string): Value 
   const written = configured.valueFor(key);
   if (written !== undefined) return written;
   const base = [...configured.settings.values()].find(({ from }) => from === "base");
-  return base ? unknown(`the mounted milvus.yaml has no ${key}`, base.at) : known(standard);
+  return base ? unknown(`the mounted milvus.yaml doesn't set ${key}`, base.at) : known(standard);
 }
 
 function queue(context: Context): Dialled {
@@ -138,7 +138,7 @@ function queue(context: Context): Dialled {
       return {
         ...common,
         product: first,
-        chosenBy: [unknown(`Milvus has no queue "${product}"`, type.at)],
+        chosenBy: [unknown(`Milvus doesn't support a message queue called "${product}"`, type.at)],
       };
   }
 }

@@ -13,7 +13,7 @@ import { seaweedFolders } from "./seaweedfs.ts";
 export function disksAt({ name, mounts, node }: Workload, folder: Value): readonly Disk[] {
   const text = resolvedOf(folder) ?? "";
   if (!text.startsWith("/") || text.includes("$")) {
-    const why = folder.kind === "unknown" ? folder.why : `the data folder of ${name} is not known`;
+    const why = folder.kind === "unknown" ? folder.why : `the data folder of ${name} is unknown`;
     const disk = { workload: name, path: folder.text, below: "" };
     const hasOwnDirectory = /"working_?dir"/i.test(JSON.stringify(node?.value));
     // By default etcd writes below the working directory, which is / or /var/lib/etcd, depending on the image.
@@ -132,7 +132,7 @@ function bitnamiFolders(workload: Workload): readonly Value[] | undefined {
 function etcdFolders(workload: Workload): readonly Value[] {
   const file = etcdOption(workload, "config-file");
   if (file !== undefined)
-    return [unknown(`${workload.name} takes its folders from ${file.text}`, file.at)];
+    return [unknown(`${workload.name} reads its data folders from ${file.text}`, file.at)];
   const standard = known(isBitnami(workload) ? "/bitnami/etcd/data" : "default.etcd");
   return [
     etcdOption(workload, "data-dir") ?? standard,
@@ -146,7 +146,7 @@ const switches = /^--?(?:quiet|anonymous|json|(?:no-)?compat|console-enable)$|=/
 function drives(workload: Workload): readonly Value[] {
   const file = variable(workload, "MINIO_CONFIG_ENV_FILE");
   if (file !== undefined && mountOf(workload.mounts, currentText(file)) !== undefined)
-    return [unknown(`${workload.name} may take its folders from ${file.text}`, file.at)];
+    return [unknown(`${workload.name} may read its data folders from ${file.text}`, file.at)];
   const { words } = programOf(workload.command);
   const start = words.findIndex(({ text }) => text === "server" || text === "rustfs");
   const operands = words.filter(({ text }, index) => {

@@ -85,7 +85,7 @@ export function seaweedFolders(workload: Workload): readonly Value[] | undefined
   if (weedCommandOf(workload.command) === undefined) return undefined;
   const options = flagOf(workload, "options");
   if (options !== undefined)
-    return [unknown(`${workload.name} takes its folders from ${options.text}`, options.at)];
+    return [unknown(`${workload.name} reads its data folders from ${options.text}`, options.at)];
   const parts = partsOf(workload);
   const hasMaster = parts.includes("master");
   const all = [
@@ -126,14 +126,13 @@ const settingsFolder = "/etc/seaweedfs";
 
 function filerFolders({ name, mounts, variables }: Workload): readonly Value[] {
   const file = mounts.find(({ path }) => path.endsWith("/filer.toml"));
-  if (file !== undefined) return [unknown(`${name} takes its database from a filer.toml`, file.at)];
+  if (file !== undefined)
+    return [unknown(`${name} reads its database settings from a filer.toml`, file.at)];
   const [, database] =
     [...variables].find(([key, { value }]) => otherDatabase.test(key) && value.text !== "false") ??
     [];
   if (database !== undefined)
-    return [
-      unknown(`${name} keeps the names of its objects in another database`, database.value.at),
-    ];
+    return [unknown(`${name} stores its object names in a separate database`, database.value.at)];
   const written = variables.get("WEED_LEVELDB2_DIR")?.value;
   if (written !== undefined) return [written];
   if (mountOf(mounts, settingsFolder) === undefined) return [known("/data/filerldb2")];

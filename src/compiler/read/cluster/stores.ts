@@ -178,7 +178,7 @@ function serversOf(
   if (server === undefined) return { servers: [] };
   return {
     servers: [server],
-    unread: { why: `${texts[0]} may be ${server.name} or another host` },
+    unread: { why: `${texts[0]} could be either ${server.name} or another host` },
   };
 }
 

@@ -145,7 +145,7 @@ function describeRemedy(server: Workload, { names, value, writtenName }: WrongSw
   return needsScript
     ? `Set the variable \`${variable}\`, and run ` +
         `\`bin/apply-config-from-env.py conf/standalone.conf\` before Pulsar starts.`
-    : `Set the variable \`${variable}\` for each server of the store.`;
+    : `Set the environment variable \`${variable}\` on each of the store's servers.`;
 }
 
 function commandLine({ command }: Workload): string {

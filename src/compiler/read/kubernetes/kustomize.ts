@@ -53,7 +53,7 @@ export function kustomized(files: readonly YamlFile[]): Kustomized {
     .filter(([, node]) => node.items?.length !== 0)
     .map(
       ([key, node]): Unread => ({
-        why: `\`${key}\` of the kustomization is not applied`,
+        why: `milvusc doesn't apply the kustomization's \`${key}\``,
         cause: { kind: "field", subject: key, written: node.value },
         at: spanOfNode(node),
         hides: "all",

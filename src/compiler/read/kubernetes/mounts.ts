@@ -90,7 +90,8 @@ function sourceOf(volume: YamlNode | undefined, mount: YamlNode, manifests: Mani
 
 /** The settings in a mounted file of Milvus. Undefined if its ConfigMap or Secret has no such file. */
 export function readMounted({ mount, below }: Mounted, manifests: Manifests): Layer | undefined {
-  if (mount.kind !== "file") return unknown(`${mount.path} is filled at run time`, mount.at);
+  if (mount.kind !== "file")
+    return unknown(`the contents of ${mount.path} are only known at run time`, mount.at);
   const data = dataOf(manifests, mount.source.text);
   if (data === undefined)
     return unknown(`${mount.source.text} is not in the files`, mount.source.at, {

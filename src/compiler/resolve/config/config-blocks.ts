@@ -52,9 +52,11 @@ export function keysAfterFiles(
       report("invalid-config", "data", {
         ...found,
         why:
-          "milvusc 0.2 to 0.4 ignored this block. A cluster that runs from their output keeps its data under " +
-          "another name, and would no longer find it.",
-        help: "If such a cluster runs, remove the key. Otherwise, move it into a `config { … }` of its own.",
+          "milvusc 0.2 to 0.4 ignored this block. If a cluster runs from files that those releases generated, it " +
+          "stores its data under a different name, and Milvus would no longer find the data.",
+        help:
+          "If you run such a cluster, remove the key. Otherwise, move the key " +
+          "into a separate `config { … }` block.",
       });
       return false;
     }
@@ -87,7 +89,9 @@ export function reportLostFileKeys(
       at: span,
       params: { key },
       see: [{ span: winner.span, message: "inherited from here" }],
-      help: "To use this value, write it into a `config { … }` of the child. Otherwise, remove it from the file.",
+      help:
+        "To use this value, put it in a `config { … }` block in the child cluster. Otherwise, " +
+        "remove it from the file.",
     });
   }
 }

@@ -38,7 +38,7 @@ export function readConfigFiles(
     if ("problem" in read)
       report("invalid-config", "file", {
         at: { source, start: read.at, end: read.at },
-        see: [{ span: at, message: "named here" }],
+        see: [{ span: at, message: "referenced here" }],
         params: { file: file.text, problem: read.problem },
       });
     else lists.push(withParentKeys(withoutEmptyGroups(read.keys), bound));

@@ -137,7 +137,7 @@ export function configure(
         record.set(["components", component.name, "variables", name], {
           kind: "derived",
           from,
-          because: "a key in `config` that is passed as a variable",
+          because: "a `config` key that is passed as an environment variable",
         });
       return { name, value: value as Template };
     }),
@@ -205,7 +205,9 @@ function reportAccessKey(
     at: span,
     severity: "warning",
     params: { key: key.name, written: `"${written}"`, decided: `assumes "${assumed}"` },
-    why: "Milvus uses the value of the file, but the generated clients, the checks and the printed addresses do not.",
+    why:
+      "Milvus will use the value from the file, but the generated clients, milvusc's checks " +
+      "and printed addresses won't.",
     help,
   });
 }
@@ -233,7 +235,9 @@ function readSetting(
     context.report("invalid-config", "map", {
       at: bound.words,
       params: { key: key.name },
-      help: `Set its keys with \`${key.name}.KEY VALUE\`, or load them from YAML with \`config file "FILE"\`.`,
+      help:
+        `Set its keys one by one with \`${key.name}.KEY VALUE\`, or load them from a YAML file ` +
+        'with `config file "FILE"`.',
     });
     return undefined;
   }

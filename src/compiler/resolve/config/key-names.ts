@@ -55,8 +55,8 @@ export function knownKey(
       params,
       fixes: setting === undefined ? [] : nearestFix(at, rename),
       severity: "warning",
-      why: "That key belongs to another release series, so Milvus ignores it.",
-      help: `Replace it with \`${managementKey}\`, which protects the port in this series.`,
+      why: "That key belongs to a different minor version of Milvus, so this version will ignore it.",
+      help: `Replace it with \`${managementKey}\`, which protects the port in this version.`,
     });
     return passedOn;
   }
@@ -69,8 +69,8 @@ export function knownKey(
       fixes,
       dataWarning,
       severity: "warning",
-      why: "Milvus ignores a key that it does not know.",
-      help: similar ? `Write \`${similar.name}\` instead, or remove it.` : "Remove it.",
+      why: "Milvus silently ignores keys that it doesn't know.",
+      help: similar ? `Use \`${similar.name}\` instead, or remove the key.` : "Remove the key.",
     });
     return passedOn;
   }
@@ -81,17 +81,20 @@ export function knownKey(
     fixes,
     dataWarning,
     severity: "warning",
-    why: `milvusc knows all keys only up to Milvus ${line.keysKnownUpTo}. Milvus ignores a key that it does not know.`,
+    why:
+      `milvusc only has the full list of keys up to Milvus ${line.keysKnownUpTo}. Milvus silently ignores keys ` +
+      "that it doesn't know.",
     help:
       hint ??
-      'Compare it with the milvus.yaml of your release. If it is there, add `allow invalid-config "REASON"`.',
+      "Look for the key in the milvus.yaml of your Milvus version. If it's there, add `allow " +
+        'invalid-config "REASON"`.',
   });
   return passedOn;
 }
 
 /** Returns a help for a name without a section, which no key of Milvus has. */
 function searchKeys(written: string, line: string): string | undefined {
-  if (written === "file") return 'A file needs no braces: `config file "FILE"`.';
+  if (written === "file") return 'To load a file, use `config file "FILE"` without braces.';
   return written.includes(".") ? undefined : describeKeysWith(written, line);
 }
 
@@ -105,7 +108,7 @@ function canRename(at: Span, newKey: string, series: string): boolean {
 function sectionHelp(section: string, line: string): string {
   const within = keyNames(line).filter((name) => name.startsWith(`${section}.`));
   const shown = within.slice(0, 3).map((name) => `\`${name}\``);
-  return `This is a group of keys. Set one of them: ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
+  return `This is a section, not a key. Set one of its keys: ${shown.join(", ")}${within.length > 3 ? ", …" : "."}`;
 }
 
 function listSeriesWith(key: string): readonly string[] {
@@ -119,11 +122,11 @@ function unknownKeyHelp(
   hint: string | undefined,
 ): string {
   const names = listSeriesWith(written);
-  if (names.length > 0) return `The key exists only in Milvus ${names.join(", ")}.`;
-  if (similar !== undefined) return `Write \`${similar}\` instead.`;
+  if (names.length > 0) return `This key only exists in Milvus ${names.join(", ")}.`;
+  if (similar !== undefined) return `Use \`${similar}\` instead.`;
   return (
     hint ??
-    "Write the key as in the milvus.yaml of this Milvus version, with dots between the sections."
+    "Spell the key as it appears in this Milvus version's milvus.yaml, with dots between the sections."
   );
 }
 

@@ -57,7 +57,7 @@ function keysOfCopies(context: DeployContext, inConfig: readonly WrittenKey[]): 
     context.report("unused-setting", "groups", {
       at: setting.words,
       see: [{ span: mark.words, message: "set here" }],
-      help: "Remove `copies`, or `default`.",
+      help: "Remove either `copies` or `default`.",
     });
     return [];
   }
@@ -89,7 +89,7 @@ function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[
     if (setting && isClosed && isWithin(setting.words, cluster.nameSpan))
       report("unused-setting", "management", {
         at: setting.words,
-        help: "Remove `management`, or turn authorization on and set `root` in its block.",
+        help: "Remove `management`, or use `authorization on` with `root` in its block.",
       });
     return [];
   }
@@ -113,7 +113,7 @@ function keysOfManagement(context: DeployContext, inConfig: readonly WrittenKey[
 }
 
 const closedByDefault =
-  "`authorization on` also protects port 9091, unless it has `management open`";
+  "`authorization on` also protects port 9091, unless you set `management open`";
 
 /** Reports that this Milvus cannot close the port, if the file asks for that or an older Milvus could. */
 function reportOpenPort(
@@ -130,14 +130,16 @@ function reportOpenPort(
       context,
       setting,
       next.since,
-      "write `management open`, and keep port 9091 private",
+      "set `management open`, and keep port 9091 private",
     );
   // Otherwise, an upgrade to such a release would reopen the port without a word.
   else if (isAtLeast(version, firstManagementSwitch))
     report("unavailable-setting", "management", {
       at: authorization.words,
       params: { version },
-      help: `Use Milvus ${next.since} or newer. To accept the open port, add \`management open\` to \`authorization\`.`,
+      help:
+        `Use Milvus ${next.since} or later. To accept that the port stays open, add \`management open\` to the ` +
+        "`authorization` block.",
     });
 }
 
@@ -154,7 +156,8 @@ function keysOfUnpausedBackup(context: DeployContext): WrittenKey[] {
   const key = findKey(context.milvusVersion, "dataCoord.gc.dropTolerance")?.key;
   if (key === undefined || deadline <= Number(key.default)) return [];
 
-  const source = "the time that a backup may take, because it cannot pause garbage collection";
+  const source =
+    "the longest that a backup may take, because the backup can't pause garbage collection";
   return [{ key, value: deadline, span: backup.words, defaultSource: source }];
 }
 
@@ -179,7 +182,7 @@ function reportRelease(
   report("unavailable-setting", "later", {
     at: words,
     params: { name, since, version },
-    help: `Use Milvus ${since} or newer. Or ${otherwise}.`,
+    help: `Use Milvus ${since} or later. Or ${otherwise}.`,
   });
 }
 

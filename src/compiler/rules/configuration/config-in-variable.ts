@@ -20,11 +20,15 @@ const managedKeys: readonly RegExp[] = [
 export const configInVariable = defineRule({
   code: "config-in-variable",
   severity: "warning",
-  summary: "a configuration key of Milvus is set by an environment variable",
-  why: "A variable is not validated, applies to one role only, and silently overrides `config`.",
-  help: "Set the key in `config { … }`.",
+  summary: "a Milvus setting is set with an environment variable instead of `config`",
+  why:
+    "milvusc can't validate an environment variable. It also only applies to one role, and " +
+    "silently overrides `config`.",
+  help: "Move the setting into `config { … }`.",
   source: "milvus-io/milvus pkg/config/env_source.go @2.4.0",
-  messages: { variable: message`${"variable"} sets the configuration key "${"key"}"` },
+  messages: {
+    variable: message`the environment variable ${"variable"} sets the Milvus setting "${"key"}"`,
+  },
   examples: {
     wrong: "standalone { variables { LOG_LEVEL debug } }",
     right: 'standalone { variables { HTTP_PROXY "http://proxy:3128"; NO_PROXY "minio" } }',
@@ -50,14 +54,15 @@ export const configInVariable = defineRule({
           at,
           params: { variable, key },
           fixes: [
-            edit(`write \`config { ${setting} }\``, (span) =>
-              moveToConfig(span, setting, keyPlaces),
-            ),
+            edit(`use \`config { ${setting} }\``, (span) => moveToConfig(span, setting, keyPlaces)),
           ],
         });
       }
   },
-  yaml: { via: "never", reason: "Variables are the usual way to configure Milvus in a YAML file." },
+  yaml: {
+    via: "never",
+    reason: "Environment variables are the usual way to configure Milvus in YAML files.",
+  },
 });
 
 /** The key goes into the cluster or template that has the variable, so that no child loses the setting. */

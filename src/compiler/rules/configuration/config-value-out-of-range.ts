@@ -9,14 +9,14 @@ export const configValueOutOfRange = defineRule({
   code: "config-value-out-of-range",
   severity: "error",
   summary: "a configuration value is out of range",
-  why: "Milvus fails with the number, or does not use it as it is.",
-  help: "Use a number in this range, or remove the key to get the default.",
+  why: "Milvus will fail with this value, or won't use it as written.",
+  help: "Use a number in the allowed range, or remove the key to use the default.",
   source: "milvus-io/milvus configs/milvus.yaml, pkg/util/paramtable",
   messages: {
-    outside: message`"${"key"}" must be from ${"least"} to ${"most"}, not ${"value"}`,
-    low: message`"${"key"}" must be at least ${"least"}, not ${"value"}`,
-    zero: message`"${"key"}" must be above 0, not ${"value"}`,
-    long: message`"${"key"}" can have at most 72 characters, not ${"value"}`,
+    outside: message`"${"key"}" must be between ${"least"} and ${"most"}, but is ${"value"}`,
+    low: message`"${"key"}" must be at least ${"least"}, but is ${"value"}`,
+    zero: message`"${"key"}" must be greater than 0, but is ${"value"}`,
+    long: message`"${"key"}" can have at most 72 characters, but has ${"value"}`,
   },
   examples: {
     wrong: "config { quotaAndLimits.limits.topK 0 }",
@@ -30,7 +30,7 @@ export const configValueOutOfRange = defineRule({
         report("long", {
           at,
           params: { key, value: length },
-          why: "Milvus cannot store a longer password, so its first start fails.",
+          why: "Milvus can't store a longer password, so it will fail the first time it starts.",
           harm: "start",
           help: "Use a shorter password.",
         });
@@ -71,5 +71,5 @@ export const configValueOutOfRange = defineRule({
 function adviseInterval(milvusVersion: string, key: string): string {
   const value = findKey(milvusVersion, key)?.key.default;
   const example = value === undefined ? "" : ` of ${value}`;
-  return `Remove the key to use the default${example}, or set a number above 0.`;
+  return `Remove the key to use the default${example}, or set a number greater than 0.`;
 }

@@ -34,8 +34,8 @@ function isOutOfRange(key: string, value: number): boolean {
 export const conflictingConfigKeys = defineRule({
   code: "conflicting-config-keys",
   severity: "error",
-  summary: "configuration keys contradict each other or their defaults",
-  why: "Milvus checks them when it starts or loads a collection.",
+  summary: "Milvus settings conflict with each other, or with their defaults",
+  why: "Milvus checks these settings when it starts or loads a collection.",
   help: "Change one of these values.",
   source:
     "milvus-io/milvus internal/util/initcore/init_core.go, pkg/util/paramtable; milvus-io/milvus#53053",

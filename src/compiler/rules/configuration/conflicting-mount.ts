@@ -11,13 +11,13 @@ export const conflictingMount = defineRule({
   code: "conflicting-mount",
   severity: "error",
   summary: "a `mount` hides files that Milvus needs",
-  why: "Milvus would start without its data, its certificates or the settings of the program.",
-  help: 'Mount it at a path of its own, such as "/milvus/dicts".',
+  why: "Milvus would start without its data, its certificates or the settings from the cluster file.",
+  help: 'Mount your files at a different path, such as "/milvus/dicts".',
   source: "docs.docker.com/engine/storage/bind-mounts, bind-mounting over existing data",
   messages: {
-    hides: message`a mount at "${"path"}" collides with "${"other"}"`,
-    written: message`a mount at "${"path"}" is read-only, but Milvus writes to "${"other"}"`,
-    settings: message`"${"path"}" would set keys that milvusc cannot check`,
+    hides: message`the mount at "${"path"}" conflicts with "${"other"}", which Milvus needs`,
+    written: message`the mount at "${"path"}" is read-only, but Milvus needs to write to "${"other"}"`,
+    settings: message`mounting "${"path"}" would change Milvus settings without milvusc being able to check them`,
   },
   examples: {
     wrong: 'standalone { mount "/milvus/configs" { from "./configs" } }',
@@ -34,21 +34,24 @@ export const conflictingMount = defineRule({
           report("settings", {
             at,
             params: { path },
-            why: "The file could move the data or open ports, and no rule would see that.",
-            help: 'Write `config file "FILE"` into the cluster in place of this `mount`.',
+            why: "The file could move the data or open ports, and none of milvusc's checks would notice.",
+            help: 'Add `config file "FILE"` to the cluster instead of this `mount`.',
           });
         else if (other !== undefined) report("hides", { at, params: { path, other }, fixes });
         else if (written !== undefined)
           report("written", {
             at,
             params: { path, other: written.path },
-            why: "Milvus could not write its files there.",
-            help: "Remove the `mount`: milvusc provides a writable folder at this path.",
+            why: "Milvus won't be able to write its files there.",
+            help: "Remove the `mount`. milvusc already provides a writable folder at this path.",
             fixes,
           });
       }
   },
-  yaml: { via: "never", reason: "It is about the setting `mount`." },
+  yaml: {
+    via: "never",
+    reason: "It checks the `mount` setting, which only exists in cluster files.",
+  },
 });
 
 function isWithin(inner: string, outer: string): boolean {

@@ -31,23 +31,23 @@ function portOf(version: string, key: string): string | undefined {
 }
 
 const generated = {
-  why: "The address changes with the target and the number of replicas, so a hard-coded one can break.",
-  help: "Remove the variable: milvusc sets it for you.",
+  why: "The address depends on the target and the number of replicas, so a hard-coded address can break.",
+  help: "Remove the variable. milvusc sets it for you.",
 };
 const authorized = {
-  why: "The variable wins in this process, but the rest of the deployment follows `authorization`.",
-  help: 'Remove the variable, and write `authorization on { root secret "NAME" }` or `authorization off`.',
+  why: "The variable takes precedence in this process, but the rest of the deployment follows `authorization`.",
+  help: 'Remove the variable, and use `authorization on { root secret "NAME" }` or `authorization off`.',
 };
 
 export const conflictingVariable = defineRule({
   code: "conflicting-variable",
   severity: "error",
-  summary: "an environment variable of Milvus contradicts a statement",
-  why: "The variable wins, so Milvus no longer matches the rest of the deployment.",
-  help: "Remove the variable: milvusc sets this value for you.",
+  summary: "a Milvus environment variable contradicts a statement in the cluster file",
+  why: "The variable takes precedence, so Milvus won't match the rest of the deployment.",
+  help: "Remove the variable. milvusc sets this value for you.",
   source: "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus#43240, #45688",
   messages: {
-    other: message`variable ${"variable"} of ${"component"} ${"conflict"}`,
+    other: message`the environment variable ${"variable"} in ${"component"} ${"conflict"}`,
   },
   examples: {
     wrong: 'standalone { variables { ETCD_ENDPOINTS "etcd-0:2379" } }',
@@ -76,7 +76,7 @@ export const conflictingVariable = defineRule({
         });
       }
   },
-  yaml: { via: "never", reason: "A YAML file has no statements that a variable could contradict." },
+  yaml: { via: "never", reason: "YAML files have no statements that a variable could contradict." },
 });
 
 function expectedValues(deployment: Deployment): ExpectedValues {
@@ -93,7 +93,7 @@ function expectedValues(deployment: Deployment): ExpectedValues {
       conflict: () =>
         `contradicts the generated files, which use port ${portOf(milvusVersion, key)}`,
       agrees: (value) => [undefined, plainText(value)].includes(portOf(milvusVersion, key)),
-      help: "Remove the variable. Use `expose` to change the host port.",
+      help: "Remove the variable. To change the host port, use `expose`.",
     });
   const queue = dependencyOf(deployment, "queue").product;
   is("mq.type", `the message queue, which is ${queue}`, queue);

@@ -10,16 +10,16 @@ import { userYaml, values } from "../yaml-examples.ts";
 export const deprecatedConfigKey = defineRule({
   code: "deprecated-config-key",
   severity: "warning",
-  summary: "a configuration key has a deprecated name",
+  summary: "a Milvus setting uses a deprecated name",
   why:
-    "Milvus reads the old name only if the new one is not set or has its default, and may remove it in a " +
-    "later release.",
-  help: "Use the new name; the value stays the same.",
+    "Milvus only reads the old name if the new one is unset or has its default value, and may " +
+    "drop the old name in a later version.",
+  help: "Use the new name, with the same value.",
   source: "milvus-io/milvus pkg/util/paramtable (FallbackKeys)",
   messages: {
-    old: message`"${"key"}" is now called "${"current"}" in Milvus ${"line"}`,
-    both: message`"${"key"}" has no effect: its new name "${"current"}" is also set`,
-    wins: message`"${"key"}" overrides its new name "${"current"}", which has its default value`,
+    old: message`"${"key"}" has been renamed to "${"current"}" in Milvus ${"line"}`,
+    both: message`"${"key"}" has no effect, because its new name "${"current"}" is also set`,
+    wins: message`the deprecated "${"key"}" overrides its new name "${"current"}", which is set to its default value`,
   },
   examples: {
     wrong: "milvus 2.5.27; config { common.topKLimit 8192 }",
@@ -48,10 +48,15 @@ export const deprecatedConfigKey = defineRule({
       else if (isDataKey(key) && !isRecorded)
         report(wins ? "wins" : "old", {
           ...found,
-          help: "For a new cluster, set only the new name. In a cluster that has data, keep the keys as they are.",
+          help:
+            "For a new cluster, set only the new name. If the cluster already " +
+            "has data, leave the keys as they are.",
         });
       else if (wins)
-        report("wins", { ...found, help: "Set only the new name, to the value that you want." });
+        report("wins", {
+          ...found,
+          help: "Remove the old name, and set the new name to the value that you want.",
+        });
       else report("old", { ...found, fixes: [rename(current, safeIfPinned(deployment, written))] });
     }
   },

@@ -8,23 +8,24 @@ import { literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 
 const timingAdvice = {
-  why: "etcd checks both values at startup, and exits.",
+  why: "etcd checks both values at startup, and will exit.",
   help:
-    "Write milliseconds without a unit. " +
-    "ETCD_ELECTION_TIMEOUT must be at least 5 times ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
+    "Give both values in milliseconds, without a unit. ETCD_ELECTION_TIMEOUT must be at least 5 times " +
+    "ETCD_HEARTBEAT_INTERVAL, and at most 50000.",
 };
 
 export const etcdFlagConflict = defineRule({
   code: "etcd-flag-conflict",
   severity: "error",
-  summary: "an environment variable of etcd repeats or contradicts one of its flags",
-  why: 'etcd exits at startup with "conflicting environment variable … is shadowed".',
-  help: "Remove the variable. milvusc sets the name, the addresses and the data folder of each member.",
+  summary: "an etcd environment variable duplicates or contradicts one of etcd's flags",
+  why: 'etcd will exit at startup with "conflicting environment variable … is shadowed".',
+  help: "Remove the variable. milvusc sets each member's name, addresses and data folder.",
   source: "etcd-io/etcd PR #9382, pkg/flags/flag.go (from 3.4)",
   messages: {
-    twice: message`${"variable"} repeats the flag ${"flag"}, which milvusc passes to etcd`,
-    timing: message`etcd rejects a heartbeat of "${"heartbeat"}" and an election timeout of "${"election"}"`,
-    repeated: message`${"variable"} repeats the flag ${"flag"} of ${"name"}`,
+    twice: message`${"variable"} duplicates the ${"flag"} flag that milvusc passes to etcd`,
+    timing: message`etcd will reject a heartbeat interval of "${"heartbeat"}" with an election timeout of
+      "${"election"}"`,
+    repeated: message`${"variable"} duplicates the ${"flag"} flag in the command of ${"name"}`,
   },
   examples: {
     wrong:
@@ -63,7 +64,7 @@ export const etcdFlagConflict = defineRule({
   yaml: {
     via: "view",
     harm: "start",
-    help: "Remove the variable or the flag.",
+    help: "Remove either the variable or the flag.",
     examples: {
       wrong: { etcd: "ETCD_DATA_DIR: /etcd" },
       right: {},

@@ -36,13 +36,13 @@ const switches: readonly Switch[] = [
 export const inactiveConfigKey = defineRule({
   code: "inactive-config-key",
   severity: "warning",
-  summary: "a configuration key has no effect because its feature is off",
-  why: "Milvus ignores the key while its feature is off.",
+  summary: "a Milvus setting has no effect because its feature is turned off",
+  why: "Milvus ignores the setting while its feature is turned off.",
   help: "Turn the feature on, or remove the key.",
   source: "milvus-io/milvus configs/milvus.yaml",
   messages: {
-    off: message`"${"key"}" has no effect: "${"by"}" is false`,
-    statement: message`"${"key"}" has no effect: authorization is off`,
+    off: message`"${"key"}" has no effect, because "${"by"}" is false`,
+    statement: message`"${"key"}" has no effect, because authentication is off`,
   },
   examples: {
     wrong: "config { quotaAndLimits.dml.insertRate.max 8 }",
@@ -68,7 +68,7 @@ export const inactiveConfigKey = defineRule({
         report("statement", {
           at,
           params: { key },
-          help: "Write `authorization on { root secret NAME }`, or remove the key.",
+          help: "Add `authorization on { root secret NAME }`, or remove the key.",
         });
       else
         report("off", {
@@ -77,7 +77,7 @@ export const inactiveConfigKey = defineRule({
           see: off === undefined ? [] : [{ at: off, message: "turned off here" }],
           fixes:
             off === undefined
-              ? [edit(`write \`${by} true\``, (words) => prefixed(words, `${by} true; `))]
+              ? [edit(`add \`${by} true\``, (words) => prefixed(words, `${by} true; `))]
               : write(`${by} true`)(off),
         });
     }

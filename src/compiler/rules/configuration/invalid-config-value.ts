@@ -11,13 +11,13 @@ import { defineRule, message } from "../rule.ts";
 export const invalidConfigValue = defineRule({
   code: "invalid-config-value",
   severity: "error",
-  summary: "a configuration key has a value that Milvus does not know",
-  why: "Milvus exits at startup or falls back to another value.",
+  summary: "a Milvus setting has a value that Milvus doesn't recognize",
+  why: "Milvus will exit at startup, or fall back to a different value.",
   help: "Use one of the listed values.",
   source: "milvus-io/milvus configs/milvus.yaml",
   messages: {
     unknown: message`"${"key"}" must be ${"words"}, not "${"value"}"`,
-    newer: message`"${"key"}" must be ${"words"}, unless "${"value"}" is newer than the values that milvusc knows`,
+    newer: message`"${"key"}" must be ${"words"}, unless "${"value"}" is a new value that milvusc doesn't know yet`,
   },
   examples: {
     wrong: "config { log.level warning }",
@@ -69,7 +69,7 @@ export const invalidConfigValue = defineRule({
             at,
             params: { key, words: "true or false", value: text },
             severity: "warning",
-            why: "Milvus takes any other word for false.",
+            why: "Milvus treats any other value as false.",
           });
       }
     },

@@ -7,13 +7,15 @@ import { defineRule, message } from "../rule.ts";
 export const invalidEtcdLogin = defineRule({
   code: "invalid-etcd-login",
   severity: "error",
-  summary: "the credentials for etcd are incomplete, or this Milvus cannot authenticate to etcd",
-  why: "Milvus then sends no credentials, so an etcd with authentication rejects it. Milvus 3.0 panics at startup.",
-  help: "Add `credentials` to `external etcd`, or remove the key if milvusc deploys etcd.",
+  summary: "the etcd credentials are incomplete, or this Milvus version can't authenticate to etcd",
+  why:
+    "Milvus won't send any credentials, so an etcd that requires authentication will reject it. " +
+    "Milvus 3.0 panics at startup.",
+  help: "Add `credentials` to `external etcd`. If milvusc deploys etcd, remove the key instead.",
   source: "milvus-io/milvus#32365, #27555, #28895; pull requests #30226, #31633",
   messages: {
     empty: message`"etcd.auth.enabled" is true, but "${"key"}" is empty`,
-    early: message`Milvus ${"version"} cannot log in to etcd: use ${"first"} or newer`,
+    early: message`Milvus ${"version"} can't authenticate to etcd, which needs Milvus ${"first"} or later`,
   },
   examples: {
     wrong: 'milvus 2.5.27; external etcd "e:2379"; config { etcd.auth.enabled true }',
@@ -27,10 +29,10 @@ export const invalidEtcdLogin = defineRule({
       report("early", {
         at: ["dependencies", "metadata", "credentials"],
         params: { version, first: able?.features.etcdLogin ?? "" },
-        why: "Milvus sends no credentials, so an etcd with authentication rejects it.",
+        why: "Milvus won't send any credentials, so an etcd that requires authentication will reject it.",
         help:
-          "Use a newer Milvus, or an etcd without authentication " +
-          `that only Milvus can reach.${rebuildAdvice(deployment)}`,
+          "Use a newer Milvus version, or an etcd without authentication that only Milvus can " +
+          `reach.${rebuildAdvice(deployment)}`,
         fixes: onVersion(deployment, written, able?.newest ?? version),
       });
       return;

@@ -14,9 +14,9 @@ const opposites: Readonly<Record<string, string>> = {
 export const invertedWaterLevels = defineRule({
   code: "inverted-water-levels",
   severity: "warning",
-  summary: "a low water level is not below its high water level",
-  why: "Milvus throttles writes between the low and the high level, so their order matters.",
-  help: "Set the low level below the high one.",
+  summary: "a low water level isn't below its high water level",
+  why: "Milvus throttles writes between the low and the high water level, so they must be in that order.",
+  help: "Set the low water level below the high water level.",
   source: "milvus-io/milvus configs/milvus.yaml (quotaAndLimits.limitWriting)",
   messages: {
     order: message`"${"lowKey"}" is ${"low"}, but must be below "${"highKey"}", which is ${"high"}`,

@@ -31,14 +31,14 @@ function outside(
 export const misplacedData = defineRule({
   code: "misplaced-data",
   severity: "error",
-  summary: "an environment variable moves the data of a store out of its volume",
-  why: "The store does not find the data that it has, and loses new data when its container is replaced.",
-  help: "Remove it. `disk` and the `target` block decide where the volume is.",
+  summary: "an environment variable moves a data store's files outside its volume",
+  why: "The data store won't find its existing data, and will lose new data when its container is replaced.",
+  help: "Remove this setting. To control where the volume is, use `disk` and the `target` block.",
   dataWarning: dataWarnings.otherDisk,
   source:
     "etcd.io/docs/v3.5/op-guide/configuration (wal-dir); kafka.apache.org/documentation (log.dirs)",
   messages: {
-    outside: message`${"name"} puts data into "${"folder"}", outside the volume at ${"volume"}`,
+    outside: message`${"name"} stores data in "${"folder"}", which is outside the volume mounted at ${"volume"}`,
   },
   examples: {
     wrong: 'storage etcd { variables { ETCD_WAL_DIR "/wal" } }',

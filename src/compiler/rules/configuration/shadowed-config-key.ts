@@ -15,14 +15,15 @@ export const shadowedConfigKey = defineRule({
   code: "shadowed-config-key",
   severity: "error",
   summary: "an environment variable overrides a value in `config`",
-  why: "The variable wins, so the value in `config` is ignored.",
+  why: "The environment variable takes precedence, so the value in `config` is ignored.",
   help: "Set the value in one place only.",
   source: "milvus-io/milvus pkg/config/source.go, pkg/config/env_source.go",
   messages: {
-    other: message`"${"key"}" is "${"value"}" in \`config\`, but "${"found"}" in ${"variable"} of ${"component"}`,
-    decided: message`"${"key"}" has no effect: another statement already sets this value`,
-    hidden: message`"${"key"}" has no effect: ${"variable"} of ${"component"} overrides it`,
-    replaced: message`"${"key"}" has no effect: the operator replaces it`,
+    other: message`"${"key"}" is "${"value"}" in \`config\`, but the variable ${"variable"} sets it to "${"found"}"
+      in ${"component"}`,
+    decided: message`"${"key"}" has no effect, because another statement already sets this value`,
+    hidden: message`"${"key"}" has no effect, because ${"variable"} in ${"component"} overrides it`,
+    replaced: message`"${"key"}" has no effect, because the Milvus Operator overwrites it`,
   },
   examples: {
     wrong: "config { log.level warn }; standalone { variables { LOG_LEVEL debug } }",
@@ -49,7 +50,9 @@ export const shadowedConfigKey = defineRule({
             see: statementsFor(key).flatMap((at) =>
               written(at) === undefined ? [] : [{ at, message: "set here" }],
             ),
-            why: `milvusc passes the value of that statement as ${name}, and variables override \`config\`.`,
+            why:
+              `milvusc passes that statement's value in the environment variable ${name}, and environment ` +
+              "variables override `config`.",
             help: "Remove the key. To change the value, change the other statement.",
             fixes: [remove("the key")],
           });
@@ -89,8 +92,8 @@ export const shadowedConfigKey = defineRule({
             at: node.keyAt,
             params: { key },
             severity: "warning",
-            why: "The operator writes this key itself.",
-            help: "Describe the store in `spec.dependencies`, with its credentials.",
+            why: "The operator sets this key itself.",
+            help: "Configure the data store and its credentials in `spec.dependencies` instead.",
             dataWarning: dataWarnings.takesEffect,
           });
       }
@@ -104,10 +107,10 @@ export const shadowedConfigKey = defineRule({
           report("hidden", {
             at,
             component: role.component,
-            params: { key, variable: "a variable", component: role.name },
+            params: { key, variable: "an environment variable", component: role.name },
             see: [{ span: winner.at, message: "set here" }],
             severity: "warning",
-            why: "The variable wins, so the value in the file is ignored.",
+            why: "The environment variable takes precedence, so the value in the file is ignored.",
             dataWarning: choosesDataPlace(winner.key) ? dataWarnings.takesEffect : undefined,
           });
         }

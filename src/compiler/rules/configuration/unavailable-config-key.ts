@@ -4,19 +4,19 @@ import { atKey, onVersion, rebuildAdvice } from "../fixes.ts";
 import { defineRule, message } from "../rule.ts";
 import { userYaml, values } from "../yaml-examples.ts";
 
-const help = "Use a Milvus version that has the key, or remove the key.";
+const help = "Use a Milvus version that supports the key, or remove the key.";
 
 export const unavailableConfigKey = defineRule({
   code: "unavailable-config-key",
   severity: "error",
-  summary: "this Milvus version does not read a configuration key",
-  why: "Milvus gives no warning about keys that it does not read.",
+  summary: "this Milvus version doesn't read a setting",
+  why: "Milvus silently ignores keys that it doesn't read.",
   help,
   source: "milvus-io/milvus configs/milvus.yaml and pkg/util/paramtable of each release",
   messages: {
-    later: message`"${"key"}" requires Milvus ${"since"} or newer, not ${"version"}`,
+    later: message`"${"key"}" needs Milvus ${"since"} or later, but this cluster runs ${"version"}`,
     gone: message`Milvus ${"version"} ignores "${"key"}", which was removed after ${"until"}`,
-    unread: message`Milvus ${"line"} ignores "${"key"}", although it is in milvus.yaml`,
+    unread: message`Milvus ${"line"} ignores "${"key"}", even though it appears in milvus.yaml`,
   },
   examples: {
     wrong: "milvus 2.6.25; config { common.enableFastPB false }",
@@ -35,7 +35,7 @@ export const unavailableConfigKey = defineRule({
         report("later", {
           at,
           params: { key, since, version },
-          see: [{ at: ["milvusVersion"], message: `${version} here` }],
+          see: [{ at: ["milvusVersion"], message: `the cluster's version is ${version}` }],
           help: help + rebuildAdvice(deployment),
           fixes: onVersion(deployment, written, since),
         });

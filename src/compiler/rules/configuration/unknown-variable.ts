@@ -22,14 +22,14 @@ import {
 export const unknownVariable = defineRule({
   code: "unknown-variable",
   severity: "warning",
-  summary: "an environment variable of Milvus, a store or Attu has no effect",
-  why: "The process starts without this setting.",
+  summary: "an environment variable for Milvus, a data store or Attu has no effect",
+  why: "The process will start without this setting.",
   help: "Remove the variable.",
   source:
     "milvus-io/milvus pkg/config/env_source.go; milvus-io/milvus-docs#2251; milvus-io/milvus#22177",
   messages: {
-    unread: message`${"variable"} has no effect: ${"because"}`,
-    newer: message`${"variable"} has no effect, unless it sets a key that is newer than those that milvusc knows`,
+    unread: message`${"variable"} has no effect, because ${"because"}`,
+    newer: message`${"variable"} has no effect, unless it sets a new key that milvusc doesn't know yet`,
   },
   examples: {
     wrong: 'standalone { variables { MINIO_ACCESS_KEY "me" } }',
@@ -124,12 +124,12 @@ function unreadInFile(variable: string, context: LintContext): IgnoredVariable |
     currentText(settingOf(view, "minio.useIAM")) !== "true";
   if (usesKeys && /^AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY)$/.test(variable))
     return {
-      because: "Milvus reads it only with minio.useIAM",
+      because: "Milvus only reads it when minio.useIAM is on",
       help: `Rename it to ${variable.replace("AWS", "MINIO")}.`,
     };
   const likely = likelyVersion(context);
   const found = unreadByMilvus(variable, likely);
-  const because = `Milvus${version ? ` ${version}` : ""} does not read it`;
+  const because = `Milvus${version ? ` ${version}` : ""} doesn't read it`;
   if (found === undefined) return undefined;
   if (likely && isNewerSeries(likely)) return { because, ...possiblyNew };
   if (found.meant) return { because, ...renaming(found.meant) };
@@ -143,7 +143,7 @@ function unreadInProgram(
 ): IgnoredVariable | undefined {
   const because =
     reasonFor(variable, version) ??
-    (unreadByMilvus(variable, version) && `Milvus ${version} does not read it`);
+    (unreadByMilvus(variable, version) && `Milvus ${version} doesn't read it`);
   if (because === undefined) return undefined;
   if (isNewerSeries(version)) return { because, ...possiblyNew };
 
@@ -171,26 +171,26 @@ function ifMayBeNew(variable: string, version: string): Partial<IgnoredVariable>
 
 const possiblyNew = {
   mayBeNew: true,
-  help: "Remove the variable, unless the milvus.yaml of your release has its key.",
+  help: "Remove the variable, unless its key appears in the milvus.yaml of your Milvus version.",
 } as const;
 
 /** The reasons that say more than "Milvus does not read it". */
 function reasonFor(variable: string, version: string): string | undefined {
   const isKey = (name: string) => keysOf(lineOf(version).name)?.has(normalizeKey(name)) === true;
   if (minioServerVariables.includes(variable))
-    return "Milvus gets its access keys for MinIO from `credentials`";
+    return "Milvus gets its MinIO access keys from `credentials`";
   // `isKey` exempts Milvus 2.2, which still has configuration keys for the coordinator addresses.
   if (isCoordinatorAddress(variable) && !isKey(variable))
-    return "roles find each other through etcd since 2.2";
+    return "Milvus roles find each other through etcd in 2.2 and later";
   const reader = lines.find(({ ownVariables }) => ownVariables.includes(variable));
   if (reader !== undefined && reader !== lineOf(version))
     return `only Milvus ${reader.name} reads it`;
   const [, hasConfPrefix, name] = prefixed.exec(variable) ?? [];
   if (name === undefined || !isKey(name)) return undefined;
-  if (hasConfPrefix === undefined) return `Milvus reads ${name}, without "MILVUS_"`;
+  if (hasConfPrefix === undefined) return `Milvus reads ${name}, without the "MILVUS_" prefix`;
   return hasFeature(version, "prefixedVariables")
     ? undefined
-    : `before 2.6, Milvus reads ${name}, without "MILVUS_CONF_"`;
+    : `Milvus versions before 2.6 read ${name}, without the "MILVUS_CONF_" prefix`;
 }
 
 const prefixed = /^MILVUS_(CONF_)?(.+)/;

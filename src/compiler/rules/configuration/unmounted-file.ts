@@ -16,11 +16,11 @@ const ofImage = /^(?:\/etc\/ssl\/certs\/ca-certificates\.crt$|(?:\/milvus\/)?con
 export const unmountedFile = defineRule({
   code: "unmounted-file",
   severity: "warning",
-  summary: "a configuration key names a file that is not mounted",
-  why: "Milvus cannot open the file, unless you add it to the image or mount it yourself.",
-  help: 'Mount it from a Secret: write `file secret "NAME" "KEY"` in place of the path.',
+  summary: "a Milvus setting refers to a file that isn't mounted",
+  why: "Milvus won't be able to open the file, unless you add it to the image or mount it yourself.",
+  help: 'To mount the file from a Secret, use `file secret "NAME" "KEY"` instead of the path.',
   source: "zilliztech/milvus-helm#218; zilliztech/milvus-operator#199",
-  messages: { missing: message`nothing is mounted at "${"path"}", which "${"key"}" names` },
+  messages: { missing: message`"${"key"}" refers to "${"path"}", but nothing is mounted there` },
   examples: {
     wrong: `${store} }; config { minio.ssl.tlsCACert "/certs/ca.crt" }`,
     right: `${store}; tls on { ca secret authority } }`,
@@ -39,7 +39,7 @@ export const unmountedFile = defineRule({
         at: ["configuration", key],
         params: { key, path },
         ...(authorities.includes(key) && {
-          help: 'Remove the key, and write `tls on { ca secret "NAME" }` into the block of `external`.',
+          help: 'Remove the key, and add `tls on { ca secret "NAME" }` to the block of `external`.',
         }),
       });
     }
@@ -85,7 +85,7 @@ export const unmountedFile = defineRule({
           ...(key === etcdFile && {
             severity: "error",
             harm: "start",
-            why: "Embedded etcd cannot read its file, and Milvus panics.",
+            why: "The embedded etcd won't be able to read its configuration file, and Milvus will panic.",
           }),
         });
       }

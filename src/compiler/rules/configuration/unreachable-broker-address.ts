@@ -16,13 +16,13 @@ function ownHostIn(listener: string): readonly string[] {
 export const unreachableBrokerAddress = defineRule({
   code: "unreachable-broker-address",
   severity: "error",
-  summary: "a broker advertises a loopback address",
-  why: "Milvus connects to the advertised address, and would reach its own container instead of the broker.",
-  help:
-    "Remove the variable: milvusc sets an address that Milvus can reach, and `expose` adds one for other " +
-    "clients.",
+  summary: "a message queue broker advertises a loopback address",
+  why: "Milvus connects to the advertised address, so it would reach its own container instead of the broker.",
+  help: "Remove the variable. milvusc sets an address that Milvus can reach, and `expose` adds one for other clients.",
   source: "milvus-io/milvus#44300, #41107; apache/kafka documentation (advertised.listeners)",
-  messages: { loopback: message`${"component"} advertises ${"address"} to its clients` },
+  messages: {
+    loopback: message`${"component"} tells its clients to connect to ${"address"}, which other containers can't reach`,
+  },
   examples: {
     wrong:
       "distributed < milvus 2.5.27; storage kafka { variables { KAFKA_ADVERTISED_LISTENERS " +

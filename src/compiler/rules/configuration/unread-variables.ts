@@ -87,7 +87,7 @@ function keyOf(name: string, version: string | undefined): string | undefined {
 /** The help for a variable of Milvus that stands for another key. */
 export function renaming(meant: string): Pick<IgnoredVariable, "help" | "dataWarning"> {
   return {
-    help: `Remove it, or rename it to ${environmentName(meant)}.`,
+    help: `Remove the variable, or rename it to ${environmentName(meant)}.`,
     dataWarning: choosesDataPlace(meant) ? dataWarnings.takesEffect : undefined,
   };
 }
@@ -104,25 +104,29 @@ export interface IgnoredVariable {
 export function unreadByOther(name: string, image: string): IgnoredVariable | undefined {
   if (isOnlyForBitnami(name, image))
     return {
-      because: "only Bitnami's Kafka reads KAFKA_CFG_, and this is Apache's",
+      because:
+        "only Bitnami's Kafka image reads KAFKA_CFG_ variables, and this is the Apache image",
       help:
-        "Remove the variable. Under Apache's name it would take effect, and a limit of age or size " +
-        "would then delete messages, also those that Milvus has not flushed.",
+        "Remove the variable. If you renamed it for the Apache image, it would take effect, and an age or size " +
+        "limit would then delete messages, including ones that Milvus hasn't flushed.",
     };
 
   const origin = originOf(image);
   if ((origin === "etcd" || origin === "minio") && bitnamiVariables.test(name))
-    return { because: "only the images of Bitnami read it" };
+    return { because: "only Bitnami's images read it" };
   if (origin === "etcd") return unreadByEtcd(name);
   const login = {
     MINIO_ACCESS_KEY_ID: "MINIO_ROOT_USER",
     MINIO_SECRET_ACCESS_KEY: "MINIO_ROOT_PASSWORD",
   }[name];
   if (origin === "minio" && name.startsWith("MINIO_") && login)
-    return { because: "it is a variable of Milvus", help: `MinIO's own is ${login}.` };
+    return {
+      because: "it's a Milvus variable, not a MinIO one",
+      help: `MinIO's equivalent is ${login}.`,
+    };
   if (origin === "minio")
     return /^MINIO_(?:BUCKET|USE_|PASSWORD|(?:USER|HOST|(?:\w+_)?PORT)$)/.test(name)
-      ? { because: "MinIO does not read it" }
+      ? { because: "MinIO doesn't read it" }
       : undefined;
   if (
     !/(?:^|\/)zilliz\/attu:v?\d/.test(image) ||
@@ -130,13 +134,13 @@ export function unreadByOther(name: string, image: string): IgnoredVariable | un
   )
     return undefined;
   const own = isReleaseAtLeast(releaseOf(image), "3.0") ? "MILVUS_ADDRESS" : "MILVUS_URL";
-  const help = `Set ${own} to the host and port of Milvus.`;
-  return name === own ? undefined : { because: `Attu ${releaseOf(image)} does not read it`, help };
+  const help = `Set ${own} to Milvus's host and port.`;
+  return name === own ? undefined : { because: `Attu ${releaseOf(image)} doesn't read it`, help };
 }
 
 function unreadByEtcd(name: string): IgnoredVariable | undefined {
   if (/^[a-z]/.test(name) && !name.endsWith("_proxy"))
-    return { because: "etcd reads its options from variables that start with ETCD_" };
+    return { because: "etcd only reads options from variables that start with ETCD_" };
   const flag = flagOfVariable(name);
   if (!/^ETCD_(?!UNSUPPORTED_ARCH|CLIENT_DEBUG|VER)/.test(name) || isEtcdFlag(flag))
     return undefined;

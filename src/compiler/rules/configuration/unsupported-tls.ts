@@ -18,13 +18,13 @@ const on = /^(?:true$|s)/i;
 export const unsupportedTls = defineRule({
   code: "unsupported-tls",
   severity: "error",
-  summary: "Milvus uses TLS for a dependency that does not support it",
-  why: "The TLS handshake fails, so Milvus cannot connect.",
-  help: "Remove the key. For an external dependency, write `tls on` in its `external` statement.",
+  summary: "Milvus is set to use TLS for a data store that doesn't support it",
+  why: "The TLS handshake will fail, so Milvus won't be able to connect.",
+  help: "Remove the key. For an external data store, put `tls on` in its `external` statement.",
   source: "milvus-io/milvus#24864; configs/milvus.yaml (etcd.ssl, minio.useSSL, kafka.ssl)",
   messages: {
-    plain: message`"${"key"}" is ${"value"}, but the deployed ${"product"} accepts unencrypted connections only`,
-    authority: message`Milvus ${"version"} has no setting for the CA of ${"name"}`,
+    plain: message`"${"key"}" is ${"value"}, but the bundled ${"product"} only accepts unencrypted connections`,
+    authority: message`Milvus ${"version"} has no setting for a custom CA certificate for ${"name"}`,
   },
   examples: {
     wrong: "milvus 2.5.27; config { minio.useSSL true }",
@@ -37,7 +37,7 @@ export const unsupportedTls = defineRule({
         report("authority", {
           at: ["externals", name, "tls"],
           params: { name, version: deployment.milvusVersion },
-          help: "Use Milvus 2.3.13 or newer.",
+          help: "Use Milvus 2.3.13 or later.",
         });
     }
     for (const { product, placement } of deployment.dependencies)
@@ -49,7 +49,7 @@ export const unsupportedTls = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Turn TLS off for this connection, or give the store a certificate.",
+    help: "Turn off TLS for this connection, or give the data store a certificate.",
     examples: {
       wrong: { standalone: 'MINIO_USE_SSL: "true"' },
       right: {},

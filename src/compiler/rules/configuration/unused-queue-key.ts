@@ -12,11 +12,11 @@ const shared = ["pulsar.maxMessageSize"];
 export const unusedQueueKey = defineRule({
   code: "unused-queue-key",
   severity: "warning",
-  summary: "a configuration key belongs to another message queue",
-  why: "Milvus reads only the keys of the message queue that it uses.",
+  summary: "a Milvus setting belongs to a message queue that isn't in use",
+  why: "Milvus only reads the settings of the message queue that it uses.",
   help: "Remove the key.",
   source: "milvus-io/milvus configs/milvus.yaml; milvus-io/milvus#18493",
-  messages: { unused: message`"${"key"}" has no effect: the message queue is ${"queue"}` },
+  messages: { unused: message`"${"key"}" has no effect, because the message queue is ${"queue"}` },
   examples: {
     wrong: "distributed < milvus 2.5.27; storage pulsar; config { kafka.readTimeout 20 } >",
     right: "distributed < milvus 2.5.27; storage pulsar >",
@@ -50,7 +50,7 @@ export const unusedQueueKey = defineRule({
           report("unused", {
             at,
             params: { key, queue },
-            help: `Remove the key. A new cluster uses ${other} if \`mq.type\` (MQ_TYPE) says so.`,
+            help: `Remove the key. To use ${other} in a new cluster, select it with \`mq.type\` (MQ_TYPE).`,
           });
       }
     },

@@ -45,12 +45,14 @@ const withLogsIn = (folder: string): string =>
 export const unwritablePath = defineRule({
   code: "unwritable-path",
   severity: "warning",
-  summary: "a configuration key names a folder that Milvus' user cannot create",
-  why: "From 3.0 on, Milvus does not run as root. Its log files are then missing, or what needs the folder fails.",
-  help: "Name a folder below /var/lib/milvus.",
+  summary: "a Milvus setting refers to a folder that the Milvus user can't create",
+  why:
+    "Milvus 3.0 and later don't run as root. Log files will be missing, or whatever else needs " +
+    "the folder will fail.",
+  help: "Use a folder under /var/lib/milvus.",
   source: "milvus-io/milvus build/docker/milvus/ubuntu22.04/Dockerfile",
   messages: {
-    closed: message`Milvus runs as user ${"user"}, who cannot write to "${"path"}", which "${"key"}" names`,
+    closed: message`"${"key"}" is set to "${"path"}", but Milvus runs as user ${"user"}, which can't write there`,
   },
   examples: {
     wrong: `milvus 3.0.6; config { ${logFolderKey} "/var/log/milvus" }`,
@@ -73,14 +75,14 @@ export const unwritablePath = defineRule({
         at: keyPath(context, key),
         params: { user, path, key },
         ...(key === logFolderKey && {
-          help: "Remove the key, and write `log-files { }`, which keeps the logs in a volume.",
+          help: "Remove the key, and add `log-files { }`, which keeps the logs in a volume.",
         }),
       });
     }
   },
   yaml: {
     via: "view",
-    help: "Name a folder below /var/lib/milvus, or mount one that belongs to that user.",
+    help: "Use a folder under /var/lib/milvus, or mount a folder that this user owns.",
     examples: {
       wrong: withLogsIn("/var/log/milvus"),
       right: withLogsIn("/var/lib/milvus/logs"),

@@ -34,7 +34,7 @@ export function checkWithDefaults(
           ...diagnostic,
           // The variable may always be set. A fix would remove it.
           severity: diagnostic.severity === "error" ? "warning" : diagnostic.severity,
-          primaryLabel: "if the variable is not set",
+          primaryLabel: "if the variable isn't set",
           fixes: [],
         },
       }),

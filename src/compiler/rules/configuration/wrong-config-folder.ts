@@ -11,12 +11,12 @@ import { defineRule, message } from "../rule.ts";
 export const wrongConfigFolder = defineRule({
   code: "wrong-config-folder",
   severity: "error",
-  summary: "Milvus reads its configuration from another folder",
-  why: "That folder has neither the image's milvus.yaml nor your `config` settings.",
-  help: "Remove the variable. To use an existing file, write `config file`.",
+  summary: "Milvus is set to read its configuration from the wrong folder",
+  why: "That folder contains neither the image's milvus.yaml nor your `config` settings.",
+  help: "Remove the variable. To use an existing configuration file, load it with `config file`.",
   source: "milvus-io/milvus pkg/util/paramtable/base_table.go",
   messages: {
-    moved: message`MILVUSCONF moves the configuration of ${"component"} to "${"folder"}"`,
+    moved: message`MILVUSCONF makes ${"component"} read its configuration from "${"folder"}"`,
   },
   examples: {
     wrong: 'standalone { variables { MILVUSCONF "/etc/milvus" } }',
@@ -54,7 +54,7 @@ export const wrongConfigFolder = defineRule({
           at: value.at,
           component: role.component,
           params: { component: role.name, folder },
-          why: "No milvus.yaml is mounted there, so Milvus lacks its defaults.",
+          why: "No milvus.yaml is mounted there, so Milvus won't have its default settings.",
         });
       }
     },

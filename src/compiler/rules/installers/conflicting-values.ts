@@ -104,26 +104,27 @@ const traps: readonly Trap[] = [
     when: (found) =>
       !podsOf(found).take("resources", "requests", found.path.at(-1) ?? "") &&
       amount(requestOf(found), found) > amount(found.text, found),
-    says: (found) => `is below the default request of ${requestOf(found)}`,
-    help: "Write a lower value in `resources.requests`.",
-    why: "Kubernetes refuses the workload.",
+    says: (found) => `is lower than the chart's default request of ${requestOf(found)}`,
+    help: "Set a lower value in `resources.requests`.",
+    why: "Kubernetes will reject the workload, because its request exceeds its limit.",
   },
   {
     in: ["pulsar", "kafka"],
     at: /^(?:\w+\.)?resources\.limits\.memory$/,
     when: (found) => javaMemoryOf(found) > amount(found.text, found),
-    says: (found) => `is below the ${formatAmount(javaMemoryOf(found))} that Java may take`,
-    help: "Lower the heap in `configData.PULSAR_MEM` or `heapOpts`, or raise the limit.",
-    why: "Under load, the process grows past the limit, and is killed.",
+    says: (found) =>
+      `is lower than the ${formatAmount(javaMemoryOf(found))} that Java is allowed to use`,
+    help: "Reduce the heap size in `configData.PULSAR_MEM` or `heapOpts`, or raise the limit.",
+    why: "Under load, the process will grow past the limit and be killed.",
     isHarmless: true,
   },
   {
     in: ["pulsar", "kafka"],
     at: /^heapOpts$|\.configData\.PULSAR_MEM$/,
     when: ({ text }) => javaSizes(text).first > javaSizes(text).heap && javaSizes(text).heap > 0,
-    says: "starts with a larger heap than it allows",
+    says: "sets an initial heap that is larger than its maximum heap",
     help: "Make `-Xms` no larger than `-Xmx`.",
-    why: "Java exits at startup with such options.",
+    why: "Java will exit at startup with these options.",
   },
   {
     in: ["pulsar", "kafka"],
@@ -132,9 +133,9 @@ const traps: readonly Trap[] = [
       Number(found.text) < copiesOf(found)[1] &&
       (found.path.length > 1 || found.own.defaults() !== undefined),
     says: (found) =>
-      `is ${found.text}, but "${copiesOf(found)[0]}" asks for ${copiesOf(found)[1]} copies`,
-    help: "Lower the numbers of copies too, or add replicas.",
-    why: "The queue refuses to create topics or to write to them.",
+      `is ${found.text}, but "${copiesOf(found)[0]}" requires ${copiesOf(found)[1]} copies`,
+    help: "Lower the number of copies too, or add replicas.",
+    why: "The message queue will refuse to create topics or write to them.",
   },
   {
     in: ["minio"],
@@ -143,9 +144,9 @@ const traps: readonly Trap[] = [
       (path[0] === "replicas" || !scope.take("replicas")) &&
       scope.value("mode")?.text === "distributed" &&
       numberAt(scope, "replicas") * numberAt(scope, "drivesPerNode") === 1,
-    says: "is 1, but MinIO's mode is distributed",
-    help: "Write `mode: standalone`.",
-    why: "MinIO refuses a set of one drive, and exits.",
+    says: "is 1, but MinIO is in distributed mode",
+    help: "Set `mode: standalone`.",
+    why: "Distributed MinIO can't run on a single drive, and will exit.",
     movesData: true,
   },
   {
@@ -153,24 +154,24 @@ const traps: readonly Trap[] = [
     at: /^replica(?:s|Count)$/,
     when: ({ text, scope, own }) =>
       text === "0" && own.defaults() !== undefined && scope.value("mode")?.text !== "standalone",
-    says: "is 0, but Milvus connects to this store",
-    help: "Run at least one replica. To use another store, turn this one off with `enabled: false`.",
+    says: "is 0, but Milvus connects to this data store",
+    help: "Run at least one replica. To use a different store, turn this one off with `enabled: false`.",
   },
   {
     in: ["woodpecker"],
     at: /^replicaCount$/,
     when: ({ text }) => Number(text) < 3,
-    says: "is below 3, the number of copies that Woodpecker writes",
-    help: "Run at least 3 replicas, or write `streaming.woodpecker.embedded: true`.",
-    why: "Milvus cannot write.",
+    says: "is less than 3, but Woodpecker writes 3 copies",
+    help: "Run at least 3 replicas, or set `streaming.woodpecker.embedded: true`.",
+    why: "Milvus won't be able to write any data.",
     movesData: true,
   },
   {
     in: ["etcd", "minio", "pulsar", "kafka"],
     at: /^(?:name|nameOverride|fullnameOverride)$/,
     when: (found) => isChanged(found) && isRenamed(found),
-    says: "makes the name of the store's Service differ from the one that Milvus uses",
-    help: "Remove it. Milvus uses the name of the release, followed by that of the store.",
+    says: "renames this data store's Service, but Milvus still connects to the default name",
+    help: "Remove this value. Milvus connects to the release name followed by the store's name.",
     movesData: true,
   },
   {
@@ -181,35 +182,35 @@ const traps: readonly Trap[] = [
       isChanged(found) &&
       compareVersions(found.view.chart?.text ?? "5.0.5", "5.0.5") >= 0 &&
       found.view.chart !== undefined,
-    says: "changes the port that Milvus connects to, but not the one of etcd's pods",
-    help: "Write the same port in `containerPorts.client`, or remove it.",
+    says: "changes the port that Milvus connects to, but not the port that the etcd pods listen on",
+    help: "Set the same port in `containerPorts.client`, or remove this value.",
   },
   {
     in: ["operator"],
     at: /^dependencies\.etcd\.endpoints$/,
     when: ({ above, view }) =>
       !above.isOn("external") && storeOf(view, "metadata")?.placement === "external",
-    says: "names another etcd than the one that the operator installs",
-    help: "Write `external: true` in `etcd`, or remove the list.",
-    why: "Milvus connects to these addresses, and the installed etcd stays empty.",
+    says: "points to a different etcd from the one that the operator installs",
+    help: "Set `external: true` under `etcd`, or remove the list.",
+    why: "Milvus will connect to these addresses, and the etcd that the operator installs will stay empty.",
     movesData: true,
   },
   {
     in: ["operator"],
     at: /^components\.standalone\.replicas$/,
     when: ({ text, view }) => view.mode === "distributed" && Number(text) > 0,
-    says: "starts a standalone, although the mode is cluster",
-    help: "Remove the section, or write `mode: standalone`.",
-    why: "The standalone and the cluster's coordinators compete for the same metadata.",
+    says: "starts a standalone instance, although `mode` is cluster",
+    help: "Remove the section, or set `mode: standalone`.",
+    why: "The standalone instance and the cluster's coordinators will compete for the same metadata.",
     movesData: true,
   },
   {
     in: ["etcd"],
     at: /^image\.repository$/,
     when: ({ text }) => originOf(text) === "etcd",
-    says: "names an image without Bitnami's scripts, which the chart starts and probes",
-    help: "Use milvusdb/etcd, or a copy of it.",
-    why: "etcd never becomes ready.",
+    says: "is an image without Bitnami's scripts, which the chart uses to start and probe etcd",
+    help: "Use milvusdb/etcd, or a mirror of it.",
+    why: "etcd will never become ready.",
   },
   {
     in: ["pulsar"],
@@ -218,8 +219,8 @@ const traps: readonly Trap[] = [
       !isOn(found) &&
       isDerived(found, "pulsar.address") &&
       storeOf(found.view, "queue")?.product === "pulsar",
-    says: "is off, but Milvus connects to Pulsar's proxy",
-    help: "Turn it on.",
+    says: "is off, but Milvus connects to Pulsar through its proxy",
+    help: "Turn the proxy on.",
   },
   {
     in: ["minio"],
@@ -229,16 +230,16 @@ const traps: readonly Trap[] = [
       found.view.chart &&
       isDerived(found, "minio.address") &&
       !found.scope.take("gcsgateway"),
-    says: "is on, but the chart's MinIO takes only its own keys",
-    help: "Turn it off, or describe the cloud's store in `externalS3`.",
+    says: "is on, but the chart's MinIO only accepts its own access keys",
+    help: "Turn it off, or configure your cloud's object store in `externalS3`.",
   },
   {
     in: ["chart", "operator"],
     at: /^(?:externalS3\.port|dependencies\.storage\.endpoint)$/,
     when: ({ text, view }) =>
       storeOf(view, "objects")?.placement === "external" && /(?:^|:)9001$/.test(text),
-    says: "has port 9001, which is usually MinIO's web UI",
-    help: "Use the port of the S3 API, usually 9000.",
+    says: "uses port 9001, which is usually MinIO's web console",
+    help: "Use the S3 API port, which is usually 9000.",
   },
   {
     in: ["chart"],
@@ -250,16 +251,16 @@ const traps: readonly Trap[] = [
       setting(found, "minio.address").includes("/") &&
       !/^true$/i.test(setting(found, "minio.useSSL")),
     says: 'is 443, but "useSSL" is off',
-    help: "Write `useSSL: true`.",
+    help: "Set `useSSL: true`.",
   },
   ...serviceTraps,
   {
     in: ["pods"],
     at: /^hpa\.enabled$/,
     when: (found) => isOn(found) && numberAt(found.scope, "replicas") >= 0,
-    says: 'is on, but "replicas" is not -1',
-    help: "Write `replicas: -1` for this role.",
-    why: "Each upgrade sets the number of pods back, whatever the load is.",
+    says: 'is on, but "replicas" isn\'t -1',
+    help: "Set `replicas: -1` for this role, so that the autoscaler controls it.",
+    why: "Every upgrade will reset the number of pods, whatever the load is.",
     isHarmless: true,
   },
   {
@@ -271,10 +272,12 @@ const traps: readonly Trap[] = [
       isRootImage(found) &&
       securityOf(found, "runAsUser") === "" &&
       !isForOpenShift(found.view, "conflicting-values"),
-    says: "is on, but Milvus' image has no other user than root",
-    help: "Add `runAsUser`. If these values are for OpenShift, which assigns a user, say so in a comment.",
+    says: "is on, but the Milvus image only has the root user",
+    help:
+      "Add `runAsUser`. If these values are for OpenShift, which assigns a user itself, mention " +
+      "OpenShift in a comment.",
     isSolvedByOpenShift: true,
-    why: "The container is not created.",
+    why: "Kubernetes won't create the container.",
   },
   {
     in: ["pods"],
@@ -287,17 +290,17 @@ const traps: readonly Trap[] = [
       !["fsGroup", "supplementalGroups"].some((key) =>
         securityOf(found, key).split(",").includes("0"),
       ),
-    says: "is not 0, but only root and its group may start Milvus before 3.0",
-    help: "Run it with the group 0.",
-    why: 'The container fails with "permission denied".',
+    says: "isn't 0, but before Milvus 3.0, only root or its group can start Milvus",
+    help: "Run the container with group 0.",
+    why: 'The container will fail with "permission denied".',
   },
   {
     in: ["minio"],
     at: /^image\.repository$/,
     when: ({ text }) => originOf(text) === "bitnami",
-    says: "names an image without the start script that the chart runs",
-    help: "Use milvusdb/minio, or a copy of it.",
-    why: "MinIO does not start.",
+    says: "is an image without the startup script that the chart runs",
+    help: "Use milvusdb/minio, or a mirror of it.",
+    why: "MinIO won't start.",
   },
   {
     in: ["minio"],
@@ -305,9 +308,9 @@ const traps: readonly Trap[] = [
     when: (found) =>
       isOn(found) &&
       isReleaseAtLeast(found.scope.value("image", "tag")?.text ?? "", minioWithoutGateway),
-    says: `is on, but MinIO has no gateway from ${minioWithoutGateway} on`,
-    help: "Let Milvus use the cloud's store directly, as an external one.",
-    why: "MinIO exits.",
+    says: `is on, but MinIO ${minioWithoutGateway} and later have no gateway mode`,
+    help: "Connect Milvus directly to your cloud's object store, as an external store.",
+    why: "MinIO will exit.",
     movesData: true,
   },
   {
@@ -317,9 +320,9 @@ const traps: readonly Trap[] = [
       !found.view.chart &&
       isChanged(found) &&
       found.text !== `${found.view.place.release?.text}-minio`,
-    says: "is changed, but the operator always uses port 9000 and the Secret NAME-minio",
-    help: "Remove it.",
-    why: "The operator's own test of the store fails, so it never deploys Milvus.",
+    says: "differs from the default, but the operator always uses port 9000 and the Secret NAME-minio",
+    help: "Remove this value.",
+    why: "The operator's health check of the store will fail, so it will never deploy Milvus.",
   },
   {
     // zilliztech/milvus-operator#444; pkg/controllers/deployment_updater.go, and pvc.go for the default.
@@ -334,9 +337,9 @@ const traps: readonly Trap[] = [
       !itemsAt(found.above.node, "persistentVolumeClaim", "spec", "accessModes").some(
         ({ value }) => value === "ReadWriteMany",
       ),
-    says: "is on, so every pod of the cluster mounts one PVC that is not ReadWriteMany",
-    help: "Remove `persistence`: by default, Woodpecker writes to the object store. Or use ReadWriteMany.",
-    why: "Only pods on one node can mount the PVC. The others do not start.",
+    says: "is on, so all Milvus pods mount the same PVC, which isn't ReadWriteMany",
+    help: "Remove `persistence`, since Woodpecker writes to the object store by default. Or use ReadWriteMany.",
+    why: "Only pods on one node can mount the PVC. Pods on other nodes won't start.",
     movesData: true,
   },
 ];
@@ -345,10 +348,9 @@ export const conflictingValues = defineFileRule({
   code: "conflicting-values",
   severity: "warning",
   harm: "start",
-  summary:
-    "a Helm value or a field of the operator's resource contradicts another one, or a default",
-  why: "Milvus cannot connect to the store, and exits.",
-  help: "Change one of them.",
+  summary: "a Helm value or a Milvus Operator field conflicts with another one, or with a default",
+  why: "Milvus won't be able to connect to the data store, and will exit.",
+  help: "Change one of the conflicting values.",
   source:
     "zilliztech/milvus-helm charts/milvus/values.yaml, templates and subcharts; milvus-io/milvus#37459",
   messages,
@@ -378,9 +380,11 @@ function reportKeysBesideIam(context: ViewContext<typeof messages>): void {
 
   report("found", {
     at,
-    params: { key: "useIAM", problem: "is on, so Milvus ignores the access keys beside it" },
-    why: "Milvus logs in with the identity of its pod or machine, and exits if that has no access to the bucket.",
-    help: "To log in with the keys, turn it off. To use the cloud's identity, remove the secret key.",
+    params: { key: "useIAM", problem: "is on, so Milvus will ignore the access keys that you set" },
+    why:
+      "Milvus will authenticate with the cloud identity of its pod or machine, and will exit if that identity " +
+      "can't access the bucket.",
+    help: "To use the access keys, turn off `useIAM`. To use the cloud identity, remove the secret key.",
     harm: isOwnStore ? undefined : "none",
   });
 }

@@ -10,8 +10,8 @@ const traps: readonly Trap[] = [
       isOn(found) &&
       found.above.value("deletionPolicy")?.text === "Delete" &&
       found.view.workloads.some(({ name }) => name === found.path[1]),
-    says: "deletes the store's data together with the resource",
-    help: "Write `pvcDeletion: false`.",
+    says: "makes the operator delete this store's data when the Milvus resource is deleted",
+    help: "Set `pvcDeletion: false`.",
   },
 ];
 
@@ -25,9 +25,10 @@ export const deletedClaims = defineFileRule({
   // The operator's own samples for trials do this.
   severity: { development: "off", test: "off", production: "warning" },
   harm: "data",
-  summary: "in production the operator deletes the PVCs of a store when the resource is deleted",
-  why: "One `kubectl delete`, or a tool that creates the resource anew, deletes all collections.",
-  help: "Write `pvcDeletion: false`.",
+  summary:
+    "in production, the Milvus Operator deletes a data store's PVCs when the Milvus resource is deleted",
+  why: "A single `kubectl delete`, or a tool that recreates the resource, will delete all your collections.",
+  help: "Set `pvcDeletion: false`.",
   source: "zilliztech/milvus-operator pkg/controllers/milvus.go, Finalize",
   messages,
   examples: { wrong: example(true), right: example(false) },

@@ -14,54 +14,54 @@ export const inSubcharts: readonly Trap[] = [
     in: ["minio"],
     at: /^replicas$/,
     when: ({ text, scope }) => Number(text) > 1 && scope.value("mode")?.text === "standalone",
-    says: "MinIO's mode is standalone",
-    help: "Remove it, or write `mode: distributed` for a new cluster.",
+    says: "MinIO is in standalone mode",
+    help: "Remove this value. For a new cluster, you can set `mode: distributed` instead.",
     movesData: true,
   },
   {
     in: ["minio"],
     at: /^persistence\.existingClaim$/,
     when: ({ text, scope }) => text !== "" && scope.value("mode")?.text === "distributed",
-    says: "a distributed MinIO creates its own PVCs",
-    help: "Write `mode: standalone` to use this PVC.",
+    says: "MinIO creates its own PVCs in distributed mode",
+    help: "To use this PVC, set `mode: standalone`.",
     movesData: true,
   },
   {
     in: ["etcd", "kafka"],
     at: /^persistence\.accessMode$/,
     when: isChanged,
-    says: 'the subchart reads only "accessModes"',
-    help: "Write a list in `accessModes`.",
+    says: 'the subchart only reads "accessModes"',
+    help: "Use `accessModes` with a list instead.",
   },
   {
     in: ["minio"],
     at: /^(?:bucketName|rootPath)$/,
     when: (found) => !found.view.chart && isChanged(found),
-    says: "the operator takes it from its `config`",
-    help: "Write it in `config.minio`.",
+    says: "the operator reads this setting from `config`",
+    help: "Set it in `config.minio` instead.",
     movesData: true,
   },
   {
     in: ["etcd", "minio", "pulsar", "kafka"],
     at: /^enabled$/,
     when: (found) => !found.view.chart && !isOn(found) && found.own.defaults() !== false,
-    says: "the operator installs the store all the same",
-    help: "Write `external: true`, or choose another `msgStreamType`.",
+    says: "the operator installs this store anyway",
+    help: "Set `external: true`, or choose another `msgStreamType`.",
     movesData: true,
   },
   {
     in: ["etcd", "minio", "kafka"],
     at: /^(?:podS|containerS|s)ecurityContext$/,
     when: ({ node, own }) => node.fields?.size === 0 && own.defaults("enabled") === true,
-    says: "Helm merges an empty map with the subchart's, so the fixed user stays",
-    help: "Write `enabled: false` below it.",
+    says: "Helm merges an empty map with the subchart's defaults, so the fixed user ID still applies",
+    help: "Set `enabled: false` under this key.",
   },
   {
     in: ["etcd"],
     at: /^auth\.rbac\.rootPassword$/,
     when: ({ text, above }) => text !== "" && !above.take("create") && !above.take("enabled"),
-    says: "etcd is installed with its authentication off",
-    help: "Remove it, or turn on `auth.rbac` and give Milvus the credentials.",
+    says: "etcd is installed with authentication off",
+    help: "Remove this value, or turn on `auth.rbac` and give Milvus the credentials.",
   },
 ];
 
@@ -74,9 +74,9 @@ export const inResource: readonly Trap[] = [
       isChosen(found) &&
       // `conflicting-values` reports a standalone that runs beside a cluster.
       !(found.path[1] === "standalone" && found.own.take("replicas")),
-    says: ({ view }) => `the mode is ${view.mode === "standalone" ? "standalone" : "cluster"}`,
+    says: ({ view }) => `\`mode\` is ${view.mode === "standalone" ? "standalone" : "cluster"}`,
     help: ({ view }) =>
-      `Write \`mode: ${view.mode === "standalone" ? "cluster" : "standalone"}\` in \`spec\`, or remove the section.`,
+      `Set \`mode: ${view.mode === "standalone" ? "cluster" : "standalone"}\` in \`spec\`, or remove the section.`,
     movesData: true,
   },
   {
@@ -90,10 +90,10 @@ export const inResource: readonly Trap[] = [
         found.roles.every(({ image }) => image?.at === undefined) ||
         (found.path[1] !== "indexNode" && found.above.take("mixCoord"))),
     says: ({ path, version }) =>
-      `${version ? "" : "in the Milvus of a current operator, "}` +
-      `${path[1] === "indexNode" ? "dataNode" : "mixCoord"} does the work of this role`,
+      `${path[1] === "indexNode" ? "dataNode" : "mixCoord"} does this role's ` +
+      `work${version ? "" : " in the Milvus version that current operators deploy"}`,
     help: ({ version }) =>
-      `Move the settings to that role${version ? "" : ", or name the version in `components.image`"}.`,
+      `Move the settings to that role${version ? "" : ", or specify your Milvus version in `components.image`"}.`,
   },
   {
     in: ["operator"],
@@ -101,7 +101,7 @@ export const inResource: readonly Trap[] = [
     when: namesOtherStore,
     says: ({ path }) =>
       `the operator installs its own ${path[1] === "storage" ? "MinIO" : path[1]}`,
-    help: ({ path }) => `Write \`external: true\` in \`${path[1]}\`, or remove it.`,
+    help: ({ path }) => `Set \`external: true\` under \`${path[1]}\`, or remove this value.`,
     movesData: true,
   },
   {
@@ -110,15 +110,15 @@ export const inResource: readonly Trap[] = [
     when: ({ text, above }) =>
       /^(?:S3|Azure)$/.test(text) && !above.isOn("external") && !above.value("endpoint"),
     says: "the operator installs its own MinIO",
-    help: "Write `external: true` and an `endpoint`.",
+    help: "Set `external: true`, and add an `endpoint`.",
     movesData: true,
   },
   {
     in: ["operator"],
     at: /^dependencies\.\w+\.inCluster\.values$/,
     when: (found) => found.scope.isOn(...found.path.slice(0, 2), "external") && isChosen(found),
-    says: "the store is external",
-    help: "Remove `inCluster`, or `external`.",
+    says: "this data store is external",
+    help: "Remove either `inCluster` or `external`.",
     movesData: true,
   },
   {
@@ -135,15 +135,15 @@ export const inResource: readonly Trap[] = [
         found.own.isOn("persistence", "enabled")),
     says: (found) => `the message queue is ${queueOf(found)}`,
     help: ({ path }) =>
-      `Write \`msgStreamType: ${path[1]}\` in \`dependencies\`, or remove the section.`,
+      `Set \`msgStreamType: ${path[1]}\` under \`dependencies\`, or remove the section.`,
     movesData: true,
   },
   {
     in: ["operator"],
     at: /^dependencies\.\w+\.persistence\.persistentVolumeClaim$/,
     when: (found) => !found.above.take("enabled") && isChosen(found),
-    says: '"persistence" is not enabled',
-    help: "Write `enabled: true` beside it.",
+    says: '"persistence" isn\'t enabled',
+    help: "Set `enabled: true` under `persistence`.",
     movesData: true,
   },
   {
@@ -151,13 +151,14 @@ export const inResource: readonly Trap[] = [
     at: /^dependencies\.(?!tei)\w+\.inCluster\.pvcDeletion$/,
     when: (found) => isOn(found) && found.above.value("deletionPolicy")?.text !== "Delete",
     says: '"deletionPolicy" is Retain',
-    help: "Remove it. The operator keeps the store and its PVCs.",
+    help: "Remove this value. The operator will keep the store and its PVCs.",
   },
   {
     in: ["operator"],
     at: /^components\.enableRollingUpdate$/,
     when: (found) => isOn(found) && /^(?:rocks|nats)mq$/.test(queueOf(found)),
-    says: (found) => `a standalone with ${queueOf(found)} must stop before the next one starts`,
-    help: "Remove it.",
+    says: (found) =>
+      `a standalone instance with ${queueOf(found)} must stop before its replacement starts`,
+    help: "Remove this value.",
   },
 ];

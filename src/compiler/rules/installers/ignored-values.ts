@@ -85,9 +85,9 @@ export const inValues: readonly Trap[] = [
         (!found.scope.take("cluster", "enabled") && flagAt(found.node, "enabled") !== false)),
     says: ({ view, scope }) =>
       view.mode === "standalone"
-        ? "the chart deploys a standalone"
+        ? "the chart deploys a standalone instance"
         : `the chart deploys a distributed cluster${scope.take("cluster", "enabled") ? "" : " by default"}`,
-    help: (found) => `Write ${switchesForOtherMode(found)}, or remove the section.`,
+    help: (found) => `Set ${switchesForOtherMode(found)}, or remove the section.`,
     movesData: true,
   },
   {
@@ -101,7 +101,9 @@ export const inValues: readonly Trap[] = [
       isReached(found),
     says: ({ path }) => {
       const since = offSince[path.join(".")];
-      return since ? `charts from ${since} on do not enable it` : "it is not enabled";
+      return since
+        ? `Helm chart ${since} and later don't enable it by default`
+        : "it isn't enabled";
     },
     help: ({ path, view }) => {
       const section = path.join(".");
@@ -109,12 +111,13 @@ export const inValues: readonly Trap[] = [
         ({ product }) => product && replacedBy[section]?.includes(product),
       );
       if (replaced)
-        return `Write \`${section}.enabled: true\` and \`${replaced.name}.enabled: false\`.`;
+        return `Set \`${section}.enabled: true\` and \`${replaced.name}.enabled: false\`.`;
       if (section === "pulsar")
-        return "Use the section `pulsarv3`, or name an older chart with --chart.";
+        return "Use the `pulsarv3` section instead. If you use an older chart, specify its version with `--chart`.";
       return offSince[section]
-        ? "Set the role that does its work, or name an older chart with --chart."
-        : `Write \`${section}.enabled: true\`.`;
+        ? "Move the settings to the role that replaces it. If you use an older chart, specify " +
+            "its version with `--chart`."
+        : `Set \`${section}.enabled: true\`.`;
     },
     movesData: isAboutData,
   },
@@ -122,8 +125,8 @@ export const inValues: readonly Trap[] = [
     in: ["chart"],
     at: /^streamingNode$/,
     when: (found) => isChosen(found) && isReached(found) && !isDeployed(found, "streamingNode"),
-    says: '"streaming" is not enabled',
-    help: "Remove the section, or write `streaming.enabled: true` for Milvus 2.6 and later.",
+    says: '"streaming" isn\'t enabled',
+    help: "Remove the section. For Milvus 2.6 and later, you can set `streaming.enabled: true` instead.",
     movesData: true,
   },
   {
@@ -133,11 +136,11 @@ export const inValues: readonly Trap[] = [
       found.own.isOn("enabled") &&
       found.hasSettings &&
       !found.path[0]?.toLowerCase().endsWith(queueOf(found)),
-    says: (found) => `Milvus uses ${queueOf(found)}`,
+    says: (found) => `Milvus uses ${queueOf(found)} as its message queue`,
     help: ({ view, path }) =>
       view.mode === "standalone"
-        ? `Write \`standalone.messageQueue: ${path[0]?.slice("external".length).toLowerCase()}\`.`
-        : "Enable only one queue.",
+        ? `Set \`standalone.messageQueue: ${path[0]?.slice("external".length).toLowerCase()}\`.`
+        : "Enable only one message queue.",
     movesData: true,
   },
   {
@@ -148,32 +151,32 @@ export const inValues: readonly Trap[] = [
       found.hasSettings &&
       isReached(found) &&
       found.text !== queueOf(found),
-    says: (found) => `Milvus uses ${queueOf(found)}, as the sections of the queues decide`,
-    help: ({ text }) => `Enable the section of ${text}, and no other queue.`,
+    says: (found) => `the enabled queue sections make Milvus use ${queueOf(found)}`,
+    help: ({ text }) => `Enable the ${text} section, and no other message queue.`,
     movesData: true,
   },
   {
     in: ["chart"],
     at: /^standalone\.replicas$/,
     when: (found) => found.text !== "1" && isReached(found),
-    says: "the chart always runs one standalone",
-    help: "Remove it. More pods need `cluster.enabled: true`.",
+    says: "the chart always runs exactly one standalone pod",
+    help: "Remove this value. To run more pods, you need `cluster.enabled: true`.",
     movesData: true,
   },
   {
     in: ["chart"],
     at: /^woodpecker\.(?:replicaCount|persistence\.(?:size|storageClass))$|^streaming\.woodpecker\.embedded$/,
     when: (found) => isChanged(found) && isReached(found) && !isDeployed(found, "woodpecker"),
-    says: "the chart deploys no pods of Woodpecker",
-    help: "Write both `woodpecker.enabled: true` and `streaming.woodpecker.embedded: false`, or remove it.",
+    says: "the chart doesn't deploy any Woodpecker pods",
+    help: "Set both `woodpecker.enabled: true` and `streaming.woodpecker.embedded: false`, or remove this value.",
     movesData: true,
   },
   {
     in: ["chart"],
     at: /^serviceAccount\.(?:annotations|labels)$/,
     when: ({ node, above }) => !isEmpty(node) && !above.isOn("create"),
-    says: "the chart creates no service account",
-    help: "Write `serviceAccount.create: true`.",
+    says: "the chart doesn't create a ServiceAccount",
+    help: "Set `serviceAccount.create: true`.",
   },
   {
     in: ["chart", "minio"],
@@ -182,15 +185,15 @@ export const inValues: readonly Trap[] = [
       isChanged(found) &&
       found.above.value("type")?.text !==
         (found.path.includes("nodePort") ? "NodePort" : "LoadBalancer"),
-    says: ({ above }) => `the type of the Service is ${above.value("type")?.text}`,
-    help: "Change `type`, or remove it.",
+    says: ({ above }) => `the Service's type is ${above.value("type")?.text}`,
+    help: "Change `type`, or remove this value.",
   },
   {
     in: ["chart"],
     at: /^metrics\.serviceMonitor\.enabled$/,
     when: (found) => isOn(found) && !found.scope.isOn("metrics", "enabled"),
-    says: '"metrics" is not enabled',
-    help: "Write `metrics.enabled: true`.",
+    says: '"metrics" isn\'t enabled',
+    help: "Set `metrics.enabled: true`.",
   },
   {
     in: ["chart"],
@@ -199,16 +202,16 @@ export const inValues: readonly Trap[] = [
       path.length === 2 &&
       !scope.items("volumeMounts").length &&
       !scope.take("proxy", "volumeMounts"),
-    says: "the chart mounts only user.yaml",
-    help: "Write the settings into `user.yaml`.",
+    says: "the chart only mounts user.yaml",
+    help: "Move these settings into `user.yaml`.",
     movesData: true,
   },
   {
     in: ["chart"],
     at: /^extraConfigFiles\.user\.yaml$|^external\w+\.enabled$/,
     when: ({ scope, text }) => scope.value("customConfigMap") && /^\s*\w+:|^true$/m.test(text),
-    says: '"customConfigMap" replaces all configuration that the chart writes',
-    help: "Write the settings into that ConfigMap, or remove `customConfigMap`.",
+    says: '"customConfigMap" replaces all the configuration that the chart generates',
+    help: "Move these settings into that ConfigMap, or remove `customConfigMap`.",
     movesData: true,
   },
   {
@@ -218,8 +221,8 @@ export const inValues: readonly Trap[] = [
       isChanged(found) &&
       found.scope.isOn("externalS3", "enabled") &&
       found.scope.value("externalS3", found.path[1] ?? "")?.text !== found.text,
-    says: 'Milvus takes it from "externalS3"',
-    help: "Move it there, or remove it.",
+    says: 'Milvus reads this setting from "externalS3"',
+    help: "Move this value to `externalS3`, or remove it.",
     movesData: isAboutData,
   },
   {
@@ -230,15 +233,15 @@ export const inValues: readonly Trap[] = [
       (found.path[1] === "imageRegistry"
         ? found.roles[0]?.image?.text.startsWith("milvusdb/")
         : isDeployed(found, "minio") && !found.scope.value("minio", "persistence", "storageClass")),
-    says: "Milvus, MinIO and Pulsar do not read it, only etcd and Kafka do",
-    help: "Write it in each section too.",
+    says: "only the etcd and Kafka charts read it, and Milvus, MinIO and Pulsar don't",
+    help: "Also set it in each component's own section.",
   },
   {
     in: ["chart"],
     at: /^proxy\.http\.enabled$/,
     when: (found) => !isOn(found) && !/:v2\.[01]\./.test(found.roles[0]?.image?.text ?? ""),
-    says: "the chart does not pass it on",
-    help: "Write `proxy.http.enabled` in `user.yaml`.",
+    says: "the chart doesn't pass it to Milvus",
+    help: "Set `proxy.http.enabled` in `user.yaml` instead.",
   },
   {
     in: ["chart"],
@@ -248,7 +251,7 @@ export const inValues: readonly Trap[] = [
       isReached(found) &&
       found.hasSettings &&
       !Number(setting(found, "common.security.tlsMode")),
-    says: "it only creates a Secret",
-    help: "Also mount the Secret, and set `common.security.tlsMode` and the paths in `user.yaml`.",
+    says: "it only creates a Secret, and doesn't turn on TLS",
+    help: "Also mount the Secret, and set `common.security.tlsMode` and the certificate paths in `user.yaml`.",
   },
 ];

@@ -19,8 +19,9 @@ import {
   type Trap,
 } from "./traps.ts";
 
-const refused = "Kubernetes refuses the object that is made from this value.";
-const unreadable = "Milvus gets another value, or cannot read its configuration and exits.";
+const refused = "Kubernetes will reject the object that is generated from this value.";
+const unreadable =
+  "Milvus will read a different value, or will fail to read its configuration and exit.";
 
 const unquoted = new RegExp(
   `^(?:${unquotedTexts.map(([section, keys]) => `${section}(?:\\.sasl)?\\.(?:${keys.join("|")})`).join("|")})$`,
@@ -62,9 +63,9 @@ const traps: readonly Trap[] = [
     in: ["chart"],
     at: /^(?!\w+\.(?:\w+\.)*(?:configData|\*))(?:\w+\.)+(?:enabled|create)$/,
     when: ({ node }) => isQuoted(node) && flagAt(node) === false,
-    says: "is a string, and Helm takes any non-empty string as true",
-    help: "Write `false` without quotes.",
-    why: "The chart deploys what the file wants to turn off.",
+    says: "is a string, and Helm treats any non-empty string as true",
+    help: "Use `false` without quotes.",
+    why: "The chart will deploy the thing that you meant to turn off.",
     isHarmless: true,
     movesData: isAboutData,
   },
@@ -81,8 +82,8 @@ const traps: readonly Trap[] = [
         : own.defaults() !== "" && !/^(?:monitoring|extra)/.test(path[0] ?? "")),
     says: ({ node }) => `must be a single value, not a ${node.items ? "list" : "map"}`,
     help: ({ own }) =>
-      `Write one value${own.defaults() === "" ? "" : `, such as \`${own.defaults()}\``}.`,
-    why: "The template takes it as a switch that is on, or prints it as `map[…]` or `[…]`.",
+      `Use a single value${own.defaults() === "" ? "" : `, such as \`${own.defaults()}\``}.`,
+    why: "The chart's template will treat it as true, or print it as `map[…]` or `[…]`.",
     movesData: isAboutData,
   },
   {
@@ -91,29 +92,29 @@ const traps: readonly Trap[] = [
     when: ({ node }) => !node.items && !isEmpty(node),
     says: "must be a list",
     help: "Start each entry with `- `.",
-    why: "Helm fails to render the chart, or Kubernetes refuses the result.",
+    why: "Helm will fail to render the chart, or Kubernetes will reject the result.",
   },
   {
     in: ["chart"],
     at: /^(?:(?:image\.all|attu\.image)\.pullSecrets|attu\.ingress\.hosts)\.\*$/,
     when: ({ node }) => node.fields,
-    says: "must list plain names",
-    help: "Write `- NAME` for each entry.",
-    why: "The chart prints the entry as `map[…]`, which names nothing.",
+    says: "must be a list of plain names",
+    help: "Use `- NAME` for each entry.",
+    why: "The chart will print the entry as `map[…]`, which isn't a valid name.",
   },
   {
     in: ["chart"],
     at: /^ingress\.rules\.\*$/,
     when: (found) => isUsed(found) && !get(found.node, "pathType"),
     says: 'has an entry without "pathType"',
-    help: "Give each entry `host`, `path` and `pathType`, side by side.",
+    help: "Give each entry `host`, `path` and `pathType`, all at the same level.",
     why: refused,
   },
   {
     in: ["pods", ...stores],
     at: /(?:nodeSelector|[lL]abels|[aA]nnotations|configData)\./,
     when: (found) => /^(?:number|boolean)$/.test(typeof found.node.value) && isInTextMap(found),
-    says: "must be text",
+    says: "must be a string",
     help: quoteHelp,
     why: refused,
   },
@@ -121,33 +122,33 @@ const traps: readonly Trap[] = [
     in: ["pods", "operator", ...stores],
     at: /^(?:(?:log\.)?persistence(?:\.persistentVolumeClaim)?|\w+\.volumes\.\w+)\.size$|Claim\.spec\..*\.storage$/,
     when: ({ text }) => !isQuantity(text),
-    says: "is not a size",
-    help: "Write sizes as `20Gi`.",
+    says: "isn't a valid size",
+    help: "Use a size such as `20Gi`.",
     why: refused,
   },
   {
     in: ["pods", ...stores],
     at: /^(?:persistence(?:\.persistentVolumeClaim)?\.size|resources\.limits\.memory)$/,
     when: ({ text }) => /^\d{1,5}$/.test(text),
-    says: "has no unit, so it counts bytes",
-    help: "Write sizes as `20Gi`.",
-    why: "The pod gets almost nothing, and does not start.",
+    says: "has no unit, so it is a number of bytes",
+    help: "Use a size such as `20Gi`.",
+    why: "The pod will get almost no space or memory, and won't start.",
   },
   {
     in: ["pods", "minio"],
     at: /^persistence\.(?:persistentVolumeClaim\.)?subPath$/,
     when: ({ text }) => text.startsWith("/"),
     says: "must be a relative path",
-    help: "Remove the first slash.",
+    help: "Remove the leading slash.",
     why: refused,
   },
   {
     in: ["pulsar"],
     at: /volumes\.\w+\.storageClass$/,
     when: ({ text }) => text !== "",
-    says: "describes a new storage class, and must be a map",
-    help: "Write `storageClassName` to use a class that exists.",
-    why: "Helm fails to render the chart.",
+    says: "defines a new storage class, so it must be a map",
+    help: "To use an existing storage class, set `storageClassName` instead.",
+    why: "Helm will fail to render the chart.",
   },
   {
     in: ["chart", "minio"],
@@ -156,17 +157,17 @@ const traps: readonly Trap[] = [
       above.value("type")?.text === "NodePort" &&
       Number(text) > 0 &&
       (Number(text) < 30000 || Number(text) > 32767),
-    says: "is outside the range of node ports, 30000 to 32767",
-    help: "Use a port of that range, unless the Kubernetes cluster has another range.",
+    says: "is outside the default node port range, 30000 to 32767",
+    help: "Use a port in that range, unless your Kubernetes cluster is configured with a different range.",
     why: refused,
   },
   {
     in: ["chart", ...stores],
     at: /^(?:image\.all|attu\.image|image|images\.\w+)\.repository$/,
     when: ({ text, above }) => /:[^/]+$/.test(text) && (above.defaults("repository") ?? "") !== "",
-    says: "has a tag, and the chart adds another one",
-    help: "Write the tag as `tag`.",
-    why: "The name of the image is invalid, so the pod does not start.",
+    says: "includes a tag, and the chart will append another one",
+    help: "Move the tag into `tag`.",
+    why: "The image name will be invalid, so the pod won't start.",
   },
   {
     in: ["etcd", "kafka"],
@@ -175,9 +176,9 @@ const traps: readonly Trap[] = [
       /^[^/]*[.:][^/]*\//.test(text) &&
       (above.take("registry")?.value ?? "docker.io") === "docker.io" &&
       ![scope, view.values].some((one) => one?.value("global", "imageRegistry")),
-    says: "has a registry, and the chart puts docker.io before it",
-    help: "Write the registry as `registry`.",
-    why: "No such image can be pulled.",
+    says: "includes a registry, and the chart will put docker.io in front of it",
+    help: "Move the registry into `registry`.",
+    why: "The resulting image doesn't exist, so it can't be pulled.",
   },
   {
     in: ["chart"],
@@ -186,25 +187,27 @@ const traps: readonly Trap[] = [
       isUsed(found) &&
       /^(?:[*&@%!`[{,#|>]|[-?] |0\d+$)|: | #|:$/.test(found.text) &&
       !found.text.includes("{{"),
-    says: "changes its meaning in YAML, and the chart writes it without quotes",
-    help: "Use a value of letters, digits and `-_./+=` that starts with a letter.",
+    says: "needs quotes in YAML, but the chart writes it without them",
+    help: "Use a value that starts with a letter and only contains letters, digits and `-_./+=`.",
     why: unreadable,
   },
   {
     in: ["chart"],
     at: /^(?:minio|externalS3)\.(?:access|secret)Key$/,
     when: (found) => isUsed(found) && /^\$\{\w+\}$|^\$\(\w+\)$/.test(found.text),
-    says: "names a variable, which neither Helm nor Milvus fills in",
-    help: "Unless a script replaces it, set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY in `extraEnv`.",
-    why: "Milvus logs in with this very text.",
+    says: "refers to a variable, which neither Helm nor Milvus will expand",
+    help:
+      "Unless your own script replaces it, set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY " +
+      "in `extraEnv` instead.",
+    why: "Milvus will use the literal text as its credential.",
   },
   {
     in: ["minio"],
     at: /^(?:access|secret)Key$/,
     when: ({ node, view }) => view.chart && typeof node.value === "number" && node.value >= 1e6,
-    says: "is a number, which Helm writes as 1.2e+07",
+    says: "is a number, which Helm will write in scientific notation, such as 1.2e+07",
     help: quoteHelp,
-    why: "MinIO takes that text, and Milvus the number, so authentication fails.",
+    why: "MinIO will get that notation while Milvus gets the number, so authentication will fail.",
   },
   {
     in: ["chart"],
@@ -212,9 +215,9 @@ const traps: readonly Trap[] = [
     when: ({ unread, node, text }) =>
       (/^\s*[^#\s]/m.test(text) && !/^[^#]*:/m.test(text)) ||
       unread.some(({ at, cause }) => cause?.kind === "file" && at === node.keyAt),
-    says: "is not a valid map in YAML",
-    help: "Check the indentation and the quotes of the text.",
-    why: "Milvus cannot read its configuration.",
+    says: "doesn't contain a valid YAML map",
+    help: "Check the indentation and quotes in this text.",
+    why: "Milvus won't be able to read its configuration.",
   },
   {
     in: ["chart", "operator"],
@@ -225,18 +228,18 @@ const traps: readonly Trap[] = [
       [found.text, setting(found, "minio.address") || found.text].every((one) =>
         /\bblob\./.test(one),
       ),
-    says: 'has "blob.", which Milvus adds itself for Azure, with the account',
-    help: "Write only the suffix, such as `core.windows.net`.",
-    why: "Milvus connects to a name that does not exist.",
+    says: 'contains "blob.", but for Azure, Milvus adds that and the account name itself',
+    help: "Use only the suffix, such as `core.windows.net`.",
+    why: "Milvus will try to connect to a host name that doesn't exist.",
   },
   {
     in: ["chart", "operator"],
     at: /^(?:externalEtcd|dependencies\.etcd)\.endpoints\.\*$/,
     when: ({ text, view }) =>
       storeOf(view, "metadata")?.placement === "external" && /^[\w.-]+$|:2380$/.test(text),
-    says: "has an address without etcd's client port",
-    help: "Write HOST:2379.",
-    why: "Milvus cannot connect to etcd, and exits.",
+    says: "has an address that doesn't use etcd's client port",
+    help: "Use the form HOST:2379.",
+    why: "Milvus won't be able to connect to etcd, and will exit.",
   },
   {
     in: ["operator"],
@@ -244,32 +247,32 @@ const traps: readonly Trap[] = [
     when: ({ text }) => text.startsWith("["),
     says: "has an IPv6 address, which the operator writes into YAML without quotes",
     help: "Use a host name.",
-    why: "The operator fails to write Milvus' configuration, and deploys no Milvus.",
+    why: "The operator will fail to write the Milvus configuration, and won't deploy Milvus.",
   },
   {
     in: ["operator"],
     at: /^dependencies\.pulsar\.endpoint$/,
     when: ({ text, above }) =>
       above.isOn("external") && text !== "" && !/^[^/]+:\d+$|\$/.test(text),
-    says: "is not HOST:PORT",
-    help: "Write host and port without a scheme, such as `pulsar:6650`.",
-    why: "The operator takes the whole text as the host, and assumes port 80.",
+    says: "isn't in the form HOST:PORT",
+    help: "Give the host and port without a scheme, such as `pulsar:6650`.",
+    why: "The operator will treat the whole value as the host name, and use port 80.",
   },
   {
     in: ["operator"],
     at: /^dependencies\.(?:etcd|pulsar)\.inCluster\.chartVersion$/,
     when: ({ text }) => !/^(?:|etcd-v[68]|pulsar-v[23])$/.test(text),
-    says: "names no chart of the operator",
-    help: "Write `etcd-v6` or `etcd-v8`, `pulsar-v2` or `pulsar-v3`.",
-    why: "The operator installs etcd-v8 or pulsar-v2 instead.",
+    says: "isn't a chart version that the operator knows",
+    help: "Use `etcd-v6` or `etcd-v8` for etcd, and `pulsar-v2` or `pulsar-v3` for Pulsar.",
+    why: "The operator will install etcd-v8 or pulsar-v2 instead.",
   },
   {
     in: ["operator"],
     at: /^components\.rollingMode$/,
     when: ({ text }) => !/^[023]$/.test(text),
     says: "must be 2 or 3",
-    help: "Remove it to get the default.",
-    why: "The operator's webhook refuses the resource.",
+    help: "Remove this value to use the default.",
+    why: "The operator's webhook will reject the resource.",
   },
   {
     in: ["chart", ...stores],
@@ -281,8 +284,8 @@ const traps: readonly Trap[] = [
       own.defaults() === undefined &&
       keyBelow(own),
     says: "must be a map",
-    help: ({ own }) => `Write keys below it, such as \`${keyBelow(own)}\`.`,
-    why: "Helm fails to render the chart.",
+    help: ({ own }) => `Put keys under it, such as \`${keyBelow(own)}\`.`,
+    why: "Helm will fail to render the chart.",
     movesData: isAboutData,
   },
   {
@@ -290,24 +293,24 @@ const traps: readonly Trap[] = [
     at: /^livenessProbe\.successThreshold$/,
     when: (found) => isUsed(found) && isChanged(found),
     says: "must be 1",
-    help: "Remove it.",
+    help: "Remove this value.",
     why: refused,
   },
   {
     in: ["operator"],
     at: /^config\.minio\.use(?:SSL|IAM)$/,
     when: ({ node }) => isQuoted(node) && flagAt(node),
-    says: "is a string, which the operator takes as false",
-    help: "Write `true` without quotes.",
-    why: "The operator's own test of the store fails, so it never deploys Milvus.",
+    says: "is a string, which the operator treats as false",
+    help: "Use `true` without quotes.",
+    why: "The operator's health check of the store will fail, so it will never deploy Milvus.",
   },
   {
     in: ["operator"],
     at: /^components\.(?:\w+\.)?image$/,
     when: ({ text }) => /^v?\d+\.\d+[^:/]*$/.test(text),
-    says: "is only a tag",
-    help: ({ text }) => `Write \`milvusdb/milvus:${text}\`.`,
-    why: "No such image can be pulled.",
+    says: "is only a tag, not a full image name",
+    help: ({ text }) => `Use \`milvusdb/milvus:${text}\`.`,
+    why: "The resulting image doesn't exist, so it can't be pulled.",
   },
 ];
 
@@ -324,18 +327,22 @@ function checkName({ view, report }: ViewContext<typeof messages>): void {
   const queue = view.workloads.find(({ product }) => product === "pulsar");
   const longest = `${text}-${queue ? `${queue.name}-zookeeper` : "etcd"}`;
   const problems: readonly (readonly [boolean, string])[] = [
-    [!/^[a-z][a-z\d-]*$/.test(text), "cannot start the name of a Service"],
+    [
+      !/^[a-z][a-z\d-]*$/.test(text),
+      "can't be the release name, because Service names can't start with it",
+    ],
     [
       text.startsWith(reservedPrefix),
-      "gives all pods variables that Milvus and MinIO read as their settings",
+      "can't be the release name, because every pod would get environment variables that Milvus and MinIO " +
+        "mistake for settings",
     ],
     [
       longest.length > longestStatefulName && view.workloads.some((one) => one.values),
-      `is too long for the StatefulSet ${longest}`,
+      `is too long for a release name, given the StatefulSet name ${longest}`,
     ],
   ];
   const [, problem] = problems.find(([applies]) => applies) ?? [];
-  const help = `Use a short name of a-z, 0-9 and hyphens that does not start with "${reservedPrefix}".`;
+  const help = `Use a short name with only a-z, 0-9 and hyphens that doesn't start with "${reservedPrefix}".`;
   if (problem) report("found", { at, params: { key: text, problem }, help });
 }
 
@@ -344,9 +351,8 @@ export const malformedValue = defineFileRule({
   severity: "warning",
   harm: "start",
   isLocal: true,
-  summary:
-    "a Helm value or a field of the operator's resource has a form that its reader does not take",
-  why: "The chart or the operator checks no values, so the mistake shows only when the pods fail.",
+  summary: "a Helm value or a Milvus Operator field has the wrong format",
+  why: "The Helm chart and the operator don't validate values, so you'll only notice the mistake when pods fail.",
   help: "Correct the value.",
   source:
     "zilliztech/milvus-helm charts/milvus/templates, #95; zilliztech/milvus-operator pkg/controllers",

@@ -61,7 +61,7 @@ function isPulsar2({ view, scope }: Found): boolean {
   );
 }
 
-const waits = "The operator's own test of the store fails, so it never deploys Milvus.";
+const waits = "The operator's health check of the store will fail, so it will never deploy Milvus.";
 
 const traps: readonly Trap[] = [
   {
@@ -72,12 +72,13 @@ const traps: readonly Trap[] = [
       found.node.items?.length &&
       !isEmitted(found.node.at) &&
       (isPulsar2(found) || found.scope.items("pulsar_metadata", "tolerations").length === 0),
-    says: "does not reach the two Jobs that set Pulsar up",
+    says: "doesn't apply to the two Jobs that initialize Pulsar",
     help: (found) =>
       isPulsar2(found)
-        ? "The chart of Pulsar 2 has no key for them. Keep a node without taints, or use Pulsar 3 for a new cluster."
-        : "Before the first installation, write the same list into Pulsar's `pulsar_metadata.tolerations`.",
-    why: "If all nodes have taints, the Jobs stay Pending, and a new Pulsar never starts.",
+        ? "The Pulsar 2 chart can't set tolerations for those Jobs. Keep one node without " +
+          "taints, or use Pulsar 3 for a new cluster."
+        : "Before the first installation, copy the same list into Pulsar's `pulsar_metadata.tolerations`.",
+    why: "If all your nodes have taints, the Jobs will stay Pending, and a new Pulsar will never start.",
   },
   {
     in: ["chart"],
@@ -88,17 +89,17 @@ const traps: readonly Trap[] = [
       setting(found, "common.storageType") === "local" &&
       !found.scope.isOn("externalS3", "enabled") &&
       !found.above.take("tls"),
-    says: 'is false, so the chart needs "minio.tls.enabled"',
-    help: "Write `minio.tls.enabled: false`.",
-    why: "The chart reads that key anyway, and Helm stops with a nil pointer.",
+    says: 'is false, so you must also set "minio.tls.enabled"',
+    help: "Set `minio.tls.enabled: false`.",
+    why: "The chart reads that key even when MinIO is disabled, so Helm will fail with a nil pointer error.",
   },
   {
     in: ["chart"],
     at: /^externalS3\.enabled$/,
     when: (found) => isOn(found) && lacks(found, "minio.bucketName"),
-    says: 'needs "bucketName"',
-    help: "Write `externalS3.bucketName`. The chart does not use `minio.bucketName` here.",
-    why: 'Milvus exits with "invalid empty bucket name".',
+    says: 'also needs "bucketName"',
+    help: "Set `externalS3.bucketName`. The chart doesn't use `minio.bucketName` for an external store.",
+    why: 'Milvus will exit with "invalid empty bucket name".',
     movesData: true,
   },
   {
@@ -109,18 +110,18 @@ const traps: readonly Trap[] = [
       lacks(found, "minio.secretAccessKey") &&
       !isTrue(found, "minio.useIAM") &&
       !/^gcpnative$|^azure$/.test(setting(found, "minio.cloudProvider")),
-    says: 'needs "accessKey" and "secretKey", or "useIAM"',
-    help: "Pass them with `--set`, or set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY in `extraEnv`.",
-    why: "Milvus connects without credentials, and exits when the store refuses it.",
+    says: 'also needs "accessKey" and "secretKey", or "useIAM"',
+    help: "Pass the keys with `--set`, or set MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY in `extraEnv`.",
+    why: "Milvus will connect without credentials, and will exit when the object store rejects it.",
   },
   {
     in: ["chart"],
     at: /^externalS3\.enabled$/,
     when: (found) =>
       isOn(found) && lacks(found, "minio.port") && /^[^:]+$/.test(setting(found, "minio.address")),
-    says: 'needs "port"',
-    help: "Write `externalS3.port`, such as 443 with `useSSL: true`.",
-    why: 'Milvus connects to "HOST:", and fails to build and load indexes.',
+    says: 'also needs "port"',
+    help: "Set `externalS3.port`, for example to 443 with `useSSL: true`.",
+    why: 'Milvus will connect to "HOST:" with no port, and will fail to build and load indexes.',
   },
   {
     in: ["chart"],
@@ -132,8 +133,8 @@ const traps: readonly Trap[] = [
       lacks(found, "kafka.saslUsername"),
     says: (found) =>
       `uses ${setting(found, "kafka.securityProtocol")}, which needs "sasl.username"`,
-    help: "Write the credentials, or `securityProtocol: PLAINTEXT`. The chart's default is SASL_SSL.",
-    why: "Milvus cannot connect to Kafka.",
+    help: "Add the credentials, or set `securityProtocol: PLAINTEXT`. The chart's default is SASL_SSL.",
+    why: "Milvus won't be able to connect to Kafka.",
   },
   {
     in: ["operator"],
@@ -143,8 +144,8 @@ const traps: readonly Trap[] = [
       !found.above.value("secretRef") &&
       found.above.value("type")?.text !== "Azure" &&
       !found.scope.isOn("config", "minio", "useIAM"),
-    says: 'needs "secretRef", or "minio.useIAM" in "config"',
-    help: `Name a Secret with the keys ${objectKeys.user} and ${objectKeys.password}.`,
+    says: 'also needs "secretRef", or "minio.useIAM" in "config"',
+    help: `Set \`secretRef\` to a Secret that has the keys ${objectKeys.user} and ${objectKeys.password}.`,
     why: waits,
   },
   {
@@ -155,34 +156,34 @@ const traps: readonly Trap[] = [
       found.above.isOn("external") &&
       (found.above.value("type")?.text || "MinIO") === "MinIO" &&
       apiOfEndpoint(found),
-    says: (found) => `is no MinIO, so it needs "type: ${apiOfEndpoint(found)}"`,
-    help: (found) => `Write \`dependencies.storage.type: ${apiOfEndpoint(found)}\`.`,
-    why: "The operator asks the store for MinIO's admin API. That fails, so it never deploys Milvus.",
+    says: (found) => `isn't a MinIO server, so it needs "type: ${apiOfEndpoint(found)}"`,
+    help: (found) => `Set \`dependencies.storage.type: ${apiOfEndpoint(found)}\`.`,
+    why: "The operator will call MinIO's admin API on this store. That will fail, so it will never deploy Milvus.",
   },
   {
     in: ["operator"],
     at: /^dependencies\.storage\.ssl\.enabled$/,
     when: (found) => isOn(found) && !found.scope.isOn("config", "minio", "useSSL"),
-    says: 'needs "minio.useSSL" in "config"',
-    help: "Write `config.minio.useSSL: true`.",
-    why: "The operator connects without TLS.",
+    says: 'also needs "minio.useSSL" in "config"',
+    help: "Set `config.minio.useSSL: true`.",
+    why: "The operator will connect without TLS.",
   },
   {
     in: ["operator"],
     at: /^dependencies\.storage\.(?:secretRef|ssl\.caCertificateRef)$/,
     when: ({ view, text }) =>
       objectNamed(view, "ConfigMap", text) && !objectNamed(view, "Secret", text),
-    says: "needs a Secret, but the files have a ConfigMap of this name",
-    help: "Make it a Secret.",
+    says: "must refer to a Secret, but the object with this name is a ConfigMap",
+    help: "Change the ConfigMap to a Secret.",
     why: waits,
   },
   {
     in: ["operator", "minio"],
     at: /^(?:dependencies\.(?:storage|kafka)\.secretRef|existingSecret)$/,
     when: (found) => lackedKeys(found).length > 0,
-    says: (found) => `names a Secret that has no key ${lackedKeys(found).join(" and no key ")}`,
-    help: "Use exactly these names as keys of the Secret.",
-    why: "The credentials are not found, so Milvus is never started.",
+    says: (found) => `refers to a Secret that has no key ${lackedKeys(found).join(" and no key ")}`,
+    help: "Use exactly these key names in the Secret.",
+    why: "The credentials won't be found, so Milvus will never start.",
   },
   {
     in: ["operator"],
@@ -192,8 +193,8 @@ const traps: readonly Trap[] = [
       ofKind(objectsOf(view), "Secret").every(
         (one) => nameOf(one) !== text || otherNamespace(view.root, one),
       ),
-    says: "names a Secret that the files have in another namespace",
-    help: "Create the Secret in the namespace of the resource.",
+    says: "refers to a Secret that is defined in a different namespace",
+    help: "Create the Secret in the same namespace as the Milvus resource.",
     why: waits,
   },
   ...versionTraps,
@@ -201,24 +202,24 @@ const traps: readonly Trap[] = [
     in: ["etcd"],
     at: /^auth\.rbac\.(?:enabled|create)$/,
     when: (found) => isOn(found) && lacks(found, "etcd.auth.userName"),
-    says: "makes etcd require credentials, but Milvus has none",
-    help: "Turn it off, or set `etcd.auth` in Milvus' configuration: `enabled`, `userName` and `password`.",
-    why: 'etcd refuses Milvus with "user name is empty".',
+    says: "makes etcd require credentials, but Milvus doesn't have any",
+    help: "Turn it off, or set `enabled`, `userName` and `password` under `etcd.auth` in the Milvus configuration.",
+    why: 'etcd will reject Milvus with "user name is empty".',
   },
   {
     in: ["etcd"],
     at: /^auth\.client\.secureTransport$/,
     when: (found) => isOn(found) && found.hasSettings && !isTrue(found, "etcd.ssl.enabled"),
-    says: "makes etcd ask for TLS, but Milvus connects without it",
-    help: "Turn it off, or set `etcd.ssl` in Milvus' configuration.",
+    says: "makes etcd require TLS, but Milvus connects without TLS",
+    help: "Turn it off, or set `etcd.ssl` in the Milvus configuration.",
   },
   {
     in: ["minio"],
     at: /^tls\.enabled$/,
     when: (found) => isOn(found) && !found.above.value("certSecret"),
-    says: 'needs "certSecret"',
-    help: "Name a Secret with MinIO's certificate.",
-    why: "Kubernetes refuses a pod whose volume names no Secret.",
+    says: 'also needs "certSecret"',
+    help: "Set `certSecret` to a Secret that contains MinIO's certificate.",
+    why: "Kubernetes will reject the pod, because its Secret volume has no name.",
   },
   {
     in: ["pods"],
@@ -231,9 +232,9 @@ const traps: readonly Trap[] = [
           JSON.stringify(get(node, "volumes")?.value ?? "").includes(`"${found.text}"`) ||
           hasClaimTemplate(node, found.text),
       ),
-    says: ({ text }) => `is "${text}", but "volumes" has no such entry`,
+    says: ({ text }) => `is "${text}", but "volumes" has no entry with that name`,
     help: "Add the volume, or correct the name.",
-    why: "Kubernetes refuses the Deployment.",
+    why: "Kubernetes will reject the Deployment.",
   },
   {
     in: ["pods"],
@@ -241,9 +242,9 @@ const traps: readonly Trap[] = [
     when: (found) =>
       isOn(found) &&
       !["requests", "limits"].some((side) => found.scope.value("resources", side, "cpu")),
-    says: 'needs "resources.requests.cpu"',
-    help: "Request CPU for this role.",
-    why: "An autoscaler measures load as a share of the request. Without one it never scales.",
+    says: 'also needs "resources.requests.cpu"',
+    help: "Set a CPU request for this role.",
+    why: "An autoscaler measures load as a percentage of the CPU request, so without a request it will never scale.",
     isHarmless: true,
   },
   {
@@ -254,16 +255,16 @@ const traps: readonly Trap[] = [
       found.text === "" &&
       !found.scope.value("existingSecret") &&
       lacks(found, "minio.secretAccessKey"),
-    says: "is empty, so MinIO gets a random one, and Milvus none",
-    help: "Pass the keys with `--set`, or remove them to get the defaults.",
+    says: "is empty, so MinIO will get a random key and Milvus won't get one",
+    help: "Pass the keys with `--set`, or remove them to use the defaults.",
   },
   {
     in: ["etcd"],
     at: /^auth\.rbac\.allowNoneAuthentication$/,
     when: (found) => !isOn(found) && !found.above.isOn("create") && !found.above.isOn("enabled"),
     says: "is off, but etcd has no credentials",
-    help: "Remove it, or turn on `auth.rbac` and give Milvus the credentials.",
-    why: "The image's start script exits.",
+    help: "Remove this value, or turn on `auth.rbac` and give Milvus the credentials.",
+    why: "The image's startup script will exit.",
   },
   {
     in: ["operator"],
@@ -272,17 +273,17 @@ const traps: readonly Trap[] = [
       above.isOn("external") &&
       /^[\w-]*minio[\w-]*(?:$|\.[\w-]+(?:$|\.svc[\w.]*$))/.test(text) &&
       !scope.isOn("config", "minio", "useSSL"),
-    says: "has no port, so the operator takes 80",
-    help: "Add the port of MinIO's Service, usually 9000.",
+    says: "has no port, so the operator will use port 80",
+    help: "Add the port of the MinIO Service, which is usually 9000.",
     why: waits,
   },
   {
     in: ["chart"],
     at: /^ingress\.enabled$/,
     when: (found) => isOn(found) && !["rules", "hosts", "tls"].some((key) => found.above.take(key)),
-    says: 'needs "rules"',
-    help: "Write an entry with `host`, `path` and `pathType`.",
-    why: "The Ingress serves only the host milvus-example.local.",
+    says: 'also needs "rules"',
+    help: "Add an entry to `rules` with `host`, `path` and `pathType`.",
+    why: "The Ingress will only serve the chart's example host, milvus-example.local.",
     isHarmless: true,
   },
 ];
@@ -291,9 +292,9 @@ export const missingValue = defineFileRule({
   code: "missing-value",
   severity: "warning",
   harm: "start",
-  summary: "a Helm value or a field of the operator's resource needs another one that is not set",
-  why: "Unless another file or `--set` adds the value, Milvus does not start.",
-  help: "Add the value.",
+  summary: "a Helm value or a Milvus Operator field needs another one that isn't set",
+  why: "Unless another file or `--set` provides the value, Milvus won't start.",
+  help: "Add the missing value.",
   source:
     "zilliztech/milvus-helm charts/milvus/templates/config.tpl; milvus-io/milvus#25748; " +
     "zilliztech/milvus-operator pkg/controllers/conditions.go",

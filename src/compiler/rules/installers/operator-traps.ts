@@ -36,30 +36,30 @@ function decidesRoles({ view, path, text, above }: Found): boolean {
 }
 
 function problemOf(found: Found): string {
-  if (found.path.includes("version")) return "needs the version of Milvus in the image";
+  if (found.path.includes("version")) return "must match the Milvus version in the image";
   return semanticVersion.test(versionTextOf(found))
-    ? 'needs "version": the operator takes this tag for the version of Milvus'
-    : 'needs "version": the operator cannot read a version from this tag';
+    ? 'also needs "version", because the operator will mistake this tag for the Milvus version'
+    : 'also needs "version", because the operator can\'t read a Milvus version from this tag';
 }
 
 const versionTrap: Omit<Trap, "when"> = {
   in: ["operator"],
   at: /^components\.(?:image|version)$/,
   says: problemOf,
-  help: "Write the version of Milvus into `components.version`, with all three numbers.",
+  help: "Set `components.version` to the full Milvus version, with all three numbers.",
 };
 
 export const versionTraps: readonly Trap[] = [
   {
     ...versionTrap,
     when: (found) => decidesRoles(found) && needsStreaming(found) && !startsStreaming(found),
-    why: "The operator starts the roles of Milvus 2.5: an index node that exits, and no streaming node.",
+    why: "The operator will start the roles for Milvus 2.5: an index node, which will exit, and no streaming node.",
   },
   {
     ...versionTrap,
     when: (found) =>
       decidesRoles(found) && needsStreaming(found) === false && startsStreaming(found),
-    why: "The operator starts the roles of Milvus 2.6, without the index node that this Milvus needs.",
+    why: "The operator will start the roles for Milvus 2.6, without the index node that this version needs.",
   },
 ];
 
@@ -74,8 +74,13 @@ export function reportRestrictedNamespace({ view, report }: ViewContext<typeof m
 
   report("found", {
     at: level.at,
-    params: { key: securityLabel, problem: "is restricted, which the operator's pods cannot meet" },
-    why: "Their init container keeps its capabilities, and no field changes that. Kubernetes creates no pod of Milvus.",
-    help: "Write `baseline`, or give Milvus a namespace with that level.",
+    params: {
+      key: securityLabel,
+      problem: "is \"restricted\", a level that the operator's pods can't meet",
+    },
+    why:
+      "Their init container doesn't drop its capabilities, and no setting changes that. " +
+      "Kubernetes won't create any Milvus pods.",
+    help: "Set the level to `baseline`, or run Milvus in a namespace that has that level.",
   });
 }

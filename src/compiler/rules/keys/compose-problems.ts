@@ -23,89 +23,89 @@ const onFile = (): readonly Demand[] => [
     `Healthcheck.interval|timeout|start_period|start_interval Service.stop_grace_period
     DeploymentRestartPolicy.delay|window`,
     /^(?:0|(?:[\d.]+(?:[nu\u00B5m]?s|[mhdw]))+)$/,
-    "is not a duration",
-    "Write it with a unit, as `30s` or `1m30s`.",
+    "isn't a valid duration",
+    "Include a unit, as in `30s` or `1m30s`.",
   ),
   unless(
     `Service.mem_limit|mem_reservation|memswap_limit|shm_size DeploymentResources.*.memory`,
     size,
-    "is not a size",
-    "Write it as `8g`.",
+    "isn't a valid size",
+    "Use a size such as `8g`.",
   ),
   unless(
     `Service.cpus|cpu_shares|scale|pids_limit|oom_score_adj Service.ulimits.* Ulimits.* Healthcheck.retries
     Deployment.replicas DeploymentResources.*.cpus DeploymentRestartPolicy.max_attempts ServicePorts.target`,
     /^[+-]?[\d._]+$/,
-    "is not a number",
-    "Write a number without a unit.",
+    "isn't a number",
+    "Use a number without a unit.",
   ),
-  unless("Devices.count", /^(?:all|-?\d+)$/i, "is not a count", "Write a number, or `all`."),
+  unless("Devices.count", /^(?:all|-?\d+)$/i, "isn't a valid count", "Use a number, or `all`."),
   unless(
     `Service.init|privileged|read_only|stdin_open|tty|oom_kill_disable Healthcheck.disable ServiceDependsOn.restart
     ServiceVolumes.read_only Network.external|internal|attachable Volume.external`,
     /^(?:true|false|y|yes|on|n|no|off)$/i,
     "must be true or false",
-    "Write `true` or `false`.",
+    "Use `true` or `false`.",
   ),
   where(
     "Service.ports.*",
     (port) => !port.fields && !port.items && !isPort(textAt(port) ?? ""),
-    "has an entry that is not a port",
-    "Write `HOST:CONTAINER` or `IP:HOST:CONTAINER`, with ports up to 65535.",
+    "has an entry that isn't a valid port mapping",
+    "Use `HOST:CONTAINER` or `IP:HOST:CONTAINER`, with ports up to 65535.",
   ),
   unless(
     "Service.volumes.*",
     // One letter is a drive of Windows.
     /^(?:[a-z]:)?[^:]+(?::(?:[a-z]:)?[^:]+){0,2}$/i,
-    "has an entry that is not a mount",
-    "Write `SOURCE:TARGET` or `SOURCE:TARGET:ro,z`.",
+    "has an entry that isn't a valid mount",
+    "Use `SOURCE:TARGET` or `SOURCE:TARGET:ro,z`.",
   ),
   where(
     "ServiceVolumes",
     (mount, { isBroken }) => textAt(mount, "type") === "bind" && !isBroken && !get(mount, "source"),
     'has a bind mount without "source"',
-    "Add the folder of the host.",
+    "Add `source` with the folder on the host.",
   ),
   where(
     "Service.command|entrypoint",
     ({ value }) => typeof value === "string" && /^[^;&|<>]*["']/.test(withoutQuoted(value)),
-    "has a quote that is not closed",
-    "Close it, or write the words as a list.",
+    "has an unclosed quote",
+    "Close the quote, or write the command as a list.",
   ),
   where(
     "Service.extra_hosts",
     ({ items = [] }) => items.some((one) => !/[:=$]/.test(textAt(one) ?? ":")),
     "has an entry without an address",
-    "Write `NAME:IP`.",
+    "Use the form `NAME:IP`.",
   ),
   unless(
     "Service.pull_policy",
     /^(?:always|never|build|if_not_present|missing|refresh|daily|weekly|every_\w+)$/,
-    "names an unknown policy",
+    "isn't a known pull policy",
     "Use `missing`, `always` or `never`.",
   ),
   unless(
     "Service.container_name",
     /^\/?[a-z\d][\w.-]+$/i,
-    "is not a name",
-    "Use two or more letters, digits, `_`, `.` and `-`.",
+    "isn't a valid name",
+    "Use at least two characters, and only letters, digits, `_`, `.` and `-`.",
   ),
   where(
     "File.services|volumes|secrets|configs.*",
     (_node, _owner, key) => !name.test(key),
-    "is not a name",
-    "Use letters, digits, `_`, `.` and `-`.",
+    "isn't a valid name",
+    "Use only letters, digits, `_`, `.` and `-`.",
   ),
   where(
     "Volume.driver|driver_opts|labels",
     (_, { node }) => flagAt(node, "external"),
-    'cannot be combined with "external"',
+    'can\'t be combined with "external"',
     "Remove one of them.",
   ),
   where(
     "Devices.count",
     (_, { node }) => get(node, "device_ids"),
-    'cannot be combined with "device_ids"',
+    'can\'t be combined with "device_ids"',
     "Remove one of them.",
   ),
   where(
@@ -115,7 +115,7 @@ const onFile = (): readonly Demand[] => [
       nodesAt(node, "file|environment|content").length !== 1 &&
       nodesAt(node, "external|driver").length === 0,
     "needs exactly one source",
-    "Write either `file` or `environment`, or `content` for a config.",
+    "Set either `file` or `environment`. A config can use `content` instead.",
   ),
   unique(
     "Service.security_opt.* Service.group_add.* Devices.capabilities.* Devices.device_ids.*",
@@ -130,7 +130,7 @@ const onProject = (all: readonly Workload[], isMain: boolean): readonly Demand[]
       "Service",
       (node, { isBroken }) =>
         isMain && !isBroken && nodesAt(node, "image|build|extends|provider").length === 0,
-      'lacks "image"',
+      'is missing "image"',
       "Add `image` or `build`.",
     ),
     isUncertain: true,
@@ -144,13 +144,13 @@ const onProject = (all: readonly Workload[], isMain: boolean): readonly Demand[]
   where(
     "Service.container_name",
     (_, { node }) => Number(textAt(node, "scale") ?? textAt(node, "deploy", "replicas")) > 1,
-    "cannot be shared by several replicas",
+    "can't be shared by several replicas",
     "Remove `container_name`.",
   ),
   where(
     "Service.network_mode",
     (_, { node }) => get(node, "networks")?.fields?.size,
-    'cannot be combined with "networks"',
+    'can\'t be combined with "networks"',
     "Remove one of them.",
   ),
   where(
@@ -202,7 +202,7 @@ export function composeProblems({
         "Service.environment|labels|depends_on|networks",
         ({ items = [] }) =>
           items.some(({ value }) => typeof value !== "string" && !(value instanceof Object)),
-        "has an entry that is not text",
+        "has an entry that isn't a string",
         "Put the entry in double quotes, or remove it.",
       ),
       {
@@ -219,8 +219,8 @@ export function composeProblems({
 const interpolation: Demand = {
   paths: "File",
   wrong: (found) => found.flatMap(badReferences),
-  problem: "has a `${` that is not a valid variable",
-  help: "Put `:-` before a default, and write a `$` for the shell as `$$`.",
+  problem: `contains a \`\${\` that doesn't start a valid variable reference`,
+  help: "Put `:-` before a default value. To pass a `$` to the shell, escape it as `$$`.",
 };
 
 function badReferences([key, node]: Entry): readonly Entry[] {

@@ -13,13 +13,13 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
       !get(node, "deploy", "restart_policy") &&
       typeof policy.value === "string" &&
       !/^(?:|no|none|always|any|unless-stopped|on-failure(?::.*)?)$/.test(policy.value),
-    "names an unknown restart policy",
+    "isn't a known restart policy",
     "Use `no`, `always`, `on-failure` or `unless-stopped`.",
   ),
   unless(
     "DeploymentRestartPolicy.condition",
     /^(?:no|none|any|always|unless-stopped|on-failure)$/,
-    "names an unknown restart policy",
+    "isn't a known restart policy",
     "Use `none`, `on-failure` or `any`.",
   ),
   {
@@ -28,8 +28,8 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
       (count, { node }) =>
         amountOf(count) > 0 &&
         /^(?:always|any|unless-stopped)$/.test(textAt(node, "condition") ?? ""),
-      "needs the condition on-failure",
-      "Write `condition: on-failure`, or remove `max_attempts`.",
+      "only works with the condition on-failure",
+      "Set `condition: on-failure`, or remove `max_attempts`.",
     ),
     // Swarm accepts it.
     isUncertain: true,
@@ -37,14 +37,14 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
   unless(
     "Service.image",
     /^(?:[\w.-]+(?::\d+)?\/)?[a-z\d][a-z\d._/-]*(?::\w[\w.-]*)?(?:@\w+:\w+)?$|^$/,
-    "is not the name of an image",
-    "Write `name:tag`, with the name in lower case.",
+    "isn't a valid image name",
+    "Use the form `name:tag`, with the name in lower case.",
   ),
   unless(
     "Service.volumes.*",
     /^[/\\][^:]*$|:[/\\][^:]/,
     "needs an absolute path in the container",
-    "Write `SOURCE:/PATH`, without spaces.",
+    "Use the form `SOURCE:/PATH`, without spaces.",
   ),
   unless(
     "ServiceVolumes.target Service.working_dir Service.tmpfs.*",
@@ -55,26 +55,26 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
   unless(
     "Service.expose.*",
     /^[^:]*$/,
-    "takes only ports of the container",
-    "Publish a port with `ports`.",
+    "only accepts container ports",
+    "To publish a port on the host, use `ports`.",
   ),
   where(
     "Service.mem_limit DeploymentResourcesLimits.memory",
     (limit) => amountOf(limit) > 0 && amountOf(limit) < 6 * 2 ** 20,
-    "is below Docker's least limit of 6 MB",
+    "is below Docker's minimum of 6 MB",
     "Add a unit, as in `8g`.",
   ),
   where(
     "Service.mem_reservation Service.deploy.resources.reservations.memory",
     (wanted, { node }) => limitOf(node) > 0 && amountOf(wanted) > limitOf(node),
-    "is reserved above its limit",
+    "reserves more memory than the limit allows",
     "Lower the reservation, or raise the limit.",
   ),
   where(
     "Service.memswap_limit",
     (swap, { node }) => amountOf(swap) > 0 && amountOf(swap) < limitOf(node),
     "is below the memory limit",
-    "Write the sum of memory and swap.",
+    "Set it to the sum of memory and swap.",
   ),
   where(
     "Ulimits.soft",
@@ -86,8 +86,8 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
     "Service.ports|expose|hostname",
     ({ items }, { node }) =>
       items?.length !== 0 && /^(?:service|container):/.test(textAt(node, "network_mode") ?? ""),
-    "cannot be set in the network of another container",
-    "Move it to the service that `network_mode` names.",
+    "can't be set on a service that shares another container's network",
+    "Move it to the service that `network_mode` refers to.",
   ),
   where(
     "ServiceLogging.options.*",
@@ -96,8 +96,8 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
       !/^(?:max-(?:size|file|buffer-size)|compress|mode|tag|(?:labels|env)(?:-regex)?|cache-.*)$/.test(
         key,
       ),
-    "is not an option of the driver json-file",
-    "Limit the log with `max-size` and `max-file`.",
+    "isn't an option of the json-file logging driver",
+    "To limit the log size, use `max-size` and `max-file`.",
   ),
   where(
     "ServiceNetworks.ipv4_address",
@@ -107,22 +107,22 @@ export const onContainers = (root: YamlNode): readonly Demand[] => [
         subnets.length > 0 && !subnets.some(([, one]) => isVariable(one) || holds(one, address))
       );
     },
-    "is outside the subnet of its network",
-    "Choose an address from `ipam.config`.",
+    "is outside its network's subnet",
+    "Choose an address within the subnet in `ipam.config`.",
   ),
   where(
     "Volume.driver_opts",
     (options, { node }) => hasLocalDriver(node) && get(options, "type") && !get(options, "device"),
-    'has "type", but lacks "device"',
-    'Add what is mounted. For NFS, that is the export, as in `device: ":/data/milvus"`.',
+    'has "type", but is missing "device"',
+    'Add `device` to say what to mount. For NFS, that\'s the export, as in `device: ":/data/milvus"`.',
   ),
   {
     ...where(
       "Volume.driver_opts",
       (options, { node }) =>
         hasLocalDriver(node) && !get(options, "type") && nodesAt(options, "device|o").length > 0,
-      'lacks "type"',
-      "Write both `type` and `device`. For a folder of the host, the type is `none`.",
+      'is missing "type"',
+      "Set both `type` and `device`. For a folder on the host, the type is `none`.",
     ),
     // Podman accepts it.
     isUncertain: true,

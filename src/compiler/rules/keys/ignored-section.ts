@@ -8,20 +8,23 @@ import { messages, reportTraps, type Trap } from "../installers/traps.ts";
 import { defineFileRule } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
-const traps = [...inValues, ...inSubcharts, ...inResource].map(
-  ({ says, ...trap }): Trap => ({
+function trapsOf(reader: string): readonly Trap[] {
+  return [...inValues, ...inSubcharts, ...inResource].map(({ says, ...trap }) => ({
     ...trap,
-    says: (found) => `has no effect: ${typeof says === "string" ? says : says(found)}`,
-  }),
-);
+    says: (found) => `has no effect, because ${typeof says === "string" ? says : says(found)}`,
+    why: `${reader} silently ignores this setting.`,
+  }));
+}
+
+const ofChart = trapsOf("The Helm chart");
+const ofOperator = trapsOf("The Milvus Operator");
 
 export const ignoredSection = defineFileRule({
   code: "ignored-section",
   severity: "warning",
-  summary:
-    "a part of Helm values or of the operator's resource has no effect with the other settings",
-  why: "The chart or the operator ignores it without a warning, so the cluster differs from what the file suggests.",
-  help: "Set the switch, or remove the section.",
+  summary: "a Helm value or a Milvus Operator field has no effect because of other settings",
+  why: "The Helm chart or the operator silently ignores this setting.",
+  help: "Enable the section, or remove it.",
   source: "zilliztech/milvus-helm charts/milvus/templates; milvus-io/milvus#44457",
   messages,
   examples: {
@@ -36,15 +39,15 @@ export const ignoredSection = defineFileRule({
   check(context) {
     const { view, report } = context;
     // The operator itself has filled in an exported resource.
-    if (!get(view.root, "status")) reportTraps(traps, context);
+    if (!get(view.root, "status")) reportTraps(view.chart ? ofChart : ofOperator, context);
     for (const at of view.chart ? view.files.flatMap(({ repeatedKeys }) => repeatedKeys) : [])
       report("found", {
         at,
         params: {
           key: textOfSpan(at),
-          problem: "is written twice, and Helm drops all of the first one",
+          problem: "appears twice, so Helm will discard everything in the first one",
         },
-        help: "Merge the two.",
+        help: "Merge the two sections.",
         dataWarning: isDataField(textOfSpan(at)) ? dataWarnings.takesEffect : undefined,
       });
   },

@@ -15,8 +15,8 @@ export const invalidField = defineFileRule({
   severity: "error",
   harm: "start",
   isLocal: true,
-  summary: "a field is missing, or has a value that Compose, Docker or Kubernetes refuses",
-  why: "The file is refused, so nothing starts.",
+  summary: "a field is missing, or has a value that Compose, Docker or Kubernetes rejects",
+  why: "The file will be rejected, so nothing will start.",
   help: "Correct the value.",
   source:
     "compose-spec/compose-go loader/validate.go; kubernetes/kubernetes pkg/apis/core/validation",
@@ -53,9 +53,9 @@ export const invalidField = defineFileRule({
     for (const at of view.target === "helm" ? [] : view.files.flatMap((one) => one.repeatedKeys))
       report("other", {
         at,
-        params: { key: textOfSpan(at), problem: "is written twice" },
-        why: "kubectl drops the first value without a warning.",
-        help: "Join the two, or remove one.",
+        params: { key: textOfSpan(at), problem: "appears twice" },
+        why: "kubectl will silently drop the first value.",
+        help: "Merge the two, or remove one.",
         severity: "warning",
         harm: "none",
       });
@@ -65,18 +65,18 @@ export const invalidField = defineFileRule({
 /** A script or the reader is meant to replace it. */
 const placeholder = /<.*>|[A-Z]{4}|#\{|%\w+%|your|change.?me/;
 
-const lateWhy = "The file is accepted, but the container cannot be created.";
+const lateWhy = "The file will be accepted, but creating the container will fail.";
 
 /** By the start of a type: what it is called, and how to write it. */
 const expected: Readonly<Record<string, readonly [name: string, help: string]>> = {
   "[]": ["a list", "Start each entry with `- `."],
-  "{}": ["a map", "Write lines of `key: value`, without `- `."],
+  "{}": ["a map", "Use `key: value` lines, without `- `."],
   text: ["text", quoteHelp],
-  integer: ["a whole number", "Write digits, without quotes or a unit."],
-  number: ["a number", "Write digits, without quotes or a unit."],
-  boolean: ["true or false", "Write `true` or `false`, without quotes."],
-  quantity: ["a quantity", "Write sizes as `8Gi`, and cores as `2` or `500m`."],
-  base64: ["Base64", "Encode the value, or move it to `stringData`."],
+  integer: ["a whole number", "Use digits, without quotes or a unit."],
+  number: ["a number", "Use digits, without quotes or a unit."],
+  boolean: ["true or false", "Use `true` or `false`, without quotes."],
+  quantity: ["a quantity", "Use a size such as `8Gi`, or a number of cores such as `2` or `500m`."],
+  base64: ["Base64", "Encode the value in Base64, or move it to `stringData`."],
 };
 
 function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext): Wording {
@@ -85,7 +85,7 @@ function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext)
   if (node.value === null)
     return {
       problem: isItem ? "has an empty entry" : "is empty",
-      help: "Remove it, or indent what belongs to it.",
+      help: "Remove it, or indent the lines that belong under it.",
       // Compose fills it in from an earlier file of `-f`, and Kubernetes accepts a few empty entries.
       isUncertain: !isMain || part.tool !== "Compose",
     };
@@ -93,13 +93,13 @@ function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext)
   if (words.length > 0) {
     const value = textAt(node);
     return {
-      problem: value === undefined ? "must be one word" : `cannot be "${value}"`,
+      problem: value === undefined ? "must be a single word" : `can't be "${value}"`,
       help: didYouMean(value ?? "", words) ?? `Use one of ${listed(words)}.`,
       // The operator's definition does not have the words of Kubernetes' own types.
       isLate: part.tool === "the operator" && !parent?.type.startsWith("Milvus"),
       ...(part.tool === "the chart" && {
         isUncertain: true,
-        why: "The chart does not refuse it, and deploys something else or fails later.",
+        why: "The chart won't reject this value, but will deploy something different or fail later.",
       }),
     };
   }
@@ -112,9 +112,9 @@ function typeWording(wrong: Walked["mistyped"][number], { isMain }: LintContext)
   const names = choices.map(([name]) => name).join(" or ");
   const isNested = typeof node.value === "object" && !/^[[{A-Z]/.test(types[0] ?? "");
   return {
-    problem: isItem ? `has an entry that is not ${names}` : `must be ${names}`,
+    problem: isItem ? `has an entry that isn't ${names}` : `must be ${names}`,
     help: isNested
-      ? "Write one value. Put it in double quotes if it has `: `."
+      ? "Use a single value. If it contains `: `, put it in double quotes."
       : (choices[0]?.[1] ?? ""),
   };
 }
@@ -131,7 +131,7 @@ function missingFields({ view, isMain }: LintContext): readonly Problem[] {
     if (names.length === 0) return [];
     return {
       ...map,
-      problem: `lacks ${listed(names.map((name) => `"${name}"`))}`,
+      problem: `is missing ${listed(names.map((name) => `"${name}"`))}`,
       help: `Add ${listed(names.map((name) => `\`${name}\``))}.`,
       isUncertain: isCompose && !isMain,
     };

@@ -34,7 +34,7 @@ const demands = (): readonly Demand[] => [
     `Container.name Volume.name ServicePort.name Namespace.metadata.name Service.metadata.name
     StatefulSet.metadata.name StatefulSetSpec.serviceName ObjectMeta.namespace`,
     { test: (text) => text === "" || label.test(text) },
-    "is not a name",
+    "isn't a valid name",
     "Use up to 63 lower-case letters, digits and `-`.",
   ),
   unless(
@@ -43,44 +43,44 @@ const demands = (): readonly Demand[] => [
     PodSpec.serviceAccountName HostAlias.hostnames.*
     ${[...apiVersions.keys()].flatMap((kind) => (/Budget/.test(kind) ? [] : `${kind}.metadata.name`)).join(" ")}`,
     { test: (text) => text === "" || subdomain.test(text.replace(/^\*\./, "")) },
-    "is not a name",
+    "isn't a valid name",
     "Use lower-case letters, digits, `-` and `.`.",
   ),
   where(
     `ContainerPort.name ServicePort.targetPort HTTPGetAction.port TCPSocketAction.port ServiceBackendPort.name
     NetworkPolicyPort.port`,
     ({ value }) => typeof value === "string" && value !== "" && !portName.test(value),
-    "is not the name of a port",
-    "Write a number without quotes, or a name of up to 15 lower-case letters, digits and `-`.",
+    "isn't a valid port name",
+    "Use a number without quotes, or a name of up to 15 lower-case letters, digits and `-`.",
   ),
   unless(
     "ContainerPort.containerPort ServicePort.port HTTPGetAction.port TCPSocketAction.port GRPCAction.port",
     between(1, 65535),
-    "is not a port",
-    "Write a number from 1 to 65535.",
+    "isn't a valid port",
+    "Use a number from 1 to 65535.",
   ),
   unless(
     "ContainerPort.hostPort ServicePort.targetPort ServiceBackendPort.number NetworkPolicyPort.port",
     between(0, 65535),
-    "is not a port",
-    "Write a number from 1 to 65535.",
+    "isn't a valid port",
+    "Use a number from 1 to 65535.",
   ),
   unless(
     "ObjectMeta.labels.* LabelSelector.matchLabels.* ServiceSpec.selector.* PodSpec.nodeSelector.*",
     labelValue,
-    "is not the value of a label",
+    "isn't a valid label value",
     "Use up to 63 letters, digits, `_`, `.` and `-`.",
   ),
   where(
     "ConfigMap.data|binaryData.* Secret.data|stringData.*",
     (_node, _owner, key) => !/^[\w.-]+$/.test(key),
-    "is not the name of a file",
-    "Use letters, digits, `_`, `.` and `-`.",
+    "isn't a valid key for a ConfigMap or Secret",
+    "Use only letters, digits, `_`, `.` and `-`.",
   ),
   where(
     "ResourceRequirements.limits|requests.*",
     (_node, _owner, key) => !/^(?:cpu|memory|ephemeral-storage|hugepages-.+)$|\//.test(key),
-    "is not a resource of a container",
+    "isn't a resource that a container can request",
     "Use `cpu`, `memory`, `ephemeral-storage` or `nvidia.com/gpu`.",
   ),
   where(
@@ -89,7 +89,7 @@ const demands = (): readonly Demand[] => [
       const { limits, requests } = resourcesOf(node);
       return Number(requests[key as "cpu"]?.text) > Number(limits[key as "cpu"]?.text);
     },
-    "is requested above its limit",
+    "has a request that is higher than its limit",
     "Lower the request, or raise the limit.",
   ),
   where(
@@ -97,7 +97,7 @@ const demands = (): readonly Demand[] => [
     (_, { node, isBroken }, key) =>
       key === "nvidia.com/gpu" && !isBroken && !get(node, "limits", key),
     "is requested without a limit",
-    "Write the same number in `limits`.",
+    "Set the same number in `limits`.",
   ),
   unique(
     `PodSpec.initContainers|containers.*.name PodSpec.volumes.*.name Container.ports.*.name
@@ -117,26 +117,26 @@ const demands = (): readonly Demand[] => [
   where(
     "EnvVar.value",
     (value, { node }) => textAt(value) && get(node, "valueFrom"),
-    'cannot be combined with "valueFrom"',
+    'can\'t be combined with "valueFrom"',
     "Remove one of them.",
   ),
   where(
     "Volume",
     (volume, { isBroken }) => !isBroken && nodesAt(volume, "*").length > 2,
-    "has an entry with several sources",
+    "has an entry with more than one volume source",
     "Start each volume with `- name:`.",
   ),
   where(
     "Probe",
     (probe) => nodesAt(probe, handlers).length > 1,
-    "has several ways to probe",
-    "Keep one of `httpGet`, `tcpSocket`, `grpc` and `exec`.",
+    "has more than one probe type",
+    "Keep only one of `httpGet`, `tcpSocket`, `grpc` and `exec`.",
   ),
   unless(
     "Container.livenessProbe|startupProbe.successThreshold",
     between(0, 1),
-    "must be 1 in this probe",
-    "Remove it.",
+    "must be 1 for this kind of probe",
+    "Remove this value.",
   ),
   unless(
     "VolumeMount.subPath KeyToPath.path",
@@ -148,26 +148,26 @@ const demands = (): readonly Demand[] => [
     `PodDisruptionBudgetSpec.minAvailable|maxUnavailable RollingUpdateDeployment.*`,
     ({ value }) => typeof value === "string" && !/^\d+%$/.test(value),
     "must be a number or a percentage",
-    "Write `1` without quotes, or `25%`.",
+    "Use a number without quotes, such as `1`, or a percentage such as `25%`.",
   ),
   unless(
     "MetricTarget.type",
     /^(?:Utilization|Value|AverageValue)$/,
-    "names an unknown target type",
+    "isn't a known target type",
     "Use `Utilization`, `Value` or `AverageValue`.",
   ),
   where(
     "ConfigMapVolumeSource.defaultMode SecretVolumeSource.defaultMode KeyToPath.mode",
     // kubectl reads a leading zero as octal.
     ({ value, at }) => Number(value) > 0o777 && !textOfSpan(at).startsWith("0"),
-    "is not the mode of a file",
+    "isn't a valid file mode",
     "Start an octal mode with 0, as in `0755`.",
   ),
   unless(
     "WeightedPodAffinityTerm.weight PreferredSchedulingTerm.weight",
     between(1, 100),
-    "is not a weight",
-    "Write a number from 1 to 100.",
+    "isn't a valid weight",
+    "Use a number from 1 to 100.",
   ),
   {
     ...unique("PodSpec.topologySpreadConstraints.*", "Remove one of them."),
@@ -175,65 +175,65 @@ const demands = (): readonly Demand[] => [
       repeats(found, (one) => `${textAt(one, "topologyKey")} ${textAt(one, "whenUnsatisfiable")}`),
     problem: "has the same key twice",
   },
-  unless("HTTPIngressPath.path", /^(?:\/|$)/, "must be absolute", "Start it with `/`."),
+  unless("HTTPIngressPath.path", /^(?:\/|$)/, "must be an absolute path", "Start it with `/`."),
   unless(
     "DeploymentSpec.replicas StatefulSetSpec.replicas",
     between(0, Infinity),
-    "cannot be negative",
-    "Write 0 or more.",
+    "can't be negative",
+    "Use 0 or more.",
   ),
   unless(
     "DeploymentSpec.template.spec.restartPolicy StatefulSetSpec.template.spec.restartPolicy",
     /^(?:Always)?$/,
     "must be Always here",
-    "Remove it.",
+    "Remove this value.",
   ),
   where(
     "DeploymentStrategy.rollingUpdate",
     (_, { node }) => textAt(node, "type") === "Recreate",
-    "cannot be combined with the type Recreate",
+    "can't be combined with the strategy type Recreate",
     "Remove `rollingUpdate`.",
   ),
   where(
     "Toleration.value",
     (value, { node }) => textAt(value) && textAt(node, "operator") === "Exists",
-    "cannot be combined with the operator Exists",
-    "Remove `value`, or write `operator: Equal`.",
+    "can't be combined with `operator: Exists`",
+    "Remove `value`, or set `operator: Equal`.",
   ),
   where(
     "ServicePort.nodePort",
     ({ value }, { parent }) => value !== 0 && !parent?.isBroken && isInner(parent?.node),
-    "needs the type NodePort or LoadBalancer",
+    "only works with a Service of type NodePort or LoadBalancer",
     "Set `type`, or remove `nodePort`.",
   ),
   {
     ...unless(
       "ServicePort.nodePort",
       { test: (text) => text === "0" || between(30000, 32767).test(text) },
-      "is outside the usual range of node ports",
+      "is outside the default node port range",
       "Choose a port from 30000 to 32767.",
     ),
     isUncertain: true,
-    why: "Unless the API server has another range, it refuses the Service.",
+    why: "Unless your API server is configured with a different range, it will reject the Service.",
   },
   where(
     "ServiceSpec.externalTrafficPolicy",
     ({ value }, { node }) => value !== "" && isInner(node) && !get(node, "externalIPs"),
-    "needs the type NodePort or LoadBalancer",
-    "Set `type`, or remove it.",
+    "only works with a Service of type NodePort or LoadBalancer",
+    "Set `type`, or remove this field.",
   ),
   where(
     "ServiceSpec.clusterIP",
     ({ value }, { node }) =>
       value === "None" && /^(?:NodePort|LoadBalancer)$/.test(textAt(node, "type") ?? ""),
-    "cannot be None in a Service of this type",
-    "Remove it, or write a second Service.",
+    "can't be None for this type of Service",
+    "Remove this field, or create a second, headless Service.",
   ),
   unless(
     "ServiceSpec.clusterIP",
     /^(?:None|[\d.]*|.*:.*)$/,
-    "is not an address",
-    "Write `None`, or remove it.",
+    "isn't a valid IP address",
+    "Use `None`, or remove this field.",
   ),
   where(
     "HorizontalPodAutoscalerSpec.minReplicas",
@@ -244,7 +244,7 @@ const demands = (): readonly Demand[] => [
   where(
     "PodDisruptionBudgetSpec.minAvailable",
     (_, { node }) => get(node, "maxUnavailable"),
-    'cannot be combined with "maxUnavailable"',
+    'can\'t be combined with "maxUnavailable"',
     "Remove one of them.",
   ),
 ];
@@ -255,7 +255,7 @@ const onResource = (): readonly Demand[] => [
     "ResourceRequirements.limits|requests.*",
     ({ value }, { part }) =>
       part.tool === "the operator" && typeof value === "number" && !Number.isInteger(value),
-    "must be a whole number or text",
+    "must be a whole number or a string",
     quoteHelp,
   ),
 ];

@@ -22,7 +22,7 @@ function needs(types: string, path: string, applies?: (node: YamlNode) => unknow
   return where(
     types,
     (node, { isBroken }) => !isBroken && (applies?.(node) ?? !applies) && !isThere(node),
-    `lacks "${first}"`,
+    `is missing "${first}"`,
     `Add \`${first}\`${first === path ? "" : " or an alternative"}.`,
   );
 }
@@ -33,8 +33,8 @@ export const onWhole = (): readonly Demand[] => [
     "DeploymentSpec.selector.matchLabels StatefulSetSpec.selector.matchLabels",
     (labels, { node, isBroken }) =>
       !isBroken && get(node, "template") && !hasLabels(get(node, "template"), labels),
-    "does not match the labels of the pod",
-    "Write the same labels in `template.metadata.labels`.",
+    "doesn't match the pod's labels",
+    "Put the same labels in `template.metadata.labels`.",
   ),
   needs("DeploymentSpec.selector StatefulSetSpec.selector", "matchLabels|matchExpressions.*"),
   needs([...apiVersions.keys()].join(" "), "metadata.name|generateName"),
@@ -59,7 +59,7 @@ export const onWhole = (): readonly Demand[] => [
       entriesAt(spec).every(
         ([key, { fields }]) => !fields || /^(?:capacity|claimRef|nodeAffinity)$/.test(key),
       ),
-    "lacks the source of the volume",
+    "is missing a volume source",
     "Add `csi`, `nfs`, `local` or `hostPath`.",
   ),
   needs("NetworkPolicyPeer", "podSelector|namespaceSelector|ipBlock"),
@@ -77,7 +77,7 @@ export const onWhole = (): readonly Demand[] => [
     "ServiceSpec.ports",
     ({ items = [] }, { isBroken }) =>
       !isBroken && items.length > 1 && items.some((one) => !get(one, "name")),
-    "has several entries, so each needs a name",
+    "has more than one entry, so each one needs a name",
     "Give each port a `name`.",
   ),
 ];
@@ -107,14 +107,12 @@ export function headProblems(node: YamlNode): readonly Problem[] {
   ];
   if (version === undefined) {
     const [near] = entriesAt(node).find(([key]) => /^api.?version$/i.test(key)) ?? [];
-    const help = near
-      ? `Write \`apiVersion\` in place of \`${near}\`.`
-      : `Add \`apiVersion: ${wanted}\`.`;
-    return wanted ? at("kind", 'needs "apiVersion" beside it', help) : [];
+    const help = near ? `Rename \`${near}\` to \`apiVersion\`.` : `Add \`apiVersion: ${wanted}\`.`;
+    return wanted ? at("kind", 'needs "apiVersion" next to it', help) : [];
   }
   if (kind === undefined)
     return get(node, "metadata")
-      ? at("apiVersion", 'needs "kind" beside it', "Add the kind of the object.")
+      ? at("apiVersion", 'needs "kind" next to it', "Add the object's `kind`.")
       : [];
   // A group with a domain belongs to an extension, whose kinds may have the same names.
   const isExtension =
@@ -126,17 +124,19 @@ export function headProblems(node: YamlNode): readonly Problem[] {
   if (kind === "MilvusCluster")
     return at(
       "kind",
-      `cannot be "${kind}" in ${version}`,
-      "Write `Milvus`, and `mode: cluster` in `spec`.",
+      `can't be "${kind}" in ${version}`,
+      "Use `kind: Milvus`, with `mode: cluster` in `spec`.",
     );
   if (wanted === undefined) {
     const kinds = [...apiVersions].filter(([, one]) => one === version).map(([name]) => name);
     const near = suggest(kind, kinds);
     const isTypo = near?.only && (kind.length > 4 || kind.length === near.name.length);
-    if (isTypo) return at("kind", `cannot be "${kind}"`, `Did you mean \`${near.name}\`?`);
-    return /^[A-Z]/.test(kind) ? [] : at("kind", `cannot be "${kind}"`, "Start it with a capital.");
+    if (isTypo) return at("kind", `can't be "${kind}"`, `Did you mean \`${near.name}\`?`);
+    return /^[A-Z]/.test(kind)
+      ? []
+      : at("kind", `can't be "${kind}"`, "Start the kind with a capital letter.");
   }
   return version === wanted
     ? []
-    : at("apiVersion", `cannot be "${version}" for this kind`, `Write \`${wanted}\`.`);
+    : at("apiVersion", `can't be "${version}" for this kind of object`, `Use \`${wanted}\`.`);
 }

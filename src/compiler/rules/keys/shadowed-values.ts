@@ -14,11 +14,11 @@ ${helm}`;
 export const shadowedValues = defineFileRule({
   code: "shadowed-values",
   severity: "warning",
-  summary: "an Application of Argo CD has both `values` and `valuesObject`",
-  why: "Argo CD does not merge the two. The chart uses its defaults for all that only `values` sets.",
+  summary: "an Argo CD Application has both `values` and `valuesObject`",
+  why: "Argo CD doesn't merge the two. For anything that is only set in `values`, the chart will use its defaults.",
   help: "Move the settings that you need into `valuesObject`, and remove `values`.",
   source: "argoproj/argo-cd pkg/apis/application/v1alpha1/values.go (ValuesYAML)",
-  messages: { found: message`"values" has no effect beside "valuesObject"` },
+  messages: { found: message`"values" has no effect, because "valuesObject" is also set` },
   isLocal: true,
   examples: {
     wrong: application(

@@ -30,17 +30,23 @@ export function untargeted(view: View): readonly Miss[] {
       ["rules.*.http.paths.*.backend", "defaultBackend"]
         .flatMap((path) => nodesAt(owner, `spec.${path}.service`))
         .flatMap(([, target]) =>
-          missOf(view, owner, target, services, "The Ingress answers every request with an error."),
+          missOf(
+            view,
+            owner,
+            target,
+            services,
+            "The Ingress will return an error for every request.",
+          ),
         ),
     ),
     ...ofKind(objects, "Route").flatMap((owner) =>
       nodesAt(owner, "spec.to").flatMap(([, target]) =>
-        missOf(view, owner, target, services, "The Route answers every request with an error."),
+        missOf(view, owner, target, services, "The Route will return an error for every request."),
       ),
     ),
     ...ofKind(objects, "HorizontalPodAutoscaler").flatMap((owner) =>
       nodesAt(owner, "spec.scaleTargetRef").flatMap(([, target]) =>
-        missOf(view, owner, target, workloads, "The autoscaler has no effect."),
+        missOf(view, owner, target, workloads, "The autoscaler will have no effect."),
       ),
     ),
   ];
@@ -75,11 +81,11 @@ function missOf(
       ? [...routed, ...nodesAt(target, "port.number|name")]
       : [];
     const isWrong = port && !ports.includes(`${port.value}`) && !/\$/.test(`${ports}${port.value}`);
-    return isWrong ? miss("port", `It has ${ports.join(", ")}.`, port) : [];
+    return isWrong ? miss("port", `Use one of its ports: ${ports.join(", ")}.`, port) : [];
   }
   if (same.length > 0)
     return same.some((one) => own.includes(one))
-      ? miss("namespace", "Put both into one namespace.")
+      ? miss("namespace", "Put both objects in the same namespace.")
       : [];
   const near =
     own.find((one) => nameOf(one) === wanted) ??
@@ -113,8 +119,8 @@ export function unnamed(context: LintContext): readonly Unnamed[] {
         .map(([, { at, value }]) => ({
           at,
           params: { object: server.name, wanted: `${value}` },
-          why: "Every connection to this port of the Service is refused.",
-          help: "Write the number of the port.",
+          why: "Every connection to this port of the Service will be refused.",
+          help: "Use the port number instead.",
         }));
     }),
   );
@@ -159,7 +165,11 @@ export function unbound(view: View): readonly Unbound[] {
     if (!volume || !misfit || misfits.includes(undefined)) return [];
     const [node, reason] = misfit;
     const params = { volume: titleOf(volume), claim: `the PVC ${nameOf(claim)}`, reason };
-    return { at: spanOfNode(node), params, help: "Write the same in the volume and in the PVC." };
+    return {
+      at: spanOfNode(node),
+      params,
+      help: "Make this field match in the volume and the PVC.",
+    };
   });
 }
 
@@ -175,13 +185,13 @@ function misfitOf(
     Number(parseQuantity(textAt(wanted))) >
     Number(parseQuantity(textAt(volume, "capacity", "storage")))
   )
-    return [wanted as YamlNode, "it is too small"];
+    return [wanted as YamlNode, "the volume is too small"];
   const modes = itemsAt(volume, "accessModes").map(({ value }) => value);
   const mode = itemsAt(claim, "accessModes").find(({ value }) => !modes.includes(value));
-  if (mode) return [mode, `it lacks the mode ${mode.value}`];
+  if (mode) return [mode, `the volume doesn't have the access mode ${mode.value}`];
   // A claim without a class gets the default one, if the cluster has one.
   const group = get(claim, "storageClassName");
   const isOther =
     group && !isVariable(group) && group.value !== (textAt(volume, "storageClassName") ?? "");
-  return isOther ? [group, "it has another storage class"] : undefined;
+  return isOther ? [group, "the volume has a different storage class"] : undefined;
 }

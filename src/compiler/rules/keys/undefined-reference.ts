@@ -17,24 +17,23 @@ import { isPatched } from "./omissions.ts";
 import { unbound, unnamed, untargeted } from "./targets.ts";
 
 const messages = {
-  undefined: message`${"name"} uses the ${"kind"} "${"wanted"}", which is not defined`,
+  undefined: message`${"name"} refers to the ${"kind"} "${"wanted"}", which isn't defined`,
   key: message`${"object"} has no key "${"wanted"}"`,
-  namespace: message`${"object"} is in the namespace "${"namespace"}", where ${"name"} cannot use it`,
-  off: message`${"name"} needs ${"wanted"}, whose profile is off`,
-  redefined: message`the ${"kind"} "${"wanted"}" differs from the one in the included file`,
+  namespace: message`${"object"} is in namespace "${"namespace"}", so ${"name"} can't use it`,
+  off: message`${"name"} depends on ${"wanted"}, which is in an inactive profile`,
+  redefined: message`the ${"kind"} "${"wanted"}" is defined differently in the included file`,
   port: message`${"object"} has no port "${"wanted"}"`,
-  unbound: message`${"volume"} cannot be bound to ${"claim"}: ${"reason"}`,
+  unbound: message`${"volume"} can't be bound to ${"claim"}, because ${"reason"}`,
 };
 
-const late = "The file is accepted, but the pod cannot start.";
+const late = "The file will be accepted, but the pod won't start.";
 
 export const undefinedReference = defineFileRule({
   code: "undefined-reference",
   severity: "error",
   harm: "start",
-  summary:
-    "a service or object refers to something that the files do not define, or that does not fit",
-  why: "The file is refused, so nothing starts.",
+  summary: "a service or object refers to something that isn't defined, or doesn't match",
+  why: "The file will be rejected, so nothing will start.",
   help: "Define it, or correct the name.",
   source: "compose-spec/compose-go loader/validate.go; kubernetes.io/docs/concepts/storage/volumes",
   messages,
@@ -75,7 +74,7 @@ function checkServices({ view, isMain, unread, report }: Context): void {
       if (names.includes(wanted) || seen.has(`${section} ${wanted}`)) continue;
       seen.add(`${section} ${wanted}`);
       const near = wanted.includes("/")
-        ? `Write \`./${wanted}\` for a folder.`
+        ? `If you meant a folder, use \`./${wanted}\`.`
         : didYouMean(wanted, names);
       report("undefined", {
         at,
@@ -94,8 +93,8 @@ function checkServices({ view, isMain, unread, report }: Context): void {
         report("off", {
           at: one.keyAt ?? one.at,
           params: { name, wanted },
-          why: "Without `--profile`, Compose refuses the file.",
-          help: "Give both the same profile, or add `required: false`.",
+          why: "Unless you pass `--profile`, Compose will reject the file.",
+          help: "Give both services the same profile, or add `required: false`.",
           severity: "warning",
         });
 }
@@ -112,8 +111,8 @@ function checkRedefinitions({ view, report }: Context): void {
     report("redefined", {
       at: spanOfNode(node),
       params: { kind: section.slice(0, -1), wanted: key },
-      why: "Compose 2 refuses the project. Newer releases merge the two.",
-      help: "To change what milvusc emits, move this entry into an override file. Otherwise rename or remove it.",
+      why: "Compose 2 will reject the project. Newer versions merge the two definitions.",
+      help: "To change what milvusc generates, move this entry into an override file. Otherwise, rename or remove it.",
       severity: "warning",
     });
 }
@@ -226,14 +225,14 @@ function checkUse(
       (holder && `Did you mean \`${nameOf(holder)}\`?`) ??
       (kind === "PersistentVolumeClaim"
         ? (unused[0] && `Did you mean \`${unused[0]}\`?`) ||
-          (all[0] && "Add the PVC, unless it exists already.")
+          (all[0] && "Add the PVC, unless it already exists in the cluster.")
         : undefined);
     const place = { at: reference.at, severity: "warning", why: late } as const;
     if (namespace)
       report("namespace", {
         ...place,
         params: { object: title, namespace, name },
-        help: "Put both into one namespace.",
+        help: "Put both objects in the same namespace.",
       });
     else if (near) report("undefined", { ...place, params: { name, kind, wanted }, help: near });
     return;
@@ -246,7 +245,7 @@ function checkUse(
         at: key.at,
         why: late,
         params: { object: title, wanted: text },
-        help: didYouMean(text, has) ?? `It has ${listed(has.slice(0, 5))}.`,
+        help: didYouMean(text, has) ?? `Its keys include ${listed(has.slice(0, 5))}.`,
       });
   }
 }

@@ -7,28 +7,31 @@ import { values } from "../yaml-examples.ts";
 
 /** zilliztech/milvus-operator docs/design/nonroot-dynamic-config.md. */
 const mayBeSilo =
-  "MinIO's chart ignores the key. Operators after 1.3.8 may install a new store with Silo's chart, " +
-  "whose keys milvusc does not know.";
+  "The MinIO chart ignores this key. Operator versions after 1.3.8 may install a new store with Silo's chart " +
+  "instead, whose keys milvusc doesn't know.";
 
 /** Where other charts have the version. */
 const imageKey =
   /^(?:image\.tag|imageTag|(?:standalone|proxy|\w+Node|\w+Coordinator)\.image(?:\.tag)?)$/;
 
 const operatorHelp =
-  "See the values of the store's own chart. Keys of milvus.yaml belong in `spec.config`.";
+  "Check the values of the data store's own chart. Milvus settings (from milvus.yaml) belong in `spec.config`.";
 
 export const unknownChartKey = defineFileRule({
   code: "unknown-chart-key",
   severity: "warning",
   isLocal: true,
-  summary: "the chart does not read a key of the values",
-  why: "Helm ignores the key without a warning.",
-  help: 'See `helm show values milvus/milvus`. Keys of milvus.yaml belong in `extraConfigFiles."user.yaml"`.',
+  summary: "the Helm chart doesn't read a key in the values",
+  why: "Helm silently ignores keys that the chart doesn't read.",
+  help:
+    "Run `helm show values milvus/milvus` to list the valid keys. Milvus settings (from milvus.yaml) belong in " +
+    '`extraConfigFiles."user.yaml"`.',
   source: "zilliztech/milvus-helm charts/milvus/templates",
   messages: {
-    unread: message`the chart does not read "${"key"}"`,
-    image: message`the chart does not read "${"key"}", so it runs ${"running"}`,
-    newer: message`"${"key"}" is ignored, or newer than chart ${"known"}, the nearest that milvusc knows`,
+    unread: message`the Helm chart doesn't read "${"key"}"`,
+    image: message`the Helm chart doesn't read "${"key"}", so it will run ${"running"}`,
+    newer: message`"${"key"}" is ignored, unless it was added after chart ${"known"}, the closest version that
+      milvusc knows`,
   },
   examples: {
     wrong: values("queryNode: { replicaCount: 2 }"),
@@ -44,8 +47,8 @@ export const unknownChartKey = defineFileRule({
           at,
           params: { key, running: describeRunning(view, view.chart.text) },
           help:
-            "Remove it. The version belongs in `image.all.tag`, or in a program's `milvus`. " +
-            "Write the release that runs, because an older one may not read the data.",
+            "Remove this key, and set the version in `image.all.tag` (or with `milvus` in a cluster file). Use the " +
+            "version that is running now, because an older one may not be able to read the data.",
         });
         continue;
       }

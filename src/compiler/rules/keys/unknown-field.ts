@@ -22,14 +22,14 @@ export const unknownField = defineFileRule({
   severity: "error",
   harm: "start",
   isLocal: true,
-  summary:
-    "a Compose file, a Kubernetes object or the operator's resource has a field that does not exist",
-  why: "Compose and `kubectl apply` refuse the file. Other tools drop the field without a warning.",
-  help: "Remove the field, or correct its name or its indentation.",
+  summary: "a Compose file, Kubernetes object or Milvus resource has a field that doesn't exist",
+  why: "Compose and `kubectl apply` will reject the file. Other tools silently drop the field.",
+  help: "Remove the field, or fix its name or indentation.",
   source: "the schemas of Docker Compose and of the API server; milvus-io/milvus#44457",
   messages: {
-    unknown: message`${"tool"} has no field "${"key"}" here`,
-    newer: message`${"tool"} has no field "${"key"}" here, unless the field is newer than those that milvusc knows`,
+    unknown: message`${"tool"} doesn't support a field called "${"key"}" here`,
+    newer: message`${"tool"} doesn't support a field called "${"key"}" here, unless it's a new field that milvusc
+      doesn't know yet`,
   },
   examples: {
     wrong: { standalone: "restrat: always" },
@@ -83,9 +83,12 @@ function newerHelp(tool: string): string {
 /** A help that names the map just above or below, if that has the field. */
 function homeOf(key: string, { parent, fields, part }: Typed): string | undefined {
   if (parent?.fields.has(key))
-    return `Indent it less: it is a field of ${parent.key === "" ? "the file" : `\`${parent.key}\``}.`;
+    return (
+      "Indent it one level less, because it belongs directly in " +
+      `${parent.key === "" ? "the file" : `\`${parent.key}\``}.`
+    );
   const [home, other] = [...fields].filter(([, { types }]) =>
     types.some((type) => part.schema.fieldsOf(type.replace("[]", ""))?.has(key)),
   );
-  return home && !other && !fields.has(`${key}s`) ? `Move it below \`${home[0]}\`.` : undefined;
+  return home && !other && !fields.has(`${key}s`) ? `Move it under \`${home[0]}\`.` : undefined;
 }

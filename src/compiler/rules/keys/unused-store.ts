@@ -9,15 +9,16 @@ import { values } from "../yaml-examples.ts";
 export const unusedStore = defineFileRule({
   code: "unused-store",
   severity: "warning",
-  summary: "the files deploy or name a store that Milvus does not use",
-  why: "Its pods and volumes cost memory and disk for nothing.",
-  help: "Turn it off, if it never held data of this cluster.",
+  summary: "the files deploy or refer to a data store that Milvus doesn't use",
+  why: "Its pods and volumes waste memory and disk space.",
+  help: "Turn it off, as long as it has never stored data for this cluster.",
   source: "zilliztech/milvus-helm charts/milvus/templates/config.tpl",
   messages: {
-    address: message`"${"key"}" has no effect: Milvus uses ${"used"}`,
-    awaited: message`Milvus waits for ${"name"}, but uses ${"used"}`,
-    unused: message`the chart deploys ${"name"}, but Milvus uses ${"used"}`,
-    newer: message`charts from ${"since"} on deploy ${"name"} whatever this section says, but Milvus uses ${"used"}`,
+    address: message`"${"key"}" has no effect, because Milvus uses ${"used"}`,
+    awaited: message`Milvus waits for ${"name"} to start, but uses ${"used"} instead`,
+    unused: message`the Helm chart deploys ${"name"}, but Milvus uses ${"used"} instead`,
+    newer: message`Helm chart ${"since"} and later deploy ${"name"} regardless of this section, but Milvus uses
+      ${"used"} instead`,
   },
   examples: {
     wrong: values("minio: { mode: standalone }", "woodpecker: { enabled: true }"),
@@ -38,8 +39,8 @@ export const unusedStore = defineFileRule({
         report("address", {
           at,
           params: { key, used: store.product },
-          why: "Milvus keeps this data on its own disk, and not in that store.",
-          help: "Remove the address, and the store if nothing else uses it.",
+          why: "Milvus keeps this data on its own disk, not in the store at that address.",
+          help: "Remove the address. If nothing else uses that store, remove it too.",
         });
     }
     for (const key of storeOf(view, "metadata")?.product === "etcd"
@@ -49,9 +50,11 @@ export const unusedStore = defineFileRule({
       if (at && from === "variable")
         report("address", {
           at,
-          params: { key, used: "no embedded etcd" },
-          why: "Only the etcd inside Milvus has this setting.",
-          help: "Remove it. ETCD_USE_EMBED=true starts a new, empty etcd inside Milvus.",
+          params: { key, used: "a separate etcd, not the embedded one" },
+          why: "This setting only applies to the etcd that is embedded in Milvus.",
+          help:
+            "Remove the variable. Don't set ETCD_USE_EMBED=true on an existing cluster, because it starts a new, " +
+            "empty etcd inside Milvus.",
         });
     }
     for (const { workload, at } of roles.flatMap(({ waitsFor = [] }) => waitsFor)) {
@@ -61,8 +64,8 @@ export const unusedStore = defineFileRule({
         report("awaited", {
           at,
           params: { name: workload, used: store.product },
-          why: "Milvus keeps this data elsewhere, and not in that store.",
-          help: "Remove it from `depends_on`, and the store if nothing else uses it.",
+          why: "Milvus doesn't keep any of this data in that store.",
+          help: "Remove it from `depends_on`. If nothing else uses that store, remove it too.",
         });
     }
     if (!view.chart) return;
@@ -78,7 +81,7 @@ export const unusedStore = defineFileRule({
         at: old?.keyAt ?? at,
         component: product,
         params: { name, used, since: offSince[product] ?? "" },
-        help: `Write \`${name}.enabled: false\`, if it never held data of this cluster.`,
+        help: `Set \`${name}.enabled: false\`, as long as it has never stored data for this cluster.`,
       });
     }
   },

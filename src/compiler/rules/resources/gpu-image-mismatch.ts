@@ -40,7 +40,7 @@ function hasBrokenImage({ image }: Workload): boolean {
 
 function brokenAdvice(version: string): { why: string; help: string } {
   return {
-    why: "Milvus exits at each start, because it cannot load libcudart.so.12.",
+    why: "Milvus will exit at every startup, because it can't load libcudart.so.12.",
     help: `Use Milvus ${lineOf(version).newest}.`,
   };
 }
@@ -48,16 +48,16 @@ function brokenAdvice(version: string): { why: string; help: string } {
 export const gpuImageMismatch = defineRule({
   code: "gpu-image-mismatch",
   severity: "warning",
-  summary: "a Milvus image does not match the `gpu` setting, or its own CUDA",
-  why: "An image without GPU support cannot build GPU indexes.",
-  help: "Remove `image`: milvusc selects the image that fits `gpu`.",
+  summary: "a Milvus image doesn't match the `gpu` setting, or is missing its CUDA library",
+  why: "An image without GPU support can't build GPU indexes.",
+  help: "Remove `image`, and milvusc will choose the image that matches `gpu`.",
   source:
     "milvus-io/milvus deployments/docker/gpu/standalone/docker-compose.yml; milvus-io/milvus#34220, #45597, #50025",
   messages: {
-    plain: message`image ${"image"} cannot use the GPU of ${"role"}`,
-    mixed: message`image ${"image"} of ${"role"} does not know the GPU indexes of ${"user"}`,
-    broken: message`image ${"image"} lacks the CUDA library that its Milvus needs`,
-    surplus: message`${"image"} is made for a GPU, but ${"role"} has none`,
+    plain: message`${"role"} has a GPU, but its image ${"image"} has no GPU support`,
+    mixed: message`${"role"} runs the image ${"image"}, which doesn't support the GPU indexes that ${"user"} uses`,
+    broken: message`the image ${"image"} is missing the CUDA library that Milvus needs`,
+    surplus: message`${"image"} is a GPU image, but ${"role"} has no GPU`,
   },
   examples: {
     wrong: 'standalone { gpu 1; image "milvusdb/milvus:v2.6.27" }',
@@ -92,7 +92,9 @@ export const gpuImageMismatch = defineRule({
         report("mixed", {
           at: ["components", name, "image"],
           params: { image, role: nameOf(name), user: nameOf(user.name) },
-          why: 'Each role knows only the indexes of its own image. The proxy refuses others with "invalid index type".',
+          why:
+            "Each role only knows the index types in its own image. The proxy rejects other " +
+            'types with "invalid index type".',
           // The default image comes with the variables that a role without a device needs.
           fixes: [isDefault ? remove("`image`") : write(`image "${withGpuSuffix(image, true)}"`)],
         });
@@ -144,12 +146,12 @@ export const gpuImageMismatch = defineRule({
         at: (role.limits.gpu ?? role.limits.gpuShares)?.at ?? role.at,
         component: role.component,
         params: { image: currentText(role.image), role: role.name },
-        help: `Write a tag that ends in -gpu in \`${spell("image", role)}\`.`,
+        help: `Set \`${spell("image", role)}\` to a tag that ends in -gpu.`,
       });
     },
     help: ({ field }) =>
-      `If a role has ${field("gpu")}, use a tag that ends in -gpu in all roles, and set ${devicesVariable}=void ` +
-      "in those without a GPU. Otherwise use no such tag.",
+      `If any role has ${field("gpu")}, use a tag that ends in -gpu for all roles, and set ` +
+      `${devicesVariable}=void in the roles without a GPU. If no role does, use a tag without -gpu.`,
     examples: {
       wrong: {
         standalone:

@@ -20,11 +20,11 @@ export const insufficientMemory = defineRule({
   code: "insufficient-memory",
   severity: "error",
   summary: "a Milvus process has too little memory to start",
-  why: "The process runs out of memory at every start.",
-  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
+  why: "The process will run out of memory every time it starts.",
+  help: "Raise the limit, or remove it and add a `workload` so that milvusc calculates it.",
   source: "measured with Milvus 2.3.5: 40 to 80 MB in an idle role",
   messages: {
-    small: message`${"role"} is limited to ${"limit"} of memory, but needs ${"least"} when idle`,
+    small: message`${"role"} is limited to ${"limit"} of memory, but needs ${"least"} even when idle`,
   },
   examples: {
     wrong: "distributed < querynode { memory 64Mi } >",

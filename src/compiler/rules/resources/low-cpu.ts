@@ -10,14 +10,15 @@ import { sizeForAll } from "./shared-size.ts";
 export const lowCpu = defineRule({
   code: "low-cpu",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production a Milvus process has fewer cores than Milvus' sizing tool recommends",
-  why: "A throttled process may fail to renew its etcd lease in time, and then exits.",
-  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
+  summary: "a Milvus process in production has less CPU than the Milvus sizing tool recommends",
+  why: "A throttled process may fail to renew its etcd lease in time, which makes it exit.",
+  help: "Raise the limit, or remove it and add a `workload` so that milvusc calculates it.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload; " +
     "milvus-io/milvus internal/util/sessionutil/session_util.go @2.4.0",
   messages: {
-    few: message`${"role"} is limited to \`cpu ${"limit"}\`, but Milvus' sizing tool recommends \`cpu ${"least"}\``,
+    few: message`${"role"} is limited to \`cpu ${"limit"}\`, but the Milvus sizing tool recommends at least \`cpu
+      ${"least"}\``,
   },
   examples: {
     wrong: `${standalone}; standalone { memory 8Gi; cpu 500m } >`,

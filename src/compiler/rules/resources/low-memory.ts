@@ -11,12 +11,13 @@ import { lacksMemory } from "./workload-exceeds-memory.ts";
 export const lowMemory = defineRule({
   code: "low-memory",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "in production a Milvus process has less memory than Milvus' sizing tool recommends",
-  why: "A process above its limit is killed, and requests fail until it is ready again.",
-  help: "Raise the limit, or remove it and let milvusc derive it from a `workload`.",
+  summary: "a Milvus process in production has less memory than the Milvus sizing tool recommends",
+  why: "If the process exceeds its limit, it is killed, and requests fail until it's ready again.",
+  help: "Raise the limit, or remove it and add a `workload` so that milvusc calculates it.",
   source: "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload",
   messages: {
-    small: message`${"role"} is limited to ${"limit"} of memory, but Milvus' sizing tool recommends ${"least"}`,
+    small: message`${"role"} is limited to ${"limit"} of memory, but the Milvus sizing tool recommends at least
+      ${"least"}`,
   },
   examples: {
     wrong: `${standalone}; standalone { cpu 2; memory 4Gi } >`,

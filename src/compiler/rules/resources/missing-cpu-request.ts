@@ -8,11 +8,13 @@ import { nameComponents, placeSetting, productionSizeOf } from "./missing-memory
 export const missingCpuRequest = defineRule({
   code: "missing-cpu-request",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "a process in production requests no CPU",
-  why: "On a busy Kubernetes node, it gets the smallest share. Milvus exits if it cannot renew its etcd lease in time.",
-  help: "Set `cpu`, or add a `workload` so that milvusc derives it.",
+  summary: "a process in production has no CPU request",
+  why:
+    "On a busy Kubernetes node, a container with no CPU request gets the smallest share. Milvus exits if it can't " +
+    "renew its etcd lease in time.",
+  help: "Set `cpu`, or add a `workload` so that milvusc calculates it.",
   source: "stackrox/kube-linter unset-cpu-requirements; zegl/kube-score container-resources",
-  messages: { unset: message`no CPU is requested for ${"components"}` },
+  messages: { unset: message`no CPU request is set for ${"components"}` },
   examples: {
     wrong: `${standalone}; standalone { memory 8Gi } >`,
     right: `${standalone}; standalone { cpu 2; memory 8Gi } >`,
@@ -41,12 +43,12 @@ export const missingCpuRequest = defineRule({
       severity,
       params: { components: nameComponents(unset) },
       fixes: [
-        edit("write the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
+        edit("add the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
       ],
     });
   },
   yaml: {
     via: "never",
-    reason: "A chart may request CPU by default, which its values do not show.",
+    reason: "A Helm chart may request CPU by default, which a values file doesn't show.",
   },
 });

@@ -19,10 +19,10 @@ export const missingGpu = defineRule({
   code: "missing-gpu",
   severity: "warning",
   summary: "a GPU index is used, but a role that builds or searches it has no GPU",
-  why: "Milvus refuses the index, or fails to build or load it.",
-  help: "Give these roles `gpu 1`, or choose another index.",
+  why: "Milvus will reject the index, or fail to build or load it.",
+  help: "Add `gpu 1` to these roles, or choose another index type.",
   source: "zilliztech/knowhere src/index/index_factory.cc; milvus-io/milvus#34220",
-  messages: { lacking: message`${"index"} needs a GPU in ${"roles"}` },
+  messages: { lacking: message`the ${"index"} index needs a GPU, but none is set for ${"roles"}` },
   examples: {
     wrong: "workload { vectors 1M; dim 768; index gpu_cagra }",
     right: "workload { vectors 1M; dim 768; index gpu_cagra }; standalone { gpu 1 }",
@@ -45,14 +45,14 @@ export const missingGpu = defineRule({
       params: { index: use.index, roles: listed(lacking.map(({ name }) => nameOf(name))) },
       fixes: fixAt(
         written([]),
-        edit("write `gpu 1`", (cluster) => withSettings(cluster, settings)),
+        edit("add `gpu 1`", (cluster) => withSettings(cluster, settings)),
       ),
     });
   },
   yaml: {
     via: "program",
     needs: ["version", "settings"],
-    help: "Give these roles a GPU, or choose another index.",
+    help: "Give these roles a GPU, or choose another index type.",
     examples: {
       wrong: values(cagraByDefault, "image: { all: { tag: v2.6.27-gpu } }", `queryNode: ${oneGpu}`),
       right: values(

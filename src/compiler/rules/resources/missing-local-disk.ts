@@ -18,12 +18,13 @@ const mapping = "config { queryNode.mmap.vectorIndex true }; target k8s { }";
 export const missingLocalDisk = defineRule({
   code: "missing-local-disk",
   severity: "warning",
-  summary: "query nodes map data from disk, and the manifests give them only a small folder",
-  why: "Milvus refuses to load more than fits into that folder, however much memory the node has.",
-  help: "Set `disk` for the query nodes, or add a `workload` so that milvusc derives it.",
+  summary:
+    "query nodes use memory-mapped files, but the generated manifests give them little disk space",
+  why: "Milvus will refuse to load more data than fits in that space, however much memory the node has.",
+  help: "Set `disk` for the query nodes, or add a `workload` so that milvusc calculates it.",
   source: "milvus-io/milvus pkg/util/paramtable/component_param.go (LOCAL_STORAGE_SIZE) @2.6.11",
   messages: {
-    capped: message`without \`disk\`, the manifests limit the memory-mapped files of ${"components"} to ${"size"}`,
+    capped: message`${"components"} can only store ${"size"} of memory-mapped files, because \`disk\` isn't set`,
   },
   examples: {
     wrong: `distributed < querynode { memory 128Gi }; ${mapping} >`,
@@ -44,5 +45,8 @@ export const missingLocalDisk = defineRule({
       params: { components: listed(names), size: formatAmount(localFolderBytes) },
     });
   },
-  yaml: { via: "never", reason: "Only the manifests of milvusc have this limit by default." },
+  yaml: {
+    via: "never",
+    reason: "Only the manifests that milvusc generates have this limit by default.",
+  },
 });

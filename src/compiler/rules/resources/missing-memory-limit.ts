@@ -17,14 +17,14 @@ import { lackOf } from "../view-queries.ts";
 export const missingMemoryLimit = defineRule({
   code: "missing-memory-limit",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "a process in production has no memory limit in the file",
-  why: "The defaults are meant for development: under load, a process or its host may run out of memory.",
-  help: "Set `memory`, or add a `workload` so that milvusc derives it.",
+  summary: "a process in production has no explicit memory limit",
+  why: "The defaults are meant for development. Under load, a process or its host may run out of memory.",
+  help: "Set `memory`, or add a `workload` so that milvusc calculates it.",
   source: "stackrox/kube-linter unset-memory-requirements; zegl/kube-score container-resources",
   messages: {
-    unset: message`\`memory\` is not set for ${"components"}`,
+    unset: message`\`memory\` isn't set for ${"components"}`,
     open: message`${"component"} requests ${"request"} of memory, but has no limit`,
-    helpers: message`target ${"target"} sets no memory limit for Pulsar's ${"pods"}`,
+    helpers: message`with \`target ${"target"}\`, there is no memory limit for Pulsar's ${"pods"}`,
     inFile: message`${"subject"} no memory limit`,
   },
   examples: {
@@ -36,17 +36,19 @@ export const missingMemoryLimit = defineRule({
       const { pods, hasOwnSizes } = unlimitedHelpers(deployment, target);
       if (pods.length === 0) continue;
 
-      const fix = edit("write `pulsar-limits on`", (cluster) =>
+      const fix = edit("add `pulsar-limits on`", (cluster) =>
         editCluster(cluster, deployment.name, [[[`target ${target}`], ["pulsar-limits", "on"]]]),
       );
       report("helpers", {
         at: [],
         component: "pulsar",
         params: { target, pods: listed(pods) },
-        why: "The chart adds these pods, and `memory` does not reach them. They can use up the memory of their node.",
+        why:
+          "The Helm chart adds these pods, and `memory` doesn't apply to them. They can use up " +
+          "all the memory on their node.",
         help: hasOwnSizes
-          ? "Set their `resources.limits.memory` in your own values, above their heap and direct memory."
-          : `Write \`pulsar-limits on\` in \`target ${target}\`.`,
+          ? "Set their `resources.limits.memory` in your overrides, to more than their heap and direct memory combined."
+          : `Add \`pulsar-limits on\` in \`target ${target}\`.`,
         fixes: hasOwnSizes ? [] : [fix],
       });
     }
@@ -72,9 +74,9 @@ export const missingMemoryLimit = defineRule({
         at,
         component: name,
         params: { component: group, request: formatAmount(request) },
-        why: "It can use up the host's memory, and the system then kills processes.",
+        why: "Without a limit, it can use up the host's memory, and the system will then kill processes.",
         help:
-          "Write one amount, which is both request and limit, or a range such as " +
+          "Set a single amount, which is both the request and the limit, or a range such as " +
           `\`${formatAmount(request)}..${formatAmount(2 * request)}\`.`,
         fixes: [write(`memory ${formatAmount(request)}`)],
       });
@@ -84,7 +86,7 @@ export const missingMemoryLimit = defineRule({
       at: [],
       params: { components: nameComponents(unset) },
       fixes: [
-        edit("write the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
+        edit("add the smallest recommended sizes", (cluster) => withSettings(cluster, unset)),
       ],
     });
   },
@@ -107,7 +109,9 @@ export const missingMemoryLimit = defineRule({
           at: pulsar.at,
           component: pulsar.component,
           params: { subject: `Pulsar's ${listed(helpers)} ${helpers.length > 1 ? "have" : "has"}` },
-          help: "Set `resources.limits.memory` in each such section, above its heap and direct memory.",
+          help:
+            "Set `resources.limits.memory` in each of those sections, to more than its heap and " +
+            "direct memory combined.",
         });
 
       for (const server of servers) {
@@ -118,7 +122,7 @@ export const missingMemoryLimit = defineRule({
           at: requests.memory.at,
           component,
           params: { component: name, request: formatAmount(Number(requests.memory.text)) },
-          why: "It can use up the host's memory, and the system then kills processes.",
+          why: "Without a limit, it can use up the host's memory, and the system will then kill processes.",
           help: `Set \`${spell("memory", server)}\`.`,
         });
       }

@@ -10,13 +10,13 @@ import { kafkaWithDisk } from "../yaml-examples.ts";
 export const oversizedHeap = defineRule({
   code: "oversized-heap",
   severity: "error",
-  summary: "heap and direct memory of a Java process exceed its memory limit",
+  summary: "a Java process's heap and direct memory exceed its memory limit",
   why: "Under load, the process can grow past the limit and be killed.",
-  help: "Remove the variable: milvusc derives the heap size from `memory`. Or raise `memory`.",
+  help: "Remove the variable so that milvusc calculates the heap size from `memory`, or raise `memory`.",
   source: "milvus-io/milvus#42769, #28501, #37459; apache/pulsar conf/pulsar_env.sh",
   messages: {
-    large: message`${"variable"} allows ${"heap"}, more than the memory limit of ${"limit"}`,
-    start: message`${"variable"} sets an initial heap of ${"least"}, more than the maximum of ${"most"}`,
+    large: message`${"variable"} lets Java use ${"heap"}, which is more than the memory limit of ${"limit"}`,
+    start: message`${"variable"} sets an initial heap of ${"least"}, which is more than its maximum heap of ${"most"}`,
   },
   examples: {
     wrong:
@@ -40,8 +40,8 @@ export const oversizedHeap = defineRule({
           at,
           params,
           fixes,
-          why: "Java exits at startup with such options.",
-          help: "Remove the variable: milvusc derives the heap size from `memory`.",
+          why: "Java will exit at startup with these options.",
+          help: "Remove the variable, and milvusc will calculate the heap size from `memory`.",
         });
       } else if (limit !== undefined && heap + direct > limit) {
         const params = { variable, heap: formatAmount(heap + direct), limit: formatAmount(limit) };
@@ -53,7 +53,7 @@ export const oversizedHeap = defineRule({
     via: "program",
     harm: "start",
     isTolerated: true,
-    help: ({ field }) => `Lower the heap, or raise ${field("memory")}.`,
+    help: ({ field }) => `Reduce the heap size, or raise ${field("memory")}.`,
     examples: {
       wrong: {
         kafka: [...kafkaWithDisk, "mem_limit: 1g", "KAFKA_HEAP_OPTS: -Xmx2g"],

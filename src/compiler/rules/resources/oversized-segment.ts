@@ -19,9 +19,11 @@ const large = "config { dataCoord.segment.maxSize 8192 }";
 export const oversizedSegment = defineRule({
   code: "oversized-segment",
   severity: "warning",
-  summary: "one segment is too large for the node that loads or indexes it",
-  why: "Compaction merges segments up to this size, and one node must hold a segment twice. More replicas do not help.",
-  help: "Raise the memory, or lower the size of segments. Segments that exist keep their size.",
+  summary: "a single segment is too large for the node that loads or indexes it",
+  why:
+    "Compaction merges segments up to this size, and a single node needs enough memory for two copies of a " +
+    "segment. Adding replicas doesn't help.",
+  help: "Raise the memory limit, or reduce the segment size. Existing segments keep their size.",
   source: "milvus-io/milvus internal/core/src/index/IndexFactory.cpp @2.6.11",
   messages: {
     large: message`${"role"} is limited to ${"limit"} of memory, but needs ${"needed"} for one segment of ${"size"}`,
@@ -59,7 +61,7 @@ export const oversizedSegment = defineRule({
           needed: formatAmount(needed),
           size: formatAmount(twice / 2),
         },
-        see: [{ at: ["configuration", key], message: "the size of segments, in MiB" }],
+        see: [{ at: ["configuration", key], message: "this sets the segment size, in MiB" }],
         fixes: fixAt(written(at), write(`memory ${Math.ceil(needed / 2 ** 30)}Gi`)),
       });
     }

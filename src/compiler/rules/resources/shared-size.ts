@@ -40,6 +40,6 @@ export function diskFixes(
 
   const words = written(["components", component.name]);
   const placed = placeSetting(deployment, component, words, setting);
-  const title = `write \`${placed.statement} { ${setting} }\``;
+  const title = `add \`${placed.statement} { ${setting} }\``;
   return edit(title, (cluster) => withSettings(cluster, [placed]))(place([]));
 }

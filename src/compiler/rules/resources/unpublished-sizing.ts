@@ -4,9 +4,9 @@ import { sizingOf } from "./workload-exceeds-memory.ts";
 export const unpublishedSizing = defineRule({
   code: "unpublished-sizing",
   severity: "warning",
-  summary: "Milvus' sizing tool does not cover the workload",
+  summary: "the workload is beyond what the Milvus sizing tool covers",
   why: "The sizes are extrapolated from smaller clusters, and may be wrong.",
-  help: "Test with a part of the data, and write the sizes yourself.",
+  help: "Test with a sample of your data, and then set the sizes yourself.",
   source: "milvus-io/milvus.io src/parts/sizingCommon/formSection.tsx",
   messages: {
     beyond: message`Milvus publishes no sizing rules ${"because"}`,
@@ -22,7 +22,6 @@ export const unpublishedSizing = defineRule({
   },
   yaml: {
     via: "never",
-    reason:
-      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+    reason: "It needs a `workload` statement, and YAML files don't say how many vectors you have.",
   },
 });

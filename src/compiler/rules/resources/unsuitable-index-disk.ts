@@ -9,13 +9,15 @@ const diskann = "workload { vectors 1M; dim 768; index diskann }";
 export const unsuitableIndexDisk = defineRule({
   code: "unsuitable-index-disk",
   severity: "warning",
-  summary: "an index that is searched on disk has no disk of its own",
-  why: "Each search reads many sectors. etcd's writes then wait, and Milvus can lose its session and exit.",
-  help: "Run etcd on another disk. For what DiskANN needs from its host, see `milvusc explain sizes`.",
+  summary: "a disk-based index shares its disk with etcd",
+  why:
+    "Every search reads heavily from the disk. That delays etcd's writes, so Milvus can lose its " +
+    "etcd session and exit.",
+  help: "Run etcd on a different disk. For DiskANN's host requirements, see `milvusc explain sizes`.",
   dataWarning: dataWarnings.otherStore,
   source: "milvus.io/docs/disk_index.md",
   messages: {
-    shared: message`${"index"} shares the disk of the standalone with the embedded etcd`,
+    shared: message`the ${"index"} index shares the standalone instance's disk with the embedded etcd`,
   },
   examples: {
     wrong: `${diskann}; storage embedded-etcd`,
@@ -34,6 +36,6 @@ export const unsuitableIndexDisk = defineRule({
   },
   yaml: {
     via: "never",
-    reason: "It needs the statement `workload`, and YAML files do not describe the vectors.",
+    reason: "It needs a `workload` statement, and YAML files don't describe your vectors.",
   },
 });

@@ -8,11 +8,12 @@ import { keyValuesOf } from "../configuration/conflicting-config-keys.ts";
 import { type DeploymentContext, defineRule, message } from "../rule.ts";
 
 const messages = {
-  release: message`${"what"} needs Milvus ${"since"}, but this cluster has ${"version"}`,
-  pair: message`Milvus builds no ${"index"} index for ${"type"} vectors`,
-  multiple: message`${"what"} needs a multiple of ${"factor"} dimensions, but there are ${"dimensions"}`,
-  bits: message`${"index"} takes ${"allowed"} bits`,
-  collections: message`the workloads have ${"count"} collections, but Milvus allows ${"most"}`,
+  release: message`${"what"} needs Milvus ${"since"} or later, but this cluster runs ${"version"}`,
+  pair: message`Milvus doesn't support the ${"index"} index for ${"type"} vectors`,
+  multiple: message`${"what"} needs the number of dimensions to be a multiple of ${"factor"}, but it is
+    ${"dimensions"}`,
+  bits: message`the ${"index"} index only supports ${"allowed"} bits`,
+  collections: message`the workloads have ${"count"} collections in total, but Milvus only allows ${"most"}`,
 };
 
 type Context = DeploymentContext<typeof messages>;
@@ -20,9 +21,11 @@ type Context = DeploymentContext<typeof messages>;
 export const unsupportedWorkload = defineRule({
   code: "unsupported-workload",
   severity: "error",
-  summary: "Milvus refuses the index, the type of vectors or the collections of a workload",
-  why: "Clients cannot create such an index or collection, so the sizes would be for data that cannot exist.",
-  help: "Describe the collection as your application creates it.",
+  summary: "Milvus doesn't support a workload's index, vector type or number of collections",
+  why:
+    "Your application won't be able to create this index or collection, so milvusc would size " +
+    "the cluster for data that can't exist.",
+  help: "Change `workload` to match the collection that your application really creates.",
   source: "zilliztech/knowhere include/knowhere/index/index_table.h, src/index @2.6.10",
   messages,
   examples: {
@@ -40,7 +43,7 @@ export const unsupportedWorkload = defineRule({
   },
   yaml: {
     via: "never",
-    reason: "It needs the statement `workload`, and YAML files do not describe the vectors.",
+    reason: "It needs a `workload` statement, and YAML files don't describe your vectors.",
   },
 });
 
@@ -59,7 +62,7 @@ function checkRelease({ deployment, report }: Context, workload: Workload): void
       report("release", {
         at: workloadPath(workload, setting),
         params: { what, since, version },
-        help: `Change \`${setting}\`, or upgrade Milvus: see \`milvusc explain upgrades\`.`,
+        help: `Change \`${setting}\`, or upgrade Milvus (see \`milvusc explain upgrades\`).`,
       });
 }
 
@@ -115,6 +118,8 @@ function checkCollections({ deployment, report }: Context): void {
   report("collections", {
     at: workloadPath(last, "collections"),
     params: { count, most: Math.min(...exceeded.map((key) => Number(values.get(key)))) },
-    help: `Let tenants share a collection with a partition key, or raise ${exceeded.join(" and ")} in \`config\`.`,
+    help:
+      "Use a partition key so that tenants can share a collection, or raise " +
+      `${exceeded.join(" and ")} in \`config\`.`,
   });
 }

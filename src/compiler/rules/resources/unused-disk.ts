@@ -11,11 +11,11 @@ function hasSize(words: string): boolean {
 export const unusedDisk = defineRule({
   code: "unused-disk",
   severity: "warning",
-  summary: "a role that keeps no files has a `disk`",
-  why: "Proxies and coordinators get no volume, so the size is ignored.",
-  help: "Remove it, or move it to `querynode` or to a store.",
+  summary: "`disk` is set for a role that doesn't store files",
+  why: "Proxies and coordinators don't get a volume, so the size is ignored.",
+  help: "Remove `disk`, or move it to `querynode` or to a data store.",
   source: "milvus-io/milvus configs/milvus.yaml (localStorage.path)",
-  messages: { idle: message`${"role"} does not use a disk` },
+  messages: { idle: message`\`disk\` has no effect on ${"role"}, which doesn't store files` },
   examples: {
     wrong: "distributed < proxy { disk 100Gi } >",
     right: "distributed < querynode { disk 100Gi } >",
@@ -30,5 +30,5 @@ export const unusedDisk = defineRule({
         report("idle", { at, params: { role }, fixes: [remove("`disk`", "safe")] });
     }
   },
-  yaml: { via: "never", reason: "A volume in a YAML file may hold logs or other files." },
+  yaml: { via: "never", reason: "A volume in a YAML file may be used for logs or other files." },
 });

@@ -8,11 +8,11 @@ import { values } from "../yaml-examples.ts";
 export const unusedGpu = defineRule({
   code: "unused-gpu",
   severity: "warning",
-  summary: "a role that does not use GPUs has one",
-  why: "The GPU sits idle, and on Kubernetes no other pod can use it.",
+  summary: "a GPU is assigned to a role that doesn't use one",
+  why: "The GPU will sit idle, and on Kubernetes no other pod can use it.",
   help: "Move `gpu` to a role that uses it.",
   source: "milvus-io/web-content site/en/getstarted/run-milvus-gpu; milvus-io/milvus b2a86946865",
-  messages: { idle: message`${"role"} does not use a GPU; ${"users"} do` },
+  messages: { idle: message`${"role"} has a GPU, but only ${"users"} use GPUs` },
   examples: {
     wrong: "distributed < proxy { gpu 1 } >",
     right: "distributed < querynode { gpu 1 }; datanode { gpu 1 } >",

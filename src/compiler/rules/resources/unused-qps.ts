@@ -5,12 +5,13 @@ import { defineRule, message } from "../rule.ts";
 export const unusedQps = defineRule({
   code: "unused-qps",
   severity: "note",
-  summary: "`qps` has no effect on the sizes",
-  why: "The resources that queries need depend on filters, limits and recall.",
-  help: "Measure with real queries, and write the replicas of `querynode` and `proxy` yourself.",
+  summary: "`qps` has no effect on the calculated sizes",
+  why: "The resources that queries need depend on their filters, result limits and recall.",
+  help: "Measure with real queries, and set the number of `querynode` and `proxy` replicas yourself.",
   source: "milvus-io/milvus.io src/utils/sizingTool.ts: it has no such input",
   messages: {
-    unused: message`"qps ${"qps"}" has no effect on the sizes: Milvus' sizing tool ignores queries per second`,
+    unused: message`\`qps ${"qps"}\` has no effect on the calculated sizes, because the Milvus sizing tool ignores
+      queries per second`,
   },
   examples: {
     wrong: "distributed < workload { vectors 1M; dim 768; qps 2000 } >",
@@ -25,7 +26,6 @@ export const unusedQps = defineRule({
   },
   yaml: {
     via: "never",
-    reason:
-      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+    reason: "It needs a `workload` statement, and YAML files don't say how many vectors you have.",
   },
 });

@@ -9,13 +9,13 @@ import { sizingOf } from "./workload-exceeds-memory.ts";
 export const workloadExceedsDisk = defineRule({
   code: "workload-exceeds-disk",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the disk of the object store or of the queue is too small for the workload",
-  why: "A full store rejects every write: inserts and index builds stop.",
+  summary: "the object store or the message queue has too little disk space for the workload",
+  why: "When a data store is full, it rejects every write, so inserts and index builds stop.",
   help: "Increase `disk`. For a running cluster, see `milvusc explain disks`.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts; minio/minio docs/erasure (parity by drives)",
   messages: {
-    small: message`${"store"} has ${"total"} of usable disk in total, but the workload needs ${"needed"}`,
+    small: message`${"store"} has ${"total"} of usable disk space in total, but the workload needs ${"needed"}`,
   },
   examples: {
     wrong:
@@ -56,7 +56,7 @@ export const workloadExceedsDisk = defineRule({
           total: formatAmount(usableBytes),
           needed: formatAmount(neededBytes),
         },
-        see: written(at) ? [{ at: ["workload"], message: "the workload" }] : [],
+        see: written(at) ? [{ at: ["workload"], message: "for this workload" }] : [],
         why: explainNeed(need),
         fixes: diskFixes(context, component, neededBytes / need.dataDisks),
       });
@@ -64,8 +64,7 @@ export const workloadExceedsDisk = defineRule({
   },
   yaml: {
     via: "never",
-    reason:
-      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+    reason: "It needs a `workload` statement, and YAML files don't say how many vectors you have.",
   },
 });
 
@@ -73,10 +72,10 @@ function explainNeed({ store, component: { count }, dataDisks, parts }: DiskNeed
   const amounts = Object.entries(parts)
     .filter(([, bytes]) => bytes > 0)
     .map(([purpose, bytes]) => `${formatAmount(bytes)} for ${purpose}`);
-  const sum = `A full store rejects every write. It needs ${listed(amounts)}.`;
+  const sum = `When a data store is full, it rejects every write. This one needs ${listed(amounts)}.`;
 
   if (store === "queue")
-    return `${sum} The queue keeps all writes of a week, also after Milvus has flushed them.`;
+    return `${sum} The message queue keeps every write for a week, even after Milvus has flushed it.`;
   if (dataDisks === count) return sum;
-  return `${sum} Parity takes the space of ${count - dataDisks} of the ${count} disks.`;
+  return `${sum} Parity data takes up ${count - dataDisks} of the ${count} disks.`;
 }

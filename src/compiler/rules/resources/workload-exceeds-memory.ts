@@ -32,16 +32,16 @@ import { diskFixes } from "./shared-size.ts";
 
 const messages = {
   memory: message`${"role"} has ${"total"} of memory ${"scope"}, but ${"because"}`,
-  disk: message`${"role"} has ${"total"} of disk ${"scope"}, but the index needs ${"needed"}`,
-  mapped: message`${"role"} has ${"total"} of disk ${"scope"}, but memory-mapped data needs ${"needed"}`,
+  disk: message`${"role"} has ${"total"} of disk space ${"scope"}, but the index needs ${"needed"}`,
+  mapped: message`${"role"} has ${"total"} of disk space ${"scope"}, but the memory-mapped data needs ${"needed"}`,
 };
 
 export const workloadExceedsMemory = defineRule({
   code: "workload-exceeds-memory",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the query nodes or the standalone are too small for the workload",
-  why: "Milvus refuses to load a collection that does not fit, or its query nodes are killed.",
-  help: "Add memory or replicas, or use a smaller index type. Or remove the sizes and let milvusc derive them.",
+  summary: "the query nodes or the standalone instance are too small for the workload",
+  why: "Milvus will refuse to load a collection that doesn't fit, or its query nodes will be killed.",
+  help: "Add memory or replicas, or use a smaller index type. Or remove the sizes and let milvusc calculate them.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go @2.6.11",
   messages,
   examples: {
@@ -61,8 +61,7 @@ export const workloadExceedsMemory = defineRule({
   },
   yaml: {
     via: "never",
-    reason:
-      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+    reason: "It needs a `workload` statement, and YAML files don't say how many vectors you have.",
   },
 });
 
@@ -88,14 +87,14 @@ function neededMemory({ load }: Needs, { nodes }: Room): number {
 
 type Context = DeploymentContext<typeof messages>;
 
-const see = [{ at: ["workload"] as const, message: "the workload" }];
+const see = [{ at: ["workload"] as const, message: "for this workload" }];
 
 function roomParams({ component: { name, count }, otherBytes, bytes }: Room, { copies }: Needs) {
   const role = count > 1 ? `${name} x${count}` : name;
   return {
-    role: otherBytes > 0 ? `${role} with the other groups` : role,
+    role: otherBytes > 0 ? `${role} together with the other groups` : role,
     total: formatAmount(bytes),
-    scope: copies > 1 ? `for one of ${copies} loaded copies` : "in total",
+    scope: copies > 1 ? `for each of the ${copies} in-memory replicas` : "in total",
   };
 }
 
@@ -138,8 +137,9 @@ function checkMemory(context: Context, needs: Needs): void {
     ...(loadsOnce && {
       why:
         copies > 1
-          ? "Milvus divides the query nodes among the copies, and each copy holds the whole collection."
-          : "Most searches wait for the disk.",
+          ? "Milvus divides the query nodes between the in-memory replicas, and each in-memory replica contains " +
+            "the whole collection."
+          : "Most searches will have to wait for disk reads.",
       help: "Add memory or replicas.",
     }),
   });
@@ -147,7 +147,7 @@ function checkMemory(context: Context, needs: Needs): void {
 
 function describeCause({ component }: Room, load: Load): string {
   if (roomOfNode(load, memoryOfNode(component)) === 0)
-    return `, because each node must hold a segment of ${formatGib(load.segmentBytes)} twice`;
+    return `, because each node must fit two copies of a ${formatGib(load.segmentBytes)} segment`;
   return load.cacheBytes > 0 ? " with mmap" : "";
 }
 
@@ -176,12 +176,12 @@ function checkDisk(context: Context, needs: Needs): void {
     fixes: diskFixes(context, component, larger),
     ...(!isRefusedByTool && { severity: "warning" }),
     why: hasDiskIndex
-      ? "Milvus downloads the index to this disk, and cannot load a collection that does not fit."
-      : "Milvus maps files on this disk, such as raw vectors. Loads and searches fail when it is full.",
+      ? "Milvus downloads the index to this disk, and can't load a collection that doesn't fit."
+      : "Milvus keeps memory-mapped files, such as raw vectors, on this disk. Loads and searches fail when it's full.",
     help:
       component.role === "standalone"
-        ? `Write \`${setting}\`. For a running cluster, see \`milvusc explain disks\`.`
-        : `Write \`${setting}\`, or add replicas.`,
+        ? `Set \`${setting}\`. For a running cluster, see \`milvusc explain disks\`.`
+        : `Set \`${setting}\`, or add replicas.`,
   });
 }
 

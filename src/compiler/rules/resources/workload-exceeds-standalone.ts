@@ -4,9 +4,11 @@ import { sizingOf } from "./workload-exceeds-memory.ts";
 export const workloadExceedsStandalone = defineRule({
   code: "workload-exceeds-standalone",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "the workload is too large for a standalone",
-  why: "A standalone does all work in one process, so it cannot scale beyond one host.",
-  help: "Use `distributed`. To move the data of an existing standalone, back it up and restore it.",
+  summary: "the workload is too large for a standalone instance",
+  why: "A standalone instance does all its work in one process, so it can't scale beyond one host.",
+  help:
+    "Use `distributed`. To migrate an existing standalone instance, back it up and restore the " +
+    "backup into the new cluster.",
   source: "milvus-io/milvus.io src/parts/sizingCommon/formSection.tsx",
   messages: {
     beyond: message`a distributed cluster is needed ${"because"}`,
@@ -21,14 +23,13 @@ export const workloadExceedsStandalone = defineRule({
     if (deployment.mode !== "standalone" || scale === undefined || scale.isBeyondRules) return;
     const at = ["workload", "vectors"] as const;
     const params = { because: scale.because };
-    const see = [{ at: ["mode"] as const, message: "standalone here" }];
+    const see = [{ at: ["mode"] as const, message: "the cluster is standalone" }];
     if (scale.standalone === "is-too-small") report("beyond", { at, params, see });
     if (scale.standalone === "distributed-is-recommended")
       report("large", { at, params, see, severity: "warning" });
   },
   yaml: {
     via: "never",
-    reason:
-      "It needs the statement `workload`, and YAML files do not say how many vectors there are.",
+    reason: "It needs a `workload` statement, and YAML files don't say how many vectors you have.",
   },
 });

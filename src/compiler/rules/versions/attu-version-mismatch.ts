@@ -7,11 +7,15 @@ import { defineRule, message } from "../rule.ts";
 export const attuVersionMismatch = defineRule({
   code: "attu-version-mismatch",
   severity: "warning",
-  summary: "the Attu release is made for another Milvus version",
-  why: "Each Attu release is made for one minor version of Milvus. With others, it may show wrong data or none.",
-  help: "Remove `image`, or use an Attu release for your Milvus version.",
+  summary: "the Attu version is made for a different Milvus version",
+  why:
+    "Each Attu 2 release is made for one minor version of Milvus. With any other, it may show " +
+    "wrong data or no data.",
+  help: "Remove `image`, or use the Attu version that matches your Milvus version.",
   source: "zilliztech/attu README.md, compatibility table",
-  messages: { other: message`Attu ${"release"} is made for Milvus ${"its"}, not ${"line"}` },
+  messages: {
+    other: message`Attu ${"release"} is made for Milvus ${"its"}, but this cluster runs Milvus ${"line"}`,
+  },
   examples: {
     wrong: 'attu { image "zilliz/attu:v2.4.12" }; expose attu 127.0.0.1:3000',
     right: 'attu { image "zilliz/attu:v2.6.5" }; expose attu 127.0.0.1:3000',
@@ -38,7 +42,7 @@ export const attuVersionMismatch = defineRule({
   yaml: {
     via: "program",
     needs: ["version"],
-    help: ({ version }) => `Use ${imageOf("attu", lineName(version))}.`,
+    help: ({ version }) => `Use the image ${imageOf("attu", lineName(version))}.`,
     examples: {
       wrong: { attu: ["image: zilliz/attu:v2.3.10", "MILVUS_URL: standalone:19530"] },
       right: { attu: ["image: zilliz/attu:v2.6.3", "MILVUS_URL: standalone:19530"] },
@@ -50,5 +54,5 @@ function findObstacle(image: string, release: string): string | undefined {
   if (image.includes("@")) return "the image is pinned by a digest";
   return release.startsWith("2.")
     ? undefined
-    : `Attu ${release} needs other settings than this release`;
+    : `Attu ${release} needs different settings from this version`;
 }

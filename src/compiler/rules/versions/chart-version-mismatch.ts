@@ -12,20 +12,24 @@ import { values } from "../yaml-examples.ts";
 /** Older charts cannot start streaming nodes and mixcoord. */
 const firstWithStreaming = "5.0.0";
 
-const dataWarning = atRisk("another chart can give a store new PVCs. Compare with `milvusc diff`.");
+const dataWarning = atRisk(
+  "a different chart version can give a data store new PVCs. Check with `milvusc diff` first.",
+);
 
 export const chartVersionMismatch = defineRule({
   code: "chart-version-mismatch",
   severity: "error",
-  summary: "the Helm chart does not support this Milvus version",
-  why: "A chart made for another Milvus version may not start the right roles.",
-  help: "Change `chart` in `target helm`.",
+  summary: "the Helm chart version doesn't support this Milvus version",
+  why: "A chart that was made for a different Milvus version may not start the right roles.",
+  help: "Change `chart` in the `target helm` block.",
   source: "zilliztech/milvus-helm gh-pages:index.yaml; milvus-io/milvus#50217",
   messages: {
-    form: message`"${"chart"}" is not a chart version`,
-    old: message`chart ${"chart"} does not support Milvus ${"line"}: use a version from ${"first"} to ${"last"}`,
-    unpinned: message`Milvus ${"line"} needs a chart from ${"first"} to ${"last"}, and the files name none`,
-    other: message`chart ${"chart"} is not made for Milvus ${"line"}: use a version from ${"first"} to ${"last"}`,
+    form: message`"${"chart"}" isn't a valid Helm chart version`,
+    old: message`Helm chart ${"chart"} doesn't support Milvus ${"line"}, which needs a chart from ${"first"} to
+      ${"last"}`,
+    unpinned: message`Milvus ${"line"} needs a Helm chart from ${"first"} to ${"last"}, but these files don't
+      specify a chart version`,
+    other: message`Helm chart ${"chart"} wasn't made for Milvus ${"line"}, which uses charts ${"first"} to ${"last"}`,
   },
   examples: {
     wrong: "distributed < target helm { chart 4.2.58 } >",
@@ -43,8 +47,8 @@ export const chartVersionMismatch = defineRule({
         at,
         params: { chart },
         fixes,
-        why: "The names of the values differ between charts, so milvusc must know the exact version.",
-        help: `Write three numbers, e.g. \`chart ${chartFor(deployment.milvusVersion)}\`.`,
+        why: "Value names differ between chart versions, so milvusc needs to know the exact version.",
+        help: `Use a full version number, such as \`chart ${chartFor(deployment.milvusVersion)}\`.`,
       });
       return;
     }
@@ -63,7 +67,7 @@ export const chartVersionMismatch = defineRule({
   },
   yaml: {
     via: "view",
-    help: "Install that chart with `helm upgrade --version`.",
+    help: "Install a chart in that range with `helm upgrade --version`.",
     examples: {
       wrong: values("# milvusc:place chart=4.2.58"),
       right: values("# milvusc:place chart=5.0.19"),
@@ -93,8 +97,12 @@ export const chartVersionMismatch = defineRule({
           at,
           params,
           ...(getsNewerRoles(view) ? { severity: "warning", harm: "start" } : { severity: "note" }),
-          why: "Without `--version`, Helm installs the newest chart, whose roles and queue are those of Milvus 2.6.",
-          help: `Install with \`--version ${chartFor(version)}\`, and name your chart with --chart.`,
+          why:
+            "Without `--version`, Helm installs the newest chart, which deploys the roles and " +
+            "message queue of Milvus 2.6.",
+          help:
+            `Install the chart with \`--version ${chartFor(version)}\`, and tell milvusc which ` +
+            "chart version you use with `--chart`.",
         });
     },
   },

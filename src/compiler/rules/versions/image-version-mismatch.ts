@@ -8,11 +8,13 @@ import { resource } from "../yaml-examples.ts";
 export const imageVersionMismatch = defineRule({
   code: "image-version-mismatch",
   severity: "error",
-  summary: "an image runs another Milvus version than `milvus` sets",
-  why: "Processes of different versions may refuse each other, or misread each other's messages.",
-  help: "Remove `image`: milvusc selects the matching one.",
+  summary: "an image has a different Milvus version from the one that `milvus` sets",
+  why: "Milvus processes of different versions may reject each other, or misread each other's messages.",
+  help: "Remove `image`, and milvusc will choose the matching one.",
   source: "milvus-io/milvus#48470",
-  messages: { other: message`${"role"} would run Milvus ${"found"}, not ${"version"}` },
+  messages: {
+    other: message`${"role"} would run Milvus ${"found"}, but the cluster's version is ${"version"}`,
+  },
   examples: {
     wrong: 'distributed < proxy { image "milvusdb/milvus:v2.6.14" } >',
     right: 'distributed < proxy { image "registry.example.com/milvus:v2.6.27" } >',
@@ -31,10 +33,12 @@ export const imageVersionMismatch = defineRule({
       report("other", {
         at: ["components", name, "image"],
         params: { role: nameOf(role), found, version },
-        see: [{ at: ["milvusVersion"], message: `${version} here` }],
+        see: [{ at: ["milvusVersion"], message: `the cluster's version is ${version}` }],
         // Without `milvus`, the image has the only version that the user has chosen.
         ...(written(["milvusVersion"]) === undefined
-          ? { help: `Add \`milvus ${found}\`: without it, the cluster has the default version.` }
+          ? {
+              help: `Add \`milvus ${found}\`. Without it, the cluster uses milvusc's default version.`,
+            }
           : { fixes: [write(`image "${fixed}"`)] }),
       });
     }
@@ -45,7 +49,7 @@ export const imageVersionMismatch = defineRule({
     isTolerated: true,
     // The program has another version than files whose own is not in the catalog.
     unless: (_, { milvus }) => lineNamed(lineName(milvus.text)) === undefined,
-    help: "Use the same release for all roles.",
+    help: "Use the same Milvus version for all roles.",
     examples: {
       wrong: resource(
         "mode: cluster",

@@ -9,23 +9,25 @@ import type { ViewContext } from "../yaml.ts";
 import { values } from "../yaml-examples.ts";
 
 const messages = {
-  pulsar: message`the chart cannot run Pulsar ${"release"}`,
-  scram: message`Milvus ${"version"} cannot log in to Kafka 4 with SCRAM`,
-  scramIfNewer: message`Milvus ${"version"} can log in with SCRAM only if Kafka is older than 4.0`,
+  pulsar: message`the Helm chart can't run Pulsar ${"release"}`,
+  scram: message`Milvus ${"version"} can't authenticate to Kafka 4 with SCRAM`,
+  scramIfNewer: message`Milvus ${"version"} can only authenticate with SCRAM if Kafka is older than 4.0`,
 };
 
 const aboutPulsar = {
-  why: "The chart writes to /pulsar, which Pulsar's images from 3.3 on do not allow.",
-  help: "Use Pulsar 3.0, or run Pulsar with its own chart, as an external queue.",
-  dataWarning: atRisk("an older Pulsar may not read the data of a newer one."),
+  why: "The chart writes to /pulsar, which the images of Pulsar 3.3 and later don't allow.",
+  help: "Use Pulsar 3.0, or install Pulsar with its own Helm chart and use it as an external message queue.",
+  dataWarning: atRisk(
+    "an older Pulsar version may not be able to read data that a newer one wrote.",
+  ),
 };
 
 export const incompatibleDependency = defineRule({
   code: "incompatible-dependency",
   severity: "warning",
-  summary: "the release of a store is too new for Milvus, or for the chart that runs it",
-  why: "The store does not start, or it refuses Milvus.",
-  help: "Use releases that fit each other.",
+  summary: "a data store's version is too new for Milvus, or for the Helm chart that runs it",
+  why: "The data store won't start, or it will reject connections from Milvus.",
+  help: "Use versions that are compatible with each other.",
   source: "zilliztech/milvus-helm#291; milvus-io/milvus#52601",
   messages,
   examples: {
@@ -106,8 +108,10 @@ function checkScram({ view, version, report }: ViewContext<typeof messages>): vo
   report(isNewer ? "scram" : "scramIfNewer", {
     at: mechanism?.at ?? view.root.at,
     params: { version },
-    why: 'Kafka 4 refuses the client library of this Milvus with "invalid credentials", although they are right.',
-    help: `For Kafka 4, upgrade to Milvus ${fixed}, or use the mechanism PLAIN with TLS.`,
+    why:
+      'Kafka 4 rejects this Milvus version\'s client library with "invalid credentials", even ' +
+      "if the credentials are correct.",
+    help: `To use Kafka 4, upgrade to Milvus ${fixed}, or use the PLAIN mechanism with TLS.`,
     // Only a note if the files do not tell which Kafka it is.
     ...(!isNewer && { severity: "note", harm: "none" }),
   });

@@ -42,7 +42,7 @@ interface Advisory {
 
 function advisory(image: string, release: string, loss: string, fixedRelease: string): Advisory {
   const fixedImage = withRelease(image, fixedRelease);
-  const help = `Make a backup, and change to ${fixedImage}.`;
+  const help = `Make a backup, and then upgrade to ${fixedImage}.`;
   return { finding: { params: { release, loss }, help }, fixedImage };
 }
 
@@ -74,11 +74,11 @@ function etcdAdvisory(
 
   const rarity = bug.losesData
     ? {}
-    : { why: "The bug is rare, and the other members keep the data." };
+    : { why: "The bug is rare, and the other etcd members keep the data." };
   if (isChartEtcd(image)) {
     const help =
-      "milvusc knows no image with the fix that the chart can run. " +
-      `To avoid the bug, run etcd ${bug.firstGood} or later yourself, and use it as an external etcd.`;
+      "milvusc doesn't know of a fixed image that the Helm chart can run. To avoid the bug, run etcd " +
+      `${bug.firstGood} or later yourself, and use it as an external etcd.`;
     const params = { release: releaseOf(image), loss: bug.effect };
     return { finding: { params, help, ...rarity, severity: "note" } };
   }
@@ -103,13 +103,13 @@ function milvusFinding(release: string, environment: Environment): Advisory["fin
   if (environment !== "production" || hasFeature(release, "safeChannelSharing")) return undefined;
 
   return {
-    params: { release, loss: "can lose unflushed rows when it restarts, or a node is drained" },
+    params: { release, loss: "can lose unflushed rows when it restarts or when a node is drained" },
     why:
-      "If two collections share a channel, Milvus can resume one at the checkpoint of the other, without an error.\n" +
-      "They share channels once all collections together have more shards than `rootCoord.dmlChannelNum`.",
+      "If two collections share a channel, Milvus can silently resume one of them from the other's checkpoint.\n" +
+      "Collections share channels once their total number of shards exceeds `rootCoord.dmlChannelNum`.",
     help:
-      `Upgrade at least to Milvus ${lineOf(release).newest}: see \`milvusc explain upgrades\`. ` +
-      "Until then, stop the writes and flush before each restart.",
+      `Upgrade to Milvus ${lineOf(release).newest} or later (see \`milvusc explain upgrades\`). Until then, stop ` +
+      "writing and flush before each restart.",
   };
 }
 
@@ -133,9 +133,9 @@ const exampleWith = (release: string): YamlExample => ({
 export const knownDataLoss = defineRule({
   code: "known-data-loss",
   severity: "warning",
-  summary: "the release of Milvus or of a store has a bug that loses data",
-  why: "The store stays healthy, so the loss shows only when Milvus cannot load a collection.",
-  help: "Make a backup, and change to a release with the fix.",
+  summary: "this version of Milvus or of a data store has a bug that can lose data",
+  why: "The data store keeps looking healthy, so you only notice the loss when Milvus can't load a collection.",
+  help: "Make a backup, and then upgrade to a version that has the fix.",
   source:
     "seaweedfs/seaweedfs#9382, #9944, #10783, #10799, #11376, #11389; etcd-io/etcd#20653, #20418, #22340; " +
     "milvus-io/milvus#34255",

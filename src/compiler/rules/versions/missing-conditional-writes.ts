@@ -13,14 +13,16 @@ const least = "RELEASE.2024-12-18T13-15-44Z";
 
 const withLocks = {
   severity: "warning",
-  why: "Milvus works, but relies on etcd alone to prevent concurrent writes to a log.",
+  why: "Milvus will work, but it relies only on etcd to stop two processes from writing to the same log.",
 } as const;
 
 const disabling = `\`config { ${conditionWriteKey} disable }\``;
 
 const withoutSetting = {
-  why: "Milvus 3.0 does not start. A cluster that had another store before is not protected from a second writer.",
-  help: `Write ${disabling}, so that woodpecker uses locks in etcd.`,
+  why:
+    "Milvus 3.0 won't start. If the cluster used a different object store before, nothing stops a second process " +
+    "from writing to the same log.",
+  help: `Add ${disabling}, so that Woodpecker uses locks in etcd instead.`,
 } as const;
 
 /** Garage has a region of its own name. */
@@ -34,16 +36,19 @@ function isGarage(deployment: Deployment): boolean {
 export const missingConditionalWrites = defineRule({
   code: "missing-conditional-writes",
   severity: "error",
-  summary: "woodpecker uses an object store without conditional writes",
-  why: "Without them, this Milvus version panics at startup.",
-  help: `Use MinIO ${least} or newer.`,
+  summary: "Woodpecker uses an object store that doesn't support conditional writes",
+  why: "Without conditional writes, this Milvus version panics at startup.",
+  help: `Use MinIO ${least} or later.`,
   source: "zilliztech/woodpecker#54; milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md",
   messages: {
-    missing: message`MinIO ${"release"} does not support conditional writes, which woodpecker needs`,
-    replaced: message`MinIO ${"release"} does not support conditional writes, so woodpecker uses locks in etcd instead`,
-    ignored: message`Garage ignores conditional writes, which the woodpecker of Milvus ${"version"} ${"need"}`,
-    refused: message`MinIO ${"release"} has no conditional writes, and Milvus ${"version"} uses no locks by itself`,
-    cloud: message`the woodpecker of Milvus ${"version"} cannot write conditionally to ${"store"}`,
+    missing: message`MinIO ${"release"} doesn't support conditional writes, which the Woodpecker message queue needs`,
+    replaced: message`MinIO ${"release"} doesn't support conditional writes, so the Woodpecker message queue will
+      use locks in etcd instead`,
+    ignored: message`Garage ignores conditional writes, which the Woodpecker message queue in Milvus ${"version"}
+      ${"need"}`,
+    refused: message`MinIO ${"release"} doesn't support conditional writes, and Milvus ${"version"} doesn't fall
+      back to locks automatically`,
+    cloud: message`the Woodpecker message queue in Milvus ${"version"} can't make conditional writes to ${"store"}`,
   },
   examples: {
     wrong:
@@ -67,7 +72,7 @@ export const missingConditionalWrites = defineRule({
       report("cloud", {
         at: ["dependencies", "objects"],
         params: { version: milvusVersion, store: cloud.title },
-        help: `Use Milvus ${since} or newer. A new cluster can also use another message queue.`,
+        help: `Use Milvus ${since} or later. For a new cluster, you can also choose another message queue.`,
         ...(hasLocks && withLocks),
       });
     const isDisabled = valueOfKey(deployment, conditionWriteKey)?.toLowerCase() === "disable";
@@ -77,7 +82,7 @@ export const missingConditionalWrites = defineRule({
         params: { version: milvusVersion, need: hasLocks ? "uses by default" : "needs" },
         // Only a name says that it is Garage.
         severity: "warning",
-        ...(hasLocks ? withoutSetting : { help: `Use Milvus 2.6.8 or newer, with ${disabling}.` }),
+        ...(hasLocks ? withoutSetting : { help: `Use Milvus 2.6.8 or later, with ${disabling}.` }),
       });
     for (const component of deployment.components) {
       const { name, image } = component;
@@ -102,8 +107,8 @@ export const missingConditionalWrites = defineRule({
           },
           // A cluster that comes from 2.6 has the choice of locks in its etcd, and starts.
           severity: "warning",
-          why: "A new cluster does not start.",
-          help: `Use MinIO ${least} or newer, or write ${disabling}.`,
+          why: "A new cluster won't start.",
+          help: `Use MinIO ${least} or later, or add ${disabling}.`,
         });
       else if (hasLocks) report("replaced", { ...place, ...withLocks });
       else report("missing", place);

@@ -10,15 +10,15 @@ import { shouldLeaveWoodpecker } from "../survival/unsafe-woodpecker-store.ts";
 export const missingQueue = defineRule({
   code: "missing-queue",
   severity: { development: "off", test: "off", production: "warning" },
-  summary: "a production cluster does not set its message queue",
+  summary: "a production cluster doesn't specify its message queue",
   why:
-    "The default depends on the Milvus version. If an upgrade changes the queue, data that is " +
-    "not flushed is lost.",
-  help: "Name the queue in `storage`.",
+    "The default queue depends on the Milvus version. If an upgrade changes the queue, data that " +
+    "hasn't been flushed is lost.",
+  help: "Specify the message queue in a `storage` statement.",
   source: "milvus-io/milvus#52475, #50217, #49584",
   messages: {
-    open: message`no message queue set, using ${"queue"}`,
-    inFile: message`no message queue set, using ${"queue"}`,
+    open: message`no message queue is specified, so Milvus will use the default, ${"queue"}`,
+    inFile: message`no message queue is specified, so Milvus will use the default, ${"queue"}`,
   },
   examples: {
     wrong:
@@ -52,8 +52,12 @@ export const missingQueue = defineRule({
       report("inFile", {
         at: role.at,
         params: { queue },
-        why: "Milvus chooses the queue, and its choice differs between releases and from its manual.",
-        help: `Set the variable MQ_TYPE to ${queue}. Another queue would not find the existing messages.`,
+        why:
+          "Milvus picks the queue itself, and its choice varies between versions and doesn't " +
+          "always match its documentation.",
+        help:
+          `Set the environment variable MQ_TYPE to ${queue}. With any other queue, Milvus ` +
+          "wouldn't find its existing messages.",
       });
     },
   },

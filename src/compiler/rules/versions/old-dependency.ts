@@ -9,12 +9,12 @@ import { adviceForImage } from "./image-changes.ts";
 export const oldDependency = defineRule({
   code: "old-dependency",
   severity: "warning",
-  summary: "the image of a dependency is older than any release used with Milvus",
-  why: "No Milvus release was published or tested with it.",
-  help: "Use a newer release, or remove the setting: milvusc selects one that fits the Milvus version.",
+  summary: "a data store's image is older than any version that Milvus has been used with",
+  why: "No Milvus release was published or tested with this version.",
+  help: "Use a newer version, or remove the setting so that milvusc picks one that suits your Milvus version.",
   source: products.flatMap(({ oldest }) => oldest?.source ?? []).join("; "),
   messages: {
-    old: message`${"product"} ${"release"} is older than ${"least"}, the oldest release used with Milvus`,
+    old: message`${"product"} ${"release"} is older than ${"least"}, the oldest version that Milvus has been used with`,
   },
   examples: {
     wrong: 'milvus 2.5.27; storage etcd { image "quay.io/coreos/etcd:v3.4.27" }',
@@ -38,7 +38,7 @@ export const oldDependency = defineRule({
   },
   yaml: {
     via: "program",
-    help: "Use a newer release.",
+    help: "Use a newer version.",
     examples: {
       wrong: { etcd: "image: quay.io/coreos/etcd:v3.3.8" },
       right: {},

@@ -7,12 +7,12 @@ import { resource } from "../yaml-examples.ts";
 export const separateCoordinators = defineRule({
   code: "separate-coordinators",
   severity: { development: "note", test: "note", production: "warning" },
-  summary: "a 2.5 cluster has separate coordinators",
-  why: "The upgrade must start from Milvus 2.5.16 or newer with `mixcoord`.",
+  summary: "a Milvus 2.5 cluster runs separate coordinators instead of mixcoord",
+  why: "You can only upgrade from Milvus 2.5.16 or later running `mixcoord`.",
   help: "Replace the separate coordinators with `mixcoord`.",
   source: "zilliztech/milvus-helm charts/milvus/README.md; milvus-io/milvus#47806",
   messages: {
-    separate: message`an upgrade to Milvus ${"next"} requires mixcoord instead of ${"roles"}`,
+    separate: message`before you can upgrade to Milvus ${"next"}, you'll need to replace ${"roles"} with mixcoord`,
   },
   examples: {
     wrong: "distributed < milvus 2.5.27; rootcoord >",

@@ -32,37 +32,43 @@ const misspelled: readonly (readonly [RegExp, string, string])[] = [
   [
     /(milvusdb\/milvus|coreos\/etcd|zilliz\/attu):(?=[2-9]\.\d+\.\d+(?:-gpu)?$)/,
     "$1:v",
-    'the tags of releases start with "v"',
+    'its version tags start with "v"',
   ],
   [
     /^(?:(?:milvus(?:-?io)?|zilliz)\/)?milvus(?=:)|^milvusdb\/(?:milvus-standalone|standalone)(?=:)/,
     "milvusdb/milvus",
-    "the image of Milvus has another name",
+    "the Milvus image has a different name",
   ],
   [
     /(?<=^milvusdb\/milvus:v2\.\d+\.\d+)-(?:standalone|cluster|cpu)$/,
     "",
-    "one image serves all roles",
+    "all Milvus roles use the same image",
   ],
-  [/^(milvusdb\/milvus:v[23]\.\d+)(?:\.x+)?$/i, "$1.PATCH", "a tag names a whole release"],
+  [
+    /^(milvusdb\/milvus:v[23]\.\d+)(?:\.x+)?$/i,
+    "$1.PATCH",
+    "the tag must be a full version number",
+  ],
   [
     /^milvusdb\/minio:RELEASE\.2023-03-20.*/,
     imageOf("minio", "2.4"),
-    "no copy of this release is known",
+    "milvusc doesn't know of any copy of this version",
   ],
 ];
 
 function helpFor(view: View, withdrawn: WithdrawnImage): string {
   const { image, workload, valuesPath, possibleTags } = withdrawn;
   const members = membersOf(view, workload);
-  const hint = view.isChartAssumed ? ": name yours with --chart" : "";
+  const hint = view.isChartAssumed
+    ? "; if you use another chart version, specify it with `--chart`"
+    : "";
   const assumption = view.chart
-    ? `This assumes the default of chart ${view.nearestChart ?? view.chart.text}${hint}.`
-    : `This assumes the default of operators before ${firstSiloOperator}.`;
+    ? `This assumes the default image of Helm chart ${view.nearestChart ?? view.chart.text}${hint}.`
+    : `This assumes the default image of Milvus Operator versions before ${firstSiloOperator}.`;
 
   return [
     adviseSuccessor(image, members, findSuccessor(view, withdrawn, members)),
-    valuesPath && `Write both \`repository\` and \`tag\` in \`${valuesPath.join(".")}\`.`,
+    valuesPath && `Set both \`repository\` and \`tag\` in \`${valuesPath.join(".")}\`.`,
     possibleTags && assumption,
   ]
     .filter(Boolean)
@@ -111,24 +117,24 @@ function findObstacle(
 ): string | undefined {
   if (image.includes("@")) return "the image is pinned by a digest";
   if (originOf(image) === "minio" && count > 1 && hasLogInObjects(dependencies))
-    return "the members hold Woodpecker's log: stop Milvus before you deploy this edit";
+    return "these servers store Woodpecker's log, so you must stop Milvus before you deploy this change";
   if (originOf(image) === "minio" && hasOldFormat(releaseOf(image)))
-    return "the release is too old for an upgrade without a test";
+    return "this version is too old to upgrade without testing first";
 
   const inHome =
     successor === siloImage ? mounts.find(({ path }) => path.startsWith("/root/")) : undefined;
-  return inHome && `Silo may ignore ${inHome.path}: its home folder is /tmp`;
+  return inHome && `Silo may ignore ${inHome.path}, because its home folder is /tmp`;
 }
 
 export const unavailableImage = defineRule({
   code: "unavailable-image",
   severity: "error",
   summary: "an image is no longer available under this name",
-  why: "A host that does not have the image yet cannot start the container.",
+  why: "The container won't start on any host that hasn't already pulled the image.",
   help: "Use a registry that has the image, such as your own mirror.",
   source:
     "zilliztech/milvus-helm#315, #253; milvus-io/milvus#53430, #47107; zilliztech/milvus-operator#399",
-  messages: { moved: message`${"image"} cannot be pulled: ${"because"}` },
+  messages: { moved: message`the image ${"image"} can't be pulled: ${"because"}` },
   examples: {
     wrong: 'storage minio { image "minio/minio:RELEASE.2024-12-18T13-15-44Z" }',
     right: 'storage minio { image "milvusdb/minio:RELEASE.2024-12-18T13-15-44Z" }',
@@ -192,7 +198,7 @@ export const unavailableImage = defineRule({
           at: written.at,
           params: { image, because },
           severity: "warning",
-          help: `Write ${image.replace(pattern, replacement)}.`,
+          help: `Use the image ${image.replace(pattern, replacement)}.`,
         });
       }
     },

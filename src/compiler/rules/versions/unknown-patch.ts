@@ -4,15 +4,16 @@ import { defineRule, message } from "../rule.ts";
 export const unknownPatch = defineRule({
   code: "unknown-patch",
   severity: "note",
-  summary: "the Milvus release is newer than those that milvusc knows",
+  summary: "this Milvus version is newer than any that milvusc knows",
   why: "Its ports, defaults and configuration keys may differ from what milvusc expects.",
   help:
-    "Check the Milvus release notes for changes to the settings that you use, " +
-    "and update milvusc when it knows this release.",
+    "Check the Milvus release notes for changes to the settings that you use, and update milvusc " +
+    "once it supports this version.",
   source: "milvus-io/milvus releases",
   messages: {
-    newer: message`Milvus ${"version"} is newer than ${"newest"}, the newest ${"line"} release that milvusc knows`,
-    series: message`Milvus ${"version"} is built like ${"newest"}: its roles, keys and vulnerabilities are unchecked`,
+    newer: message`Milvus ${"version"} is newer than ${"newest"}, the latest ${"line"} version that milvusc knows`,
+    series: message`milvusc treats Milvus ${"version"} like ${"newest"}, and hasn't checked its roles, settings or
+      vulnerabilities`,
   },
   examples: {
     wrong: "milvus 2.6.99",

@@ -7,13 +7,15 @@ import { resource } from "../yaml-examples.ts";
 export const unpinnedVersion = defineRule({
   code: "unpinned-version",
   severity: { development: "warning", test: "warning", production: "error" },
-  summary: "no Milvus version is set",
-  why: "Updating milvusc may change this default and upgrade Milvus by accident.",
-  help: "Write the version that you want.",
+  summary: "the Milvus version isn't pinned",
+  why:
+    "The default changes when you update milvusc. `milvusc build` and `milvusc apply` then stop instead of " +
+    "upgrading an existing cluster, but a build into an empty folder or to standard output uses the new version.",
+  help: "Pin the version with a `milvus` statement.",
   source: "`milvusc explain milvus`",
   messages: {
-    open: message`no Milvus version set, using ${"version"}`,
-    inFile: message`no Milvus version set`,
+    open: message`no Milvus version is specified, so milvusc uses its default, ${"version"}`,
+    inFile: message`no Milvus version is specified`,
   },
   examples: {
     wrong: "cluster a standalone < >",
@@ -32,7 +34,7 @@ export const unpinnedVersion = defineRule({
       at: [],
       params: { version: milvusVersion },
       ...(isOpen && {
-        help: "Pin the version, and also the message queue, whose default depends on it.",
+        help: "Pin the version, and also the message queue, because the default queue depends on the version.",
       }),
       fixes: [addStatements(...statements)],
     });
@@ -50,8 +52,8 @@ export const unpinnedVersion = defineRule({
       if (view.chart !== undefined) return;
       report("inFile", {
         at: role.at,
-        why: "The operator chooses the version, and each of its releases has another default.",
-        help: `Set \`${spell("image", role)}\` to the release that runs.`,
+        why: "The Milvus Operator picks the version, and its default changes with each operator release.",
+        help: `Set \`${spell("image", role)}\` to the version that you're running now.`,
       });
     },
   },

@@ -7,14 +7,14 @@ const to = 'to s3 "s3.example.com:443" { bucket "dumps" }';
 export const unrestorableBackup = defineRule({
   code: "unrestorable-backup",
   severity: "warning",
-  summary: "this Milvus version cannot restore its own backups",
-  why: "milvus-backup restores data with import functions that are missing or broken in older releases.",
-  help: "Upgrade Milvus (`milvusc explain upgrades`), or plan to restore into a newer cluster.",
+  summary: "this Milvus version can't restore its own backups",
+  why: "milvus-backup restores data through import functions that are missing or broken in older Milvus versions.",
+  help: "Upgrade Milvus (see `milvusc explain upgrades`), or plan to restore into a newer cluster.",
   source:
     "zilliztech/milvus-backup README.md, docs/FAQ.md; milvus-io/milvus#47762; zilliztech/milvus-backup#1224, #1241",
   messages: {
-    older: message`backups of Milvus ${"version"} can only be restored into Milvus ${"first"} or newer`,
-    unproven: message`it is unproven that backups of Milvus ${"version"} can be restored`,
+    older: message`backups of Milvus ${"version"} can only be restored into Milvus ${"first"} or later`,
+    unproven: message`it hasn't been verified that backups of Milvus ${"version"} can be restored`,
   },
   examples: {
     wrong: `milvus 2.3.22; allow known-vulnerability "old"; backup "0 2 * * *" { ${to} }`,
@@ -30,11 +30,11 @@ export const unrestorableBackup = defineRule({
           at: ["components", "backup", "schedule"],
           params: { version },
           why:
-            "They have the binlog format. milvus-backup still accepts it for Milvus 3, " +
-            "but its default there is the snapshot format.",
+            "These backups use the binlog format. milvus-backup still accepts that format for Milvus 3, but " +
+            "defaults to the snapshot format there.",
           help:
-            "Try a restore (see `milvusc explain backups`), " +
-            'then write `allow unrestorable-backup "restored on DATE"`.',
+            "Test a restore (see `milvusc explain backups`), and then add `allow " +
+            'unrestorable-backup "restored on DATE"`.',
         });
       return;
     }
@@ -46,6 +46,7 @@ export const unrestorableBackup = defineRule({
   yaml: {
     via: "never",
     reason:
-      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+      "It checks the `backup` statement. milvusc doesn't read the configuration of a " +
+      "milvus-backup that you set up yourself.",
   },
 });

@@ -35,20 +35,20 @@ function holderOf(deployment: Deployment, folder: string): string | undefined {
 export const unsupportedBackup = defineRule({
   code: "unsupported-backup",
   severity: "error",
-  summary: "this kind of backup cannot copy or restore this cluster",
-  why: "Every backup or restore fails.",
+  summary: "this kind of backup can't back up or restore this cluster",
+  why: "Every backup or restore will fail.",
   help: "Change this setting, or remove `backup`.",
   source:
     "zilliztech/milvus-backup configs/backup-local-milvus.yaml; internal/client/milvus/restful.go: " +
     "it shows no certificate; milvus-io/milvus#52930; zilliztech/milvus-backup#1224",
   messages: {
-    disk: message`milvus-backup cannot read objects that Milvus stores on its own disk`,
-    mutual: message`milvus-backup sends no client certificate when it restores`,
-    format: message`backups in the binlog format cannot restore segments of Storage V3`,
-    version: message`milvus-backup cannot back up Milvus ${"version"}`,
-    external: message`a backup to a folder cannot copy the external ${"product"}`,
-    ephemeral: message`a backup to a folder cannot copy ${"component"}, which has no disk`,
-    inside: message`the backups are inside the data folder of ${"component"}`,
+    disk: message`milvus-backup can't read objects that Milvus stores on its local disk`,
+    mutual: message`restores will fail with \`tls mutual\`, because milvus-backup doesn't send a client certificate`,
+    format: message`backups use the binlog format, which can't restore Storage V3 segments`,
+    version: message`milvus-backup can't back up Milvus ${"version"}`,
+    external: message`a backup to a folder can't copy the external ${"product"}`,
+    ephemeral: message`a backup to a folder can't copy ${"component"}, because it has no disk`,
+    inside: message`the backup folder is inside the data folder of ${"component"}`,
   },
   examples: {
     wrong: `storage local, embedded-etcd, rocksmq; ${backup}`,
@@ -57,15 +57,22 @@ export const unsupportedBackup = defineRule({
   check({ deployment, origins, report }) {
     if (deployment.folderBackup !== undefined) {
       const at = ["folderBackup", "folder"] as const;
-      const why = "A restore needs copies of all stores from the same moment.";
+      const why = "A restore needs a copy of every data store, all taken at the same moment.";
       const external = deployment.dependencies.find(({ placement }) => placement === "external");
       if (external !== undefined)
         report("external", {
           at,
-          see: [{ at: ["dependencies", external.kind], message: "outside of the project" }],
+          see: [
+            {
+              at: ["dependencies", external.kind],
+              message: "this runs outside the Compose project",
+            },
+          ],
           params: { product: external.product },
           why,
-          help: "Write `to s3 ENDPOINT { bucket BUCKET }`, which reads the collections through Milvus.",
+          help:
+            "Back up to an object store with `to s3 ENDPOINT { bucket BUCKET }`, which reads the " +
+            "collections through Milvus.",
         });
       for (const { group, inMemory } of lossesOf(deployment))
         report("ephemeral", {
@@ -80,8 +87,8 @@ export const unsupportedBackup = defineRule({
         report("inside", {
           at,
           params: { component },
-          why: "Each backup would hold the earlier ones, and a restore would delete them all.",
-          help: 'Use a folder of its own, such as "~/milvus-backups".',
+          why: "Each backup would contain all the earlier ones, and a restore would delete them all.",
+          help: 'Use a separate folder, such as "~/milvus-backups".',
         });
     }
     if (deployment.backup === undefined) return;
@@ -91,13 +98,19 @@ export const unsupportedBackup = defineRule({
       report("version", {
         at: ["components", "backup", "schedule"],
         params: { version },
-        help: `Upgrade to Milvus ${first} or newer, or back up to a folder on Compose: \`to "~/milvus-backups"\`.`,
+        help:
+          `Upgrade to Milvus ${first} or later. On Compose, you can also back up to a folder with \`to ` +
+          '"~/milvus-backups"`.',
       });
     if (usesStorageV3(deployment))
       report("format", {
         at: keyPath({ deployment, origins }, storageV3),
-        why: "Backups copy binlog files, which these segments do not have. `keep` would delete the good backups.",
-        help: 'Remove this key before the first start, or back up to a folder on Compose: `to "~/milvus-backups"`.',
+        why:
+          "Backups copy binlog files, which Storage V3 segments don't have. Over time, `keep` " +
+          "would delete your good backups.",
+        help:
+          "Remove this key before the cluster first starts. On Compose, you can also back up to a folder with `to " +
+          '"~/milvus-backups"`.',
       });
     // For a distributed cluster, `unsupported-object-store` already rejects local storage.
     const isOnDisk = dependencyOf(deployment, "objects").placement === "inside";
@@ -105,18 +118,21 @@ export const unsupportedBackup = defineRule({
       report("disk", {
         at: ["dependencies", "objects"],
         dataWarning: dataWarnings.otherStore,
-        help: 'Use `storage minio` instead of `local`, or back up to a folder on Compose: `to "~/milvus-backups"`.',
+        help:
+          "Use `storage minio` instead of `local`. On Compose, you can also back up to a folder with `to " +
+          '"~/milvus-backups"`.',
       });
     if (deployment.tls === "mutual")
       report("mutual", {
         at: ["tls"],
-        why: "Milvus rejects every connection without one, so nobody can restore the backups.",
+        why: "Milvus rejects every connection that has no client certificate, so the backups can't be restored.",
         help: "Use `tls server` instead of `tls mutual`.",
       });
   },
   yaml: {
     via: "never",
     reason:
-      "It is about the statement `backup`. The configuration of a hand-written milvus-backup is not read.",
+      "It checks the `backup` statement. milvusc doesn't read the configuration of a " +
+      "milvus-backup that you set up yourself.",
   },
 });

@@ -7,10 +7,10 @@ export const unsupportedGpu = defineRule({
   code: "unsupported-gpu",
   severity: "error",
   summary: "`gpu` is set, but this Milvus version has no GPU support",
-  why: "The image pull fails.",
-  help: "Use Milvus 2.3 or newer, or remove `gpu`.",
+  why: "Pulling the image will fail.",
+  help: "Use Milvus 2.3 or later, or remove `gpu`.",
   source: "milvus-io/milvus release v2.3.0; deployments/docker/gpu/standalone/docker-compose.yml",
-  messages: { absent: message`there is no GPU image of Milvus ${"version"}` },
+  messages: { absent: message`Milvus ${"version"} has no GPU image` },
   examples: {
     wrong: 'milvus 2.2.16; allow known-vulnerability "old"; standalone { gpu 1 }',
     right: 'milvus 2.3.22; allow known-vulnerability "old"; standalone { gpu 1 }',
@@ -28,7 +28,7 @@ export const unsupportedGpu = defineRule({
     via: "program",
     needs: ["version"],
     isTolerated: true,
-    help: "Use Milvus 2.3 or newer.",
+    help: "Use Milvus 2.3 or later.",
     examples: {
       wrong: {
         standalone: [

@@ -6,12 +6,13 @@ import { defineRule, message } from "../rule.ts";
 export const unsupportedGroup = defineRule({
   code: "unsupported-group",
   severity: "error",
-  summary: "this Milvus version cannot put a node into a resource group at its start",
+  summary: "this Milvus version can't assign a node to a resource group at startup",
   why: "The node would ignore its group, and serve the collections of all groups.",
-  help: "Upgrade Milvus (`milvusc explain upgrades`), or write the role outside of the group.",
+  help: "Upgrade Milvus (see `milvusc explain upgrades`), or move the role out of the group.",
   source: "milvus-io/milvus#46402, #48632",
   messages: {
-    early: message`Milvus ${"version"} cannot put a ${"role"} into a group: that needs ${"first"}`,
+    early: message`Milvus ${"version"} can't put a ${"role"} in a resource group, which needs Milvus ${"first"} or
+      later`,
   },
   examples: {
     wrong: "distributed < milvus 2.5.27; storage pulsar; querynode; group hot { querynode x2 } >",
@@ -31,6 +32,7 @@ export const unsupportedGroup = defineRule({
   yaml: {
     via: "never",
     reason:
-      "In a YAML file, the variable of a group is also a label, by which older releases can filter nodes.",
+      "In YAML files, the variable that sets a node's group is also a label, which older " +
+      "Milvus versions can use to filter nodes.",
   },
 });

@@ -7,12 +7,12 @@ import { userYaml, values } from "../yaml-examples.ts";
 export const unsupportedMetadataStore = defineRule({
   code: "unsupported-metadata-store",
   severity: "error",
-  summary: "a distributed cluster uses the etcd inside Milvus",
-  why: 'Milvus panics with "embedded etcd can not be used under distributed mode".',
-  help: "Use `etcd`, or an external one.",
+  summary: "a distributed cluster uses embedded etcd",
+  why: 'Milvus will panic with "embedded etcd can not be used under distributed mode".',
+  help: "Use `etcd` instead, or an external etcd.",
   dataWarning: dataWarnings.otherStore,
   source: "milvus-io/milvus pkg/util/paramtable (etcd.use.embed)",
-  messages: { mode: message`the etcd inside Milvus does not support a distributed cluster` },
+  messages: { mode: message`a distributed cluster can't use the etcd that is embedded in Milvus` },
   examples: {
     wrong: "distributed < storage embedded-etcd >",
     right: "storage embedded-etcd",
@@ -26,7 +26,7 @@ export const unsupportedMetadataStore = defineRule({
     via: "program",
     harm: "start",
     needs: ["settings"],
-    help: "Run etcd in a container of its own.",
+    help: "Run etcd in its own container.",
     examples: {
       wrong: values(userYaml("etcd: { use: { embed: true } }")),
       right: values(),

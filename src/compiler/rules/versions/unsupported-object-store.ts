@@ -13,19 +13,21 @@ const sovereign = /(?:^|\.)core\.(?:usgovcloudapi\.net|chinacloudapi\.cn|cloudap
 export const unsupportedObjectStore = defineRule({
   code: "unsupported-object-store",
   severity: "error",
-  summary: "the object store does not work with this Milvus version, mode or queue",
-  why: "Milvus does not start, or does not find its files.",
+  summary: "the object store doesn't work with this Milvus version, mode or message queue",
+  why: "Milvus won't start, or won't find its files.",
   help: "Use another object store, such as `minio`.",
   dataWarning: dataWarnings.otherStore,
   source:
     "milvus-io/milvus scripts/standalone_embed.sh, internal/storage; milvus-io/milvus#48667, #26398, #44592, #48899",
   messages: {
-    mode: message`"local" stores files on one host, where other processes of a ${"mode"} cluster cannot read them`,
-    queue: message`"local" requires rocksmq or the woodpecker inside Milvus, not ${"queue"}`,
-    version: message`Milvus ${"version"} does not support ${"store"}`,
-    protocol: message`${"host"} is Azure Blob Storage, which does not speak S3`,
-    sovereign: message`Milvus ${"version"} cannot use the sovereign Azure cloud at ${"host"}`,
-    woodpecker: message`woodpecker supports Azure from Milvus ${"since"} on, not in ${"version"}`,
+    mode: message`"local" storage keeps files on one host, where the other processes of a ${"mode"} cluster can't
+      read them`,
+    queue: message`"local" storage only works with RocksMQ or embedded Woodpecker, not with ${"queue"}`,
+    version: message`Milvus ${"version"} doesn't support ${"store"} as its object store`,
+    protocol: message`${"host"} is Azure Blob Storage, which doesn't support the S3 API`,
+    sovereign: message`Milvus ${"version"} can't use the Azure sovereign cloud at ${"host"}`,
+    woodpecker: message`the Woodpecker message queue needs Milvus ${"since"} or later to use Azure, but this cluster
+      runs ${"version"}`,
   },
   examples: {
     wrong: "distributed < storage local >",
@@ -44,7 +46,7 @@ export const unsupportedObjectStore = defineRule({
       report("protocol", {
         at,
         params: { host },
-        help: "Use Milvus' client for Azure: `external azure` in a program, or else the cloud provider `azure`.",
+        help: "Use Milvus's Azure client: `external azure` in a cluster file, or the cloud provider `azure` in YAML.",
       });
     else if (objects.product === "local") {
       if (mode === "distributed") report("mode", { at, params: { mode }, fixes });
@@ -54,7 +56,7 @@ export const unsupportedObjectStore = defineRule({
       report("version", {
         at,
         params: { version, store: objects.product },
-        help: "Use a newer Milvus, or another object store.",
+        help: "Use a newer Milvus version, or another object store.",
       });
     else if (
       objects.product === "azure" &&
@@ -66,7 +68,9 @@ export const unsupportedObjectStore = defineRule({
         params: { version, host },
         // Such a cluster starts, and programs for it have compiled.
         severity: "warning",
-        why: "It writes segments to blob.core.windows.net, whatever the address is, so no flush succeeds.",
+        why:
+          "This version always writes segments to blob.core.windows.net, whatever address you " +
+          "set, so every flush will fail.",
         help: "Use Milvus 3.0 or 2.5, or another object store.",
       });
     else if (objects.product === "azure" && queue.product === "woodpecker") {
@@ -76,8 +80,8 @@ export const unsupportedObjectStore = defineRule({
         report("woodpecker", {
           at,
           params: { since, version },
-          why: "Woodpecker cannot write its log, so Milvus accepts no data.",
-          help: `Use Milvus ${since} or newer. A new cluster can also use another message queue.`,
+          why: "Woodpecker won't be able to write its log, so Milvus won't accept any data.",
+          help: `Use Milvus ${since} or later. For a new cluster, you can also choose another message queue.`,
         });
     }
   },

@@ -11,9 +11,10 @@ import { defineRule, message } from "../rule.ts";
 import type { ViewContext } from "../yaml.ts";
 
 const messages = {
-  unsupported: message`a ${"mode"} Milvus ${"line"} does not support ${"queue"}, only ${"supported"}`,
-  noSuchQueue: message`Milvus has no queue "${"queue"}"`,
-  local: message`a distributed cluster needs Woodpecker's storage type "minio", not "local"`,
+  unsupported: message`Milvus ${"line"} in ${"mode"} mode doesn't support ${"queue"} as its message queue, only
+    ${"supported"}`,
+  noSuchQueue: message`Milvus doesn't support a message queue called "${"queue"}"`,
+  local: message`a distributed cluster needs Woodpecker's storage type to be "minio", not "local"`,
 };
 
 type Context = ViewContext<typeof messages>;
@@ -21,9 +22,9 @@ type Context = ViewContext<typeof messages>;
 export const unsupportedQueue = defineRule({
   code: "unsupported-queue",
   severity: "error",
-  summary: "the message queue does not work with this Milvus version or mode",
-  why: "Milvus panics at startup.",
-  help: "Use one of the listed queues.",
+  summary: "the message queue doesn't work with this Milvus version or mode",
+  why: "Milvus will panic at startup.",
+  help: "Use one of the supported message queues.",
   dataWarning: dataWarnings.otherStore,
   source:
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
@@ -58,7 +59,7 @@ export const unsupportedQueue = defineRule({
     via: "program",
     harm: "start",
     needs: ["version", "settings"],
-    help: "Use one of the listed queues.",
+    help: "Use one of the supported message queues.",
     examples: {
       wrong: { standalone: "MQ_TYPE: natsmq" },
       right: { standalone: "MQ_TYPE: woodpecker" },
@@ -93,11 +94,11 @@ function checkLocalWoodpecker({ view, version, hasSettings, report }: Context): 
   if (!panics && folders.every(({ kind }) => kind !== "none")) return;
   report("local", {
     at: type.at,
-    help: "Write `minio`, so that Woodpecker writes to the object store.",
+    help: "Set the storage type to `minio`, so that Woodpecker writes to the object store.",
     severity: panics && hasSettings ? "error" : "warning",
     ...(!panics && {
       harm: "data",
-      why: "Each process writes to a folder of its own, which is lost with its container.",
+      why: "Each process will write to its own folder, which is lost when its container is removed.",
     }),
   });
 }

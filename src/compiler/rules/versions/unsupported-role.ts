@@ -8,13 +8,13 @@ import { values } from "../yaml-examples.ts";
 export const unsupportedRole = defineRule({
   code: "unsupported-role",
   severity: "error",
-  summary: "a role does not exist in this Milvus version",
-  why: 'The process exits at startup with "Unknown server type".',
-  help: "Remove the role, or use the one that replaces it.",
+  summary: "a role doesn't exist in this Milvus version",
+  why: 'The process will exit at startup with "Unknown server type".',
+  help: "Remove the role, or use the role that replaces it.",
   source: "milvus-io/milvus cmd/milvus/util.go; milvus-io/milvus#45966",
   messages: {
-    replaced: message`Milvus ${"line"} has no ${"role"}: ${"successor"} does ${"its"} work`,
-    early: message`Milvus ${"line"} has no ${"role"}: it was added in ${"first"}`,
+    replaced: message`Milvus ${"line"} has no ${"role"}, because ${"successor"} does ${"its"} work in this version`,
+    early: message`Milvus ${"line"} has no ${"role"}, which was added in ${"first"}`,
   },
   examples: {
     wrong: "distributed < indexnode x2 >",
@@ -56,7 +56,7 @@ export const unsupportedRole = defineRule({
         report("early", {
           ...place,
           params: { ...params, first: since?.name ?? "" },
-          help: "Remove the role, or use a newer Milvus.",
+          help: "Remove the role, or use a newer Milvus version.",
         });
       } else {
         const its = others.length > 0 ? "their" : "its";
@@ -69,7 +69,7 @@ export const unsupportedRole = defineRule({
     harm: "start",
     needs: ["version"],
     isTolerated: true,
-    help: "Remove the role, or use the one that replaces it.",
+    help: "Remove the role, or use the role that replaces it.",
     examples: {
       wrong: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: true }"),
       right: values("image: { all: { tag: v2.4.23 } }", "streaming: { enabled: false }"),
@@ -89,7 +89,7 @@ function fixesFor(
   const names = roles.map((role) => `\`${role}\``);
   const remove = edit(`remove ${listed(names)}`, () => removedTogether(words));
   if (successor === undefined) return [remove];
-  const replace = edit(`write \`${successor}\``, (first) => [
+  const replace = edit(`use \`${successor}\``, (first) => [
     ...renamed(first, successor),
     ...removedTogether(others),
   ]);

@@ -11,13 +11,13 @@ import { dependencyOf, externalOf, literalOf } from "../queries.ts";
 import { defineRule, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 
-const embed = "plain `woodpecker`, which runs inside Milvus.";
+const embed = "`woodpecker` without a replica count, which runs inside Milvus.";
 
 export const unsupportedWoodpeckerService = defineRule({
   code: "unsupported-woodpecker-service",
   severity: "error",
-  summary: "the cluster does not support woodpecker as a service",
-  why: "A number of replicas, as in `woodpecker(3)`, deploys Woodpecker as a separate service.",
+  summary: "this cluster can't run Woodpecker as a separate service",
+  why: "Giving a replica count, as in `woodpecker(3)`, deploys Woodpecker as a separate service.",
   help: `Use ${embed}`,
   dataWarning: dataWarnings.otherStore,
   source:
@@ -25,12 +25,12 @@ export const unsupportedWoodpeckerService = defineRule({
     "milvus-io/web-content v3.0.x/site/en/adminGuide/woodpecker.md; " +
     "zilliztech/woodpecker build/docker/scripts/start-woodpecker.sh: address, user and password only",
   messages: {
-    version: message`woodpecker as a service needs Milvus 3.0, not ${"version"}`,
-    mode: message`woodpecker as a service needs a distributed cluster`,
-    members: message`woodpecker as a service needs 3 replicas or more, not ${"count"}`,
-    encrypted: message`woodpecker as a service cannot reach ${"store"} over TLS`,
-    identity: message`woodpecker as a service needs a user and password for ${"store"}`,
-    password: message`woodpecker as a service cannot read the password of ${"store"}`,
+    version: message`running Woodpecker as a separate service needs Milvus 3.0, but this cluster runs ${"version"}`,
+    mode: message`running Woodpecker as a separate service needs a distributed cluster`,
+    members: message`the Woodpecker service needs at least 3 replicas, but has ${"count"}`,
+    encrypted: message`the Woodpecker service can't connect to ${"store"} over TLS`,
+    identity: message`the Woodpecker service needs a user name and password for ${"store"}`,
+    password: message`the Woodpecker service can't read this password for ${"store"}`,
   },
   examples: {
     wrong: "distributed < storage woodpecker(3) >",
@@ -78,15 +78,15 @@ export const unsupportedWoodpeckerService = defineRule({
           at: ["dependencies", "objects", "credentials"],
           params: { store },
           severity: "warning",
-          why: "Its start script pastes the password into a YAML file without quotes.",
-          help: `Let the password ${plainPassword.advice}.`,
+          why: "Woodpecker's startup script puts the password into a YAML file without quotes.",
+          help: `The password must ${plainPassword.advice}.`,
         });
       if (external === undefined) return;
       const place = {
         at,
         params: { store },
         fixes,
-        why: "Woodpecker could not write its log to the object store.",
+        why: "Woodpecker won't be able to write its log to the object store.",
       };
       if (external.tls) report("encrypted", place);
       else if (login === undefined)
@@ -125,7 +125,7 @@ export const unsupportedWoodpeckerService = defineRule({
         at: type.at,
         params: { version },
         severity: "warning",
-        why: "Milvus cannot write its log.",
+        why: "Milvus won't be able to write to its message queue.",
       });
     },
   },

@@ -4,23 +4,28 @@ import { defineCodes, message } from "../../../../base/diagnostics/define.ts";
 export const partialEffectCodes = defineCodes({
   "partial-effect": {
     severity: "warning",
-    summary: "a statement applies to fewer objects than its words suggest",
+    summary: "a statement applies to fewer objects than you might expect",
     background:
-      "The output is valid, but lacks a label, a placement or a limit that the program seems to set.",
+      "The generated files are valid, but are missing a label, placement or limit that the " +
+      "cluster file appears to set.",
     messages: {
-      onlyServices: message`"${"statement"}" reaches only Services, and no pod or workload`,
-      leftOut: message`${"objects"} do not get ${"keys"}`,
-      overridden: message`"${"winner"}" overrides "${"loser"}", so "${"key"}" is "${"value"}" there too`,
-      storageClass: message`"storage-class all" overrides this "storage-class" for each component`,
-      effect: message`"tolerate" takes "${"value"}" as the value of the taint`,
-      openBalancer: message`"clients" does not limit the load balancer, which has no loadBalancerSourceRanges`,
-      annotatedRanges: message`the chart sets loadBalancerSourceRanges to 0.0.0.0/0, which overrides your annotation`,
-      noBalancer: message`"source-ranges" has no effect on a ${"type"} Service`,
-      splitDisk: message`the chart's PVCs for the ${"claims"} get ${"size"}, not the size of "${"setting"}"`,
-      claimedDisk: message`"claims" overrides "${"setting"}", so the PVCs for the ${"claims"} get ${"size"}`,
-      deadline: message`the chart's rollouts count as failed after 10 minutes, but a pod may take longer to start`,
-      block: message`--target ${"target"} ignores the settings of "target ${"block"}": ${"settings"}`,
-      dedicated: message`--target ${"target"} ignores "dedicated", and does not restrict the namespace`,
+      onlyServices: message`\`${"statement"}\` only applies to Services, not to pods or workloads`,
+      leftOut: message`${"objects"} won't get ${"keys"}`,
+      overridden: message`\`${"winner"}\` overrides \`${"loser"}\`, so "${"key"}" will be "${"value"}" there too`,
+      storageClass: message`this \`storage-class\` has no effect, because \`storage-class all\` overrides it for
+        every component`,
+      effect: message`\`tolerate\` treats "${"value"}" as the taint's value, not as its effect`,
+      openBalancer: message`\`clients\` doesn't restrict the load balancer, which has no loadBalancerSourceRanges`,
+      annotatedRanges: message`the Helm chart sets loadBalancerSourceRanges to 0.0.0.0/0, which overrides your
+        annotation`,
+      noBalancer: message`\`source-ranges\` has no effect on a ${"type"} Service`,
+      splitDisk: message`the Helm chart's PVCs for the ${"claims"} will be ${"size"}, not the size that
+        \`${"setting"}\` specifies`,
+      claimedDisk: message`\`claims\` overrides \`${"setting"}\`, so the PVCs for the ${"claims"} will be ${"size"}`,
+      deadline: message`the Helm chart's rollouts are marked as failed after 10 minutes, but a pod may take longer
+        to start`,
+      block: message`\`--target ${"target"}\` ignores these settings in the \`target ${"block"}\` block: ${"settings"}`,
+      dedicated: message`\`--target ${"target"}\` ignores \`dedicated\`, so the namespace won't be restricted`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; target k8s { label all team search } >",

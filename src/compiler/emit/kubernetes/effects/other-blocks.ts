@@ -20,14 +20,14 @@ export function checkOtherBlocks(
     const names = new Set(targets[block]?.map(({ name }) => name));
     const settings = [...names].filter((name) => !ownToTarget.includes(name)).join(", ");
     const help =
-      "Move common settings, such as `namespace`, into `target k8s { … }`, which all three targets read. " +
-      `To build without them, write \`target ${target} { }\`.`;
+      "Move shared settings, such as `namespace`, into `target k8s { … }`, which all three Kubernetes targets " +
+      `read. To build without them, add \`target ${target} { }\`.`;
     if (settings !== "") dropped("block", ["targets", block], { target, block, settings }, help);
   }
   if (
     targets.k8s?.some((one) => one.name === "namespace" && one.arguments.choice === "dedicated")
   ) {
-    const help = `Restrict the namespace yourself, and write \`target ${target} { }\`.`;
+    const help = `Restrict the namespace yourself, and add \`target ${target} { }\`.`;
     dropped("dedicated", ["targets", "k8s", "namespace"], { target }, help);
   }
 }
@@ -49,8 +49,8 @@ function checkBesideSharedBlock(targets: Deployment["targets"], dropped: Report[
     const lost = other.filter((one) => subjectsOf(one).some((subject) => !kept.has(subject)));
     const settings = [...new Set(lost.map(({ name }) => name))].join(", ");
     const help =
-      "Move them into `target k8s { … }`, which all three targets read. " +
-      'If the manifests differ on purpose, give them a folder in that block: `out "manifests"`.';
+      "Move them into `target k8s { … }`, which all three Kubernetes targets read. If you want the plain " +
+      'manifests to differ, give them their own folder with `out "manifests"` in that block.';
     if (settings !== "")
       dropped("block", ["targets", block], { target: "k8s", block, settings }, help);
   }

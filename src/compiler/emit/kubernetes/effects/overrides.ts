@@ -63,16 +63,19 @@ function covers(wide: Assignment, narrow: Assignment): boolean {
 }
 
 function helpFor(loser: Assignment, winner: Assignment): string {
-  if (loser.statement === "identity") return "Remove one of the two.";
+  if (loser.statement === "identity") return "Remove one of the two settings.";
   if (loser.kind !== winner.kind) {
     const statement = loser.statement.replace(anyKind, winner.kind);
-    return `One kind wins over \`object\`. Repeat the value with \`${statement}\`, below \`${winner.statement}\`.`;
+    return (
+      `A statement for a specific kind overrides one for \`object\`. Repeat the value with \`${statement}\`, below ` +
+      `\`${winner.statement}\`.`
+    );
   }
   const order = `\`${loser.statement}\` below \`${winner.statement}\``;
   const move = `The later statement wins. Move ${order}, into the same block.`;
   return loser.field === "nodeSelector" && loser.at[1] === winner.at[1]
-    ? `${move} If \`${loser.statement}\` is in a parent cluster, you can instead write an empty ` +
-        `\`${winner.statement} { }\` above it in that parent, which sets the order for all children.`
+    ? `${move} If \`${loser.statement}\` is in a parent cluster, you can instead put an empty ` +
+        `\`${winner.statement} { }\` above it in that parent, which sets the order for all its children.`
     : move;
 }
 
@@ -87,7 +90,7 @@ function checkStorageClass({ options, deployment, target }: Layout, limits: Repo
   if (plain === undefined || all === undefined) return;
   if (deployment.components.some(({ name }) => storageClasses.get(name) === storageClass)) return;
   const help =
-    `Remove it, or write \`storage-class all ${storageClass}\`. ` +
-    "PVCs that exist keep their class: see `milvusc explain disks`.";
+    `Remove this setting, or use \`storage-class all ${storageClass}\`. Existing PVCs keep their storage class ` +
+    "(see `milvusc explain disks`).";
   limits.dropped("storageClass", [plain, all], {}, help);
 }

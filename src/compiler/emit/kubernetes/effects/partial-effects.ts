@@ -46,7 +46,7 @@ function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
   const { sourceRanges, clients, pathOf } = options;
   if (sourceRanges !== undefined || hasOwnRanges(layout)) return;
   const helpFor = (ranges: readonly string[]): string =>
-    `Write \`service load-balancer { source-ranges ${ranges.map((one) => `"${one.trim()}"`).join(", ")} }\`.`;
+    `Use \`service load-balancer { source-ranges ${ranges.map((one) => `"${one.trim()}"`).join(", ")} }\`.`;
   const annotated = metadataOf(client.component, options, "service", "annotations")?.get(
     rangesAnnotation,
   );
@@ -55,7 +55,8 @@ function checkSourceRanges(layout: Layout, limits: PartialEffects): void {
     if (target === "helm")
       limits.dropped("annotatedRanges", pathOf("service"), {}, helpFor(annotated.split(",")));
   } else if (admitted.length > 0) {
-    const why = "Behind many load balancers, a NetworkPolicy sees only the address of a node.";
+    const why =
+      "Behind many load balancers, a NetworkPolicy only sees a node's address instead of the client's.";
     const help = `${helpFor(admitted)} ${why}`;
     limits.dropped("openBalancer", [pathOf("clients"), pathOf("service")], {}, help);
   }
@@ -79,7 +80,7 @@ function checkUnusedRanges(
   // A child cannot remove the ranges that it inherits. That is harmless, unless it opens a node port to everybody.
   if (isInherited && (serviceType === "ClusterIP" || isNarrowed)) return;
   const help =
-    'Write `service load-balancer`, or use `clients { address "RANGE" }` in place of `source-ranges`.';
+    'Use `service load-balancer`, or use `clients { address "RANGE" }` instead of `source-ranges`.';
   limits.dropped("noBalancer", at, { type: serviceType }, help);
 }
 
@@ -89,7 +90,9 @@ function checkTolerations({ options }: Layout, { dropped, isWritten }: PartialEf
       const [, rest, effect] =
         /^(?:(.*):)?((?:Prefer)?NoSchedule|NoExecute|Exists)$/.exec(value) ?? [];
       if (effect === undefined) continue;
-      const help = `Write \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which tolerates the taint with any effect.`;
+      const help =
+        `Use \`tolerate "${key}"${rest ? ` "${rest}"` : ""}\`, which ` +
+        "tolerates the taint whatever its effect is.";
       const place = at.map((path): IrPath => [...path, `tolerate:${key}`]).find(isWritten);
       dropped("effect", place ?? ["targets"], { value }, help);
     }
@@ -103,12 +106,10 @@ function checkMissingKinds({ options, deployment, client }: Layout, limits: Part
     const { keyword, subject, at } = statementOf(added, limits.isWritten);
     const pair = [added.key, added.value].map((text) => JSON.stringify(text)).join(" ");
     const [kind, other] =
-      keyword === "label"
-        ? [anyKind, "`pod` for the pods alone"]
-        : ["pod", "`object` for all objects"];
+      keyword === "label" ? [anyKind, "`pod` for pods only"] : ["pod", "`object` for all objects"];
     const help =
-      `Write \`${keyword} ${kind} ${subject} ${pair}\`. In place of \`${kind}\`, write ${other}, ` +
-      "or `service` to keep the output as it is.";
+      `Use \`${keyword} ${kind} ${subject} ${pair}\`. Instead of \`${kind}\`, you can put ${other}, or \`service\` ` +
+      "to keep the generated files as they are.";
     limits.dropped("onlyServices", at, { statement: `${keyword} ${subject}` }, help);
   }
 }
@@ -128,8 +129,8 @@ function checkLeftOut(
     const keys = [...new Set(same.map(({ key }) => `"${key}"`))].join(", ");
     const help =
       same[0]?.kind === anyKind
-        ? "A StatefulSet cannot change its PVC templates. Use `kubectl label pvc` or `kubectl annotate pvc`."
-        : "To reach them too, write `object` as the kind.";
+        ? "A StatefulSet's PVC templates can't be changed. Use `kubectl label pvc` or `kubectl annotate pvc` instead."
+        : "To include them, use `object` as the kind.";
     ignored(
       "leftOut",
       same.map((one) => statementOf(one, isWritten).at),
