@@ -114,7 +114,7 @@ function withoutGuess(finding: Diagnostic, likely: string | undefined): Diagnost
     ...finding,
     message: likely
       ? message
-      : message.replace(`Milvus ${line}`, "Milvus").replace(`, not ${line}`, ""),
+      : message.replace(/, but this cluster runs .*/, "").replace(`Milvus ${line}`, "Milvus"),
   };
 }
 
