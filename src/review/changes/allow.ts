@@ -25,7 +25,7 @@ export interface Acceptance {
 export type OldAndNewViews = readonly (View | undefined)[];
 
 export const usedUpHelp =
-  "The `allow` came with an earlier change and is used up. To accept this one, write a new reason.";
+  "The existing `allow` only applied to an earlier change. To accept this change too, give the `allow` a new reason.";
 
 /**
  * The code that an `allow` must name to accept this change. An edit with an unknown effect has a separate code, so that

@@ -7,6 +7,7 @@ import type { View } from "../../compiler/read/view.ts";
 import type { ValueReader } from "./components.ts";
 import { type Change, type ChangeKind, type FoundChange, type Rank, ranks } from "./kind.ts";
 import { accessChanges } from "./kinds/access.ts";
+import { fewerChannels, permanentChannels } from "./kinds/channels.ts";
 import { unknownEffect } from "./kinds/chart-effects.ts";
 import { grownClaim, refusedClaim } from "./kinds/claims.ts";
 import { costs } from "./kinds/costs.ts";
@@ -43,6 +44,8 @@ export const changeKinds: readonly ChangeKind[] = [
   shortHandover,
   tooLittleRoom,
   ...versionChanges,
+  fewerChannels,
+  permanentChannels,
   ...unknownReleaseChanges,
   addedMembers,
   ...manualSteps,

@@ -175,7 +175,7 @@ function defaultsTurnedOff(workloads: readonly Workload[], before: View, after: 
 }
 
 /** The label for a change such as from `etcd:v3` to `docker.io/etcd:v3`, which restarts the same image. */
-const sameImageLabel = "name of the same image";
+const sameImageLabel = "spelling of the image name";
 
 /** Maps YAML keys to their labels in messages. If several keys in a path match, the outermost wins. */
 const labelsByKey: Readonly<Record<string, string>> = {
@@ -202,7 +202,7 @@ const labelsByKey: Readonly<Record<string, string>> = {
   stop_grace_period: "stop timeout",
   gracePeriod: "stop timeout",
   preStop: "delay before the stop",
-  postStart: "command after the start",
+  postStart: "postStart hook",
   pdb: "disruption budget",
   imagePullSecrets: "pull secrets",
   serviceAccountName: "service account",

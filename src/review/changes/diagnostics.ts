@@ -47,14 +47,14 @@ export const changeCodes = defineCodes({
     severity: "error",
     summary: "after this change, a running cluster would not find its data",
     background:
-      "All containers would start healthy, but the collections would be gone. `allow` accepts the change: it is a " +
-      "decision and not a mistake. It counts only for the change that it arrives with. In a YAML file, write the " +
-      'comment `# milvusc: allow data-left-behind "REASON"`.',
-    help: "Copy the data first, or undo the change.",
+      "All containers would start and look healthy, but the collections would be gone. If the change is " +
+      "intended, accept it with `allow`. An `allow` only applies to the change that you add it with. " +
+      'In your own YAML, add the comment `# milvusc: allow data-left-behind "REASON"`.',
+    help: "Copy the data first, or revert the change.",
     source: "measured: milvusc explain verification",
     messages: {
-      moved: message`${"data"} would be left behind: ${"what"}`,
-      risked: message`${"data"} would be at risk: ${"what"}`,
+      moved: message`this change would leave data behind: ${"what"}`,
+      risked: message`this change would put data at risk: ${"what"}`,
     },
     examples: {
       wrong:
@@ -85,9 +85,9 @@ export const changeCodes = defineCodes({
   "manual-step": {
     severity: "warning",
     summary: "applying the files is not enough for this change",
-    background: "Something must be checked, stopped or removed by hand.",
+    background: "You need to check, stop or remove something yourself.",
     source: "milvusc explain changes",
-    messages: { needed: message`this change needs a step by hand (${"what"})` },
+    messages: { needed: message`this change needs a manual step: ${"what"}` },
     examples: {
       wrong:
         "// The cluster had network policies when this was built before, for k8s.\n" +
@@ -98,9 +98,10 @@ export const changeCodes = defineCodes({
   "refused-change": {
     severity: "warning",
     summary: "a part of this change would not be applied",
-    background: "The rest is applied, and may not work with the old part.",
+    background:
+      "The rest of the change is applied, and may not work with the part that stays as it was.",
     source: "measured: milvusc explain verification",
-    messages: { refused: message`this change cannot be applied as it is (${"what"})` },
+    messages: { refused: message`this change can't be applied as it is: ${"what"}` },
     examples: {
       wrong:
         "// The disk of etcd had 10Gi when this was built before, for k8s.\n" +
@@ -112,9 +113,9 @@ export const changeCodes = defineCodes({
     severity: "warning",
     summary: "Milvus is not available while this change is applied",
     background: "All containers of a component are replaced at the same time.",
-    help: "Apply it at a time when clients can do without Milvus.",
+    help: "Apply the change at a time when downtime is acceptable.",
     source: "measured: milvusc explain verification",
-    messages: { outage: message`applying this change interrupts Milvus (${"what"})` },
+    messages: { outage: message`this change will cause an outage: ${"what"}` },
     examples: {
       wrong:
         "// The memory of Milvus was not limited when this was built before.\n" +
@@ -128,12 +129,16 @@ export const changeCodes = defineCodes({
 export const includeCodes = defineCodes({
   "ignored-project": {
     severity: "warning",
-    summary: "the Compose file that includes the output runs as another project than the program's",
-    why: "Volumes are named after the project, so under another name Milvus starts empty.",
-    help: "Use the name of the project that has the data. COMPOSE_PROJECT_NAME in `.env` sets it for one checkout.",
+    summary:
+      "the Compose file that includes the output uses a different project name than the cluster file",
+    why: "Compose names volumes after the project, so under a different project name Milvus will start with no data.",
+    help:
+      "Use the name of the project that has your data. To set it for one checkout only, " +
+      "put COMPOSE_PROJECT_NAME in `.env`.",
     source: "milvusc explain application",
     messages: {
-      other: message`${"file"} includes this cluster, and runs as the project ${"project"}, not ${"ignored"}`,
+      other: message`${"file"} includes this cluster, so the cluster will run in project
+        "${"project"}" instead of "${"ignored"}"`,
     },
     examples: {
       wrong:

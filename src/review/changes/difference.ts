@@ -70,10 +70,10 @@ import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-
 import { needOfWorkload } from "./workload-needs.ts";
 
 const notice = defineNotices({
-  "unreadable-file": { effect: "none", text: message`${"file"} cannot be read (${"why"})` },
+  "unreadable-file": { effect: "none", text: message`couldn't read ${"file"} (${"why"})` },
   "unread-part": {
     effect: "none",
-    text: message`the same before and after, but not read: ${"why"}`,
+    text: message`part of the deployment wasn't checked, but this change doesn't touch that part: ${"why"}`,
   },
 });
 
@@ -178,7 +178,10 @@ async function compareCluster(
   if (after === undefined)
     return isHandWritten(before)
       ? asDeleted(plain)
-      : { ...plain, note: "no longer built. The running cluster is not changed" };
+      : {
+          ...plain,
+          note: "this cluster is no longer built, but the running cluster won't be touched",
+        };
   const now = await sideOf(before ? withStandInChart(after, before) : after);
   const missing = `no Milvus found${now.whyUnreadable ? `: ${now.whyUnreadable}` : ""}`;
   if (before === undefined)
@@ -191,7 +194,7 @@ async function compareCluster(
     const why =
       problem?.message ??
       whyUnreadable ??
-      "no Milvus found; for one file of several, name their folder";
+      "no Milvus found; if the deployment has several files, pass their folder";
     const unreadable = notice("unreadable-file", { file: file?.name ?? cluster, why });
     if (await isUntouched(before, after))
       return {
@@ -291,7 +294,7 @@ async function compareCluster(
   // The help of each change points to the procedure, so that the user is not told two ways to move the data.
   const withProcedureHelp = changes.map((one) => {
     const recipe = one.code === "moved-volume" ? " See `milvusc explain disks`." : "";
-    const help = `Undo the change, or ${followSteps}.${recipe}`;
+    const help = `To keep your data, revert this change or ${followSteps}.${recipe}`;
     return copyableCodes.includes(one.code) ||
       (procedure.script !== undefined && one.code === "renamed-cluster")
       ? { ...one, help }
@@ -311,7 +314,7 @@ async function compareCluster(
 export function asDeleted(difference: Difference): Difference {
   const found = {
     object: "all data",
-    message: "the deployment is no longer in the files",
+    message: "this change deletes the deployment's files",
     causes: [],
   };
   const change = changeOf(deletedDeployment, found);
@@ -347,7 +350,7 @@ function withFileReader(snapshot: Snapshot, view: ClusterView): ViewWithFiles {
 }
 
 const acceptanceHelp =
-  'If the data stays, add the comment `# milvusc: allow data-left-behind "REASON"`.';
+  'If you\'re sure that the data stays where it is, add the comment `# milvusc: allow data-left-behind "REASON"`.';
 
 export function withCauseAndAcceptance(
   change: Change,

@@ -70,12 +70,15 @@ export function findKeptNodes(
 export function describeKeptNodes(kept: KeptNodes | undefined): readonly string[] {
   if (kept === undefined) return [];
 
-  const ofOutgrown = `That adds nodes to ${listed(kept.outgrown)}, because the present ones cannot hold the data.`;
+  const ofOutgrown =
+    `This adds nodes to ${listed(kept.outgrown)}, ` +
+    "because the current ones don't have enough capacity for the data.";
   return [
-    "To keep the present nodes, add this to the cluster, or to its statements for these roles:",
+    "To keep the current nodes instead, add these lines to your cluster, or merge them into the existing blocks:",
     ...kept.statements.map((statement) => `  ${statement}`),
     ...(kept.outgrown.length > 0 ? [ofOutgrown] : []),
-    "These roles then no longer follow `workload`. Watch their memory, and how long requests and index builds take.",
+    "milvusc will then stop sizing these roles from `workload`, so monitor their memory, " +
+      "request latency and index build times.",
   ];
 }
 

@@ -44,9 +44,12 @@ export interface FoundChange {
   readonly objects?: readonly string[] | undefined;
   /** The component whose containers are replaced. Its name is the same in every format. */
   readonly component?: string;
+  /** A sentence that says what will happen, and to what: see sentences.ts. Plans don't print `object` next to it. */
   readonly message: string;
   /** Takes the place of `message` in the plan of `apply`, which lists the changed values itself. */
   readonly consequence?: string | undefined;
+  /** Takes the place of `message` if Argo CD or Flux takes the manual step itself. */
+  readonly ifSynced?: string;
   /** The values that `message` shows, such as `memory 8Gi -> 4Gi`. */
   readonly shownValues?: readonly string[];
   /** What differs in the replaced containers, as in `ComponentChange.what`. */
@@ -92,7 +95,7 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly allowed?: string | undefined;
 }
 
-export const hintAtApply = "`milvusc apply` takes such steps for you, or says why it cannot.";
+export const hintAtApply = "`milvusc apply` does this for you, or explains why it can't.";
 
 export function defineChange(kind: ChangeKind): ChangeKind {
   return kind;

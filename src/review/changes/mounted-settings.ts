@@ -9,6 +9,7 @@ import type { Setting, Workload } from "../../compiler/read/view.ts";
 import { configurationLabels, describeSetting, listChangedSettings } from "./changed-values.ts";
 import type { FoundChange } from "./kind.ts";
 import type { Comparison } from "./pair.ts";
+import { quoteObject } from "./sentences.ts";
 
 /** The entry of `View.others` in which the Compose reader puts the settings of mounted files. */
 const composeEntry = "mounted configuration";
@@ -28,7 +29,9 @@ export function findEditedSettings(name: string, comparison: Comparison): FoundC
   const more = texts.length > mostKeys ? ` and ${texts.length - mostKeys} more` : "";
   return {
     object: name,
-    message: texts.slice(0, mostKeys).join(", ") + more,
+    message:
+      `Milvus settings will change in ${name === composeEntry ? "a mounted file" : quoteObject(name)} ` +
+      `(${texts.slice(0, mostKeys).join(", ")}${more})`,
     why: "Milvus reads most settings only when it starts.",
     help: sayWhenApplied([...new Set(edits.map(({ role }) => role))], comparison),
     at: values.find(({ at }) => at !== undefined)?.at,

@@ -19,11 +19,12 @@ import type { View } from "../../compiler/read/view.ts";
 import type { OldAndNewViews } from "./allow.ts";
 import { configurationLabels } from "./changed-values.ts";
 import type { Change } from "./kind.ts";
+import { predicateOf } from "./sentences.ts";
 
 const notice = defineNotices({
   "dropped-passwords-file": {
     effect: "none",
-    text: message`the commands no longer pass ${"file"}, so the passwords in it may change`,
+    text: message`the Helm commands no longer pass the values file ${"file"}, so the passwords that it sets may change`,
   },
 });
 
@@ -42,15 +43,16 @@ interface EditedKey {
  * Undefined if another statement of the program may be the cause.
  */
 export function spanOfCausingOwnValue(
-  { object, message, changedLabels = [] }: Change,
+  change: Change,
   places: OwnPlaces,
   [before, after]: OldAndNewViews,
 ): Span | undefined {
   if (before === undefined || after === undefined) return undefined;
+  const { object, changedLabels = [] } = change;
   const all = editsOf(before, after, places);
   const inSection = all.filter(({ path }) => path.includes(object));
   const edits = inSection.length > 0 ? inSection : all;
-  const words = message.split(/[\s,;:"()/=]+/);
+  const words = predicateOf(change).split(/[\s,;:"`()/=]+/);
   const mentionedEdit = edits.find(
     ({ path, value }) => words.includes(path.at(-1) ?? "") || words.includes(String(value)),
   );

@@ -11,11 +11,12 @@ import type { Change } from "./kind.ts";
 const notice = defineNotices({
   "missing-pause": {
     effect: "none",
-    text: message`${"store"} restarts without a pause between its members, so writes may stop briefly: ${"remedy"}`,
+    text: message`the replicas of "${"store"}" will restart with no pause between them, so writes may stop briefly.
+      ${"remedy"}`,
   },
   "uninterrupted-writes": {
     effect: "none",
-    text: message`whether ${"store"} takes writes throughout`,
+    text: message`whether ${"store"} keeps accepting writes during its restart`,
   },
 });
 
@@ -36,7 +37,9 @@ export function withMissingPause(
   );
   if (hasPatch || !needsPause) return change;
 
-  const remedy = resolved ? "`milvusc apply` adds one" : "`minReadySeconds` adds one";
+  const remedy = resolved
+    ? "`milvusc apply` adds a pause for you"
+    : "To add a pause, set `minReadySeconds`";
   const caveat = notice("missing-pause", { store: change.object, remedy });
   return {
     ...change,

@@ -9,7 +9,7 @@ import { type Change, ranks } from "./kind.ts";
 import { needsStep, rankInDiff, seriesCodes } from "./refusal.ts";
 import { warnOfNeeds } from "./workload-needs.ts";
 
-const gitOpsHelp = "Under Argo CD or Flux, follow `milvusc explain gitops`.";
+const gitOpsHelp = "If you use Argo CD or Flux, see `milvusc explain gitops`.";
 
 /** Returns the difference as `diff` reports it. */
 export async function withRefusals(compared: Difference): Promise<Difference> {
@@ -51,12 +51,12 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
   const statement = `allow ${allowCodeOf(change)} "REASON"`;
   const addition = isProgram
-    ? `\`${statement}\` to the cluster`
+    ? `\`${statement}\` to the cluster file`
     : `the comment \`# milvusc: ${statement}\``;
   const sentences = [
     change.help,
     hasProcedure && gitOpsHelp,
-    acceptance ? usedUpHelp : `To let \`diff\` accept this change, add ${addition}.`,
+    acceptance ? usedUpHelp : `To make \`milvusc diff\` accept this change, add ${addition}.`,
   ];
   return { ...change, help: sentences.filter(Boolean).join(" ") };
 }

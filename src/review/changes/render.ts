@@ -15,6 +15,7 @@ import { describeKeptNodes } from "./kept-nodes.ts";
 import { type Change, type Rank, ranks } from "./kind.ts";
 import { removalSteps } from "./procedures/removal.ts";
 import type { ReportedDifference, ReportedFile } from "./reported.ts";
+import { asSentence, joinAlike, predicateOf } from "./sentences.ts";
 import type { Step } from "./step.ts";
 import { withoutRepeats } from "./summary.ts";
 import { describeTotals } from "./totals.ts";
@@ -277,7 +278,7 @@ export function sectionsOf({ changes }: Difference): readonly Section[] {
 function linesOf(changes: readonly Change[]): readonly ChangeLine[] {
   const groups = groupBy(
     changes,
-    ({ code, message, help, allowed }) => `${code} ${message} ${help} ${allowed}`,
+    (change) => `${change.code} ${predicateOf(change)} ${change.help} ${change.allowed}`,
   );
   return [...groups.values()].map((group, index, all) =>
     lineOf(group, group[0]?.rank === "outage" && all[index + 1]?.[0]?.why === group[0].why),
@@ -290,7 +291,7 @@ function lineOf(group: readonly Change[], isExplainedBelow: boolean): ChangeLine
   const { line, column } = span === undefined ? { line: 0, column: 0 } : rangeOf(span).start;
   const explains = first.needsManualStep || (first.rank !== "restart" && !isExplainedBelow);
   return {
-    text: `${[...new Set(group.map(({ object }) => object))].join(", ")}: ${first.message}`,
+    text: asSentence(joinAlike(group)),
     place: span === undefined ? undefined : `${span.source.name}:${line}:${column}`,
     remarks:
       reason === undefined

@@ -73,16 +73,21 @@ function diagnoseDifference(
 }
 
 function errorFor(change: Change, program: Resolved, usedUp: Allowance | undefined): Diagnostic {
-  const { why, help, object, message, code } = change;
+  const { why, help, message, code } = change;
   const variant = /^(?:moved|renamed)-/.test(code) ? "moved" : "risked";
   return diagnosticOf("data-left-behind", changeCodes["data-left-behind"], variant, {
     at: spanOfChange(change, program),
     see: usedUp
-      ? [{ span: program.origins.placeOf(allowancePath(usedUp)), message: "used up" }]
+      ? [
+          {
+            span: program.origins.placeOf(allowancePath(usedUp)),
+            message: "this only applied to an earlier change",
+          },
+        ]
       : [],
     why,
     help,
-    params: { data: object, what: message },
+    params: { what: message },
   });
 }
 
@@ -104,7 +109,7 @@ function warningsFor(
       why: joinSentences(refused.map(({ why }) => why)),
       help: joinSentences([
         ...refused.map(({ help = "" }) => help),
-        stopsBuild ? 'To write the files, add `allow refused-change "REASON"`.' : "",
+        stopsBuild ? 'To generate the files anyway, add `allow refused-change "REASON"`.' : "",
       ]),
       severity: stopsBuild ? "error" : undefined,
     });

@@ -81,11 +81,11 @@ function canTakeOver(before: View, after: View): boolean {
 function withoutOutage(change: Change, { basis }: Need): Change {
   if (change.code !== "moved-segments" || !change.hasTimeToHandOver) return change;
 
-  const evidence = `. The others have room for the data ${basis}, and the time to load it`;
+  const evidence = `, and ${basis}, the remaining nodes have enough memory and time to take over the data`;
   return {
     ...change,
     rank: "restart",
     message: change.message + evidence,
-    why: "A removed node serves on until the others have loaded its data.",
+    why: "A removed node keeps serving searches until the others have loaded its data.",
   };
 }

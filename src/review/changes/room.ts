@@ -1,6 +1,5 @@
 /** Reads how much memory the query nodes, or a standalone, have for the loaded data. */
 
-import { counted } from "../../base/text/lists.ts";
 import { smallestShare } from "../../compiler/catalog/sizing/copies.ts";
 import { loaderLimits } from "../../compiler/catalog/sizing/load.ts";
 import { formatAmount } from "../../compiler/model/quantity.ts";
@@ -21,11 +20,10 @@ export function memoryOf({ limits, requests }: Workload): number | undefined {
 /** Returns a clause with the memory that a copy needs, and the memory that it gets. */
 export function describeLack(after: View, copyBytes: number): string {
   const copies = copiesOf(after);
-  const holder =
-    copies > 1 ? `each of ${counted(copies, "loaded copy", "loaded copies")}` : "the loaded data";
+  const holder = copies > 1 ? `each of the ${copies} in-memory replicas` : "the loaded data";
   return (
     `${holder} needs ${formatAmount(copyBytes)} of memory, ` +
-    `but may use only ${formatAmount(roomOfCopy(after))} after this edit`
+    `but only ${formatAmount(roomOfCopy(after))} will be available for it after this change`
   );
 }
 

@@ -19,6 +19,7 @@ import { changeOf, worstFirst } from "./compare.ts";
 import type { Change } from "./kind.ts";
 import { shortHandover } from "./kinds/loaded-data.ts";
 import { memoryOf } from "./room.ts";
+import { quoteObject } from "./sentences.ts";
 import { type Grace, type StopTime, stopTimeOf } from "./stop-times.ts";
 
 const notice = defineNotices({
@@ -28,8 +29,8 @@ const notice = defineNotices({
   },
   "short-handover": {
     effect: "none",
-    text: message`searches fail if an old node needs longer to hand over its loaded data than it gets:
-      ${"times"}. ${"advice"}`,
+    text: message`searches may fail during this rollout. Each old node must hand over its loaded data before its
+      grace period ends and it's killed (${"times"}). ${"advice"}`,
   },
 });
 
@@ -95,13 +96,14 @@ function describeReload(changes: readonly Change[], sides: Sides): string | unde
   if (stopped.length === 0) return undefined;
 
   const reload =
-    "Searches then fail until the collections are loaded again, which can take minutes.";
+    "After that, searches will fail until the collections are loaded again, which can take minutes.";
   const times = stopped
     .filter(({ component }) => component !== "standalone")
     .map((node) => stopTimeOf(node, sides.before, sides.graceBefore).seconds);
   const wait = Math.max(0, ...times);
   return wait > usualHandoverSeconds(0)
-    ? `${reload} The old nodes first wait up to ${formatDuration(wait)} to stop, because none can take over.`
+    ? `${reload} Before they stop, the old nodes will wait up to ${formatDuration(wait)} to hand over their ` +
+        "data, because no other node can take it."
     : reload;
 }
 
@@ -131,12 +133,15 @@ function isFarTooShort({ node, seconds }: Handover): boolean {
 
 function describeKill(handover: Handover, sides: Sides): Change {
   const { node, change, seconds } = handover;
-  const consequence = `each old node has only ${formatDuration(seconds)} to hand over its loaded data`;
+  const time = `only ${formatDuration(seconds)} to hand over its loaded data`;
+  const consequence = `each old node of ${quoteObject(node.name)} will have ${time}`;
 
   return changeOf(shortHandover, {
     object: node.name,
     message:
-      change.code === "rolling-restart" ? `${change.message}, and ${consequence}` : consequence,
+      change.code === "rolling-restart"
+        ? `${change.message}, and each old node will have ${time}`
+        : consequence,
     consequence,
     help: adviseMoreTime([handover], sides),
     at: change.at,
@@ -172,7 +177,7 @@ function withHandover(change: Change, handovers: readonly Handover[], sides: Sid
     };
   if (!isWhole(shortest)) return change;
 
-  const time = `, with ${formatDuration(shortest.seconds)} for each node to hand over its data`;
+  const time = `, and each old node will have ${formatDuration(shortest.seconds)} to hand over its data`;
   const { message, consequence } = change;
   return { ...change, message: message + time, consequence: consequence && consequence + time };
 }
@@ -182,7 +187,7 @@ function failsInHandover({ milvus }: View): boolean {
 }
 
 const oldMilvusReason =
-  "On Milvus 2.3, searches can fail or return wrong results while query nodes are replaced.";
+  "On Milvus 2.3, searches may fail or return wrong results while query nodes are being replaced.";
 
 function isWhole({ seconds }: StopTime): boolean {
   return seconds >= wholeHandoverSeconds;
@@ -211,15 +216,22 @@ function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {
     .map((successor) => stopTimeOf(successor, after, graceAfter))
     .find((time) => !isWhole(time));
   const whole = formatDuration(wholeHandoverSeconds);
-  const later = "That counts only for the new nodes.";
+  const later = "The nodes that are running now will keep their old grace period.";
 
-  if (short === undefined) return "Only the new nodes get more, so choose a quiet time.";
-  if (short.key !== undefined) return `Raise ${short.key}. ${later}`;
-  if (!isKubernetes(after.target)) return "Choose a quiet time.";
-  if (isProgram) return `Write \`stop-timeout ${whole}\` in the block of each role. ${later}`;
+  if (short === undefined)
+    return "The longer grace period only applies to the new nodes, so apply this change when traffic is low.";
+  if (short.key !== undefined)
+    return `To allow more time in future rollouts, increase ${short.key}. ${later}`;
+  if (!isKubernetes(after.target)) return "Apply this change when traffic is low.";
+  if (isProgram)
+    return (
+      `To allow more time in future rollouts, add \`stop-timeout ${whole}\` to the block of ` +
+      `each of these roles. ${later}`
+    );
 
   const field = `\`terminationGracePeriodSeconds: ${wholeHandoverSeconds}\``;
   return after.chart !== undefined
-    ? `Patch ${field} into the Deployment: see \`milvusc explain changes\`. ${later}`
-    : `Set ${field}. ${later}`;
+    ? `To allow more time in future rollouts, patch ${field} into the Deployment (see \`milvusc explain ` +
+        `changes\`). ${later}`
+    : `To allow more time in future rollouts, set ${field}. ${later}`;
 }

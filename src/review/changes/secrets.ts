@@ -17,13 +17,16 @@ export async function differenceWithoutSecrets(difference: Difference): Promise<
   return {
     ...difference,
     note: note && hide(note),
-    changes: changes.map((change) => ({
-      ...change,
-      object: hide(change.at ? pathOutsideSecrets(change.object, change.at) : change.object),
-      message: hide(change.message),
-      why: hide(change.why),
-      ...(change.help && { help: hide(change.help) }),
-    })),
+    changes: changes.map((change) => {
+      const object = change.at ? pathOutsideSecrets(change.object, change.at) : change.object;
+      return {
+        ...change,
+        object: hide(object),
+        message: hide(change.message.replaceAll(change.object, () => object)),
+        why: hide(change.why),
+        ...(change.help && { help: hide(change.help) }),
+      };
+    }),
     warnings: warnings.map((warning) => hideInNotice(warning, hide)),
     ...(unread && { unread: unread.map((warning) => hideInNotice(warning, hide)) }),
   };

@@ -4,6 +4,7 @@
  * is inside it, such as a bucket and a prefix. This file also formats stores for messages.
  */
 
+import { counted } from "../../base/text/lists.ts";
 import {
   ignoredPulsarKeys,
   ignoresPulsarTenant,
@@ -181,24 +182,39 @@ export function shownValue(value: Value, other: Value | undefined): string {
   return differsOnlyByEnv ? (resolvedOf(value) ?? value.text) : value.text;
 }
 
-/** A store in a message, such as `etcd(3)/by-dev`. Rare names appear only if they differ from those of `other`. */
+/** Describes a store, as in `etcd (3 members, prefix "by-dev")`. Rare names appear only if they differ in `other`. */
 export function shownStore(store: Store, other: Store): string {
   const { product, placement, members, addresses, names } = store;
-  const details = [
-    ...(placement === "deployed" ? [members] : []),
-    ...(isDiskOff(store) ? ["disk-off"] : []),
-  ];
-  const where = addresses[0] ? `@${shownValue(addresses[0], other.addresses[0])}` : "";
   const usual = ["account", "bucket", "prefix"];
   const rare = changedNames(store, other).filter(
     (name) => !usual.includes(name) && product === other.product,
   );
-  const path = [...usual, ...rare].flatMap((name) => {
-    const value = names[name];
-    const label = name.includes(".") ? `${name}=` : "";
-    return value === undefined ? [] : `/${label}${shownValue(value, other.names[name])}`;
-  });
-  return `${product}${details.length > 0 ? `(${details.join()})` : ""}${where}${path.join("")}`;
+  const details = [
+    ...(placement === "deployed" ? [counted(members, replicaWord(store))] : []),
+    ...(isDiskOff(store) ? ["no disk"] : []),
+    ...[...usual, ...rare].flatMap((name) => {
+      const value = names[name];
+      return value === undefined
+        ? []
+        : `${labelOfName(name)} "${shownValue(value, other.names[name])}"`;
+    }),
+  ];
+
+  return [
+    ...(placement === "external" ? ["external"] : []),
+    product,
+    ...(addresses[0] ? [`at ${shownValue(addresses[0], other.addresses[0])}`] : []),
+    ...(details.length > 0 ? [`(${details.join(", ")})`] : []),
+  ].join(" ");
+}
+
+export function replicaWord({ product }: Store): string {
+  return product === "etcd" ? "member" : "replica";
+}
+
+/** Returns what messages call an entry of `Store.names`. */
+export function labelOfName(name: string): string {
+  return name === "channels" ? "channel prefix" : name;
 }
 
 /** Returns the store for a message, with a placeholder for each value of an `env_file`, which may be a secret. */

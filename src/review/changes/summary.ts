@@ -2,6 +2,9 @@
 
 import { groupBy } from "../../base/text/lists.ts";
 import type { Change } from "./kind.ts";
+import { joinAlike, predicateOf } from "./sentences.ts";
+
+const mostParts = 5;
 
 /** Returns the changes without a smaller amount that the line of the restart shows. That line gets its reason. */
 export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
@@ -19,13 +22,10 @@ export function withoutRepeats(changes: readonly Change[]): readonly Change[] {
     });
 }
 
-/** Summarizes changes on one line: `etcd, minio: ports changed; standalone: memory 4Gi -> 8Gi`. */
+/** Summarizes changes on one line, with a semicolon between their sentences. */
 export function summarize(changes: readonly Change[]): string {
   const partsOf = (some: readonly Change[]): string[] =>
-    [...groupBy(some, ({ message }) => message)].map(([message, group]) => {
-      const objects = group.map(({ object }) => object);
-      return `${joinFirstFew(objects, ", ")}: ${message}`;
-    });
+    [...groupBy(some, predicateOf).values()].map((group) => joinAlike(group, mostParts));
 
   // A smaller amount must not vanish in "and 9 more".
   const reduced = changes.flatMap(({ code, object }) =>
@@ -37,11 +37,11 @@ export function summarize(changes: readonly Change[]): string {
     (shownValues.length > 0 && objects.some((object) => reduced.includes(object)));
   const others = partsOf(lines.filter((change) => !isReduction(change)));
   const reductions = partsOf(lines.filter(isReduction));
-  return [...reductions, joinFirstFew(others, "; ")].filter(Boolean).join("; ");
+  return [...reductions, joinFirstFew(others)].filter(Boolean).join("; ");
 }
 
-function joinFirstFew(all: readonly string[], separator: string): string {
-  return (all.length > 5 ? [...all.slice(0, 4), `and ${all.length - 4} more`] : all).join(
-    separator,
-  );
+function joinFirstFew(all: readonly string[]): string {
+  const hidden = all.length - (mostParts - 1);
+  const more = `and ${hidden} more changes`;
+  return (all.length > mostParts ? [...all.slice(0, mostParts - 1), more] : all).join("; ");
 }

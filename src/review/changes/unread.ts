@@ -79,7 +79,7 @@ export async function risksOfRelease(
   const [from, to] = [earlier?.place.server, later?.place.server];
   // If both sides are objects of Argo CD or Flux, releases/effects.ts compares their Kubernetes clusters.
   if (from && to && from !== to && !(earlier?.object && later?.object))
-    return [unknownChange(`the release moves from the Kubernetes cluster ${from} to ${to}`)];
+    return [unknownChange(`the release will move from Kubernetes cluster "${from}" to "${to}"`)];
   const names = [...new Set([...unreadValuesOf(before), ...unreadValuesOf(after)])];
   const edited: string[] = [];
   for (const name of names) {
@@ -89,7 +89,8 @@ export async function risksOfRelease(
     const paths = await editedPaths(was, is);
     if (paths.some((path) => keyWeight(path) !== "silent")) edited.push(name);
   }
-  if (edited.length > 0) return [unknownChange(`${edited.join(", ")} changed, and cannot be read`)];
+  if (edited.length > 0)
+    return [unknownChange(`milvusc can't read the changed Helm values in ${edited.join(", ")}`)];
   const [oldChart, newChart] = [
     writtenChartVersion([before, old]),
     writtenChartVersion([after, now]),
@@ -103,7 +104,12 @@ export async function risksOfRelease(
     !hasImageTag(old) &&
     !hasImageTag(now)
   )
-    return [unknownChange(`chart ${oldChart} becomes ${newChart}, whose Milvus is not known`)];
+    return [
+      unknownChange(
+        `the Helm chart will change from ${oldChart} to ${newChart}, ` +
+          "and milvusc doesn't know which Milvus version that installs",
+      ),
+    ];
   if (names.length === 0) return [];
   // An edited key may seem to have no effect only because the unread values turn its section on. Images are left out,
   // because they are compared either way.
@@ -111,7 +117,12 @@ export async function risksOfRelease(
     .filter((path) => keyWeight(path) === "unknown" && !path.includes("image"))
     .map((path) => path.join("."));
   if (keys.length === 0) return [];
-  return [unknownChange(`${keys.join(", ")} changed, and ${names.join(", ")} cannot be read`)];
+  return [
+    unknownChange(
+      `milvusc can't work out the effect of changing ${keys.join(", ")}, ` +
+        `because it can't read the Helm values in ${names.join(", ")}`,
+    ),
+  ];
 }
 
 async function editedPaths(

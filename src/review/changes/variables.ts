@@ -38,12 +38,12 @@ export function changedVariables({ before, after }: Comparison): readonly Variab
   return [
     ...variablesOnlyIn(after, before).map((name) => ({
       name,
-      message: "now decides where the data is",
+      message: `the location of the data will depend on the environment variable ${name}`,
       isUnknown: after.missingEnv !== undefined && isExpected(name),
     })),
     ...variablesOnlyIn(before, after).map((name) => ({
       name,
-      message: "no longer decides where the data is",
+      message: `the location of the data will no longer depend on the environment variable ${name}`,
       isUnknown:
         before.missingEnv !== undefined && (before.missingEnv.isIgnored || isExpected(name)),
     })),

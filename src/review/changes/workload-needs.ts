@@ -57,10 +57,10 @@ export function needOfWorkload(before: Snapshot, oldView: View, after: Snapshot)
   return {
     bytes: Math.max(...needs),
     mostBytes: Math.max(...needs, ...oldNeeds),
-    basis: "by the `workload`",
+    basis: "going by the `workload` in your cluster file",
     help:
-      "Keep the room, or correct the `workload`. " +
-      'If only a part is loaded, write `allow workload-exceeds-memory "REASON"`.',
+      "Keep the current amount of memory, or correct the `workload`. If you only load part of the data, " +
+      'add `allow workload-exceeds-memory "REASON"`.',
   };
 }
 

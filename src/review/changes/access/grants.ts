@@ -89,20 +89,20 @@ function coversPeer(wide: Peer, narrow: Peer): boolean {
   }
 }
 
-/** Returns a phrase in the singular, such as `each pod with app=shop in the namespace web`. */
+/** Returns a phrase such as `pods labeled app=shop in namespace "web"`. */
 export function describePeer(peer: Peer): string {
   switch (peer.kind) {
     case "anybody":
-      return "everybody";
+      return "anyone";
     case "named":
       return peer.text;
     case "range":
-      return [peer.cidr, ...peer.except].join(" without ");
+      return `addresses in ${[peer.cidr, ...peer.except].join(" but not ")}`;
     case "pods": {
       const place = describeNamespaces(peer.namespace);
       return peer.labels.length === 0
-        ? place
-        : `each pod with ${peer.labels.join(",")} in ${place}`;
+        ? `any pod in ${place}`
+        : `pods labeled ${peer.labels.join(",")} in ${place}`;
     }
   }
 }
@@ -113,8 +113,8 @@ function describeNamespaces(conditions: readonly string[]): string {
 
   const [key, name] = first.split("=");
   return key === namespaceLabel && second === undefined
-    ? `the namespace ${name}`
-    : `any namespace with ${conditions.join(",")}`;
+    ? `namespace "${name}"`
+    : `any namespace labeled ${conditions.join(",")}`;
 }
 
 /** Returns `port 19530`, `ports 8000 to 9000` or `all ports`. */

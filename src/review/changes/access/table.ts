@@ -130,7 +130,7 @@ function listNetworkPeers(workload: Workload, view: View, other: View): readonly
   const applications = (chooseKey(workload) === clientKey ? dialsOf(view) : [])
     .filter(({ client }) => view.neighbours.includes(client) && clientNames.includes(client.name))
     .filter(({ client }) => areConnected(client, workload))
-    .map(({ client: { name } }): Peer => ({ kind: "named", text: name }));
+    .map(({ client: { name } }): Peer => ({ kind: "named", text: `service "${name}"` }));
 
   // One side may create a network that the other side only joins.
   const externalNames = [...view.workloads, ...other.workloads]
@@ -144,7 +144,7 @@ function listNetworkPeers(workload: Workload, view: View, other: View): readonly
     const name = currentText(network.name);
     return {
       kind: "named",
-      text: `each container on the network ${name}`,
+      text: `any container on network "${name}"`,
       isOwnNetwork: !externalNames.includes(name),
     };
   });

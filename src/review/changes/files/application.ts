@@ -16,6 +16,7 @@ import {
 } from "../kinds/neighbours.ts";
 import { type ClusterView, overriddenProjectName } from "../pair.ts";
 import type { Platform } from "../platform.ts";
+import { quoteObject } from "../sentences.ts";
 import type { Rebuild } from "../shell.ts";
 import type { Step } from "../step.ts";
 import { isSameResolved } from "../stores.ts";
@@ -26,12 +27,14 @@ import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 const notice = defineNotices({
   "changed-project": {
     effect: "none",
-    text: message`the project of ${"services"} is now ${"to"}. To keep ${"from"}, write \`project "${"from"}"\``,
+    text: message`${"services"} will now run in Compose project "${"to"}". To keep the old project,
+      add \`project "${"from"}"\` to \`target compose\``,
   },
   "overridden-project": {
     effect: "none",
-    text: message`${"file"} includes this cluster, so it runs in the project ${"project"}. Commands in its own
-      folder would start another, empty project ${"written"}. Write \`project "${"project"}"\` in \`target compose\``,
+    text: message`${"file"} includes this cluster, so the cluster runs in project "${"project"}". If you run Compose
+      in the cluster's own folder, it will start a second, empty project, "${"written"}". To prevent that,
+      add \`project "${"project"}"\` to \`target compose\``,
   },
 });
 
@@ -111,9 +114,9 @@ function hiddenServices(file: string, application: View, now: View): readonly Fo
   return [
     {
       object: listed(names),
-      message: `${file} would be hidden`,
-      why: "Compose reads only one main file, and prefers compose.yaml.",
-      help: "Add Milvus to the application as shown below.",
+      message: `Compose will ignore ${file}, so it will no longer start ${quoteObject(names.join(", "))}`,
+      why: "Compose only reads one main file, and it prefers the generated compose.yaml.",
+      help: "Add Milvus to your application as shown below.",
       causes: [[]],
     },
   ];

@@ -17,21 +17,22 @@ import { baseName, type Snapshot, sideOf, sourcesOf } from "./snapshot.ts";
 const notice = defineNotices({
   "hidden-files": {
     effect: "none",
-    text: message`${"file"} hides ${"hidden"}, whose services then start only with \`-f\``,
+    text: message`Compose will read ${"file"} instead of ${"hidden"},
+      so the services in that file will only start if you pass it with \`-f\``,
   },
   "no-earlier-milvus": {
     effect: "none",
-    text: message`${"file"} deploys no Milvus, so nothing was compared`,
+    text: message`${"file"} doesn't deploy Milvus, so there was nothing to compare with`,
   },
   "override-moves-data": {
     effect: "none",
-    text: message`${"file"} moves data, so the program no longer says where the data is. Write into the
-      program: ${"statements"}`,
+    text: message`${"file"} overrides where data is stored, so the cluster file no longer has the real location.
+      Add this to the cluster file: ${"statements"}`,
   },
   "shared-disk": {
     effect: "none",
-    text: message`cluster ${"cluster"} uses the ${"kind"} ${"source"} too: on one host, they would damage each
-      other's data`,
+    text: message`cluster "${"cluster"}" also uses the ${"kind"} "${"source"}".
+      If both clusters run on the same host, they will damage each other's data`,
   },
 });
 
@@ -127,7 +128,7 @@ export async function overrideFileWarnings(after: Snapshot): Promise<readonly No
       unusedDisks(store).length > 0 ? dataStatement(store.after, view) : [],
     ),
     ...(changedStores.some((store) => !onlySuppliesServer(store))
-      ? ["its bucket, root paths and addresses"]
+      ? ["the bucket, root paths and addresses from the override file"]
       : []),
   ];
   if (statements.length === 0) return [];

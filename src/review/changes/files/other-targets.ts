@@ -8,7 +8,7 @@ import { summarize } from "../summary.ts";
 const notice = defineNotices({
   "other-target-risk": {
     effect: "data-at-risk",
-    text: message`with --target ${"target"}, data is at risk (${"changes"})`,
+    text: message`if you deploy with --target ${"target"}, this change puts data at risk: ${"changes"}`,
   },
 });
 

@@ -19,8 +19,8 @@ import { type Snapshot, sideOf } from "./snapshot.ts";
 const notice = defineNotices({
   "milvus-in-same-project": {
     effect: "none",
-    text: message`${"file"} has a Milvus in the same project. Before you start these files, switch to them with
-      \`milvusc import --in-place\``,
+    text: message`${"file"} already defines a Milvus instance in the same Compose project.
+      Before you start the generated files, switch over to them with \`milvusc import --in-place\``,
   },
 });
 

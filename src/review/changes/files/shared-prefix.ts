@@ -86,9 +86,11 @@ function withSharedData(
   const shown = withoutFileValues(store, view);
   const change = changeOf(sharedData, {
     object: "objects",
-    message: `${shownStore(shown, shown)} is also the location of ${owner}`,
-    why: "Each Milvus deletes the files that its own etcd does not know, and so those of the other.",
-    help: "Give this one another bucket or root path.",
+    message: `this cluster and ${owner} will both store their files in ${shownStore(shown, shown)}`,
+    why:
+      "Each Milvus instance deletes files that aren't listed in its own etcd, " +
+      "so they will delete each other's files.",
+    help: "Give this cluster a different bucket or root path.",
     at: store.names.bucket?.at ?? store.at,
     causes: [],
   });

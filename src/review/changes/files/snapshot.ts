@@ -294,8 +294,8 @@ function givenFor({ baseFolder, found, clusterIndex }: Snapshot): Given {
 
 function whyUnread(found: FoundDeployment): string {
   if (found.state === "hidden") return found.why;
-  if (found.state === "other-chart") return "the chart is not Milvus' own";
-  return found.diagnostics[0]?.message ?? "its values are a template, or are elsewhere";
+  if (found.state === "other-chart") return "it doesn't use the official Milvus chart";
+  return found.diagnostics[0]?.message ?? "its Helm values are a template, or are stored elsewhere";
 }
 
 /** Drops the remark that other clusters in the files were not read. Each of those has a snapshot of its own. */

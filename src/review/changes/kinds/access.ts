@@ -17,6 +17,7 @@ import {
 import { readGrants } from "../access/table.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 
 const notice = defineNotices({
   "outbound-connections": {
@@ -54,11 +55,13 @@ function findAccessChanges(
     const grant = group[0] as ExtraGrant;
     const subjects = [...new Set(group.map(({ subject }) => subject))];
     const others = describeOthers(grant, verb);
-    const [object, destination] =
-      grant.direction === "ingress" ? [others, listed(subjects)] : [subjects.join(", "), others];
+    const own = quoteObject(subjects.join(", "));
+    const isInbound = grant.direction === "ingress";
+    const [from, to] = isInbound ? [others, own] : [own, others];
+    const ability = verb === "gains" ? "will be able" : "will no longer be able";
     return {
-      object,
-      message: `${verb} access to ${destination}${describeScope(grant, verb)}`,
+      object: isInbound ? others : subjects.join(", "),
+      message: `${from} ${ability} to connect to ${to}${describeScope(grant, verb)}`,
       causes: guessCauses(grant, comparison.after.target),
       ...(verb === "gains" && { at: grant.at, opensAccess: opensAccess(grant, comparison) }),
       ...(verb === "loses" &&
@@ -81,15 +84,15 @@ function opensAccess({ direction, peer, key }: ExtraGrant, comparison: Compariso
 
 function describeOthers({ direction, peer, unaffected }: ExtraGrant, verb: Verb): string {
   const isAnywhere = direction === "egress" && peer.kind === "anybody";
-  const others = isAnywhere ? "anywhere" : describePeer(peer);
+  const others = isAnywhere ? "any address" : describePeer(peer);
   if (verb === "gains" || unaffected.length === 0) return others;
   return `${others} except ${listed([...new Set(unaffected.map(describePeer))])}`;
 }
 
 function describeScope({ ports }: ExtraGrant, verb: Verb): string {
   if (ports === undefined) return "";
-  if (verb === "loses" && ports === allPorts) return ", apart from what other rules allow";
-  return `, on ${describePorts(ports)}`;
+  if (verb === "loses" && ports === allPorts) return ", except where other rules allow it";
+  return ` on ${describePorts(ports)}`;
 }
 
 function guessCauses(
@@ -112,9 +115,9 @@ function exampleWith(settings: string): string {
 const lockedOutClients = defineChange({
   code: "locked-out-clients",
   rank: "outage",
-  summary: "clients that may connect to Milvus now lose that access",
-  why: "Milvus keeps running, but these clients cannot connect any more.",
-  help: "Check that none of them uses Milvus.",
+  summary: "some clients can no longer connect to Milvus",
+  why: "Milvus will keep running, but these clients will be locked out.",
+  help: "Before you apply this change, check that none of them uses Milvus.",
   source,
   example: {
     target: "k8s",
@@ -139,8 +142,8 @@ const closedEgress = defineChange({
   code: "closed-egress",
   rank: "outage",
   summary: "Milvus loses an outbound connection",
-  why: "Requests fail if they need a store or an embedding model there.",
-  help: "Check that Milvus uses nothing there.",
+  why: "Requests will fail if they need a data store or an embedding model at that destination.",
+  help: "Before you apply this change, check that Milvus doesn't use anything there.",
   source,
   example: {
     target: "k8s",
@@ -155,8 +158,8 @@ const lostAccess = defineChange({
   code: "lost-access",
   rank: "restart",
   summary:
-    "a port of a store or for metrics is closed, or the first policy limits outbound connections",
-  why: "Clients still reach Milvus. Other users of this connection lose it.",
+    "a data store's port or the metrics port is closed, or the first network policy limits outbound connections",
+  why: "Clients will still reach Milvus, but anything else that uses this connection will lose it.",
   source,
   example: {
     target: "k8s",

@@ -17,7 +17,7 @@ export const unknownEffect = defineChange({
   code: "unknown-effect",
   rank: "outage",
   summary: "a Helm value changes, and milvusc doesn't know what the chart does with it",
-  why: "milvusc has no record of this key for your version of the chart, so any pod might restart.",
+  why: "milvusc has no information about this value in your version of the chart, so any pod might restart.",
   help: "To see what changes, compare the output of `helm template` for the old and the new values.",
   source: "zilliztech/milvus-helm charts/milvus/templates",
   example: {
@@ -30,7 +30,7 @@ export const unknownEffect = defineChange({
     // An unknown chart is reported by itself, and nothing is known about any of its keys.
     if (unknown.length === 0 || unknown.some(({ isStep }) => isStep)) return [];
 
-    const message = "the effect of this change is unknown";
+    const message = `milvusc doesn't know what the Helm chart does when you change ${listKeys(unknown)}`;
     return [{ object: listKeys(unknown), message, causes: [], at: unknown[0]?.at }];
   },
 });
@@ -65,11 +65,11 @@ export function findUpdatedObjects({
 
   return [...groupBy(updates, ({ kinds }) => listed(kinds))].map(([kinds, group]) => ({
     object: listKeys(group.map(({ edit }) => edit)),
-    message: `Helm will update the ${kinds}`,
+    message: `changing ${listKeys(group.map(({ edit }) => edit))} will make Helm update the ${kinds}`,
     why:
       kinds === "ConfigMap"
-        ? "No pod is replaced, so the new setting only takes effect when the pods next restart."
-        : "No pod is replaced.",
+        ? "No pods will restart, so the new setting will only take effect the next time they do."
+        : "No pods will restart.",
     causes: [],
     at: group[0]?.edit.at,
   }));

@@ -3,11 +3,13 @@
  * updates directly. These are the PVCs of a standalone or a single MinIO in the chart, and those of the operator's
  * etcd. Any other StatefulSet cannot change its PVCs, which refused.ts reports.
  */
+
 import { formatBytes, parseQuantity } from "../../../compiler/model/quantity.ts";
 import { isSame } from "../../../compiler/read/fields.ts";
 import type { Mount, Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 import { isSameResolved } from "../stores.ts";
 
 interface KeptClaim {
@@ -37,7 +39,9 @@ function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChan
     if (from === undefined || to === undefined || Math.sign(to - from) !== sign) return [];
     return {
       object: workload.name,
-      message: `its PVC of ${formatBytes(from)} becomes ${formatBytes(to)}`,
+      message:
+        `the PVC of ${quoteObject(workload.name)} ${sign > 0 ? "will grow" : "can't shrink"} from ` +
+        `${formatBytes(from)} to ${formatBytes(to)}`,
       causes: [["components", workload.component, "volumes"]] as const,
       claimFields: ["size"] as const,
       at: after.size?.at,
@@ -45,15 +49,15 @@ function resizedClaims(comparison: Comparison, sign: 1 | -1): readonly FoundChan
   });
 }
 
-const undo = "Undo the change, or copy the data into a new PVC: see `milvusc explain disks`.";
+const undo = "Revert the change, or copy the data into a new PVC. See `milvusc explain disks`.";
 const source =
   "kubernetes.io/docs/concepts/storage/persistent-volumes, Expanding Persistent Volumes Claims";
 
 export const refusedClaim = defineChange({
   code: "refused-claim",
   rank: "refused",
-  summary: "a PVC shrinks, or gets another storage class",
-  why: "Kubernetes rejects this PVC but updates the other objects, so the change is only partly applied.",
+  summary: "a PVC shrinks, or its storage class changes",
+  why: "Kubernetes will reject this PVC but update the other objects, so the change will only be partly applied.",
   help: undo,
   source,
   example: {
@@ -62,15 +66,12 @@ export const refusedClaim = defineChange({
     after: "standalone < milvus 2.6.27; standalone { disk 10Gi } >",
   },
   find: (comparison) => [
-    ...resizedClaims(comparison, -1).map((found) => ({
-      ...found,
-      help: `A PVC cannot shrink. ${undo}`,
-    })),
+    ...resizedClaims(comparison, -1),
     ...keptClaims(comparison)
       .filter(({ before, after }) => !isSameResolved(before.storageClass, after.storageClass))
       .map(({ workload, after }) => ({
         object: workload.name,
-        message: "the storage class of its PVC cannot change",
+        message: `the PVC of ${quoteObject(workload.name)} can't switch to a different storage class`,
         causes: [["targets", comparison.after.target, ""]] as const,
         claimFields: ["class"] as const,
         at: after.storageClass?.at,
@@ -82,8 +83,8 @@ export const grownClaim = defineChange({
   code: "grown-claim",
   rank: "restart",
   summary: "a PVC grows",
-  why: "The volume grows while the pod runs.",
-  help: "Its storage class needs `allowVolumeExpansion: true`: see `milvusc explain disks`.",
+  why: "The volume will be expanded while the pod keeps running.",
+  help: "The PVC's storage class must have `allowVolumeExpansion: true`. See `milvusc explain disks`.",
   source,
   example: {
     target: "helm",

@@ -41,7 +41,7 @@ export function findRedeclared({ before, after, kept }: Comparison): readonly Fo
 
     return {
       object: `volume ${name}`,
-      message: `gets other ${listed(changed)}, so Compose offers to delete it`,
+      message: `the ${listed(changed)} of volume "${name}" will change, so Compose will offer to delete the volume`,
       causes: [["targets", after.target, `volume-options:${now.key}`] as const],
     };
   });
@@ -51,11 +51,11 @@ export const redeclaredVolume = defineChange({
   code: "redeclared-volume",
   rank: "outage",
   needsManualStep: true,
-  summary: "the volume of a store gets other options or labels",
+  summary: "the options or labels of a data store's volume change",
   why:
-    'Docker cannot change a volume. Newer Compose asks "Recreate (data will be lost)?" at each start, and deletes ' +
-    "the volume after a yes, or with `up --yes`. Otherwise the change has no effect.",
-  help: "Undo the change. Or declare the volume under another key, and move the data there.",
+    'Docker can\'t modify an existing volume. Newer versions of Compose ask "Recreate (data will be lost)?" ' +
+    "at every startup, and delete the volume if you answer yes or use `up --yes`. Otherwise the change has no effect.",
+  help: "Revert the change, or declare the volume under a different key and copy the data there.",
   source: "docker/compose pkg/compose/create.go, ensureVolume",
   example: {
     target: "compose",

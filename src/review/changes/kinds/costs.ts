@@ -1,4 +1,5 @@
 /** Finds the further costs of a change: less memory or CPU, and the unknown templates of another chart. */
+
 import { javaSizes, longDefaultOf } from "../../../compiler/catalog/stores/java.ts";
 import { formatBytes, formatCpu, parseQuantity } from "../../../compiler/model/quantity.ts";
 import type { Section } from "../../../compiler/read/kubernetes/section.ts";
@@ -7,6 +8,7 @@ import type { Workload } from "../../../compiler/read/view.ts";
 import { splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { about } from "../sentences.ts";
 import { causesOf } from "./causes.ts";
 import { isInterrupted } from "./outage.ts";
 
@@ -62,7 +64,8 @@ function amountsOf(workload: Workload): Amounts {
 }
 
 function shown(amount: number, resource: Resource): string {
-  if (amount === 0 || amount === Number.POSITIVE_INFINITY) return "none";
+  if (amount === Number.POSITIVE_INFINITY) return "unlimited";
+  if (amount === 0) return "none";
   return resource === "cpu" ? formatCpu(Math.round(amount * 1000)) : formatBytes(Math.ceil(amount));
 }
 
@@ -92,7 +95,7 @@ const reducedResources = defineChange({
   code: "reduced-resources",
   rank: "restart",
   summary: "a component gets less memory, CPU or heap",
-  why: "A container that needs more than it gets is killed or slowed down.",
+  why: "A container that needs more than its new allocation will be killed (memory) or slowed down (CPU).",
   source: "kubernetes.io/docs/concepts/configuration/manage-resources-containers",
   example: {
     target: "k8s",
@@ -112,9 +115,8 @@ const reducedResources = defineChange({
         const resource = memory.length + heap.length > 0 ? "memory" : "cpu";
         const isOfContainer = heap.length === 0;
         return {
-          object: now.name,
-          message: clauses.join(", "),
-          consequence: "fewer resources than before",
+          ...about(now.name, `will have fewer resources (${clauses.join(", ")})`),
+          consequence: about(now.name, "will have fewer resources than before").message,
           rank: isInterrupted(change, comparison) ? "outage" : "restart",
           causes: causesOf(change.name, [resource]),
           restates: (change.values ?? [])
@@ -130,7 +132,7 @@ const reducedResources = defineChange({
 
 export function chartChange(from: string, to: string): Pick<FoundChange, "message" | "causes"> {
   return {
-    message: `the effect of changing the chart from ${from} to ${to} is unknown`,
+    message: `the Helm chart will change from version ${from} to ${to}, and milvusc doesn't know the effect`,
     causes: [["targets", "helm", "chart"], ["milvusVersion"]],
   };
 }
@@ -138,8 +140,8 @@ export function chartChange(from: string, to: string): Pick<FoundChange, "messag
 export const changedChart = defineChange({
   code: "changed-chart",
   rank: "outage",
-  summary: "the chart's version changes, and milvusc has no record of that step",
-  why: "milvusc has no record of this step between charts, so any pod might restart.",
+  summary: "the chart's version changes, and milvusc doesn't know how the two versions differ",
+  why: "milvusc has no information about how these chart versions differ, so any pod might restart.",
   help: "To see what changes, compare the output of `helm template` for both versions.",
   source: "zilliztech/milvus-helm charts/milvus/templates, from 4.2.2 to 5.0.19",
   example: {

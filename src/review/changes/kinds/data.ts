@@ -17,19 +17,14 @@ import { upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { ignoresNewQueue, switchTarget } from "../procedures/queue-switch.ts";
-import {
-  changedNames,
-  contentsOf,
-  isSameDisk,
-  isSameResolved,
-  shownStore,
-  shownValue,
-  withoutFileValues,
-} from "../stores.ts";
+import { quoteObject } from "../sentences.ts";
+import { changedNames, contentsOf, isSameDisk, isSameResolved, shownValue } from "../stores.ts";
 import { changedVariables } from "../variables.ts";
 import { resizingRisk } from "./members.ts";
+import { describeMove, diskWord } from "./moves.ts";
 import { describeReplacement } from "./outage.ts";
 import { explainIgnoredTenant } from "./pulsar-tenant.ts";
+import { describeValues } from "./restart-values.ts";
 import { seriesUpgrade, versionOf } from "./versions.ts";
 import { reboundClaims } from "./volumes.ts";
 
@@ -73,17 +68,6 @@ function findMovedStores(
   });
 }
 
-function describeMove(change: StoreChange, comparison: Comparison): string {
-  const before = withoutFileValues(change.before, comparison.before);
-  const after = withoutFileValues(change.after, comparison.after);
-  const [old, now] = [shownStore(before, after), shownStore(after, before)];
-
-  const isChangeHidden =
-    old === now &&
-    shownStore(change.before, change.after) !== shownStore(change.after, change.before);
-  return isChangeHidden ? `${old} changes with a value of an env_file` : `${old} becomes ${now}`;
-}
-
 /** The statement that declares a store, such as `storage kafka(3)`. */
 function statementOf({ product, members }: Store): string {
   return `storage ${product}${members > 1 ? `(${members})` : ""}`;
@@ -92,9 +76,9 @@ function statementOf({ product, members }: Store): string {
 const movedMetadata = defineChange({
   code: "moved-metadata",
   rank: "data",
-  summary: "Milvus gets another metadata store",
-  why: "The new store is empty: Milvus would show no collections, and later delete the files of the old ones.",
-  help: "Copy the metadata first.",
+  summary: "Milvus switches to a different metadata store",
+  why: "Milvus will show no collections, and later it will delete their files.",
+  help: "Revert the change, or copy the metadata to the new location first.",
   source:
     "measured: milvusc explain verification; milvus-io/milvus internal/datacoord/garbage_collector.go",
   example: {
@@ -108,8 +92,8 @@ const movedMetadata = defineChange({
       const isWeekly = isAtLeast(versionOf(comparison.after) ?? "2.4.0", "2.4.0");
       return {
         why:
-          `The new store is empty: Milvus would show no collections, and after ${isWeekly ? "a week" : "an hour"} it ` +
-          "would start deleting their files. Until then, undoing the change brings everything back.",
+          `Milvus will start with no collections, and after ${isWeekly ? "a week" : "an hour"} it will start ` +
+          "deleting their files. If you revert before then, you'll get everything back.",
       };
     }),
 });
@@ -117,11 +101,11 @@ const movedMetadata = defineChange({
 const movedObjects = defineChange({
   code: "moved-objects",
   rank: "data",
-  summary: "Milvus gets another object store, bucket or prefix",
+  summary: "Milvus switches to a different object store, bucket or prefix",
   why:
-    "The files of the collections stay in the old location, so Milvus cannot load them. Until Milvus has written new " +
-    "data, undoing the change brings everything back.",
-  help: "Copy the objects first.",
+    "The files will stay in the old location, so Milvus won't be able to load your collections. " +
+    "If you revert before Milvus writes new data, you'll get everything back.",
+  help: "Revert the change, or copy the objects to the new location first.",
   source: "measured: milvusc explain verification; milvus-io/milvus#45267",
   example: {
     target: "compose",
@@ -134,11 +118,11 @@ const movedObjects = defineChange({
 const movedQueue = defineChange({
   code: "moved-queue",
   rank: "data",
-  summary: "Milvus gets another message queue",
+  summary: "Milvus switches to a different message queue",
   why:
-    "Milvus cannot resume from its old queue position: collections do not load, and unflushed rows are missing. " +
-    "Undoing the change brings them back.",
-  help: "Keep the queue, or copy the collections.",
+    "Milvus won't be able to resume from its position in the old queue, so collections won't load and " +
+    "unflushed rows will be missing. Reverting the change brings them back.",
+  help: "Keep the old message queue, or copy the collections into a new cluster.",
   source: "measured: milvusc explain verification; milvus-io/milvus#26002, #43181, #45286",
   example: {
     target: "compose",
@@ -151,17 +135,17 @@ const movedQueue = defineChange({
       if (tenant !== undefined) return tenant;
       if (before.product === "rocksmq" && comparison.after.mode === "distributed")
         return {
-          help: "RocksMQ exists only in a standalone. Copy the collections into a new cluster.",
+          help: "RocksMQ only works with a standalone instance, so copy the collections into a new cluster instead.",
         };
       const otherwise =
         switchTarget(comparison) === undefined
           ? "copy the collections into a new cluster"
-          : "first let Milvus switch its queue with `POST /management/wal/alter`";
+          : "first have Milvus switch queues with `POST /management/wal/alter`";
       const stored = ignoresNewQueue(comparison) && {
         why:
-          "This Milvus keeps the kind of its queue in etcd and ignores the new setting, so it would still use " +
-          `${before.product}. Undoing the change brings everything back.`,
-        help: `Keep the queue, or ${otherwise}.`,
+          "This version of Milvus saves its queue type in etcd and ignores the new setting, " +
+          `so it will still try to use ${before.product}. Reverting the change brings everything back.`,
+        help: `Keep the old message queue, or ${otherwise}.`,
       };
       if (before.placement === "external" || statementOf(before) === statementOf(after))
         return { ...stored };
@@ -176,16 +160,22 @@ const movedQueue = defineChange({
 });
 
 const reboundVolume = {
-  why: "Docker cannot change a volume. Compose keeps the old one, or offers to delete it with its data.",
-  help: "Declare the new volume under another key, and move the data there.",
+  why:
+    "Docker can't modify an existing volume. Compose will either keep the old one, " +
+    "or offer to delete it along with its data.",
+  help: "Declare the new volume under a different key in `volumes`, and copy the data there.",
 };
 
 const movedVolume = defineChange({
   code: "moved-volume",
   rank: "data",
-  summary: "a store gets another folder or volume",
-  why: "The store starts empty. The data stays in the old folder or volume, and undoing the change brings it back.",
-  help: "Copy the data first, or keep the old location. If the new one already has your data, accept the change.",
+  summary: "a data store switches to a different folder or volume",
+  why:
+    "The data store will start empty. The data will stay in the old folder or volume, " +
+    "and reverting the change brings it back.",
+  help:
+    "Copy the data first, or keep the old location. If the new location already has your data, " +
+    "accept the change with `allow`.",
   source: "docs.docker.com/engine/storage/volumes",
   example: {
     target: "compose",
@@ -198,17 +188,20 @@ const movedVolume = defineChange({
     const [from, to] = [versionOf(before), versionOf(after)];
     // Another Milvus version can switch a store to a different chart, and so to a new volume.
     const isUpgrade = after.chart !== undefined && from !== to;
-    const helpForProgram = `${upgradeCommand(after)} shows the edit that keeps the volume.`;
+    const helpForProgram = `To see what to add so that the volume is kept, run ${upgradeCommand(after)}.`;
     const found = kept.flatMap((store) =>
       unusedDisks(store).map((disk): FoundChange => {
         const { product, disks } = store.after;
         const now = disks.find(({ workload }) => workload === disk.workload) ?? disks[0];
         const below = disk.below !== "" && disk.below !== now?.below ? `/${disk.below}` : "";
         const isRebound = now?.source.text === disk.source.text && now.backing !== disk.backing;
-        const fate = isRebound ? "gets another driver or device" : "is no longer used";
+        const place = `${diskWord(disk)} "${shownValue(disk.source, now?.source)}${below}"`;
+        const owner = quoteObject(disk.workload);
         return {
           object: `data of ${disk.workload}`,
-          message: `the ${disk.kind} ${shownValue(disk.source, now?.source)}${below} ${fate}`,
+          message: isRebound
+            ? `the ${place}, where ${owner} stores its data, will use a different driver or device`
+            : `${owner} will stop using the ${place}, which contains its data`,
           causes: [
             ...(isRebound ? [["targets", after.target, "volume-options:"] as const] : []),
             ["targets", after.target, `data:${product}`],
@@ -239,7 +232,7 @@ function addedDataFolders(store: StoreChange): readonly FoundChange[] {
     .filter((disk) => !before.disks.some((other) => isSameDisk(disk, other)))
     .map(({ workload, path }) => ({
       object: `data of ${workload}`,
-      message: `a part of it is now expected in ${path}`,
+      message: `${quoteObject(workload)} will look for part of its data in a new folder, ${path}`,
       causes: [
         ["components", after.product, "variables", ""],
         ["dependencies", kind],
@@ -262,9 +255,11 @@ export function unusedDisks({ before, after }: StoreChange): readonly Disk[] {
 export const recreatedStore = defineChange({
   code: "recreated-store",
   rank: "data",
-  summary: "a store without a disk gets a new container",
-  why: "The data is only in the container, and is deleted with it. Undoing the change does not bring it back.",
-  help: "Make a backup first, and give the store a disk.",
+  summary: "the container of a data store without a disk is recreated",
+  why:
+    "The data only exists inside the container, and will be deleted with it. " +
+    "Reverting the change won't bring it back.",
+  help: "Make a backup first, and give the data store a disk.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -282,10 +277,12 @@ export const recreatedStore = defineChange({
         );
       const change = components.find(({ replaced }) => replaced.some(losesData));
       if (change === undefined) return [];
-      const { object, message, causes, changedLabels } = describeReplacement(change);
+      const { object, causes, changedLabels } = describeReplacement(change);
       return {
         object: contentsOf(before),
-        message: `${object} has no disk and is recreated (${message})`,
+        message:
+          `${quoteObject(object)} has no disk, and will lose its data when it's ` +
+          `recreated${describeValues(change).details}`,
         changedLabels,
         causes: [...causes, ["dependencies", kind]],
         at: after.at,
@@ -297,9 +294,9 @@ export const recreatedStore = defineChange({
 const changedKey = defineChange({
   code: "changed-key",
   rank: "data",
-  summary: "the key with which MinIO encrypts objects is changed or removed",
-  why: "Objects that were encrypted with the old key cannot be read without it.",
-  help: "Keep the key.",
+  summary: "MinIO's encryption key is changed or removed",
+  why: "Objects that were encrypted with the old key can't be read without it.",
+  help: "Keep the old key.",
   source: "minio/minio, MINIO_KMS_SECRET_KEY",
   example: {
     target: "compose",
@@ -317,7 +314,7 @@ const changedKey = defineChange({
       const causes = [["dependencies", kind]] as const;
       return {
         object: kind,
-        message: `${name} changes`,
+        message: `MinIO's encryption key, ${name}, will ${now === undefined ? "be removed" : "change"}`,
         causes,
         at: now?.at,
         store: after.product,
@@ -348,9 +345,9 @@ export function findDecidingVariables(
 export const unknownData = defineChange({
   code: "unknown-data",
   rank: "data",
-  summary: "the files do not tell where the data is",
+  summary: "milvusc can't tell from the files where the data is",
   why: "The change may leave data behind, and milvusc cannot rule that out.",
-  help: "Make the files readable, or check yourself that the data stays where it is.",
+  help: "Make the missing information available to milvusc, or check for yourself that the data stays where it is.",
   source: "milvusc explain changes",
   example: {
     target: "compose",
@@ -361,7 +358,9 @@ export const unknownData = defineChange({
     ...comparison.unknown.map(
       ({ kind, before, after }): FoundChange => ({
         object: contentsOf(before),
-        message: `the location is unknown, because ${listed([...new Set([before, after].flatMap(unreadClausesOf))])}`,
+        message:
+          `milvusc can't tell where Milvus stores its ${contentsOf(before)}, ` +
+          `because ${listed([...new Set([before, after].flatMap(unreadClausesOf))])}`,
         causes: [["dependencies", kind]],
         at: after.unread[0]?.at,
         store: after.product,
@@ -370,8 +369,8 @@ export const unknownData = defineChange({
     ...findDecidingVariables(comparison, true).map((one) => ({
       ...one,
       object: "all data",
-      message: `${one.object} ${one.message}, and the .env that may set it is not here`,
-      help: "Keep the environment variable, or run `diff` on the host that has .env.",
+      message: `${one.message}, and the .env file that may set it isn't in this checkout`,
+      help: "Keep the environment variable, or run `milvusc diff` on the host that has the .env file.",
     })),
   ],
 });

@@ -2,6 +2,7 @@
  * Finds the changes after which something is deleted: rows by Milvus, a bucket's contents by the chart, or Kubernetes
  * objects by Helm, Argo CD or Flux. A tool "prunes" when it deletes the objects that have left the files.
  */
+
 import { normalizeKey } from "../../../compiler/catalog/configuration.ts";
 import { neverPruned } from "../../../compiler/emit/kubernetes/objects.ts";
 import { fieldsOf, isSame } from "../../../compiler/read/fields.ts";
@@ -10,13 +11,14 @@ import { expirationKey } from "../harmless.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
+import { about } from "../sentences.ts";
 import { isSameResolved } from "../stores.ts";
 
 const purgedBucket = defineChange({
   code: "purged-bucket",
   rank: "data",
-  summary: "the chart empties the bucket of Milvus",
-  why: "MinIO's chart deletes all objects of the bucket after each upgrade. They cannot be brought back.",
+  summary: "the Helm chart empties the bucket that Milvus uses",
+  why: "MinIO's chart will delete every object in the bucket after each `helm upgrade`. They can't be recovered.",
   help: "Remove `purge`.",
   source: "zilliztech/milvus-helm charts/minio/templates/_helper_create_bucket.txt",
   example: {
@@ -42,8 +44,12 @@ const expiredRows = defineChange({
   code: "expired-rows",
   rank: "data",
   summary: "rows expire, or expire sooner",
-  why: "Milvus deletes all older rows of each collection that has no TTL of its own. They cannot be brought back.",
-  help: "Undo the change. To expire the rows of one collection, set its property `collection.ttl.seconds`.",
+  why:
+    "Milvus will delete all older rows from every collection that doesn't have its own TTL. " +
+    "They can't be recovered.",
+  help:
+    "Revert the change. To expire rows in a single collection, " +
+    "set that collection's `collection.ttl.seconds` property.",
   source: "milvus-io/milvus configs/milvus.yaml (common.entityExpiration)",
   example: {
     target: "compose",
@@ -56,7 +62,9 @@ const expiredRows = defineChange({
     );
     if (now === undefined || isSameResolved(old, now) || lifetimeOf(now) >= lifetimeOf(old))
       return [];
-    const message = `${expirationKey} ${old === undefined ? "is set to" : "becomes"} ${now.text}`;
+    const message =
+      `rows will expire${old === undefined ? "" : " sooner"}, ` +
+      `because ${expirationKey} will be set to ${now.text}`;
     return [
       {
         object: "old rows",
@@ -77,9 +85,9 @@ export const unprotectedClaims = defineChange({
   code: "unprotected-claims",
   rank: "restart",
   needsManualStep: true,
-  summary: "PVCs will be deleted with what uses them",
-  why: "Nothing is deleted now. Later, a deletion or a rename takes the data with it.",
-  help: "Keep the old setting, unless the data may be lost.",
+  summary: "PVCs are no longer protected from deletion",
+  why: "Nothing will be deleted now, but if you later delete or rename something, its data can be deleted too.",
+  help: "Keep the old setting, unless you can afford to lose the data.",
   source: "zilliztech/milvus-operator pkg/controllers/milvus.go; kubernetes.io/docs, StatefulSet",
   example: {
     target: "operator",
@@ -128,13 +136,15 @@ function lossOf(name: string, { before, components }: Comparison): LostWithObjec
   return kind === "Deployment" || kind === "DaemonSet" ? "pods" : "other";
 }
 
+const removedFromFiles = "will be removed from the manifests";
+
 function findRemovedObjects(loss: LostWithObject) {
   return (comparison: Comparison, platform: Platform): readonly FoundChange[] => {
     const left = platform.leftovers?.(comparison.before, comparison.after) ?? [];
     return goneObjects(comparison)
       .filter((name) => lossOf(name, comparison) === loss)
       .filter((name) => !left.some(({ objects }) => objects?.includes(name)))
-      .map((object) => ({ object, message: "no longer in the files", causes: [] }));
+      .map((object) => ({ ...about(object, removedFromFiles), causes: [] }));
   };
 }
 
@@ -151,9 +161,11 @@ function exampleWithoutObject(kind: string, apiVersion: string) {
 const removedClaim = defineChange({
   code: "removed-claim",
   rank: "data",
-  summary: "a PVC, a volume or a StatefulSet leaves the files",
-  why: "Helm deletes it, and so do Argo CD and Flux if they prune. Its data may be deleted with it.",
-  help: "Keep it. If its data is saved or no longer needed, accept the change.",
+  summary: "a PVC, a volume or a StatefulSet is removed from the manifests",
+  why:
+    "Helm will delete it from the cluster, and so will Argo CD and Flux if pruning is on. " +
+    "Its data may be deleted with it.",
+  help: "Keep it in the manifests. If you've backed up its data or no longer need it, accept the change with `allow`.",
   source: pruningSources,
   example: exampleWithoutObject("PersistentVolumeClaim", "v1"),
   find: findRemovedObjects("data"),
@@ -162,8 +174,8 @@ const removedClaim = defineChange({
 const removedWorkload = defineChange({
   code: "removed-workload",
   rank: "outage",
-  summary: "another Deployment or DaemonSet leaves the files",
-  why: "Helm deletes it with its pods, and so do Argo CD and Flux if they prune.",
+  summary: "another Deployment or DaemonSet is removed from the manifests",
+  why: "Helm will delete it along with its pods, and so will Argo CD and Flux if pruning is on.",
   source: pruningSources,
   example: exampleWithoutObject("Deployment", "apps/v1"),
   find: findRemovedObjects("pods"),
@@ -172,15 +184,13 @@ const removedWorkload = defineChange({
 const removedObject = defineChange({
   code: "removed-object",
   rank: "restart",
-  summary: "any other object leaves the files",
-  why: "`kubectl apply` leaves it. Helm, Argo CD and Flux may delete it.",
+  summary: "any other object is removed from the manifests",
+  why: "`kubectl apply` will leave it in the cluster, but Helm, Argo CD and Flux may delete it.",
   source: pruningSources,
   example: exampleWithoutObject("ConfigMap", "v1"),
   find(comparison, platform) {
     const names = findRemovedObjects("other")(comparison, platform).map(({ object }) => object);
-    return names.length === 0
-      ? []
-      : [{ object: names.join(", "), message: "no longer in the files", causes: [] }];
+    return names.length === 0 ? [] : [{ ...about(names.join(", "), removedFromFiles), causes: [] }];
   },
 });
 
@@ -198,8 +208,12 @@ export const deletedDeployment = defineChange({
   code: "deleted-deployment",
   rank: "data",
   summary: "the files of a deployment are deleted",
-  why: "Flux and Argo CD uninstall it, which can delete its PVCs. Elsewhere it runs on without its files.",
-  help: "Restore the files. To delete it on purpose, allow `data-left-behind` for its path in .milvusc.yaml.",
+  why:
+    "Flux and Argo CD will uninstall the deployment, which can delete its PVCs. Without those tools, " +
+    "it will keep running with no files to manage it.",
+  help:
+    "Restore the files. If you meant to delete the deployment, " +
+    "allow `data-left-behind` for its path in .milvusc.yaml.",
   source: "fluxcd.io/flux/components/kustomize/kustomizations (prune)",
   example: {
     target: "compose",

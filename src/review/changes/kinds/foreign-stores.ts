@@ -18,6 +18,7 @@ import { currentText } from "../../../compiler/read/value.ts";
 import type { Network, Store } from "../../../compiler/read/view.ts";
 import { defineChange } from "../kind.ts";
 import { type Comparison, checksData } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 import { contentsOf } from "../stores.ts";
 
 export interface DoubtfulStore {
@@ -75,9 +76,12 @@ const source =
 export const foreignStore = defineChange({
   code: "foreign-store",
   rank: "data",
-  summary: "Milvus returns to its own store from another project's store of the same name",
-  why: "Milvus has used the other service while that ran, so its own store lacks some or all of the data.",
-  help: "Copy the data into the cluster's own store first: see `milvusc explain application`.",
+  summary:
+    "Milvus switches back to its own data store from another project's service with the same name",
+  why:
+    "Milvus used that other service whenever it was running, " +
+    "so the cluster's own data store is missing some or all of the data.",
+  help: "First copy the data into the cluster's own data store. See `milvusc explain application`.",
   source,
   example: {
     target: "compose",
@@ -90,11 +94,15 @@ export const foreignStore = defineChange({
       const { name, at } = rival.workload;
       return {
         object: contentsOf(store),
-        message: `on network ${currentText(network.name)}, "${dial.host}" is the service ${name} of ${at.source.name}`,
+        message:
+          `Milvus will stop using the host "${dial.host}" on network "${currentText(network.name)}", ` +
+          `which leads to service "${name}" in ${at.source.name}`,
         causes,
         store: store.product,
         ...(store.kind === "queue" && {
-          help: "Messages cannot be copied. Flush all collections first, or keep that queue with `external`.",
+          help:
+            "Queued messages can't be copied. Flush all collections first, " +
+            "or keep using that message queue with `external`.",
         }),
       };
     }),
@@ -105,8 +113,12 @@ export const ambiguousStore = defineChange({
   rank: "outage",
   needsManualStep: true,
   summary: "Milvus stops using a host name that a container of another project may have too",
-  why: "If a container there has or had such a name, Milvus has kept data in it. Now Milvus gets its own store.",
-  help: "Before you apply this, run `milvusc doctor`: it finds such a container, and says how to copy the data.",
+  why:
+    "If a container on that network has or had such a name, Milvus has stored data in it. After this change, " +
+    "Milvus will only use its own data store.",
+  help:
+    "Before you apply this change, run `milvusc doctor`. It looks for such a container, " +
+    "and explains how to copy the data.",
   source,
   example: { target: "compose", before: exampleProject("minio"), after: exampleProject("a-minio") },
   find(comparison) {
@@ -117,11 +129,13 @@ export const ambiguousStore = defineChange({
     const hosts = listed(unproven.map(({ dial }) => `"${dial.host}"`));
     const risk = checksData(comparison.after)
       ? ""
-      : " Without the data check, Milvus would start even if that store is empty.";
+      : " Because milvusc's startup data check is off, Milvus will start even if that data store is empty.";
     return [
       {
         object: first.dial.caller.name,
-        message: `may have found ${hosts} on the network ${currentText(first.network.name)}`,
+        message:
+          `${quoteObject(first.dial.caller.name)} may have been connecting to another project's ${hosts} ` +
+          `on the shared network "${currentText(first.network.name)}"`,
         why: `${ambiguousStore.why}${risk}`,
         causes,
       },

@@ -18,8 +18,8 @@ import { copiesOf } from "../room.ts";
 const notice = defineNotices({
   "kept-replicas": {
     effect: "none",
-    text: message`to unload the other copies, write \`copies ${"count"}\` in the block of \`querynode\`. In
-      YAML, set both ${"replicasKey"} and ${"loadKey"}`,
+    text: message`to unload the extra in-memory replicas, add \`copies ${"count"}\` to the \`querynode\` block.
+      In your own YAML, set both ${"replicasKey"} and ${"loadKey"}`,
   },
 });
 
@@ -31,8 +31,8 @@ export const movedCollections = defineChange({
   rank: "outage",
   summary: "collections are loaded into other resource groups",
   why:
-    "The coordinator moves each collection that was loaded without a number of replicas. Searches can fail until " +
-    "it is loaded there.",
+    "The coordinator will move every collection that was loaded without an explicit replica number. " +
+    "Searches may fail until the collection is loaded in its new group.",
   source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
   example: {
     target: "k8s",
@@ -46,7 +46,7 @@ export const movedCollections = defineChange({
     return [
       {
         object: "collections",
-        message: `from ${from || milvusDefaultGroup} to ${to}`,
+        message: `loaded collections will move from resource group "${from || milvusDefaultGroup}" to "${to}"`,
         causes: [["components", "mixcoord", "resourceGroup"]],
       },
     ];
@@ -56,10 +56,10 @@ export const movedCollections = defineChange({
 export const changedCopies = defineChange({
   code: "changed-copies",
   rank: "restart",
-  summary: "collections are loaded more or fewer times",
+  summary: "the number of in-memory replicas changes",
   why:
-    "The copies divide the query nodes among them, and each needs memory for all loaded data. " +
-    "With one copy, searches stop while a lost node's data is loaded again.",
+    "The query nodes are divided among the in-memory replicas, and each replica needs enough memory for all " +
+    "loaded data. With only one replica, searches stop while a failed node's data is reloaded.",
   source: "milvus-io/milvus internal/querycoordv2/load_config_watcher.go",
   example: {
     target: "k8s",
@@ -79,8 +79,8 @@ export const changedCopies = defineChange({
 
     const change =
       from === to
-        ? `${to} loaded copies, now also for clients that ask for one`
-        : `from ${from} to ${counted(to, "loaded copy", "loaded copies")}`;
+        ? `Milvus will load ${to} in-memory replicas of each collection, even if a client asks for only one`
+        : `Milvus will load ${counted(to, "in-memory replica")} of each collection instead of ${from}`;
     return [
       {
         object: "collections",
@@ -106,10 +106,10 @@ function findLackingRole({ workloads }: View, copies: number): string | undefine
 function describeLackingNodes(role: string, copies: number): FoundChange {
   return {
     object: "collections",
-    message: `one of ${copies} loaded copies has no ${role}`,
+    message: `there won't be enough ${role} nodes for ${copies} in-memory replicas`,
     rank: "outage",
-    why: "Milvus refuses to load a collection with more copies than it has nodes.",
-    help: `Run at least ${copies} replicas of ${role}, or load fewer copies.`,
+    why: "Each in-memory replica needs its own node, and Milvus refuses to load a collection otherwise.",
+    help: `Run at least ${copies} ${role} nodes, or use fewer in-memory replicas.`,
     causes: [
       ["components", role, "count"],
       ["configuration", groupKeys.replicas],
@@ -119,12 +119,15 @@ function describeLackingNodes(role: string, copies: number): FoundChange {
 
 function describeKeptCopies(after: View, from: number, to: number): FoundChange {
   const lacking = findLackingRole(after, from);
-  const kept = `those that are loaded keep their ${from} copies`;
+  const kept = `collections that are already loaded will keep their ${from} in-memory replicas`;
 
   return {
     object: "collections",
-    message: lacking ? `${kept}, but one has no ${lacking}` : kept,
-    ...(lacking && { rank: "outage", why: "Searches can fail while a copy cannot be loaded." }),
+    message: lacking ? `${kept}, but there won't be enough ${lacking} nodes for that many` : kept,
+    ...(lacking && {
+      rank: "outage",
+      why: "Searches may fail while an in-memory replica can't be loaded.",
+    }),
     caveats: [
       notice("kept-replicas", {
         count: to,
@@ -148,7 +151,7 @@ function describeRoom({ workloads }: View, copies: number): string {
   const total = nodes.reduce((sum, { count }) => sum + count, 0);
   if (copies === 1 || total < copies || nodes.some(resourceGroupOf)) return "";
 
-  return `: the data must fit ${smallestShare(total, copies)} of the ${total} query nodes`;
+  return `, so all loaded data must fit on ${smallestShare(total, copies)} of the ${total} query nodes`;
 }
 
 function loadGroupsOf(view: View): string {
@@ -165,6 +168,7 @@ export function explainLostGroup(
     workloads.flatMap(byResourceGroup).some(resourceGroupOf),
   );
   const why =
-    "The collections of this resource group cannot be searched without it. Load them into another group first.";
+    "Without these query nodes, the collections in their resource group can't be searched. " +
+    "Load them into another group first.";
   return withoutGroup(component) === "querynode" && hasGroups ? { why } : {};
 }

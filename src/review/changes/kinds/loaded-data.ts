@@ -4,10 +4,10 @@ import { defineChange } from "../kind.ts";
 export const shortHandover = defineChange({
   code: "short-handover",
   rank: "outage",
-  summary: "query or streaming nodes are replaced, and get far too little time to stop",
+  summary: "query or streaming nodes are replaced, and their grace period is far too short",
   why:
-    "A node is killed when that time ends. Searches fail until another node has loaded its data, " +
-    "also with a second copy.",
+    "Each node will be killed when its grace period ends. Searches will then fail until another node has " +
+    "loaded its data, even with a second in-memory replica.",
   source: "milvus-io/milvus internal/querynodev2/server.go; measured: milvusc explain verification",
   example: {
     target: "k8s",
@@ -25,9 +25,9 @@ export const tooLittleRoom = defineChange({
   code: "too-little-room",
   rank: "outage",
   summary:
-    "less memory, fewer query nodes or more copies leave too little room for the loaded data",
-  why: "Milvus then refuses to load it, and searches fail.",
-  help: "Keep the room, or release collections first.",
+    "the loaded data no longer fits, because of less memory, fewer query nodes or more in-memory replicas",
+  why: "Milvus will refuse to load the data, and searches will fail.",
+  help: "Keep the current amount of memory, or release some collections first.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go",
   example: { target: "k8s", before: exampleWith("32Gi"), after: exampleWith("4Gi") },
   find: () => [],

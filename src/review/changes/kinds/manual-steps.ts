@@ -1,7 +1,10 @@
 /** Changes for which applying the files is not enough, or does harm without another command. */
+
 import { findUnsafeLogStore } from "../../../compiler/catalog/stores/woodpecker-log.ts";
+import type { Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
 import { defineChange } from "../kind.ts";
+import { about, quoteObject } from "../sentences.ts";
 import { redeclaredVolume } from "./compose-volumes.ts";
 import { describeReplacement, isInterrupted } from "./outage.ts";
 
@@ -10,7 +13,9 @@ const droppedReplicas = defineChange({
   rank: "outage",
   needsManualStep: true,
   summary: "a role goes from a fixed number of replicas to a range",
-  why: "Its Deployment loses `replicas`, so Kubernetes stops all pods but one until the autoscaler acts.",
+  why:
+    "The Deployment will no longer set `replicas`, so Kubernetes will stop all but one pod until the " +
+    "autoscaler scales it up again.",
   source:
     "kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale, migrating Deployments",
   example: {
@@ -22,8 +27,7 @@ const droppedReplicas = defineChange({
     (isOtherInstallation ? [] : (platform.droppedCounts?.(before, after) ?? []))
       .filter(({ workload }) => workload.count > 1)
       .map(({ workload: { name, component, count }, help }) => ({
-        object: name,
-        message: `first drops from ${count} replicas to one replica`,
+        ...about(name, `will briefly drop from ${count} replicas to 1`),
         help,
         causes: [["components", component, "count"]],
       })),
@@ -34,7 +38,7 @@ const changedPatch = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "a `kubectl patch` in the header of the Helm values changes",
-  why: "The chart has no value for this field, so `helm upgrade` does not change it.",
+  why: "The Helm chart has no value for the patched field, so `helm upgrade` alone won't change it.",
   source: "milvusc explain helm",
   example: {
     target: "helm",
@@ -56,7 +60,8 @@ const changedPatch = defineChange({
       {
         object: "kubectl patch",
         objects: workloads.map(({ name }) => name),
-        message: isOutage ? `must run again, and stops ${namesOf(stopped)}` : "must run again",
+        message: `you'll need to run \`kubectl patch\` again${describeStop(stopped)}`,
+        ifSynced: `a patch to the Helm chart's output will change${describeStop(stopped)}`,
         rank: isOutage ? "outage" : "restart",
         replacesContainers: workloads.length > 0,
         help,
@@ -66,13 +71,21 @@ const changedPatch = defineChange({
   },
 });
 
+function describeStop(stopped: readonly Workload[]): string {
+  return stopped.length === 0
+    ? ""
+    : `, which will stop ${quoteObject(namesOf(stopped))} for a while`;
+}
+
 const unsafeStoreRestart = defineChange({
   code: "unsafe-store-restart",
   rank: "outage",
   needsManualStep: true,
-  summary: "the members of the object store with Woodpecker's log restart in turn",
-  why: "Meanwhile the store can deny objects that it has, and Woodpecker then drops acknowledged rows.",
-  help: "Stop the cluster first, as `milvusc destroy` does: see `milvusc explain drain`.",
+  summary: "the object store that contains Woodpecker's write-ahead log has a rolling restart",
+  why:
+    "During the restart, the object store can report existing objects as missing, " +
+    "and Woodpecker then drops rows that it has already acknowledged.",
+  help: "Stop the cluster first, for example with `milvusc destroy`. See `milvusc explain drain`.",
   source: "milvusc explain unsafe-woodpecker-store",
   example: {
     target: "k8s",
@@ -90,9 +103,12 @@ const unsafeStoreRestart = defineChange({
       .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
       .map((change) => ({
         ...describeReplacement(change),
-        message: "its members restart in turn under Woodpecker's log",
+        ...about(
+          namesOf(change.replaced),
+          "will restart one replica at a time while Woodpecker writes its log there",
+        ),
         shownValues: [],
-        consequence: "restarted in turn under Woodpecker's log",
+        consequence: undefined,
       }));
   },
 });

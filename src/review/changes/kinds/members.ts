@@ -5,16 +5,19 @@
  * If the new replicas join the old ones, `compare` counts the store as kept, and `addedMembers` reports the change.
  * Any other resizing puts data at risk: data.ts reports it, with the explanation from `resizingRisk`.
  */
+
 import { defineChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
-import { isResized } from "../stores.ts";
+import { about } from "../sentences.ts";
+import { isResized, replicaWord } from "../stores.ts";
 
 /** The products whose new replicas can join the old ones, and what to expect when they do. */
 const effectOfGrowth: Readonly<Record<string, string>> = {
-  etcd: "The old members keep their PVCs. If several new members fail to join, etcd can lose its quorum.",
-  kafka: "The old brokers keep their PVCs and their topics. Only new topics use the new brokers.",
+  etcd: "The existing members will keep their PVCs. If several new members fail to join, etcd may lose its quorum.",
+  kafka:
+    "The existing brokers will keep their PVCs and topics. Only new topics will use the new brokers.",
   pulsar:
-    "The old bookies keep their PVCs and their ledgers. Only new ledgers use the new bookies.",
+    "The existing bookies will keep their PVCs and ledgers. Only new ledgers will use the new bookies.",
 };
 
 /** Why a resizing that is not safe puts the data at risk. Undefined if the store changes in any other way. */
@@ -25,17 +28,23 @@ export function resizingRisk(
   if (!Object.hasOwn(effectOfGrowth, oldStore.product)) return undefined;
   if (!isResized(oldStore, newStore, oldView, newView)) return undefined;
   if (newStore.members < oldStore.members)
-    return "The PVCs stay, but what only the removed replicas have is lost to Milvus, and the rest may have no quorum.";
+    return (
+      "The PVCs will be kept, but Milvus will lose any data that only the removed replicas have, " +
+      "and the remaining replicas may lose their quorum."
+    );
   // Of these products, only an etcd with one member cannot grow: see `isGrown`.
-  return "The old PVC stays, but new members do not join a single etcd, and Milvus may be sent to an empty one.";
+  return (
+    "The old PVC will be kept, but new members can't join a single-member etcd, " +
+    "so Milvus may be connected to an empty one."
+  );
 }
 
 export const addedMembers = defineChange({
   code: "added-members",
   rank: "outage",
   needsManualStep: true,
-  summary: "a chart adds replicas to a store",
-  why: "The old replicas keep their PVCs.",
+  summary: "a Helm chart adds replicas to a data store",
+  why: "The existing replicas will keep their PVCs.",
   help: "Make a backup first. Add one replica at a time, and wait until it is ready.",
   source: "milvus.io/docs/scale-dependencies.md; bitnami/charts#14393",
   example: {
@@ -47,8 +56,10 @@ export const addedMembers = defineChange({
     kept
       .filter(({ before, after }) => before.members < after.members)
       .map(({ kind, before, after }) => ({
-        object: after.product,
-        message: `from ${before.members} to ${after.members} members`,
+        ...about(
+          after.product,
+          `will be scaled from ${before.members} to ${after.members} ${replicaWord(after)}s`,
+        ),
         why: effectOfGrowth[after.product] as string,
         causes: [["dependencies", kind, "members"]],
         at: after.at,

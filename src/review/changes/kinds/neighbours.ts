@@ -22,7 +22,7 @@ function dataMountsOf({ mounts }: Workload): readonly Mount[] {
 
 function describeMount({ kind, source }: Mount, folder = ""): string {
   const text = currentText(source);
-  return `the ${kind} ${kind === "folder" && text.startsWith(".") ? normalPath(folder + text) : text}`;
+  return `the ${kind} "${kind === "folder" && text.startsWith(".") ? normalPath(folder + text) : text}"`;
 }
 
 /**
@@ -37,8 +37,8 @@ export function relocatedNeighbourData(
   const [from, to] = [before, after].map(({ place }) => currentText(place.project));
   const statements = listed(keep.map((path) => `\`${printPath(path)}\``));
   const helpForProgram =
-    `Keep the project with ${statements}. If the service already runs in the project ${to}, ` +
-    `write \`name: ${to}\` into the override file. That also renames the volumes of other checkouts.`;
+    `Keep the old project name with ${statements}. If the service already runs in project ` +
+    `"${to}", add \`name: ${to}\` to the override file instead. That also renames the volumes in other checkouts.`;
   return before.neighbours.flatMap((old) => {
     const now = after.neighbours.find(({ name }) => name === old.name);
     return dataMountsOf(old).flatMap((mount) => {
@@ -48,7 +48,7 @@ export function relocatedNeighbourData(
         other && describeMount(other, after.folder),
       ];
       if (next === undefined || one === next) return [];
-      const message = `${one} becomes ${next}`;
+      const message = `your service "${old.name}" will use ${next} instead of ${one}`;
       return {
         object: `data of ${old.name}`,
         message,
@@ -71,12 +71,15 @@ export function orphanedNeighbourData(
     if (mount === undefined || stays) return [];
     return {
       object: `data of ${one.name}`,
-      message: `${before.files[0]?.source.name} would be ${fate}, and nothing would use ${describeMount(mount)}`,
-      why: `Compose would no longer start ${one.name}.`,
+      message:
+        `${before.files[0]?.source.name} will be ` +
+        `${fate === "hidden" ? "ignored in favor of the generated file" : "overwritten"}, ` +
+        `so nothing will use ${describeMount(mount)}`,
+      why: `Compose will no longer start your service "${one.name}", which keeps its data there.`,
       help:
         before.mode === undefined
-          ? "Add Milvus to the application as shown below."
-          : "Move the application's services to compose.override.yaml first.",
+          ? "Add Milvus to your application as shown below."
+          : "First move your application's services to compose.override.yaml.",
       causes: [[]],
     };
   });
@@ -114,12 +117,16 @@ export function clashesWithApplication(
       if (!isNew(one.name) && volume === undefined) return [];
       return {
         object: `data of ${one.name}`,
-        message: `the cluster has a ${isNew(one.name) ? `service ${one.name}` : `volume ${volume}`} too`,
-        why: "In one project, Compose takes the two for the same.",
+        message:
+          "your application and the cluster will both have " +
+          `${isNew(one.name) ? `a service named "${one.name}"` : `a volume named "${volume}"`}`,
+        why:
+          "Because they're in the same project, Compose will treat the two as one, " +
+          `which puts the data of "${one.name}" at risk.`,
         help:
           volume === undefined
-            ? "Give the cluster's service another name with `service-name` in `target compose`."
-            : "Give Milvus a project of its own, and `join` the network of the application.",
+            ? "Rename the cluster's service with `service-name` in `target compose`."
+            : "Give Milvus its own Compose project, and connect it to your application's network with `join`.",
         causes,
       };
     });
@@ -140,9 +147,11 @@ function findMovedIdleMilvus(before: View, after: View): readonly FoundChange[] 
       if (changed.length === 0) return [];
       return {
         object: `data of ${old.name}`,
-        message: `${listed(changed)} changed`,
-        why: "This Milvus seems not to run now. If it has run, it may not find its data again.",
-        help: "Undo the change.",
+        message:
+          `the Milvus service "${old.name}" will look for its data elsewhere, ` +
+          `because of a change to ${listed(changed)}`,
+        why: "This Milvus instance doesn't seem to be running now. If it has ever run, it may not find its data again.",
+        help: "Revert the change.",
         at: now.at,
         causes: [],
       };
@@ -170,8 +179,8 @@ export const movedNeighbour = defineChange({
   code: "moved-neighbour",
   rank: "data",
   summary: "another service of the project loses its volume",
-  why: "The service starts empty. Its data stays in the old location.",
-  help: "Keep the project and the folder. Or give the service a volume with a fixed `name`, or an absolute folder.",
+  why: "The service will start empty, and its data will stay in the old location.",
+  help: "Keep the old project name and folder, or give the service a volume with a fixed `name` or an absolute path.",
   source: "docs.docker.com/compose/how-tos/project-name",
   example: { target: "compose", before: exampleProject("a"), after: exampleProject("b") },
   // Only a new project or folder is reported. Any other change of an application's volume was written on purpose.

@@ -4,6 +4,7 @@
  * files start a second cluster under another name, so the running one is not interrupted.
  */
 
+import { counted } from "../../../base/text/lists.ts";
 import { isTrue } from "../../../compiler/catalog/keys/values.ts";
 import { withoutGroup } from "../../../compiler/catalog/milvus/groups.ts";
 import { roleNames } from "../../../compiler/catalog/products.ts";
@@ -18,8 +19,10 @@ import { type ComponentChange, changedReplicaCounts, namesOf } from "../componen
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
+import { about, quoteObject } from "../sentences.ts";
 import { causesOf } from "./causes.ts";
 import { explainLostGroup, movedCollections } from "./groups.ts";
+import { describeValues } from "./restart-values.ts";
 import { changedStoreLogin } from "./store-logins.ts";
 import { unmergedRoles } from "./versions.ts";
 
@@ -64,44 +67,26 @@ function canOverlap(old: Workload, now: Workload, view: View): boolean {
 export function describeReplacement(change: ComponentChange): FoundChange {
   const { name, replaced, what, after, values = [] } = change;
   const labels = [...new Set([...values.flatMap((value) => value.labels), ...what])];
+  const { details, shownValues } = describeValues(change);
+  const subject = quoteObject(namesOf(replaced));
   return {
     object: namesOf(replaced),
     objects: replaced.map(({ name }) => name),
     component: name,
-    ...describeValues(change),
+    message: `${subject} will restart${details && ` with new settings${details}`}`,
+    shownValues,
     changedLabels: labels,
-    consequence: "restarted",
+    consequence: `${subject} will restart`,
     causes: [...values.flatMap(({ causes = [] }) => causes), ...causesOf(name, labels)],
     at: values.find(({ at }) => at !== undefined)?.at ?? after[0]?.at,
   };
-}
-
-/** Returns a clause such as `memory 8Gi -> 16Gi, mounts changed`, and the values that fit into it. */
-function describeValues({
-  what,
-  values = [],
-}: ComponentChange): Pick<FoundChange, "message" | "shownValues"> {
-  const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
-  const named = [
-    ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
-    ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
-  ];
-
-  const all = [...shown, ...named];
-  if (all.length === 0) return { message: "replaced" };
-  if (all.length > 4)
-    return {
-      message: `${all.slice(0, 3).join(", ")} and ${all.length - 3} more changed`,
-      shownValues: shown.slice(0, 3),
-    };
-  return { message: all.join(", ") + (named.length > 0 ? " changed" : ""), shownValues: shown };
 }
 
 const replacedTogether = defineChange({
   code: "replaced-together",
   rank: "outage",
   summary: "all containers of a component are replaced at the same time",
-  why: "Requests fail or return partial results until the new containers are ready.",
+  why: "Requests will fail or return partial results until the new containers are ready.",
   source: "measured: milvusc explain verification; docker/compose pkg/compose/hash.go @5.3.1",
   example: {
     target: "compose",
@@ -130,7 +115,9 @@ function seaweedUpdateReason({
   const loss = old?.product === "seaweedfs" && seaweedLossOf(old.image?.text ?? "");
   if (!loss || seaweedLossOf(now?.image?.text ?? "")) return {};
   return {
-    why: `SeaweedFS restarts with its data, and requests fail until it is ready. Its old release ${loss}.`,
+    why:
+      "SeaweedFS will keep its data, but requests will fail until it's ready again. " +
+      `It's being updated because its old version ${loss}.`,
     causes: [
       ["components", name, "image"],
       ["components", name],
@@ -141,15 +128,15 @@ function seaweedUpdateReason({
 /** On Kubernetes, a coordinator with a standby is replaced without an outage. */
 function standbyAdvice({ name, after }: ComponentChange, { place }: View): Partial<FoundChange> {
   if (place.namespace === undefined || !name.endsWith("coord") || after[0]?.count !== 1) return {};
-  return { helpForProgram: `To replace it without an outage, give it a standby: \`${name} x2\`.` };
+  return { helpForProgram: `To avoid this outage, run a standby coordinator with \`${name} x2\`.` };
 }
 
 const removedComponent = defineChange({
   code: "removed-component",
   rank: "outage",
   summary: "a running component is no longer in the files",
-  why: "Milvus may not answer while other components take over.",
-  help: "The old component runs until you remove it. Remove it in the same step.",
+  why: "Milvus may be unavailable while other components take over.",
+  help: "The old component will keep running until you remove it, so remove it when you apply this change.",
   source:
     "docs.docker.com/reference/cli/docker/compose/up (--remove-orphans); kubectl apply --prune",
   example: {
@@ -174,8 +161,7 @@ export function findRemovedComponents(
   const gone = components.filter((one) => one.after.length === 0 && one.isOptional === isOptional);
   const recipe = old.mode === after.mode ? [] : ["See `milvusc explain moving-data`."];
   return gone.map(({ name, before }) => ({
-    object: namesOf(before),
-    message: "no longer part of the deployment",
+    ...about(namesOf(before), "will be removed from the deployment"),
     ...explainLostGroup(name, old, after),
     help: [platform.removalAdvice(after, before), ...recipe].join(" "),
     causes: isOptional ? [] : [["components", name], ["mode"]],
@@ -186,8 +172,8 @@ const movedAddress = defineChange({
   code: "moved-address",
   rank: "outage",
   summary: "clients must connect to another address or port",
-  why: "Clients that use the old address cannot connect any more.",
-  help: "Change the clients at the same time.",
+  why: "Clients that use the old address won't be able to connect.",
+  help: "Update your clients at the same time.",
   source: "measured: milvusc explain verification",
   example: {
     target: "k8s",
@@ -201,7 +187,7 @@ const movedAddress = defineChange({
           .filter((address) => !isStillPublished(address, after))
           .map((address) => ({
             object: address,
-            message: "no longer published",
+            message: `the address "${address}" will no longer be exposed`,
             causes: [["publications", ""]],
           })),
 });
@@ -220,10 +206,12 @@ const changedLogin = defineChange({
   code: "changed-login",
   rank: "outage",
   summary: "authentication for clients is turned on or off",
-  why: "With authorization on, clients must log in; with it off, anyone has full access.",
+  why:
+    "With authentication on, clients that don't log in are rejected. With it off, " +
+    "anyone who can connect has full access.",
   help:
-    "Update the clients first. The `root` password dates from the first start (default `Milvus`): " +
-    "see `milvusc explain passwords`.",
+    "Update your clients first. The root password was set when Milvus first started (`Milvus` by default). " +
+    "See `milvusc explain passwords`.",
   source: "measured: milvusc explain verification; milvus.io/docs/authenticate.md",
   example: {
     target: "k8s",
@@ -248,8 +236,8 @@ const changedEncryption = defineChange({
   code: "changed-encryption",
   rank: "outage",
   summary: "clients must connect with TLS, or without it",
-  why: "Clients with the old TLS settings cannot connect.",
-  help: "Change the clients at the same time.",
+  why: "Clients that still use the old TLS settings won't be able to connect.",
+  help: "Update your clients at the same time.",
   source: "milvus.io/docs/tls.md",
   example: {
     target: "compose",
@@ -272,7 +260,10 @@ function findSwitchedSetting(
   };
   const [old, now] = [stateIn(before), stateIn(after)];
   if (isOtherInstallation || old === now) return [];
-  const message = now === "" ? "no longer required" : old === "" ? "now required" : "changed";
+  const subject = object === "logins" ? "authentication" : object;
+  const message =
+    `${subject} will ` +
+    `${now === "" ? "be turned off" : old === "" ? "be turned on" : "change to a different mode"}`;
   return [{ object, message, causes: [cause], at: settingOf(after, key)?.at }];
 }
 
@@ -281,8 +272,8 @@ const movedSegments = defineChange({
   rank: "outage",
   summary: "query nodes are removed",
   why:
-    "The other query nodes must load the segments of the removed ones. Meanwhile, searches can fail or miss " +
-    "rows.",
+    "The remaining query nodes will have to load the data of the removed ones. Until they have, " +
+    "searches may fail or miss rows.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -296,7 +287,7 @@ const stoppedRole = defineChange({
   code: "stopped-role",
   rank: "outage",
   summary: "a role that Milvus needs is scaled to zero",
-  why: "Requests that need this role fail until it has a replica again.",
+  why: "Requests that need this component will fail until you scale it up again.",
   source: "milvus.io/docs/architecture_overview.md",
   example: {
     target: "helm",
@@ -310,8 +301,10 @@ const stalledSearches = defineChange({
   code: "stalled-searches",
   rank: "outage",
   summary: "the proxies of Milvus 2.3 are replaced one by one",
-  why: "On Milvus 2.3, searches stall for about 20 seconds for each replaced proxy, although the others keep running.",
-  help: "Let clients retry.",
+  why:
+    "On Milvus 2.3, searches stall for about 20 seconds each time a proxy is replaced, " +
+    "even though the other proxies keep running.",
+  help: "Make sure that your clients retry.",
   source: "measured with Milvus 2.3.5: milvusc explain changes",
   example: {
     target: "k8s",
@@ -324,9 +317,9 @@ const stalledSearches = defineChange({
       .filter((change) => change.after.length > 0 && !isInterrupted(change, comparison))
       .map((change) => ({
         ...describeReplacement(change),
-        message: "searches stall while it is replaced",
+        message: "searches will stall while the proxies restart",
         shownValues: [],
-        consequence: "searches stall",
+        consequence: undefined,
       })),
 });
 
@@ -370,8 +363,7 @@ export function findScaledRoles(
     return ([...roleNames, ...scalableParts].includes(role) ? changedReplicaCounts(change) : [])
       .filter(({ from, to }) => shouldReport({ role, isStopped, from, to }))
       .map(({ object, from, to }) => ({
-        object,
-        message: `from ${from} to ${to} replicas`,
+        ...about(object, `will be scaled from ${from} to ${counted(to, "replica")}`),
         causes: [["components", change.name, "count"]] as const,
         at: change.after.find(({ name }) => name === object)?.countAt,
       }));

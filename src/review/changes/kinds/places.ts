@@ -12,6 +12,7 @@ import { namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { type Comparison, placeNames } from "../pair.ts";
 import type { Platform } from "../platform.ts";
+import { quoteObject } from "../sentences.ts";
 import { contentsOf, isSameResolved, shownValue, withoutFileValues } from "../stores.ts";
 import { variablesOf } from "../variables.ts";
 import { findDecidingVariables, unusedDisks } from "./data.ts";
@@ -32,12 +33,12 @@ function sharesData({ before, after, kept }: Comparison): boolean {
 
 /** Says what differs between the places, and how to keep the old one. */
 function describeOtherPlace({ before, after }: Comparison, platform: Platform): FoundChange {
-  const about = { object: "all data", causes: [["targets", after.target, ""], []] as const };
+  const found = { object: "all data", causes: [["targets", after.target, ""], []] as const };
   if (before.target !== after.target)
     return {
-      ...about,
-      message: `target ${before.target} becomes ${after.target}`,
-      help: "Keep the target. For a second, separate cluster, build into another folder.",
+      ...found,
+      message: `the target will change from ${before.target} to ${after.target}`,
+      help: "Keep the old target. If you want a second, separate cluster, build it into a different folder.",
     };
   const changed = placeNames.flatMap((name) => {
     const [old, now] = [before.place[name], after.place[name]];
@@ -48,17 +49,18 @@ function describeOtherPlace({ before, after }: Comparison, platform: Platform): 
     .map(({ name }) => name);
   if (unnamed.length > 0)
     return {
-      ...about,
-      message: `the ${listed(unnamed)} of one side is unknown`,
-      why: "If it is another one, the new files start a second, empty cluster.",
-      help: `Compare with \`milvusc diff OLD NEW ${unnamed.map((name) => `--${name} NAME`).join(" ")}\`.`,
+      ...found,
+      message: `milvusc can't tell whether the old and the new files use the same ${listed(unnamed)}`,
+      why: "If they don't, the new files will start a second, empty cluster.",
+      help: `To tell milvusc, run \`milvusc diff OLD NEW ${unnamed.map((name) => `--${name} NAME`).join(" ")}\`.`,
     };
   const statements = platform.keepPlace(before).map((path) => `\`${printPath(path)}\``);
   return {
-    ...about,
+    ...found,
     message: listed(
       changed.map(
-        ({ name, old, now }) => `${name} ${shownValue(old, now)} becomes ${shownValue(now, old)}`,
+        ({ name, old, now }) =>
+          `the ${name} name will change from "${shownValue(old, now)}" to "${shownValue(now, old)}"`,
       ),
     ),
     at: changed[0]?.now.at,
@@ -77,8 +79,10 @@ function isUnnamed(value: Value): boolean {
 const renamedCluster = defineChange({
   code: "renamed-cluster",
   rank: "data",
-  summary: "the cluster starts under another project, namespace, release or target",
-  why: "The new files start a second, empty cluster. The old one keeps running, with the data.",
+  summary: "the cluster's project, namespace, release or target changes",
+  why:
+    "The new files will start a second, empty cluster. The old cluster will keep running, " +
+    "and your data will stay there.",
   help: "Keep the old name.",
   source: "measured: milvusc explain verification",
   example: {
@@ -96,8 +100,10 @@ export const sharedData = defineChange({
   code: "shared-data",
   rank: "data",
   summary: "a second cluster starts on the data of the first",
-  why: "The old cluster keeps running, so two clusters would share the same data and damage it.",
-  help: "Keep the old name. Or accept the change, and remove the old cluster's containers or pods before you apply it.",
+  why: "The old cluster will keep running, so two clusters will write to the same data and damage it.",
+  help:
+    "Keep the old name. Or accept the change with `allow`, " +
+    "and remove the old cluster's containers or pods before you apply it.",
   source: "milvus.io/docs/configure_etcd.md (etcd.rootPath)",
   example: {
     target: "compose",
@@ -107,16 +113,18 @@ export const sharedData = defineChange({
   find(comparison, platform) {
     if (!comparison.isOtherInstallation || !sharesData(comparison)) return [];
     const { message, causes, at } = describeOtherPlace(comparison, platform);
-    return [{ object: "all data", message: `${message}, with the same data`, causes, at }];
+    return [
+      { object: "all data", message: `${message}, but the location of the data won't`, causes, at },
+    ];
   },
 });
 
 const changedIdentity = defineChange({
   code: "changed-identity",
   rank: "data",
-  summary: "Kafka or Pulsar gets another cluster name for the same disks",
-  why: "The store has written the old identity on its disks, and does not work with another.",
-  help: "Keep the old identity.",
+  summary: "Kafka or Pulsar is given a different cluster name for the same disks",
+  why: "The message queue has saved its old cluster ID or name on its disks, and won't work with a different one.",
+  help: "Keep the old cluster ID or name.",
   source: "kafka.apache.org/documentation/#kraft_nodes; pulsar.apache.org/docs/deploy-bare-metal",
   example: {
     target: "compose",
@@ -134,7 +142,7 @@ const changedIdentity = defineChange({
         object: contentsOf(before),
         message: describeNewIdentity(withoutFileValues(before, old), withoutFileValues(after, now)),
         ...(old.cluster !== now.cluster && {
-          helpForProgram: `Keep it with \`cluster-name ${old.cluster}\` in the block of \`storage ${after.product}\`.`,
+          helpForProgram: `To keep it, add \`cluster-name ${old.cluster}\` to the \`storage ${after.product}\` block.`,
         }),
         causes: [["dependencies", kind]],
         at: after.identity?.at,
@@ -147,9 +155,9 @@ const changedSelector = defineChange({
   rank: "data",
   summary: "the labels that select the pods change",
   why:
-    "Kubernetes rejects the new selectors of the workloads, but accepts those of the Services. The Services would " +
-    "select no pod, so Milvus would not reach its stores.",
-  help: "Keep the name of the cluster, which is part of the labels.",
+    "Kubernetes will reject the workloads' new selectors, but accept those of the Services. " +
+    "The Services will then match no pods, so Milvus won't reach its data stores.",
+  help: "Keep the old cluster name, which is part of these labels.",
   source: "kubernetes/kubernetes pkg/apis/apps/validation/validation.go",
   example: {
     target: "k8s",
@@ -163,7 +171,11 @@ const changedSelector = defineChange({
     });
     if (isOtherInstallation || changed.length === 0) return [];
     return [
-      { object: "all data", message: `the selectors of ${namesOf(changed)} change`, causes: [[]] },
+      {
+        object: "all data",
+        message: `the label selectors of ${quoteObject(namesOf(changed))} will change`,
+        causes: [[]],
+      },
     ];
   },
 });
@@ -171,11 +183,13 @@ const changedSelector = defineChange({
 const prunedNamespace = defineChange({
   code: "pruned-namespace",
   rank: "data",
-  summary: "a Namespace leaves the files",
+  summary: "a Namespace is removed from the manifests",
   why:
     "`kubectl apply --prune` would delete the namespace with all its PVCs. So would Argo CD and Flux, unless the " +
     "Namespace already has the annotations that protect it from pruning.",
-  help: "Keep the Namespace in the files. If you're sure that nothing prunes it, accept the change.",
+  help:
+    "Keep the Namespace in the manifests. If you're sure that nothing will prune it, " +
+    "accept the change with `allow`.",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options",
   example: {
     target: "k8s",
@@ -187,7 +201,11 @@ const prunedNamespace = defineChange({
       if (fieldsOf(object).kind !== "Namespace" || Object.hasOwn(after.others, name)) return [];
 
       const causes = [["targets", after.target, "namespace"]] as const;
-      return { object: "all data", message: `${name} is no longer in the files`, causes };
+      return {
+        object: "all data",
+        message: `${quoteObject(name)} will be removed from the manifests`,
+        causes,
+      };
     }),
 });
 
@@ -201,9 +219,11 @@ function exampleDeployment(): string {
 const movedFiles = defineChange({
   code: "moved-files",
   rank: "data",
-  summary: "the files move to another folder, without the files that belong to them",
-  why: "The cluster would start without these settings, which can decide where its data is.",
-  help: "Copy them to the new folder first. Or keep the folder: build each cluster and target with its own --out.",
+  summary: "the generated files move to another folder, without the files that they depend on",
+  why: "The cluster will start without the settings in those files, which can determine where its data is stored.",
+  help:
+    "Copy those files to the new folder first. Or keep the old folder, " +
+    "by building each cluster and target with its own --out.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -225,7 +245,9 @@ const movedFiles = defineChange({
     const left = [...new Set([...needed, ...(before.companions ?? [])])].filter(
       (name) => !after.companions?.includes(name),
     );
-    const message = `the files move from ./${before.folder} to ./${after.folder}, away from ${listed(left)}`;
+    const message =
+      `the generated files will move from ./${before.folder} to ./${after.folder}, ` +
+      `leaving ${listed(left)} behind`;
     return left.length === 0 ? [] : [{ object: "all data", message, causes: [[]] }];
   },
 });
@@ -235,7 +257,9 @@ const variablePlace = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "the location of the data depends on an environment variable",
-  why: "The location is the same with .env and the defaults. With another value, Milvus would not find its data.",
+  why:
+    "With the values in .env and the defaults, the location stays the same. " +
+    "If the variable has a different value, Milvus won't find its data.",
   help: "Check the environment variable on the host that runs the cluster.",
   source: "docs.docker.com/compose/how-tos/environment-variables/variable-interpolation",
   example: {
@@ -248,8 +272,8 @@ const variablePlace = defineChange({
       ...one,
       ...(comparison.after.missingEnv && {
         why:
-          "The location is the same with the defaults, but no .env was found. " +
-          "One that sets the variable may move it.",
+          "With the default values, the location stays the same. But milvusc found no .env file, " +
+          "and one that sets this variable could change the location.",
       }),
     })),
 });
@@ -267,5 +291,5 @@ export const placeChanges = [
 function describeNewIdentity(before: Store, after: Store): string {
   const [old, now] = [before, after].map(({ identity }) => identity?.text ?? "its default");
   const cause = old === now ? `with ${now}` : `from ${old} to ${now}`;
-  return `the identity of ${after.product} changes ${cause}`;
+  return `the cluster ID or name that ${after.product} uses will change ${cause}`;
 }

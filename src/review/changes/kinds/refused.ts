@@ -1,5 +1,7 @@
 /** Changes that Kubernetes or a server rejects: the old definition stays, and may not fit the rest of the change. */
+
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
+import { listed } from "../../../base/text/lists.ts";
 import { gitOpsToolIn } from "../../../compiler/model/gitops.ts";
 import type { IrPath } from "../../../compiler/model/origins.ts";
 import { changedPaths, fieldsOf, isSame } from "../../../compiler/read/fields.ts";
@@ -11,6 +13,7 @@ import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
+import { about, quoteObject } from "../sentences.ts";
 import { claimedBytes, isSameResolved } from "../stores.ts";
 
 const notice = defineNotices({
@@ -19,11 +22,12 @@ const notice = defineNotices({
 });
 
 const mixedDataHelp =
-  "Do not delete the object to force the change: old and new data would be mixed.";
+  "Don't delete the object to force the change, because that would mix old and new data.";
 
 function chooseGrowthHelp({ files }: View): string {
   return gitOpsToolIn(files)
-    ? "Merge first. Then resize the PVCs, and delete the StatefulSet without its pods: see `milvusc explain disks`."
+    ? "Merge this change first. Then resize the PVCs, and delete the StatefulSet while keeping its pods. " +
+        "See `milvusc explain disks`."
     : "Run `milvusc apply`, which resizes the PVCs while the pods run. For GitOps, see `milvusc explain disks`.";
 }
 
@@ -38,8 +42,8 @@ const immutableField = defineChange({
   code: "immutable-field",
   rank: "refused",
   summary: "Kubernetes does not allow changes of this field",
-  why: "Kubernetes rejects this object but updates the others, so the change is only partly applied.",
-  help: "Undo the change.",
+  why: "Kubernetes will reject this object but update the others, so the change will only be partly applied.",
+  help: "Revert the change.",
   source:
     "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: milvusc explain verification",
   example: {
@@ -63,11 +67,10 @@ function changedImmutableObjects({ before, after }: Comparison): readonly FoundC
     .filter(([name, object]) => isImmutable(object) && Object.hasOwn(after.others, name))
     .filter(([name, object]) => !isSame(fieldsOf(object).data, fieldsOf(after.others[name]).data))
     .map(([name]) => ({
-      object: name,
-      message: "cannot change",
+      ...about(name, "can't be changed once created (`immutable: true`)"),
       help:
-        "Undo the change, or copy the data first. The object records where the data is, so that Milvus does not " +
-        "start without it.",
+        "Revert the change, or copy the data first. This object records where the data is stored, " +
+        "so that Milvus won't start without its data.",
       causes: storeKinds.map((kind) => ["dependencies", kind, "members"] as const),
     }));
 }
@@ -102,8 +105,9 @@ function changedImmutableFields(
         claimFields: changesOnlyClaims && !isStoreReplaced ? claimFields : undefined,
         ...(onlyGrows && { helpForProgram: chooseGrowthHelp(after) }),
         message: changesOnlySize
-          ? "the size of its PVCs cannot change in place"
-          : `${[...new Set(fields.map(([first]) => first))].join(", ")} cannot change`,
+          ? `Kubernetes doesn't allow changing the PVC size in the existing ${quoteObject(name)}`
+          : `Kubernetes doesn't allow changing ${listed([...new Set(fields.map(([first]) => `\`${first}\``))])} ` +
+            `in the existing ${quoteObject(name)}`,
         help: isStoreReplaced
           ? mixedDataHelp
           : helpForImmutableField(old, now, fields, after, platform),
@@ -166,14 +170,16 @@ function helpForImmutableField(
   const growth = claimedBytes([now]) - claimedBytes([old]);
   const recipe = growth === 0 ? "" : " See `milvusc explain disks`.";
   if (growth < 0)
-    return `A PVC cannot shrink. Undo the change, or copy the data into a new PVC.${recipe}`;
+    return `A PVC can't shrink. Revert the change, or copy the data into a new PVC.${recipe}`;
   if (fields.flat().some((name) => /^(?:selector$|storageClass|accessMode)/.test(name)))
-    return "Undo the change.";
+    return "Revert the change.";
   const whyNotRecreated = platform.whyNotRecreated?.(view, old);
-  if (whyNotRecreated !== undefined) return `Undo the change. ${whyNotRecreated}`;
+  if (whyNotRecreated !== undefined) return `Revert the change. ${whyNotRecreated}`;
   const recreate = platform.recreate?.(view, [old]) ?? [];
   const first =
-    growth > 0 ? "Resize the PVCs, if their storage class allows it. Then" : "Undo the change. Or";
+    growth > 0
+      ? "Resize the PVCs, if their storage class allows it. Then"
+      : "Revert the change. Or";
   const step =
     recreate.length > 0
       ? `run \`${recreate.join(" && ")}\``
@@ -185,9 +191,11 @@ const firstStartSetting = defineChange({
   code: "first-start-setting",
   rank: "refused",
   needsManualStep: true,
-  summary: "a setting changes that counts only at the first start",
-  why: "`root` keeps the password of the first start, which is `Milvus` unless one was set then.",
-  help: "Change it in Milvus too. `milvusc explain passwords` shows how, also if you have forgotten it.",
+  summary: "a setting changes that Milvus only uses the first time it starts",
+  why: "The `root` user will keep its current password, which is `Milvus` unless a different one was set.",
+  help:
+    "Change the password in the running Milvus too. `milvusc explain passwords` shows how, " +
+    "even if you've forgotten the current one.",
   source: "milvus-io/milvus#45395; internal/rootcoord, InitCredential",
   example: {
     target: "compose",
@@ -204,7 +212,13 @@ const firstStartSetting = defineChange({
       ["configuration", key],
     ] as const;
     return [
-      { object: "password of root", message: "counts only at the first start", causes, at: now.at },
+      {
+        object: "password of root",
+        message:
+          "the root password won't change, because Milvus only uses this setting the first time it starts",
+        causes,
+        at: now.at,
+      },
     ];
   },
 });
@@ -212,9 +226,11 @@ const firstStartSetting = defineChange({
 const missingSecret = defineChange({
   code: "missing-secret",
   rank: "refused",
-  summary: "an environment variable or a Secret must exist before the start",
-  why: "The new containers cannot start without it.",
-  help: "Set the variable or create the Secret first. The comments at the top of the files say how.",
+  summary: "an environment variable or a Secret must exist before startup",
+  why: "The new containers won't start without it.",
+  help:
+    "Set the variable or create the Secret before you apply this change. " +
+    "The comments at the top of the generated files explain how.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -224,16 +240,21 @@ const missingSecret = defineChange({
   find: (comparison) => [...findNewRequirements(comparison), ...findNewSecretFiles(comparison)],
 });
 
+const mustExist = "must exist before you apply this change";
+
 function findNewRequirements({ before, after }: Comparison): readonly FoundChange[] {
   return after.required
     .filter((name) => !before.required.includes(name))
     .map((name) => ({
       object: name,
-      message: after.place.namespace === undefined ? "must be set" : "must exist",
+      message:
+        after.place.namespace === undefined
+          ? `you'll need to set the variable ${name}`
+          : about(name, mustExist).message,
       causes: secretsBehind(name).map((secret) => ["secrets", secret] as const),
       ...(isOptionalSecret(name, after) && {
         rank: "restart",
-        why: "The containers start without it, but an Ingress has no certificate until then.",
+        why: "The containers will start without it, but an Ingress won't have a certificate until it exists.",
         gaps: [notice("secret-exists", { name })],
       }),
     }));
@@ -253,10 +274,9 @@ function findNewSecretFiles({ before, after }: Comparison): readonly FoundChange
   return secretFilesOf(after)
     .filter((file) => !known.includes(file))
     .map((file) => ({
-      object: file,
-      message: "must exist",
+      ...about(file, mustExist),
       rank: "outage",
-      help: "Create the file first, or its containers cannot start.",
+      help: "Create the missing files first.",
       gaps: [notice("secret-files-exist")],
       causes: [],
     }));

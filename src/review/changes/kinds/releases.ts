@@ -27,8 +27,8 @@ export const reinstalledRelease = defineChange({
   code: "reinstalled-release",
   rank: "outage",
   summary: "Flux or Argo CD removes the release, and installs it again",
-  why: "All pods of Milvus and its stores are deleted. The new pods find their data in the same PVCs.",
-  help: "Undo the change, or apply it when Milvus may be down.",
+  why: "All pods of Milvus and its data stores will be deleted. The new pods will find their data in the same PVCs.",
+  help: "Revert the change, or apply it at a time when downtime is acceptable.",
   source:
     "fluxcd/helm-controller ReleaseTargetChanged, reconcileDelete; argo-cd.readthedocs.io, App Deletion",
   example: {
@@ -44,8 +44,8 @@ export const prunedClaim = defineChange({
   rank: "data",
   summary: "Argo CD or Flux deletes a PVC that has data",
   why:
-    "Argo CD prunes the PVC in spite of `helm.sh/resource-policy: keep`. Unless its volume has the reclaim " +
-    "policy Retain, the data is deleted for good.",
+    "Argo CD will prune the PVC despite `helm.sh/resource-policy: keep`. " +
+    "Unless its volume has the reclaim policy Retain, the data will be permanently deleted.",
   help:
     "First add `argocd.argoproj.io/sync-options: Prune=false` to `persistence.annotations` and let Argo CD sync. " +
     "Then make this change.",
@@ -62,7 +62,7 @@ export const replacedObjects = defineChange({
   code: "replaced-objects",
   rank: "data",
   summary: "Argo CD is told to delete and create objects at each sync",
-  why: "A forced replacement deletes each object and creates it again. A new PVC is empty.",
+  why: "Argo CD will delete each object and create it again, and a recreated PVC is empty.",
   help: "Remove `Force=true`.",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options (Force Sync)",
   example: {
@@ -82,8 +82,12 @@ export const changedJob = defineChange({
   code: "changed-job",
   rank: "refused",
   summary: "a Job of the chart changes under Argo CD",
-  why: "Argo CD applies Pulsar's setup Jobs at each sync. Kubernetes cannot change a Job, so the sync fails.",
-  help: "After the merge, delete both Jobs, and sync again. A program with `gitops argo-cd` has them replaced.",
+  why:
+    "Argo CD applies Pulsar's setup Jobs on every sync. Kubernetes doesn't allow a Job to change, " +
+    "so the sync will fail.",
+  help:
+    "After you merge this change, delete both Jobs and sync again. " +
+    "If you use a cluster file with `gitops argo-cd`, the Jobs are replaced automatically.",
   source: "apache/pulsar-helm-chart templates/pulsar-cluster-initialize.yaml",
   example: {
     target: "helm",
@@ -96,9 +100,10 @@ export const changedJob = defineChange({
 const changedTool = defineChange({
   code: "changed-gitops-tool",
   rank: "refused",
-  summary: "the folder of a Helm release loses the files with which Argo CD or Flux installs it",
-  why: "Argo CD may prune all pods of the release. Flux would no longer update it.",
-  help: "Undo the change, or first stop the tool from syncing this folder.",
+  summary:
+    "the files that Argo CD or Flux uses to install a Helm release are removed from its folder",
+  why: "Argo CD may prune all of the release's pods. Flux would stop updating the release.",
+  help: "Revert the change, or first stop the tool from syncing this folder.",
   source: "milvusc explain gitops",
   example: {
     target: "helm",
@@ -114,7 +119,11 @@ const changedTool = defineChange({
       ["targets", "k8s", "gitops"],
     ] as const;
     return [
-      { object: gitOpsNames[tool], message: "no longer finds the chart in the folder", causes },
+      {
+        object: gitOpsNames[tool],
+        message: `${gitOpsNames[tool]} will no longer find the Helm chart in this folder`,
+        causes,
+      },
     ];
   },
 });

@@ -16,6 +16,7 @@ import { type ComponentChange, namesOf } from "../components.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import { findEditedSettings } from "../mounted-settings.ts";
 import type { Platform } from "../platform.ts";
+import { about, quoteObject } from "../sentences.ts";
 import { findUpdatedObjects } from "./chart-effects.ts";
 import { findRedeclared } from "./compose-volumes.ts";
 import { unusedDisks } from "./data.ts";
@@ -31,22 +32,22 @@ import {
 } from "./outage.ts";
 import { isImmutable } from "./refused.ts";
 import { findJointRestart } from "./store-logins.ts";
-import { otherNamespaceOf, reboundClaims } from "./volumes.ts";
+import { describeNamespace, otherNamespaceOf, reboundClaims } from "./volumes.ts";
 
 const notice = defineNotices({
   "mismatched-peers": {
     effect: "none",
-    text: message`the first restarted members of ${"name"} refuse requests until half of the members have the
-      new image and MINIO_ variables. That takes some minutes, in which Milvus retries: let the rollout finish`,
+    text: message`the first ${"name"} servers to restart will refuse requests until half of the servers have the new
+      image and MINIO_ variables. That takes a few minutes, during which Milvus retries, so let the rollout finish`,
   },
   "retries-suffice": {
     effect: "none",
-    text: message`whether Milvus' retries outlast the restart of ${"name"}`,
+    text: message`whether Milvus keeps retrying until ${"name"} has restarted`,
   },
   "doubled-nodes": {
     effect: "none",
-    text: message`for new limits, ${"installer"} starts all new pods of ${"name"} beside the old ones. The
-      update stalls without room for ${"needed"}`,
+    text: message`to apply the new limits, ${"installer"} will start all new "${"name"}" pods while the old ones are
+      still running. The update will stall unless Kubernetes has capacity for ${"needed"}`,
   },
 });
 
@@ -117,7 +118,7 @@ function warnOfDoubledNodes(
       installer,
       name: now.name,
       needed:
-        counted(count, "more pod") + (amounts.length > 0 ? `, with ${listed(amounts)} in all` : ""),
+        counted(count, "more pod") + (amounts.length > 0 ? ` (${listed(amounts)} in total)` : ""),
     }),
   ];
 }
@@ -157,8 +158,7 @@ const newComponent = defineChange({
     components
       .filter(({ before }) => before.length === 0)
       .map(({ name, after }) => ({
-        object: namesOf(after),
-        message: "new",
+        ...about(namesOf(after), "will be added"),
         causes: [["components", name]],
       })),
 });
@@ -181,7 +181,7 @@ const updatedInPlace = defineChange({
   code: "updated-in-place",
   rank: "restart",
   summary: "objects other than containers change",
-  why: "It is updated without replacing containers.",
+  why: "No containers will be replaced.",
   source: "kubernetes.io/docs/reference/kubectl/generated/kubectl_apply",
   example: {
     target: "k8s",
@@ -220,17 +220,15 @@ const updatedInPlace = defineChange({
 
         if (before.others[name] === undefined && isObject(name))
           return {
-            object: name,
-            message: "new",
-            why: "It is created without replacing containers.",
+            ...about(name, "will be created"),
             causes: [],
           };
         const namespace = otherNamespaceOf(name, comparison);
-        const message =
+        const fate =
           namespace === undefined
-            ? "updated in place"
-            : `created anew in the namespace ${namespace}`;
-        return { object: name, message, causes: [] };
+            ? "will be updated in place"
+            : `will be created again in ${describeNamespace(namespace)}`;
+        return { ...about(name, fate), causes: [] };
       });
     return [...objects, ...findUpdatedObjects(comparison)];
   },
@@ -241,7 +239,7 @@ const leftInPlace = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "something stays in effect although the files no longer have it",
-  why: "Applying the new files does not remove it.",
+  why: "Applying the new files doesn't remove what they no longer contain.",
   source: "kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config",
   example: {
     target: "k8s",
@@ -253,8 +251,8 @@ const leftInPlace = defineChange({
       ({ what, objects, command, help }) => ({
         object: what,
         objects,
-        message: "stays in effect",
-        help: `Run \`${command}\`.${help === undefined ? "" : ` ${help}`}`,
+        message: `${objects ? quoteObject(what) : what} will be left behind in the cluster`,
+        help: `To clean up, run \`${command}\`.${help === undefined ? "" : ` ${help}`}`,
         causes: [],
       }),
     ),
@@ -264,10 +262,11 @@ const droppedSection = defineChange({
   code: "dropped-section",
   rank: "restart",
   needsManualStep: true,
-  summary: "a section leaves the operator's resource, with the defaults that are stored in it",
+  summary:
+    "a section is removed from the Milvus resource, along with the defaults that the operator saved in it",
   why:
-    "`kubectl apply` deletes the whole section, with the image, the sizes and the chart that the operator once wrote " +
-    "there. The store would be upgraded with others, and may not start.",
+    "`kubectl apply` will delete the whole section, including the image, sizes and chart version that the " +
+    "operator once saved there. The data store will then be upgraded with different values, and may not start.",
   source: "zilliztech/milvus-operator milvus_webhook.go, defaultValuesByDependency @1.3.8",
   example: {
     target: "operator",
@@ -279,7 +278,9 @@ const droppedSection = defineChange({
     (isOtherInstallation ? [] : (platform.droppedSections?.(before, after) ?? [])).map(
       (object) => ({
         object,
-        message: "deleted with the operator's defaults",
+        message:
+          `removing \`${object}\` from the Milvus resource will also delete the defaults that the ` +
+          "operator saved there",
         help: "Before you apply the file, put the section back as an empty map: `{}`.",
         helpForProgram: `Before you apply the file, keep the section with \`set ${object} "{}"\`, and build again.`,
         causes: [],
@@ -301,8 +302,10 @@ const changedProfiles = defineChange({
   code: "changed-profiles",
   rank: "restart",
   needsManualStep: true,
-  summary: "a service of the cluster gets other Compose profiles",
-  why: "Its container keeps running. But without one of its profiles, `docker compose` neither starts nor updates it.",
+  summary: "the Compose profiles of one of the cluster's services change",
+  why:
+    "Its container will keep running, but `docker compose` will neither start nor update it unless one of its " +
+    "profiles is active.",
   help: "Set COMPOSE_PROFILES or pass --profile wherever the cluster is started.",
   source: "docs.docker.com/compose/how-tos/profiles",
   example: {
@@ -319,7 +322,9 @@ const changedProfiles = defineChange({
       const startsAsBefore =
         to.length === 0 || (from.length > 0 && from.every((one) => to.includes(one)));
       if (startsAsBefore) return [];
-      const message = `now starts only with the ${to.length > 1 ? "profiles" : "profile"} ${listed(to)}`;
+      const message =
+        `${quoteObject(now.name)} will only start with the Compose ` +
+        `${to.length > 1 ? "profiles" : "profile"} ${quoteObject(to.join(", "))}`;
       return {
         object: now.name,
         message,

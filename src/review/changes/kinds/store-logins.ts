@@ -14,9 +14,11 @@ import { isSameResolved } from "../stores.ts";
 export const changedStoreLogin = defineChange({
   code: "changed-store-login",
   rank: "outage",
-  summary: "Milvus and its store get other credentials",
-  why: "Both sides must change together. Until all their containers are replaced, the store refuses Milvus.",
-  help: "`milvusc explain passwords` has the steps.",
+  summary: "the credentials that Milvus uses for a data store change",
+  why:
+    "Milvus and the data store must switch at the same time. Until the containers of both are replaced, " +
+    "the data store will reject Milvus.",
+  help: "For the steps, see `milvusc explain passwords`.",
   source: "min.io/docs, Root Credentials",
   example: {
     target: "helm",
@@ -28,7 +30,7 @@ export const changedStoreLogin = defineChange({
   find: (comparison, platform) =>
     findStoresWithNewLogin(comparison).map(({ kind, product }) => ({
       object: product,
-      message: "credentials changed",
+      message: `the credentials for ${product} will change`,
       causes: [["dependencies", kind, "credentials"]],
       ...(kind === "objects" && adviseJointRestart(comparison, platform)),
     })),
@@ -49,12 +51,13 @@ function adviseJointRestart(comparison: Comparison, platform: Platform): Partial
   if (command === undefined || findUnsafeLogStore(comparison.before.stores)) return {};
 
   return {
-    message: "credentials changed, so all members must restart together",
-    consequence: "all members restart together",
+    message:
+      "the object store's credentials will change, so all of its servers must restart at the same time",
+    consequence: "all of the object store's servers will restart at the same time",
     why:
-      "The members accept each other and Milvus only with the same credentials. " +
-      "Milvus is down for a minute or two if they restart together, and for much longer if they restart in turn.",
-    help: `Without \`milvusc apply\`, run \`${command}\` as soon as the StatefulSet has the new credentials.`,
+      "The servers only accept each other and Milvus if all use the same credentials. Milvus will be down for " +
+      "a minute or two if they restart together, and for much longer if they restart one at a time.",
+    help: `If you don't use \`milvusc apply\`, run \`${command}\` as soon as the StatefulSet has the new credentials.`,
   };
 }
 

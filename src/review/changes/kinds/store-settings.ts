@@ -8,6 +8,7 @@ import type { Workload } from "../../../compiler/read/view.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison, StoreChange } from "../pair.ts";
 import { findRenames } from "../renames.ts";
+import { quoteObject } from "../sentences.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
 
 interface StoreSetting {
@@ -33,31 +34,31 @@ const storeSettings: readonly StoreSetting[] = [
     names: [forceNewCluster],
     harms: (_, now, members) => members > 1 && mayMatch(/^(?:1|t|true)$/i, now),
     why:
-      "Each member would forget the others and become a cluster of its own, so Milvus would write to different " +
-      "copies of its metadata. Undoing the change does not join them again.",
+      "Each etcd member will forget the others and form its own cluster, so Milvus will write to diverging " +
+      "copies of its metadata. Reverting the change won't rejoin them.",
   },
   {
     product: "minio",
     names: ["MINIO_ERASURE_SET_DRIVE_COUNT"],
     harms: (_old, _now, members) => members > 1,
-    why: "MinIO has recorded the size of its erasure sets on its disks, and does not start with another.",
+    why: "MinIO has saved the size of its erasure sets on its disks, and won't start with a different size.",
   },
   {
     product: "minio",
     names: ["MINIO_KMS_SECRET_KEY_FILE", "MINIO_KMS_KES_ENDPOINT"],
     harms: (old) => old !== undefined,
-    why: "Objects that were encrypted with the old key cannot be read without it.",
+    why: "Objects that were encrypted with the old key can't be read without it.",
   },
   {
     product: "kafka",
     names: ["KAFKA_NODE_ID", "KAFKA_BROKER_ID", "KAFKA_CFG_NODE_ID", "KAFKA_CFG_BROKER_ID"],
     harms: (old, now) => old?.kind === "known" && now?.kind === "known",
-    why: "Kafka has recorded the ID of each broker on its disk, and does not start with another.",
+    why: "Each Kafka broker has saved its ID on its disk, and won't start with a different one.",
   },
   {
     product: "pulsar",
     names: ["zkLedgersRootPath", "bookieId"].flatMap((name) => [name, `PULSAR_PREFIX_${name}`]),
-    why: "The bookies have recorded this value beside their ledgers, and do not start with another.",
+    why: "Pulsar's bookies have saved this value with their ledgers, and won't start with a different one.",
   },
 ];
 
@@ -89,11 +90,11 @@ function findHarmfulSettings(
         pairs.flatMap(([oldWorkload, workload]): readonly FoundChange[] => {
           const [old, now] = [valueIn(oldWorkload, name), valueIn(workload, name)];
           if (isSameResolved(old, now) || harms?.(old, now, members) === false) return [];
-          const fate = old === undefined ? "is set" : now === undefined ? "is removed" : "changes";
+          const fate = old === undefined ? "be set" : now === undefined ? "be removed" : "change";
           return [
             {
               object: contentsOf(store.after),
-              message: `${name} of ${product} ${fate}`,
+              message: `the ${product} setting ${name} will ${fate}`,
               why,
               causes: [
                 ["components", workload.component, "variables", name],
@@ -111,9 +112,11 @@ function findHarmfulSettings(
 export const changedStoreSetting = defineChange({
   code: "changed-store-setting",
   rank: "data",
-  summary: "a store gets a setting that does not fit the data on its disks",
-  why: "The store would not start with its data, or would damage it.",
-  help: "Undo the change. To repair a store, follow the store's own manual, with a backup.",
+  summary: "a data store is given a setting that doesn't match the data on its disks",
+  why: "The data store will either fail to start with its existing data, or damage it.",
+  help:
+    "Revert the change. If you're trying to repair the data store, " +
+    "make a backup and follow that product's own manual.",
   source:
     "etcd.io/docs/v3.5/op-guide/configuration; minio/minio cmd/format-erasure.go; " +
     "kafka.apache.org/documentation (node.id); bookkeeper.apache.org/docs/reference/config",
@@ -145,9 +148,11 @@ function runsProduct(workload: Workload, product: string): boolean {
 export const replacedStore = defineChange({
   code: "replaced-store",
   rank: "data",
-  summary: "a store of a chart gets the image of another program",
-  why: "Another program may not read the data on the old disks, and may damage it.",
-  help: "Keep the image, and copy the data into a new store. If the image is the same program, accept the change.",
+  summary: "a data store in a Helm chart switches to the image of a different product",
+  why: "A different product may be unable to read the data on the existing disks, and may damage it.",
+  help:
+    "Keep the old image, and copy the data into a new data store. If both images contain the same product, " +
+    "accept the change with `allow`.",
   source: "milvusc explain moving-data",
   example: {
     target: "helm",
@@ -168,7 +173,9 @@ export const replacedStore = defineChange({
           if (isSameProgram) return [];
           return {
             object: contentsOf(store),
-            message: `the image of ${now.name} changes from ${imageNameOf(old)} to ${imageNameOf(now)}`,
+            message:
+              `${quoteObject(now.name)} will run the image "${imageNameOf(now)}" instead of ` +
+              `"${imageNameOf(old)}", on the same disks`,
             causes: [
               ["components", now.component, "image"],
               ["dependencies", kind],

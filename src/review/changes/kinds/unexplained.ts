@@ -10,11 +10,11 @@ import { type Change, defineChange } from "../kind.ts";
 export const unexplained = defineChange({
   code: unexplainedCode,
   rank: "data",
-  summary: "an input of a deployment is edited, and the effect is unknown",
-  why: "This is an input of the deployment, so the edit may move or delete data.",
+  summary: "a file that a deployment is built from changes, and milvusc can't work out the effect",
+  why: "The Milvus deployment is built from this file, so the change may move or delete data.",
   help:
-    `If the data stays, add the comment \`# milvusc: allow ${unexplainedCode} "REASON"\`, ` +
-    "or allow it in .milvusc.yaml.",
+    "If you're sure that the data stays where it is, add the comment `# milvusc: " +
+    `allow ${unexplainedCode} "REASON"\`, or allow the change in .milvusc.yaml.`,
   source: "milvusc explain changes",
   example: {
     target: "helm",
@@ -43,7 +43,7 @@ export function unexplainedChange({ key, at, hint }: UnexplainedEdit): Change {
     source,
     help: [hint, help].filter(Boolean).join(" "),
     object: key,
-    message: `edited in ${at.source.name}, with an unknown effect`,
+    message: `milvusc can't work out the effect of changing \`${key}\` in ${at.source.name}`,
     at,
     causes: [],
   };

@@ -8,9 +8,11 @@ import { exampleWithTag, findVersionChange, upgradeSource, versionOf } from "./v
 const unknownUpgrade = defineChange({
   code: "unknown-upgrade",
   rank: "data",
-  summary: "Milvus is upgraded to a newer release series than milvusc knows",
-  why: "milvusc does not know which steps this upgrade needs, or whether the new release reads the data.",
-  help: "Update milvusc. Or make a backup, and follow the upgrade guide of Milvus.",
+  summary: "Milvus is upgraded to a minor version that's newer than any milvusc knows",
+  why:
+    "This version is newer than any that milvusc knows, so milvusc can't tell which steps the upgrade needs, " +
+    "or whether the new version can read your data.",
+  help: "Update milvusc, or make a backup and follow the Milvus upgrade guide.",
   source: upgradeSource,
   example: { target: "compose", before: exampleWithTag("v3.0.6"), after: exampleWithTag("v9.0.0") },
   find: (comparison) =>
@@ -24,8 +26,10 @@ const changedPrerelease = defineChange({
   code: "changed-prerelease",
   rank: "data",
   summary: "Milvus changes from or to a pre-release",
-  why: "Formats can change until the release: no release of Milvus 2.6 is compatible with 2.6.0-rc1.",
-  help: "Keep the image, and copy the rows into a new cluster.",
+  why:
+    "Data formats can change between a pre-release and the release. For example, " +
+    "no Milvus 2.6 release is compatible with 2.6.0-rc1.",
+  help: "Keep the current image, and copy the rows into a new cluster.",
   source: upgradeSource,
   example: {
     target: "compose",
@@ -38,7 +42,7 @@ const changedPrerelease = defineChange({
     // `unknown-version` reports a side without a version.
     if (old === now || from === undefined || to === undefined) return [];
 
-    const message = `Milvus ${from} becomes ${to}`;
+    const message = `the Milvus version will change from ${from} to ${to}`;
     return [{ object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at }];
   },
 });

@@ -18,11 +18,12 @@ import {
 } from "../../../compiler/catalog/version.ts";
 import { versionOf as versionOfImage } from "../../../compiler/read/cluster/cluster.ts";
 import { resolvedOf, type Value } from "../../../compiler/read/value.ts";
-import { type Store, settingOf, type View, type Workload } from "../../../compiler/read/view.ts";
+import type { Store, View, Workload } from "../../../compiler/read/view.ts";
 import { namesOf } from "../components.ts";
 import { canApply, upgradeCommand } from "../installers.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 import { contentsOf, isDiskOff, isSameImage } from "../stores.ts";
 
 export function versionOf({ milvus }: View): string | undefined {
@@ -48,10 +49,14 @@ export function findVersionChange(
   const [old, now] = changedVersions(before, after);
   const found = old !== undefined && now !== undefined && more(old, now);
   if (found === false) return [];
-  const message = `Milvus ${old} becomes ${now}`;
+  const message = describeVersionChange(old, now);
   return [
     { object: "all data", message, causes: [["milvusVersion"]], at: after.milvus.at, ...found },
   ];
+}
+
+function describeVersionChange(old: string, now: string): string {
+  return `Milvus will be ${isAtLeast(now, old) ? "upgraded" : "downgraded"} from ${old} to ${now}`;
 }
 
 /** The version that Milvus must run before this upgrade, if it has not reached it. */
@@ -61,12 +66,13 @@ function requiredStepBetween(old: string, now: string): string | undefined {
 }
 
 const upgradeHelp =
-  "Upgrade in steps. `milvusc apply --upgrade copy` shows the next edit: see `milvusc explain upgrades`.";
+  "Upgrade in several steps. `milvusc apply --upgrade copy` tells you which change to make next. " +
+  "See `milvusc explain upgrades`.";
 
 function chooseUpgradeHelp({ after }: Comparison, ofApply: string): string {
   return canApply(after)
     ? ofApply
-    : `${upgradeCommand(after)} prints the steps: see \`milvusc explain scripts\`.`;
+    : `To print the steps, run ${upgradeCommand(after)}. See \`milvusc explain scripts\`.`;
 }
 
 /** Both versions, if Milvus goes to a later release series. */
@@ -82,15 +88,15 @@ export function seriesUpgrade({
 export const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0";
 
 const downgradeHelp =
-  "If the upgrade made a copy, run `milvusc apply --rollback`. Otherwise keep the version, or restore a backup. " +
-  "No `allow` lets `apply` downgrade: see `milvusc explain upgrades`.";
+  "If the upgrade made a rollback copy, run `milvusc apply --rollback`. Otherwise keep the current version, or " +
+  "restore a backup. `milvusc apply` won't downgrade, even with an `allow`. See `milvusc explain upgrades`.";
 
 const olderMilvus = defineChange({
   code: "older-milvus",
   rank: "data",
   summary: "Milvus is downgraded",
-  why: "An older Milvus may not read what the newer one has written.",
-  help: "Keep the version, or restore a backup from before the upgrade: see `milvusc explain upgrades`.",
+  why: "The older version may be unable to read data that the newer one has written.",
+  help: "Keep the current version, or restore a backup from before the upgrade. See `milvusc explain upgrades`.",
   source: upgradeSource,
   example: {
     target: "compose",
@@ -103,7 +109,9 @@ const olderMilvus = defineChange({
       const help = canApply(comparison.after) ? { helpForProgram: downgradeHelp } : {};
       if (lineName(old) !== lineName(now)) return help;
       const change = formatChangeBetween(now, old);
-      return change !== undefined && { ...help, why: `${change}, which ${now} may not read.` };
+      return (
+        change !== undefined && { ...help, why: `${change}, which ${now} may be unable to read.` }
+      );
     }),
 });
 
@@ -112,7 +120,9 @@ const olderPatch = defineChange({
   rank: "outage",
   needsManualStep: true,
   summary: "Milvus goes back to an earlier patch",
-  why: "milvusc knows of no change of format between the two, but Milvus does not promise that a downgrade works.",
+  why:
+    "milvusc knows of no data format change between these versions, " +
+    "but Milvus doesn't guarantee that a downgrade works.",
   help: "Read the release notes of the patches in between, and make a backup first.",
   source: "milvus-io/web-content, release_notes.md of 2.3 to 3.0",
   example: {
@@ -124,7 +134,7 @@ const olderPatch = defineChange({
     findVersionChange(comparison, (old, now) => {
       const isPatch = !isAtLeast(now, old) && lineName(old) === lineName(now);
       if (!isPatch || formatChangeBetween(now, old) !== undefined) return false;
-      return { object: "milvus", message: `${old} becomes ${now}` };
+      return { object: "milvus" };
     }),
 });
 
@@ -132,8 +142,10 @@ const skippedVersion = defineChange({
   code: "skipped-version",
   rank: "data",
   summary: "an upgrade skips a version that Milvus requires",
-  why: "Milvus does not support this step: the new version may not read the data, and you cannot roll back.",
-  help: "Upgrade in steps.",
+  why:
+    "Milvus doesn't support this upgrade. The new version may be unable to read your data, " +
+    "and you won't be able to roll back.",
+  help: "Upgrade in several steps.",
   source: upgradeSource,
   example: {
     target: "compose",
@@ -143,7 +155,9 @@ const skippedVersion = defineChange({
   find: (comparison) =>
     findVersionChange(comparison, (old, now) => {
       const least = requiredStepBetween(old, now);
-      const message = `Milvus ${old} becomes ${now}, which needs ${least} or newer first`;
+      const message =
+        `Milvus can't be upgraded directly from ${old} to ${now}, ` +
+        `because it must run ${least} or later first`;
       return (
         least !== undefined && {
           message,
@@ -156,9 +170,11 @@ const skippedVersion = defineChange({
 const unknownVersion = defineChange({
   code: "unknown-version",
   rank: "data",
-  summary: "the image of Milvus changes, and one of the two has no version",
-  why: "This may be a downgrade, or skip a version that Milvus requires.",
-  help: "Ask the running Milvus for its version, and give it with `milvusc diff --milvus X.Y.Z`.",
+  summary: "the Milvus image changes, and the old or the new tag has no version number",
+  why:
+    "milvusc can't tell the Milvus version of one of these images, so this may be a downgrade, " +
+    "or may skip a required version.",
+  help: "Find out which version is running, and pass it with `milvusc diff --milvus X.Y.Z`.",
   source: upgradeSource,
   example: {
     target: "compose",
@@ -173,9 +189,11 @@ const pinnedVersion = defineChange({
   code: "pinned-version",
   rank: "outage",
   needsManualStep: true,
-  summary: "a Milvus without a fixed version gets one",
-  why: "If a newer or a much older Milvus runs now, the pinned one may not read its data.",
-  help: "Ask the running Milvus for its version, and pin that one. `milvusc diff --milvus X.Y.Z` checks the step.",
+  summary: "an unpinned Milvus image is pinned to a version",
+  why: "If the version that's running now is newer or much older, the pinned version may be unable to read its data.",
+  help:
+    "Find out which version is running, and pin that one. To check this change against it, " +
+    "run `milvusc diff --milvus X.Y.Z`.",
   source: upgradeSource,
   example: {
     target: "compose",
@@ -211,7 +229,9 @@ function findUnversionedImageChange(
   if (versionOf(before) !== undefined && versionOf(after) !== undefined) return [];
   const [old, now] = [milvusImage(before), milvusImage(after)];
   if (isSameImage(old, now)) return [];
-  const message = `${old?.text ?? "the default image"} becomes ${now?.text ?? "the default image"}`;
+  const message =
+    `the Milvus image will change from ${old?.text ?? "the default image"} to ` +
+    `${now?.text ?? "the default image"}`;
   return [{ object, message, causes: [["milvusVersion"]], at: now?.at }];
 }
 
@@ -222,9 +242,9 @@ function imageOf(store: Store, { workloads }: View): Value | undefined {
 const unreadableStore = defineChange({
   code: "unreadable-store",
   rank: "data",
-  summary: "a store gets a release that may not read its disks",
-  why: "An older release may refuse what the newer one has written.",
-  help: "Keep the image.",
+  summary: "a data store switches to a version that may be unable to read its disks",
+  why: "An older version may reject data that the newer one has written.",
+  help: "Keep the current image.",
   source: storeReleaseSources,
   example: {
     target: "k8s",
@@ -242,7 +262,7 @@ const unreadableStore = defineChange({
       if (risk === undefined || isDiskOff(before)) return [];
       return {
         object: contentsOf(before),
-        message: `${after.product} ${releaseOf(from)} becomes ${releaseOf(to) || "latest"}`,
+        message: `the ${after.product} version will change from ${releaseOf(from)} to ${releaseOf(to) || "latest"}`,
         ...risk,
         causes: [
           ["components", after.product, "image"],
@@ -258,7 +278,7 @@ const otherMilvusLine = defineChange({
   code: "other-milvus-line",
   rank: "outage",
   summary: "Milvus is upgraded to another minor version",
-  why: "Some upgrades need intermediate steps, and most cannot be undone without a backup.",
+  why: "An upgrade to another minor version may need intermediate steps, and usually can't be undone without a backup.",
   help: "Make a backup first.",
   source: upgradeSource,
   example: {
@@ -270,11 +290,12 @@ const otherMilvusLine = defineChange({
     findVersionChange(comparison, (old, now) => {
       if (lineName(old) === lineName(now) || isAtLeast(old, now) || requiredStepBetween(old, now))
         return false;
-      const change = { object: "milvus", message: `${old} becomes ${now}` };
+      const change = { object: "milvus" };
       if (isNewerSeries(now)) return change;
 
       const help =
-        "`milvusc apply --upgrade copy` upgrades with a way back: see `milvusc explain upgrades`.";
+        "Upgrade with `milvusc apply --upgrade copy`, which first copies the data so that you can roll back. " +
+        "See `milvusc explain upgrades`.";
       return { ...change, helpForProgram: chooseUpgradeHelp(comparison, help) };
     }),
 });
@@ -294,8 +315,10 @@ const skippedMerge = defineChange({
   rank: "outage",
   needsManualStep: true,
   summary: "separate coordinators are merged in the same step as the upgrade",
-  why: "Milvus supports this upgrade only from a cluster that runs mixcoord already.",
-  help: "First replace them by mixcoord, and apply that with the old version. Then change the version.",
+  why: "Milvus only supports this upgrade for a cluster that already runs the combined coordinator, mixcoord.",
+  help:
+    "First replace the separate coordinators with mixcoord, and apply that with the old version. " +
+    "Then change the version.",
   source: upgradeSource,
   example: {
     target: "operator",
@@ -306,81 +329,15 @@ const skippedMerge = defineChange({
     const roles = unmergedRoles(comparison);
     return findVersionChange(comparison, (old, now) => {
       if (roles.length === 0) return false;
-      const message = `must be merged before Milvus ${old} becomes ${now}`;
+      const message =
+        `${quoteObject(namesOf(roles))} must be merged into mixcoord before Milvus is upgraded ` +
+        `from ${old} to ${now}`;
       return {
         object: namesOf(roles),
         message,
         helpForProgram: chooseUpgradeHelp(comparison, upgradeHelp),
       };
     });
-  },
-});
-
-const channelsKey = "rootCoord.dmlChannelNum";
-
-function countChannels(view: View): number {
-  return Number(resolvedOf(settingOf(view, channelsKey)) ?? 16);
-}
-
-const fewerChannels = defineChange({
-  code: "fewer-channels",
-  rank: "outage",
-  needsManualStep: true,
-  summary: "the number of channels shrinks in the upgrade to Milvus 2.6",
-  why: "Releases of Milvus 2.6 from before July 2026 forget the higher channels, and collections on them stop working.",
-  help: "Keep the number until the upgrade is done.",
-  source: "milvus-io/milvus#50905",
-  example: {
-    target: "compose",
-    before: "standalone < milvus 2.5.27; storage rocksmq >",
-    after: "standalone < milvus 2.6.18; storage rocksmq; config { rootCoord.dmlChannelNum 4 } >",
-  },
-  find(comparison) {
-    const [from, to] = [countChannels(comparison.before), countChannels(comparison.after)];
-    return findVersionChange(comparison, (old, now) => {
-      if (!(to < from) || isAtLeast(old, "2.6.0") || !isAtLeast(now, "2.6.0")) return false;
-      return {
-        object: channelsKey,
-        message: `from ${from} to ${to} channels`,
-        causes: [["configuration", channelsKey]],
-      };
-    });
-  },
-});
-
-const permanentChannels = defineChange({
-  code: "permanent-channels",
-  rank: "restart",
-  summary: "the number of channels changes, and Milvus never removes one",
-  why: "From 2.6 on, Milvus never removes a channel. A lower number only limits the shards of new collections.",
-  help: "You cannot undo this: Milvus never removes a channel.",
-  source: "milvus-io/milvus internal/streamingcoord/server/balancer/channel/manager.go @2.6.11",
-  example: {
-    target: "helm",
-    before: "distributed < milvus 2.6.27; mixcoord x2; config { rootCoord.dmlChannelNum 2 } >",
-    after: "distributed < milvus 2.6.27; mixcoord x2; config { rootCoord.dmlChannelNum 4 } >",
-  },
-  find({ before, after }) {
-    const version = versionOf(before);
-    const settings = [before, after].map((view) => settingOf(view, channelsKey));
-    const isUnknown = settings.some((setting) => setting && !Number(resolvedOf(setting)));
-    if (version === undefined || !isAtLeast(version, "2.6.0") || isUnknown) return [];
-
-    const [from, to] = [countChannels(before), countChannels(after)];
-    if (from === to) return [];
-
-    const loweringHelp =
-      `Keep ${from}. Milvus goes on using all its channels, so this saves nothing, ` +
-      "and a data check would miss writes to the higher ones.";
-    return [
-      {
-        object: channelsKey,
-        message: `from ${from} to ${to} channels`,
-        causes: [["configuration", channelsKey]],
-        at: settings[1]?.at,
-        ...(to < from && { help: loweringHelp }),
-      },
-    ];
   },
 });
 
@@ -393,6 +350,4 @@ export const versionChanges = [
   skippedMerge,
   olderPatch,
   pinnedVersion,
-  fewerChannels,
-  permanentChannels,
 ];

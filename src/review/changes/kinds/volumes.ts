@@ -11,6 +11,7 @@ import type { Disk, View } from "../../../compiler/read/view.ts";
 import { selectsNode } from "../harmless.ts";
 import type { FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 
 interface Rebinding extends Pick<FoundChange, "message" | "why"> {
   /** The kind and name of the PVC or PersistentVolume that changes, if one does. */
@@ -27,19 +28,24 @@ export function reboundClaims(comparison: Comparison): readonly (FoundChange & R
           disk.kind === "claim"
             ? (describeRebinding(disk, comparison) ?? describeNodeChange(disk, comparison))
             : describeNodeChange(disk, comparison);
-        const about = { object: `data of ${disk.workload}`, store: after.product, causes: [] };
-        return change ? { ...about, at: after.at, ...change } : [];
+        const found = { object: `data of ${disk.workload}`, store: after.product, causes: [] };
+        return change ? { ...found, at: after.at, ...change } : [];
       }),
   );
   return uniqueBy(found, ({ message }) => message);
 }
 
-/** The new namespace of an object that both sides have, if it is another one. */
+/** The new namespace of an object that both sides have, if it is another one. Empty if the files name none. */
 export function otherNamespaceOf(title: string, { before, after }: Comparison): string | undefined {
   if (!(Object.hasOwn(before.others, title) && Object.hasOwn(after.others, title)))
     return undefined;
   const [from, to] = [namespaceOf(title, before), namespaceOf(title, after)];
-  return from === to ? undefined : (to ?? "of kubectl");
+  return from === to ? undefined : (to ?? "");
+}
+
+/** Words the result of `otherNamespaceOf`. */
+export function describeNamespace(namespace: string): string {
+  return namespace === "" ? "kubectl's current namespace" : `namespace "${namespace}"`;
 }
 
 function namespaceOf(title: string, { others, place, files }: View): string | undefined {
@@ -74,8 +80,10 @@ function describeRebinding(
   if (namespace !== undefined)
     return {
       title: claim,
-      message: `the PVC ${source.text} moves to the namespace ${namespace}`,
-      why: "A PVC in another namespace is a new, empty one. The data stays in the old PVC, unless a tool prunes it.",
+      message: `PVC "${source.text}" will be replaced by one in ${describeNamespace(namespace)}`,
+      why:
+        "The PVC in the other namespace will be new and empty. The data will stay in the old PVC, " +
+        "unless a tool prunes it.",
     };
   const [old, now] = [before, after].map((view) => bindingOf(view, claim));
   const field = Object.keys({ ...old, ...now }).find(
@@ -84,15 +92,17 @@ function describeRebinding(
   if (field !== undefined)
     return {
       title: claim,
-      message: `\`${field}\` of the PVC ${source.text} changes`,
-      why: "Kubernetes rejects this for a bound PVC. Deleting the PVC to force it gives the store other data.",
+      message: `the \`${field}\` field of PVC "${source.text}" will change`,
+      why:
+        "Kubernetes rejects this change for a bound PVC. If you delete the PVC to force it, " +
+        "the data store will end up with different data.",
     };
   const volume = volumesOf(before, source.text, old?.volumeName).find(
     (title) => after.others[title] && !isSame(backingOf(before, title), backingOf(after, title)),
   );
   return volume === undefined
     ? undefined
-    : { title: volume, message: `${volume} gets another backing store` };
+    : { title: volume, message: `${quoteObject(volume)} will point to different storage` };
 }
 
 /**
@@ -116,8 +126,10 @@ function describeNodeChange(
   });
   if (!old || !now || isSame(old, now)) return undefined;
   return {
-    message: `the pod may move to another node, and ${source.text} is a folder of its node`,
-    why: "The data stays on the old node, and the same folder on another node is empty.",
+    message:
+      `a pod may be scheduled on a different node, but its data (${source.text}) is in a ` +
+      "folder on the current node",
+    why: "The data will stay on the old node, and the same folder on another node will be empty.",
   };
 }
 

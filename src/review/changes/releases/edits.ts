@@ -37,12 +37,13 @@ import type { Change, FoundChange } from "../kind.ts";
 import { unknownData } from "../kinds/data.ts";
 import { unprotectedClaims } from "../kinds/deletions.ts";
 import { replacedObjects } from "../kinds/releases.ts";
+import { about, quoteObject } from "../sentences.ts";
 import { type DeployedKind, isSection, ruleOfField } from "./fields.ts";
 
 const notice = defineNotices({
   "changed-release-field": {
     effect: "none",
-    text: message`\`${"path"}\` of the ${"kind"} changes: ${"reason"}`,
+    text: message`the ${"kind"}'s \`${"path"}\` will change, and ${"reason"}`,
   },
 });
 
@@ -121,9 +122,9 @@ function changeOfServer(before: ToolObject, after: ToolObject): readonly Change[
   const field = get(bodyOf(after), "spec", isArgo(after) ? "destination" : "kubeConfig");
   const found = {
     object: "all data",
-    message: `the release moves from the Kubernetes cluster ${from} to ${to}`,
-    why: "Its PVCs stay in the old cluster, so Milvus would start without the data that is in them.",
-    help: "Keep the cluster, or move the data first.",
+    message: `the release will move from Kubernetes cluster "${from}" to "${to}"`,
+    why: "Its PVCs will stay in the old cluster, so Milvus will start without their data.",
+    help: "Keep the old Kubernetes cluster, or migrate the data first.",
     at: field && spanOfNode(field),
     causes: [],
   };
@@ -133,18 +134,22 @@ function changeOfServer(before: ToolObject, after: ToolObject): readonly Change[
 /** A setting that lets the tool delete something. `settingOf` returns undefined if the setting is not in effect. */
 interface Deletion {
   readonly settingOf: (object: ToolObject) => YamlNode | undefined;
+  /** What the setting means, as the rest of a sentence about the tool's object. */
   readonly message: string;
 }
 
 const deletions: readonly Deletion[] = [
-  { settingOf: pruningOf, message: "a PVC that leaves the files is now pruned" },
-  { settingOf: cascadeOf, message: "deleting it now deletes all that it has deployed" },
+  { settingOf: pruningOf, message: "will now prune any PVC that's removed from the manifests" },
+  {
+    settingOf: cascadeOf,
+    message: "will now, if it's deleted, also delete everything that it deployed",
+  },
   {
     settingOf: (object) => {
       const automated = get(bodyOf(object), "spec", "syncPolicy", "automated");
       return flagAt(automated, "allowEmpty") ? get(automated, "allowEmpty") : undefined;
     },
-    message: "`allowEmpty` lets Argo CD prune all its objects",
+    message: "will now let Argo CD prune all of its objects (`allowEmpty`)",
   },
   {
     settingOf: ({ node }) => {
@@ -154,7 +159,7 @@ const deletions: readonly Deletion[] = [
         return flagAt(node, "spec", "prune") ? get(node, "spec", "prune") : undefined;
       return name === "Orphan" ? undefined : policy;
     },
-    message: "deleting it now deletes all that it has deployed",
+    message: "will now, if it's deleted, also delete everything that it deployed",
   },
   {
     settingOf: (object) => {
@@ -165,14 +170,15 @@ const deletions: readonly Deletion[] = [
         get(metadata, "labels", "app.kubernetes.io/instance")
       );
     },
-    message: "`managedNamespaceMetadata` lets Argo CD delete the namespace with all its PVCs",
+    message:
+      "will now let Argo CD delete the namespace with all its PVCs (`managedNamespaceMetadata`)",
   },
   {
     settingOf: ({ node }) => {
       const policy = get(node, "spec", "syncPolicy", "applicationsSync");
       return /^create-(?:only|update)$/.test(textAt(policy) ?? "") ? undefined : (policy ?? node);
     },
-    message: "`applicationsSync` now lets it delete Applications",
+    message: "will now be allowed to delete Applications (`applicationsSync`)",
   },
   ...["Prune", "Delete"].map((option) => ({
     settingOf: (object: ToolObject) => {
@@ -181,7 +187,8 @@ const deletions: readonly Deletion[] = [
         ? undefined
         : (metadata ?? object.node);
     },
-    message: "without Prune=false and Delete=false in its `sync-options`, a parent may delete it",
+    message:
+      "can now be deleted by a parent Application, unless its `sync-options` have both Prune=false and Delete=false",
   })),
   {
     settingOf: ({ node }) => {
@@ -190,7 +197,8 @@ const deletions: readonly Deletion[] = [
       );
       return isPruningDisabled ? undefined : node;
     },
-    message: "without `prune: disabled`, a parent may delete it",
+    message:
+      "can now be deleted by a parent Kustomization, because it no longer has `prune: disabled`",
   },
 ];
 
@@ -207,17 +215,17 @@ function newlyEnabledDeletions(before: ToolObject, after: ToolObject): readonly 
   // A removed option is reported even without automatic pruning, because it also protected against a manual sync.
   const dropped = ["Prune=false", "Delete=false"]
     .filter((option) => hasOption(before, option) && !hasOption(after, option))
-    .map((option) => ({ message: `the sync option ${option} is removed`, at: undefined }));
+    .map((option) => ({ message: `will no longer have the sync option ${option}`, at: undefined }));
   const all: readonly Pick<FoundChange, "message" | "at">[] =
     enabled.length > 0 ? enabled : dropped;
   const later = uniqueBy(all, ({ message }) => message).map((found) =>
-    changeOf(unprotectedClaims, { object, ...found, causes: [] }),
+    changeOf(unprotectedClaims, { ...about(object, found.message), at: found.at, causes: [] }),
   );
   const isForced = (one: ToolObject) =>
     hasOption(one, "Force=true") && hasOption(one, "Replace=true");
   if (!isForced(after) || isForced(before)) return later;
   const at = syncOptionOf(after, /^Force=true$/)?.at;
-  const message = "the sync options Force=true and Replace=true are both set";
+  const message = `${quoteObject(object)} will have both of the sync options Force=true and Replace=true`;
   return [changeOf(replacedObjects, { object: "all data", message, at, causes: [] }), ...later];
 }
 

@@ -100,17 +100,22 @@ function removalOf(release: ComparedRelease): Uninstall | undefined {
     if (!isArgo(old))
       return {
         field,
-        message: `the HelmRelease gets another ${key}, and pruning the old one uninstalls the release`,
+        message:
+          `the HelmRelease's ${key} will change, so Flux will uninstall the release when ` +
+          "it prunes the old HelmRelease",
       };
-    const message = `the Application gets another ${key}, and the finalizer of the old one deletes its objects`;
+    const message =
+      `the Application's ${key} will change, so the old Application's finalizer will delete ` +
+      "everything that it deployed";
     return cascadeOf(old) && { field, message };
   }
   if (isArgo(old)) return undefined;
-  if (isOtherInstallation) return { field: ["spec"], message: "Flux uninstalls the old release" };
+  if (isOtherInstallation)
+    return { field: ["spec"], message: "Flux will uninstall the old release" };
   const storageOf = ({ node }: ToolObject) =>
     textAt(node, "spec", "storageNamespace") ?? textAt(node, "metadata", "namespace");
   if (storageOf(old) === storageOf(now)) return undefined;
-  const message = "`storageNamespace` changes, so Flux uninstalls the release first";
+  const message = "`storageNamespace` will change, so Flux will uninstall the release first";
   return { field: ["spec", "storageNamespace"], message };
 }
 
@@ -141,7 +146,7 @@ function reinstallation(
     return changeOf(prunedClaim, {
       ...found,
       message: `${store.product} has \`whenDeleted: Delete\`, and ${message}`,
-      why: "Kubernetes deletes the PVCs with the StatefulSet.",
+      why: "Kubernetes will delete the PVCs along with the StatefulSet.",
       help: "First set `whenDeleted: Retain` and apply that. Then make this change.",
     });
   });
@@ -181,8 +186,8 @@ function lossByUninstall(
   if (isProtected || isKeptByHelm(claim)) return undefined;
   return changeOf(prunedClaim, {
     ...findingAbout(claim),
-    message: `the PVC ${claim.name.text} lacks \`helm.sh/resource-policy: keep\`, and ${removal.message}`,
-    why: "The PVC is deleted with the release, and so is its data unless the volume has the reclaim policy Retain.",
+    message: `PVC "${claim.name.text}" is missing \`helm.sh/resource-policy: keep\`, and ${removal.message}`,
+    why: "The PVC will be deleted with the release. So will its data, unless the volume has the reclaim policy Retain.",
     help: "First add the annotation to `persistence.annotations` and apply that. Then make this change.",
   });
 }
@@ -198,19 +203,21 @@ function lossByPruning(claim: ChartClaim, release: ComparedRelease): Change | un
   const isProtected =
     syncOptionsOf(claim).some((option) => neverPrune.test(option)) || syncOptionOf(now, neverPrune);
   if (isRendered || isProtected) return undefined;
-  const gone = `the chart no longer renders the PVC ${claim.name.text}`;
+  const gone = `the chart will no longer render PVC "${claim.name.text}"`;
   const at = after.workloads.find(({ name }) => name === claim.workload)?.mounts[0]?.source.at;
   const pruning = pruningOf(now);
   if (pruning)
     return changeOf(prunedClaim, {
       ...findingAbout(claim),
-      message: `${gone}, so Argo CD prunes it`,
+      message: `${gone}, so Argo CD will delete it`,
       at: at ?? pruning.at,
     });
   return changeOf(unprotectedClaims, {
     ...findingAbout(claim),
-    message: `${gone}, so a sync with pruning deletes it`,
-    why: "Argo CD does not prune by itself here, but it offers to. It ignores `helm.sh/resource-policy: keep` then.",
+    message: `${gone}, so a sync with pruning will delete it`,
+    why:
+      "Automatic pruning is off, but Argo CD will offer to prune the PVC. If you accept, " +
+      "it ignores `helm.sh/resource-policy: keep`.",
     help: prunedClaim.help ?? "",
     at,
   });
@@ -229,7 +236,7 @@ function changedSyncOptions({ before, after }: ComparedRelease): readonly Change
     if (isForced(to) && !isForced(from))
       return changeOf(replacedObjects, {
         ...found,
-        message: `the PVC ${claim.name.text} gets Force=true and Replace=true`,
+        message: `PVC "${claim.name.text}" will have the sync options Force=true and Replace=true`,
       });
     const lost = ["Prune=false", "Delete=false"].filter(
       (one) => from.includes(one) && !to.includes(one),
@@ -237,7 +244,7 @@ function changedSyncOptions({ before, after }: ComparedRelease): readonly Change
     if (lost.length === 0) return [];
     return changeOf(unprotectedClaims, {
       ...found,
-      message: `the PVC ${claim.name.text} loses ${listed(lost)}`,
+      message: `PVC "${claim.name.text}" will no longer be protected by ${listed(lost)}`,
     });
   });
 }
@@ -251,15 +258,19 @@ function withToolExplanation(
   if (change.code === "renamed-cluster")
     return {
       ...change,
-      why: `The new files start a second, empty cluster. ${fateOfOldRelease(release)}`,
+      why: `The new files will start a second, empty cluster. ${fateOfOldRelease(release)}`,
     };
   if (change.code === "shared-data") {
-    const why = `${fateOfOldRelease(release)} If both run at the same time, they damage the data that they share.`;
+    const why =
+      `${fateOfOldRelease(release)} If both releases run at the same time, ` +
+      "they will damage the data that they share.";
     return { ...change, why };
   }
   const names = deleted.flatMap((one) => (one.change.rank === "data" ? one.claim.name.text : []));
   if (names.length === 0 || !change.code.startsWith("moved-")) return change;
-  const why = `The new location is empty. An undo does not restore the deleted PVC ${listed(names)}.`;
+  const why =
+    "The new location will be empty, and reverting the change won't restore " +
+    `the deleted PVC ${listed(names)}.`;
   return { ...change, why };
 }
 
@@ -268,13 +279,13 @@ function fateOfOldRelease(release: ComparedRelease): string {
   const isOtherObject = changedMetadataKey(release) !== undefined || kindOf(old) !== kindOf(now);
   if (!isArgo(old))
     return isOtherObject
-      ? "Flux uninstalls the old release when it prunes the old HelmRelease."
-      : "Flux uninstalls the old release first.";
+      ? "Flux will uninstall the old release when it prunes the old HelmRelease."
+      : "Flux will uninstall the old release first.";
   if (isOtherObject)
     return cascadeOf(old)
-      ? "Argo CD deletes the pods of the old release when the old Application is deleted."
-      : "The old release keeps running, because the old Application has no finalizer.";
+      ? "Argo CD will delete the old release's pods when the old Application is deleted."
+      : "The old release will keep running, because the old Application has no finalizer.";
   return pruningOf(now)
-    ? "Argo CD prunes the old release."
-    : "The old release keeps running until a sync prunes it.";
+    ? "Argo CD will prune the old release."
+    : "The old release will keep running until a sync prunes it.";
 }

@@ -41,8 +41,8 @@ const comparedForChart = rules("compared", "chart");
 
 const timing = "it only decides when the tool acts, and how long it waits";
 const validation = "it only decides whether the tool accepts the release";
-const otherChart = "it may lead to another chart";
-const otherFiles = "it may lead to other files than those that were compared";
+const otherChart = "that may select a different chart";
+const otherFiles = "that may select different files from the ones that milvusc compared";
 
 const argoAnnotation = "metadata.annotations.argocd.argoproj.io/";
 
@@ -68,7 +68,7 @@ const anyObject = [
       ...warning(
         prefix,
         "force ssa reconcile",
-        "it decides whether Flux updates, replaces or prunes the object",
+        "that controls whether Flux updates, replaces or prunes the object",
       ),
     ];
   }),
@@ -99,7 +99,7 @@ const helmActions = ["install", "upgrade", "rollback", "uninstall"].flatMap((nam
       ? warning(
           `${action}remediation.`,
           remediations,
-          "Flux may roll back a slow upgrade, and so start an older Milvus on newer data",
+          "Flux may then roll back a slow upgrade, which would start an older Milvus on newer data",
         )
       : harmless(`${action}remediation.`, remediations, timing)),
     ...harmless(
@@ -111,7 +111,11 @@ const helmActions = ["install", "upgrade", "rollback", "uninstall"].flatMap((nam
     ...harmless(action, "disableHooks", "no hook of the chart decides where data is"),
     ...harmless(action, "serverSideApply", "the same objects are applied"),
     ...harmless(action, "cleanupOnFail", "it removes only what the failed attempt has created"),
-    ...warning(action, "force recreate", "it can replace objects instead of updating them"),
+    ...warning(
+      action,
+      "force recreate",
+      "that can cause objects to be replaced instead of updated",
+    ),
   ];
 });
 
@@ -141,10 +145,10 @@ const helmRelease = [
   ...warning(
     "spec.upgrade.",
     "preserveValues",
-    "values that the files no longer have may stay in effect",
+    "Helm values that you remove from the files may stay in effect",
   ),
   ...warning("spec.upgrade.", "remediation.strategy", "a failed upgrade may uninstall the release"),
-  ...warning("spec.", "commonMetadata", "it changes labels or annotations of all objects"),
+  ...warning("spec.", "commonMetadata", "that changes the labels or annotations of all objects"),
 ];
 
 const fluxKustomization = [
@@ -153,8 +157,8 @@ const fluxKustomization = [
   ...harmless("spec.", "ignoreMissingComponents", validation),
   ...compared("spec.", "prune deletionPolicy", "a later deletion"),
   ...warning("spec.", "sourceRef", otherFiles),
-  ...warning("spec.", "force", "it can replace objects instead of updating them"),
-  ...warning("spec.", "commonMetadata", "it changes labels or annotations of all objects"),
+  ...warning("spec.", "force", "that can cause objects to be replaced instead of updated"),
+  ...warning("spec.", "commonMetadata", "that changes the labels or annotations of all objects"),
 ];
 
 const syncOption = "spec.syncPolicy.syncOptions.";
@@ -171,7 +175,7 @@ const application = [
   ...comparedForChart("spec.destination.", "namespace", "another release"),
   ...compared("spec.syncPolicy.automated.", "prune allowEmpty enabled", "a later deletion"),
   ...compared(syncOption, "Prune Delete Force", "a deletion"),
-  ...warning(syncOption, "Replace", "it can replace objects instead of updating them"),
+  ...warning(syncOption, "Replace", "that can cause objects to be replaced instead of updated"),
   ...harmless("spec.syncPolicy.", "retry automated.selfHeal", timing),
   ...harmless(syncOption, "PruneLast PrunePropagationPolicy ApplyOutOfSyncOnly", timing),
   ...harmless(syncOption, "Validate SkipDryRunOnMissingResource FailOnSharedResource", validation),

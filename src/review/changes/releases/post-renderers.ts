@@ -10,7 +10,8 @@ import type { ObjectEdits } from "./edits.ts";
 const notice = defineNotices({
   "changed-post-renderers": {
     effect: "none",
-    text: message`\`spec.postRenderers\` of the HelmRelease changes: pods restart if they get another time to stop`,
+    text: message`the HelmRelease's \`spec.postRenderers\` will change,
+      so any pods whose grace period changes will restart`,
   },
 });
 

@@ -11,11 +11,12 @@ import type { Change } from "../kind.ts";
 import { addedMembers } from "../kinds/members.ts";
 import { changedJob } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
+import { quoteObject } from "../sentences.ts";
 
 const notice = defineNotices({
   "pulsar-restart": {
     effect: "none",
-    text: message`Pulsar restarts once, because Kustomize adds empty lines to its start scripts`,
+    text: message`Pulsar will restart once, because Kustomize adds empty lines to its startup scripts`,
   },
 });
 
@@ -26,12 +27,12 @@ export function withoutStepOfTool(change: Change, { after }: Comparison): Change
 
   const { needsManualStep, help, helpForProgram, ...automatic } = change;
   if (change.code === "changed-patch") {
-    const message = change.message.replace("must run again", "changes");
+    const { ifSynced: message = change.message } = change;
     return {
       ...automatic,
       object: "a patch of the chart",
       message,
-      why: "The patch is a part of the pods' definition.",
+      why: "The patch is part of the pods' definition.",
     };
   }
   // PVCs and the namespace are never pruned.
@@ -39,8 +40,10 @@ export function withoutStepOfTool(change: Change, { after }: Comparison): Change
   if (change.code === "left-in-place" && !isKept)
     return {
       ...automatic,
-      message: `is removed if ${gitOpsNames[tool]} prunes`,
-      why: "The files no longer have it.",
+      message:
+        `${gitOpsNames[tool]} will delete ${change.objects ? quoteObject(change.object) : change.object} ` +
+        "if pruning is on",
+      why: "It's no longer in the generated files.",
     };
   return change;
 }
@@ -66,9 +69,11 @@ export function withStateOfEtcd(
 
   return {
     ...change,
-    why: "The chart is rendered with the state `new`, in which a further member does not join the old ones.",
+    why:
+      "The chart will be rendered with etcd's initial cluster state set to `new`, " +
+      "so an added member won't join the existing ones.",
     help: `Set \`etcd.initialClusterState: existing\`. ${change.help}`,
-    helpForProgram: `Write \`set etcd.initialClusterState "existing"\` into \`target helm\`. ${change.help}`,
+    helpForProgram: `Add \`set etcd.initialClusterState "existing"\` to \`target helm\`. ${change.help}`,
   };
 }
 
@@ -103,7 +108,7 @@ export function findChangedJobs(
   return [
     changeOf(changedJob, {
       object: "Jobs bookie-init and pulsar-init",
-      message: `cannot change, but ${edited.join(".")} does`,
+      message: `changing ${edited.join(".")} will modify Pulsar's Jobs "bookie-init" and "pulsar-init"`,
       at: installation.node.at,
       causes: [],
     }),

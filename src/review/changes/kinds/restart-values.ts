@@ -1,0 +1,30 @@
+/** Lists what differs in the containers that a change replaces. */
+
+import type { ComponentChange } from "../components.ts";
+
+interface RestartValues {
+  /** The end of a sentence, such as ` (memory 8Gi -> 16Gi, mounts changed)`. Empty if nothing is known. */
+  readonly details: string;
+  /** The values that fit into `details`. */
+  readonly shownValues: readonly string[];
+}
+
+export function describeValues({ what, values = [] }: ComponentChange): RestartValues {
+  const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
+  const named = [
+    ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
+    ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
+  ];
+
+  const all = [...shown, ...named];
+  if (all.length === 0) return { details: "", shownValues: [] };
+  if (all.length > 4)
+    return {
+      details: ` (${all.slice(0, 3).join(", ")} and ${all.length - 3} more changed)`,
+      shownValues: shown.slice(0, 3),
+    };
+  return {
+    details: ` (${all.join(", ")}${named.length > 0 ? " changed" : ""})`,
+    shownValues: shown,
+  };
+}
