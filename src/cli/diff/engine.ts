@@ -62,7 +62,10 @@ async function chooseEngine(call: Call): Promise<Engine> {
     ref === undefined ? operand : pathInCheckout(call, operand),
   );
   if (ref !== undefined && call.operands.length > 1)
-    throw new UsageError("--against compares one file", "Use `milvusc diff FILE --against REF`.");
+    throw new UsageError(
+      "--against accepts only one file or folder",
+      "Use `milvusc diff FILE --against REF`.",
+    );
   if (ref === undefined && call.operands.length < 2)
     return { kind: "output", request: await (await import("./output.ts")).plainRequest(call) };
   // With --against, a folder may have been deleted.

@@ -24,7 +24,7 @@ export const failOnOption: Option = {
   isList: true,
   choices: limits,
   aliases: printedRanks,
-  summary: `exit with 1 if a change is at least this bad (${failures.join(", ")}), or opens access (access)`,
+  summary: `exit with 1 if a change has at least this impact (${failures.join(", ")}), or opens access (access)`,
 };
 
 export function limitsOf(call: Call): readonly Limit[] {

@@ -33,21 +33,22 @@ import { sessionOf } from "./plan.ts";
 const notice = defineNotices({
   "shallow-clone": {
     effect: "none",
-    text: message`this clone is too shallow to have the merge base, so newer changes of ${"ref"} appear as
-      undone. ${"advice"}`,
+    text: message`this Git clone is too shallow to contain the merge base,
+      so newer changes on ${"ref"} will look as if you reverted them. ${"advice"}`,
   },
   "behind-commit": {
     effect: "none",
-    text: message`${"ref"} has commits that this checkout lacks, so their changes appear as undone`,
+    text: message`${"ref"} has commits that aren't in this checkout,
+      so their changes will look as if you reverted them`,
   },
   "behind-branch": {
     effect: "none",
-    text: message`${"ref"} has commits that this checkout lacks, so only your own changes are compared. To
-      deploy without merging, check \`${"command"}\``,
+    text: message`${"ref"} has commits that aren't in this checkout, so only your own changes were compared.
+      If you plan to deploy without merging, also run \`${"command"}\``,
   },
   "earlier-base": {
     effect: "none",
-    text: message`${"file"} has errors in ${"ref"}, so it is compared with commit ${"commit"}`,
+    text: message`${"file"} has errors in ${"ref"}, so it was compared with commit ${"commit"} instead`,
   },
   "no-valid-base": {
     effect: "none",
@@ -109,8 +110,8 @@ async function isOldEmpty(
 export function noDeployment(operand: string): UsageError {
   return new UsageError(
     `found no deployment in ${operand}`,
-    "Name a program, a YAML file that deploys Milvus, or a folder with such files. " +
-      "Very short Helm values need --chart.",
+    "Pass a cluster file, a YAML file that deploys Milvus, or a folder with such files. " +
+      "If your Helm values are too short to be recognized, add --chart.",
   );
 }
 

@@ -24,12 +24,13 @@ import { defaultPrograms, withPrograms } from "../selection.ts";
 const notice = defineNotices({
   "no-output-folder": {
     effect: "none",
-    text: message`${"cluster"} has no \`out\`, and was not compared`,
+    text: message`${"cluster"} wasn't compared, because it has no \`out\` folder`,
   },
   baseline: { effect: "none", text: message`compared with ${"baseline"}` },
   "left-files": {
     effect: "none",
-    text: message`${"folder"} still has its files. \`milvusc build\` says how to remove the cluster`,
+    text: message`the cluster's generated files are still in ${"folder"}.
+      Run \`milvusc build\` to see how to remove the cluster`,
   },
 });
 
@@ -106,7 +107,7 @@ export async function compareWithOutput(request: OutputRequest): Promise<Outcome
   const plan = await planBuild(request);
   if (plan.folders.length + plan.removed.length === 0)
     throw missingNew(
-      `To compare ${operands[0]} with its files, write \`out "DIR"\` into its \`target\` block.\n`,
+      `To compare ${operands[0]} with its generated files, add \`out "DIR"\` to its \`target\` block.\n`,
     );
   const comparisons = plan.folders.flatMap(({ comparison }) => comparison ?? []);
   const differences = [...comparisons.flatMap(differencesIn), ...plan.removed.flatMap(ofRemoved)];

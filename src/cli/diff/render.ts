@@ -24,7 +24,7 @@ export async function render(
     await new Projects(host).load(root.newFolder),
   ];
   if (projects.some((project) => project?.render === false))
-    return { unavailable: "the project file has `render: false`" };
+    return { unavailable: ".milvusc.yaml has `render: false`" };
   const [first = ".", second = first] = call.operands;
   const [oldTop, newTop] = [topOf(host, first, plan.root), topOf(host, second, plan.root)];
   const renderer =

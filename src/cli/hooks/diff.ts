@@ -68,7 +68,7 @@ function isNotable({ rank, opensAccess }: Change): boolean {
 
 function describeWorst({ rank, changes }: Difference): string {
   const worst = changes.filter((change) => change.rank === rank && isNotable(change));
-  const [first] = worst.map(({ object, message }) => `${object}: ${message}`);
+  const [first] = worst.map(({ message }) => message);
   const accepted = worst.every(({ allowed }) => allowed !== undefined) ? ", accepted" : "";
   const others = changes.filter(isNotable).length - 1;
   const title = withAccess(nameRank(rank, changes) + accepted, changes);

@@ -15,7 +15,8 @@ import { type BuildRequest, clusterNames, type FolderBuild } from "./request.ts"
 const notice = defineNotices({
   "assumed-new": {
     effect: "none",
-    text: message`cluster ${"name"} is taken for new, but ${"doubt"}`,
+    text: message`milvusc assumed that cluster "${"name"}" is new, so it had nothing to check for data loss.
+      The cluster may already exist, though, because ${"doubt"}`,
   },
 });
 
@@ -94,7 +95,7 @@ export async function compareFolder(
     else if (!(await recover(found, output)))
       newClusters.push({
         name,
-        doubt: `its earlier files in ${folderText(found.folder)} could not be compared`,
+        doubt: `it has a previous build in ${folderText(found.folder)} that couldn't be compared`,
       });
     // Earlier files were found, so the result "new" is dropped, unless it reports harm to the user's application.
     else
@@ -135,7 +136,7 @@ function baselineIn(folder: string, { before, after }: Difference): readonly str
   if (before === undefined || after === undefined) return [];
   const [file] = before.files;
   if (before.stamp === undefined && file && "name" in file) return [file.name];
-  return [`the earlier files in ${folderText(folder)}`];
+  return [`the previous build in ${folderText(folder)}`];
 }
 
 /** The line that says why a cluster without earlier files may be running all the same. Empty if there is no doubt. */

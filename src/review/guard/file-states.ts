@@ -92,7 +92,7 @@ export async function compareWithDisk(
     if (!outside.has(parent))
       outside.set(parent, !staysInside(host, host.paths.join(folder, parent), [folder]));
     if (outside.get(parent)) {
-      const reason = "a link in its path leads outside the folder";
+      const reason = "a symbolic link in its path leads outside the folder";
       return { path, state: "refused", before: undefined, after, reason };
     }
     const full = host.paths.join(folder, path);
@@ -150,7 +150,7 @@ async function reasonToRefuse(
 ): Promise<string | undefined> {
   if (kind === "directory" || kind === "other") return "the path exists and is not a file";
   if (file === undefined) return undefined;
-  if (kind === "link") return "the path is a link";
+  if (kind === "link") return "the path is a symbolic link";
   if (found === undefined) return "it was not written by milvusc";
   const { source, target, cluster } = readStamp(file.text) as Stamp;
   const isOwn = found.cluster === cluster && isFromSource(found, source);
@@ -195,7 +195,7 @@ export function programOf({ paths, cwd }: Host, folder: string, stamp: Stamp): s
 }
 
 function purposeOf({ source, target, cluster }: Stamp): string {
-  return `cluster ${cluster} of ${source}, target ${target}`;
+  return `cluster "${cluster}" in ${source}, target ${target}`;
 }
 
 /** Returns whether the file is refused because a newer release of milvusc wrote it. */
@@ -212,7 +212,7 @@ export function mayBeMerged({ state, reason, before = "" }: FileState): boolean 
 
 /** Describes what the user did to a generated file: copied or edited it. Undefined if it is untouched. */
 async function userChangeOf(stamp: Stamp, file: OutputFile): Promise<string | undefined> {
-  if (!isWrittenAt(stamp, file.path)) return `it is a copy of ${stamp.path ?? "an emitted file"}`;
+  if (!isWrittenAt(stamp, file.path)) return `it is a copy of ${stamp.path ?? "a generated file"}`;
   return (await isEdited(file, stamp)) ? editedReason : undefined;
 }
 

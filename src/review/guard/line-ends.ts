@@ -47,12 +47,16 @@ export function attributesFor(
         (name) => name !== checkServicesName && !keepsLf(before ?? "", name),
       );
       if (unprotected.length > 0)
-        notes += `note: so that Git keeps LF in the scripts, add to ${full}:\n${linesFor(unprotected, "  ")}`;
+        notes +=
+          "note: to make Git keep LF line endings in the scripts, " +
+          `add this to ${full}:\n${linesFor(unprotected, "  ")}`;
       const isNew = own.some(
         (file) => file.state === "new" && file.path === place + checkServicesName,
       );
       if (isNew && !before?.includes(checkServicesName))
-        notes += `note: to mark a generated file, add to ${full}:\n${linesFor([checkServicesName], "  ")}`;
+        notes +=
+          "note: to mark the new file as generated, add this to " +
+          `${full}:\n${linesFor([checkServicesName], "  ")}`;
     }
   }
   return { files, notes };

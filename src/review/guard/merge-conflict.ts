@@ -41,7 +41,7 @@ const commitsBySide = {
 } as const;
 
 const unprovenReason =
-  "it has a merge conflict, and Git cannot show that nobody has edited it since";
+  "it has a merge conflict, and milvusc can't tell from Git whether someone has edited it since";
 
 /** Returns undefined if none of the files comes from a conflict. */
 export async function readMerge(
@@ -76,8 +76,10 @@ export async function readMerge(
     ours: overlay(host, ours),
     theirs: overlay(host, theirs),
     advice: [
-      `The files in ${folderText(folder)} have a merge conflict, so both sides were compared.`,
-      "Undo that change in the program. Or restore the one side that the cluster runs from, and build again.",
+      `The generated files in ${folderText(folder)} have a merge conflict, ` +
+        "so milvusc compared the new build with both sides of the merge.",
+      "Either revert that change in the cluster file, or restore the side that the cluster is " +
+        "running from and build again.",
       ...(hasEdit ? [] : [ours, theirs].flatMap((side) => printRestore(host, side))),
     ],
   };
@@ -177,7 +179,7 @@ function printRestore(host: Host, { commit, texts, lacking }: Side): readonly st
   const changed = [...texts.keys()].filter((path) => texts.get(path) !== contentOf(host, path));
   const paths = [...changed, ...lacking].map(pathWord).join(" ");
   return [
-    `If it runs from ${commit}:`,
+    `If the cluster is running from ${commit}, run:`,
     `  git restore --source ${commit} --staged --worktree ${paths}`,
   ];
 }

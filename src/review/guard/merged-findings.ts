@@ -54,7 +54,7 @@ export function withOwnersHelp(finding: Diagnostic, view: View): Diagnostic {
   const store = dial && view.workloads.find(({ hosts }) => hosts.includes(dial.host));
   if (store && finding.code === "unreachable-milvus") {
     const statement = `\`${setting} { members ${role}, ${store.component} }\``;
-    const help = `Write ${statement} into \`target compose\`, or give the application a store of its own.`;
+    const help = `Add ${statement} to \`target compose\`, or give the application its own data store.`;
     return { ...finding, help };
   }
 
@@ -62,7 +62,7 @@ export function withOwnersHelp(finding: Diagnostic, view: View): Diagnostic {
   const isConnected = emitted.some((service) => areConnected(outsider, service));
   if (isConnected || finding.code !== "blocked-connection") return finding;
 
-  const help = `Add \`${milvus.networks[0]?.key}\` to the \`networks\` of ${outsider.name}.`;
+  const help = `Add \`${milvus.networks[0]?.key}\` to the \`networks\` of service "${outsider.name}".`;
   return { ...finding, help };
 }
 

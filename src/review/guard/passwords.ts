@@ -84,8 +84,12 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
       at,
       severity: "warning",
       params: { file },
-      why: "Milvus' chart gets none of these passwords. Unless other values have them, it uses well-known ones.",
-      help: "Move the keys below `milvus:`. In a release that runs, this changes the passwords if it had others.",
+      why:
+        "The Milvus chart won't receive any of these passwords. Unless other values set them, " +
+        "it will use well-known defaults.",
+      help:
+        "Move the keys under `milvus:`. If the release is already running with other passwords, " +
+        "this will change them.",
     });
   else if (problems.length > 0)
     report("invalid-passwords", "keys", {
@@ -98,8 +102,8 @@ async function checkPasswordFile(host: Host, output: OutputFolder): Promise<read
       at,
       severity: "note",
       params: { file, keys: placeholders.join(", ") },
-      why: "Helm and kubectl take a placeholder for the password.",
-      help: "Fill it in before the installation, as you did in your values.",
+      why: "Helm and kubectl would use the placeholder text as the password.",
+      help: "Replace each placeholder with the real password before you install, as you did in your own values.",
     });
 
   const isFilledIn = isConfidential && problems.length + placeholders.length === 0;
@@ -130,8 +134,8 @@ function withoutQuotes(host: Host, path: string, [finding]: readonly Diagnostic[
     diagnosticOf("invalid-passwords", passwordFileCodes["invalid-passwords"], "keys", {
       at: finding.primary,
       severity: finding.severity,
-      params: { file: fromHere(host, path), problems: "does not fit the program" },
-      help: `milvusc quotes no file outside the checkout. To see what is wrong, add \`${option}\`.`,
+      params: { file: fromHere(host, path), problems: "doesn't match the cluster file" },
+      help: `milvusc doesn't show the contents of files outside the checkout. To see what's wrong, add \`${option}\`.`,
     }),
   ];
 }
@@ -170,8 +174,9 @@ function reportExposure(
 }
 
 const userFileHelp =
-  "Give the file the keys that `passwords` names, nested as in values, and no other. Its user.yaml must be that of " +
-  "the own values, with the passwords. To change another key there, remove it from both, and write it in `config`.";
+  "The file must contain exactly the keys that `passwords` lists, nested as in Helm values. Its user.yaml must " +
+  "match the one in your Helm overrides, plus the passwords. To change any other key in user.yaml, " +
+  "remove it from both, and set it in `config`.";
 
 async function lintValues(source: SourceFile, { resolved, target }: OutputFolder) {
   const entry = targetEntries.find(({ name }) => name === target);

@@ -35,15 +35,15 @@ export async function checkProjectName(output: Snapshot): Promise<readonly Diagn
   const params = { file, project, ignored };
   if (textAt(root, "name") === undefined) {
     const help =
-      "That is right for a checkout with its own data. " +
-      `If you have renamed the folder, add COMPOSE_PROJECT_NAME=${ignored} to ${envFileOf(file)}.`;
+      "That's fine if this checkout should have its own data. If you renamed the folder, " +
+      `add COMPOSE_PROJECT_NAME=${ignored} to ${envFileOf(file)}.`;
     return [
       diagnosticOf(code, includeCodes[code], "other", { at, params, help, severity: "note" }),
     ];
   }
 
   const help =
-    `Write \`name: ${ignored}\` at the top of ${file}. ${nameCaveat} ` +
-    `If Milvus or your services already have their data in ${project}, write that name in both files instead.`;
+    `Add \`name: ${ignored}\` at the top of ${file}. ${nameCaveat} If Milvus or your services already ` +
+    `have their data in project "${project}", use that name in both files instead.`;
   return [diagnosticOf(code, includeCodes[code], "other", { at, params, help })];
 }

@@ -32,7 +32,7 @@ export async function checkTakenNames(output: Snapshot): Promise<readonly Diagno
     report("claimed", {
       ...describeClash(clash),
       at: resolved.origins.placeOf(path),
-      help: `Leave ${component} out of these \`members\`, or rename the other service.`,
+      help: `Remove "${component}" from these \`members\`, or rename the other service.`,
     });
   }
   return findings;

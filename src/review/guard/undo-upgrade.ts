@@ -40,8 +40,8 @@ export function undoUpgrade(
   const [replaced, added] = [pathsOf("changed", "removed"), pathsOf("new")];
   if (replaced.length === 0) return [];
   return [
-    `\`build\` will refuse to go back to Milvus ${version}. As long as you have neither applied ` +
-      "nor committed the new files, Git can take them back:",
+    `From now on, \`milvusc build\` will refuse to downgrade to Milvus ${version}. ` +
+      "If you change your mind before you apply or commit the new files, restore the old ones with:",
     `  git restore ${replaced.join(" ")}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
   ];
 }
@@ -57,11 +57,11 @@ export function undoDowngrade(
     mainFiles.includes(host.paths.basename(name)),
   );
   if (!isDowngrade || !before?.stamp || wanted === undefined || main === undefined) return [];
-  const condition = `If the files with Milvus ${before.stamp.milvusVersion} were never applied`;
+  const condition = `If you never applied the generated files for Milvus ${before.stamp.milvusVersion}`;
   const inGit = lastRevisionUpTo(host, main.name, wanted);
   if ("reason" in inGit)
     return [
-      `${condition}, put back the earlier ones. ${inGit.reason}, so use a copy, or the \`allow\` below.`,
+      `${condition}, restore the previous ones. ${inGit.reason}, so use your own copy, or the \`allow\` below.`,
     ];
   const folder = host.paths.dirname(main.name);
   const pathOf = (name: string) => host.paths.join(folder, name);
@@ -73,7 +73,7 @@ export function undoDowngrade(
     .map((name) => pathWord(pathOf(name)));
   const restore = restoreCommand(host, inGit, names.map(pathOf));
   return [
-    `${condition}, take them back, and build again:`,
+    `${condition}, restore the previous ones with this command, and build again:`,
     `  ${restore}${added.length > 0 ? ` && rm ${added.join(" ")}` : ""}`,
   ];
 }
@@ -97,9 +97,10 @@ function lastRevisionUpTo(
       });
     return history && revision !== undefined
       ? { history, revision }
-      : { reason: "Git has none for `git restore`" };
+      : { reason: "They aren't in Git" };
   } catch (error) {
-    if (error instanceof HostError) return { reason: `Git cannot be asked (${error.message})` };
+    if (error instanceof HostError)
+      return { reason: `milvusc couldn't query Git (${error.message})` };
     throw error;
   }
 }

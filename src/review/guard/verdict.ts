@@ -27,7 +27,10 @@ const notice = defineNotices({
     effect: "blocks",
     text: message`the new files would harm the running cluster`,
   },
-  "left-to-script": { effect: "blocks", text: message`the script must replace the files itself` },
+  "left-to-script": {
+    effect: "blocks",
+    text: message`the migration script has to replace the generated files itself`,
+  },
 });
 
 /** The verdict fails if data would be left behind, or if the script of `--script` must replace the files itself. */
@@ -124,10 +127,10 @@ function lastResorts({
   const deletion = refused.length > 0 ? "delete them and " : "";
   return [
     refused.every(({ before }) => before?.stamp)
-      ? `If no cluster ever ran from the old files, ${deletion}build again with --new-cluster.`
-      : "A script can move data only from files that milvusc wrote. So first switch to the program as " +
-        "`milvusc import` writes it, and make this change afterwards.",
-    "If the data is already in its new location, or you want to give it up, write into the cluster:",
+      ? `If you never started a cluster from the old files, ${deletion}build again with --new-cluster.`
+      : "milvusc can only migrate data from files that it generated. First switch to the unchanged cluster file " +
+        "that `milvusc import` writes, and then make this change.",
+    "If the data is already in its new location, or you don't need it, add this to the cluster:",
     ...statements.map((one) => `  ${one}`),
   ];
 }

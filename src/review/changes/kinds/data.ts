@@ -346,7 +346,7 @@ export const unknownData = defineChange({
   code: "unknown-data",
   rank: "data",
   summary: "milvusc can't tell from the files where the data is",
-  why: "The change may leave data behind, and milvusc cannot rule that out.",
+  why: "milvusc can't rule out that this change leaves data behind.",
   help: "Make the missing information available to milvusc, or check for yourself that the data stays where it is.",
   source: "milvusc explain changes",
   example: {

@@ -64,7 +64,7 @@ const expiredRows = defineChange({
       return [];
     const message =
       `rows will expire${old === undefined ? "" : " sooner"}, ` +
-      `because ${expirationKey} will be set to ${now.text}`;
+      `because ${expirationKey} will be set to ${now.text} seconds`;
     return [
       {
         object: "old rows",

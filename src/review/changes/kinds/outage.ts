@@ -187,10 +187,23 @@ const movedAddress = defineChange({
           .filter((address) => !isStillPublished(address, after))
           .map((address) => ({
             object: address,
-            message: `the address "${address}" will no longer be exposed`,
+            message: `Milvus will no longer be reachable ${describeAddress(address)}`,
             causes: [["publications", ""]],
           })),
 });
+
+/** Words an entry of `View.addresses`, such as `127.0.0.1:19530` or `Service proxy, port 19530`. */
+function describeAddress(address: string): string {
+  const [, service, part] = /^(Service.*), (.+)$/.exec(address) ?? [];
+  if (service !== undefined)
+    return (
+      `through ${part === "load balancer" ? "the load balancer" : part} of ` +
+      `${service === "Service" ? "its Service" : quoteObject(service)}`
+    );
+  return /^(?:Ingress|Gateway) /.test(address)
+    ? `through the ${address.replace(" ", " host ")}`
+    : `on host port ${address}`;
+}
 
 /**
  * Whether clients can go on using an address. A host port on all addresses is also on 127.0.0.1, and a Service that

@@ -13,7 +13,7 @@ import { podOf, splitIntoParts } from "../chart/pods.ts";
 import { defineChange, type FoundChange } from "../kind.ts";
 import type { Comparison } from "../pair.ts";
 import type { Platform } from "../platform.ts";
-import { about, quoteObject } from "../sentences.ts";
+import { about } from "../sentences.ts";
 import { claimedBytes, isSameResolved } from "../stores.ts";
 
 const notice = defineNotices({
@@ -99,15 +99,15 @@ function changedImmutableFields(
       !isStoreReplaced &&
       claimedBytes([now]) > claimedBytes([old]) &&
       platform.whyNotRecreated?.(after, old) === undefined;
+    const keys = [...new Set(fields.map(([first]) => `\`${first}\``))];
+    const what = changesOnlySize ? "the size of its PVCs this way" : listed(keys);
     return [
       {
         object: name,
         claimFields: changesOnlyClaims && !isStoreReplaced ? claimFields : undefined,
         ...(onlyGrows && { helpForProgram: chooseGrowthHelp(after) }),
-        message: changesOnlySize
-          ? `Kubernetes doesn't allow changing the PVC size in the existing ${quoteObject(name)}`
-          : `Kubernetes doesn't allow changing ${listed([...new Set(fields.map(([first]) => `\`${first}\``))])} ` +
-            `in the existing ${quoteObject(name)}`,
+        message: about(name, `can't be updated, because Kubernetes doesn't allow changing ${what}`)
+          .message,
         help: isStoreReplaced
           ? mixedDataHelp
           : helpForImmutableField(old, now, fields, after, platform),

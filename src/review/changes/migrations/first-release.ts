@@ -45,7 +45,7 @@ function memberPins(subject: MigratedCluster): readonly Pin[] {
     .filter(({ store }) => isDefault(subject, ["dependencies", store.kind, "members"]))
     .map(({ store }) => ({
       path: [[`storage ${store.product}`, `(${store.members})`]],
-      why: "stores would lose replicas and their data",
+      why: "data stores would lose replicas and their data",
     }));
 }
 
@@ -65,7 +65,9 @@ function dataNamePins(subject: MigratedCluster): readonly Pin[] {
       written.deployment.dataNames[field] !== "by-dev"
     )
       return [];
-    return [{ path: [["config"], [key, printText(value.text)]], why: "Milvus would start empty" }];
+    return [
+      { path: [["config"], [key, printText(value.text)]], why: "Milvus would start with no data" },
+    ];
   });
 }
 
@@ -77,7 +79,7 @@ function loginPins(subject: MigratedCluster): readonly Pin[] {
     if (login?.user?.kind !== "symbolic" || secrets.some((one) => one.name === secret)) return [];
     if (!isDefault(subject, ["dependencies", kind, "credentials"])) return [];
     const path = [[`storage ${product}`], ["credentials", `secret ${printText(secret)}`]] as const;
-    return [{ path, why: `${product} would get its default credentials` }];
+    return [{ path, why: `${product} would switch to its default credentials` }];
   });
 }
 
@@ -115,7 +117,7 @@ function sizedStatementsOf(subject: MigratedCluster): readonly SizedStatement[] 
 const gibibyte = 2 ** 30;
 
 function diskPins(subject: MigratedCluster): readonly Pin[] {
-  const why = "PVCs would get other sizes";
+  const why = "PVCs would change size";
   return sizedStatementsOf(subject).flatMap(
     ({ statement, components, workloads, isLeftToDefault }) => {
       const pin = (word: string, bytes: number): Pin => ({
@@ -169,7 +171,7 @@ function sizePins(subject: MigratedCluster): readonly Pin[] {
         if (isSameSize || !isLeftToDefault("requirements", name)) return [];
         const ends = [request, limit].map((one) => (one === undefined ? "" : format(one)));
         const path = [[statement], [name, [...new Set(ends)].join("..")]] as const;
-        return [{ path, why: "production would get the small default sizes" }];
+        return [{ path, why: "your production cluster would shrink to the small default sizes" }];
       }),
   );
 }
@@ -190,6 +192,6 @@ function statefulSetPins({ old, deployment }: MigratedCluster): readonly Pin[] {
     .filter(([word]) => !deployment.targets[old.target]?.some(({ name }) => name === word))
     .map((setting) => ({
       path: [[`target ${old.target}`], setting],
-      why: "Kubernetes would refuse the StatefulSets",
+      why: "Kubernetes would reject the StatefulSets",
     }));
 }

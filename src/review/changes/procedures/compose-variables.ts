@@ -45,7 +45,7 @@ export function pastedLock(projectName: string, image: string, job: string): Com
     `  docker create --name ${container} \\`,
     `  --label milvusc.lock=${name} --label milvusc.job=${job} ${holder} \\`,
     `  --label milvusc.since="$(date -u +%FT%TZ)" --entrypoint true ${shellWord(image)} marker) ||`,
-    `  ${refuse("The project could not be locked. milvusc doctor says which job has it.")}`,
+    `  ${refuse("Could not lock the project. Run milvusc doctor to see which job holds the lock.")}`,
     `trap 'docker rm -v "$lock" >/dev/null' EXIT; trap 'exit 1' HUP INT TERM`,
   ];
 }

@@ -23,7 +23,7 @@ export function joinMoves(moves: readonly ClusterMove[]): Script {
     parts: jobs.flatMap(({ parts }) => parts),
     back: {
       name: "go_back",
-      summary: ["That gives up an unfinished move, and starts Milvus as it was."],
+      summary: ["That abandons an unfinished migration, and starts Milvus as it was before."],
       commands: jobs.flatMap(({ back }) =>
         jobs.length > 1 ? ["(", ...indented(back), ")"] : back,
       ),
@@ -45,7 +45,10 @@ function functionsOf({ cluster, summary, script, hashes }: ClusterMove, name: st
   // With a plain `move_`, a cluster named `etcd` would have the name of a function of the library.
   const part = {
     name: `move_cluster_${name}`,
-    summary: [`This script makes a change of cluster ${cluster}, and keeps its data.`, ...summary],
+    summary: [
+      `This script applies a change to cluster "${cluster}" and migrates its data.`,
+      ...summary,
+    ],
     commands: [...start, ...script.commands(hashes[0] ?? "", hashes)],
   };
   return { helpers, parts: [part], back: [...start, ...script.back] };

@@ -16,12 +16,14 @@ export function findOutsideEdit({
 
   const amended = new Set([before, after].flatMap((view) => listAmended(view, before)));
   if (amended.size > 0)
-    return adviseProgram(`The application's files place the data of ${listed([...amended])}`);
+    return adviseProgram(
+      `Your application's Compose files set where ${listed([...amended])} stores its data`,
+    );
 
   const hash = mainFileHash(before);
   const isSameFile = hash !== "" && hash === mainFileHash(after) && before.folder === after.folder;
   return isSameFile && !isOtherInstallation
-    ? adviseProgram("An override file or .env makes this change")
+    ? adviseProgram("This change comes from an override file or from .env")
     : undefined;
 }
 
@@ -49,12 +51,12 @@ function listAmended(view: ClusterView, running: View): readonly string[] {
 function adviseProgram(cause: string): Step {
   return {
     isEdit: true,
-    title: `${cause}, and a move follows only the program:`,
+    title: `${cause}, but milvusc can only migrate data for changes in the cluster file. To migrate it:`,
     commands: [
-      "# 1. Undo the change.",
-      "# 2. Name the present places with `data` in `target compose`, and apply that. Paths count from `out`.",
-      "# 3. Remove those places from your own files.",
-      "# 4. Make the change in the program.",
+      "# 1. Revert the change.",
+      "# 2. Set the current locations with `data` in `target compose`, and apply that. Paths are relative to `out`.",
+      "# 3. Remove those locations from your own files.",
+      "# 4. Make your change in the cluster file.",
     ],
   };
 }

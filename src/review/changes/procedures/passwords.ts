@@ -21,7 +21,7 @@ export function passwordsFlag({ passwords }: View): string {
  */
 export function needPasswords({ passwords, files, hasParent = false }: View): Commands {
   if (passwords === undefined) return [];
-  const [file, subject] = [pathWord(passwords), `The file of passwords ${passwords}`];
+  const [file, subject] = [pathWord(passwords), `The passwords file ${passwords}`];
   const isThere = `[ -s ${file} ] || ${refuse(`${subject} is missing or empty.`)}`;
 
   const keys = passwordKeysIn(files);
@@ -35,7 +35,7 @@ export function needPasswords({ passwords, files, hasParent = false }: View): Co
     // kubectl is the only YAML parser at hand. Its errors would quote the file.
     `[ "$(echo '${JSON.stringify(emptyObject)}' | kubectl patch --local -f - --type merge --patch-file ${file} \\`,
     `  -o go-template=${shellWord(hasOnlyKeys(paths, hasParent))} 2>/dev/null)" = true ] ||`,
-    `  ${refuse(`${subject} must have these keys, nested as in values, and no other: ${names}.`)}`,
+    `  ${refuse(`${subject} must contain exactly these keys, nested as in Helm values: ${names}.`)}`,
   ];
 }
 

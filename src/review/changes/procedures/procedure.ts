@@ -47,7 +47,7 @@ export function moveFor(
   oldPlatform: Platform = platform,
 ): Step | ProcedureObstacle {
   const { before, after, unknown } = comparison;
-  if (unknown.length > 0) return { reason: "the files do not show where all of it is" };
+  if (unknown.length > 0) return { reason: "the files don't show where all of it is stored" };
   // A store with `disk off` loses its data when the procedure replaces its containers.
   const diskless = [...before.stores, ...after.stores].find(({ disks }) =>
     disks.some(({ kind }) => kind === "none"),
@@ -59,7 +59,7 @@ export function moveFor(
       ? platform.move?.(comparison, rebuild)
       : source && platform.adopt?.(comparison, source, rebuild);
   if (move === undefined)
-    return { reason: `there is no script from ${oldPlatform.name} to ${platform.name}` };
+    return { reason: `milvusc has no migration from ${oldPlatform.name} to ${platform.name}` };
   if (!isStep(move)) return move;
 
   const staysInPlace = before.target === after.target && before.folder === after.folder;
@@ -74,9 +74,9 @@ export function isStep(move: Step | ProcedureObstacle): move is Step {
 /** The new Milvus may have another default queue. */
 function keepQueue({ product }: Store, { after }: Comparison): Step {
   return {
-    title: "An upgrade must keep the queue:",
+    title: "You can't switch message queues during an upgrade. To upgrade with the current one:",
     commands: [
-      `# 1. Keep ${product} in the program. If it was the default, name it in \`storage\`.`,
+      `# 1. Keep ${product} in the cluster file. If it was the default, add it to \`storage\`.`,
       `# 2. Run ${upgradeCommand(after)}.`,
     ],
   };
@@ -89,28 +89,32 @@ function editsBeforeCopy({ before, after, kept }: Comparison): Step | undefined 
   const isOtherCheckout = after.hasWrittenProject && overridden === overriddenProjectName(after);
   if (overridden !== undefined && !isOtherCheckout)
     return inSteps(
-      `${before.includer} names the project, and the commands would work on another one.`,
+      `${before.includer} sets the project name, so the migration would run in the wrong project.`,
       [
-        `Undo the change, and build with \`target compose { project "${currentText(before.place.project)}" }\`.`,
-        "Make the change that you want.",
+        `Revert the change, and build with \`target compose { project "${currentText(before.place.project)}" }\`.`,
+        "Make your change again.",
       ],
     );
   if (!isSameResolved(before.milvus, after.milvus))
-    return inSteps("An upgrade needs its own rollback.", [
-      `Move the data with \`milvus ${before.milvus.text}\`.`,
-      canApply(after)
-        ? `Change the version, and run ${upgradeCommand(after)}.`
-        : `Run ${upgradeCommand(after)}.`,
-    ]);
+    return inSteps(
+      "You can't migrate data and upgrade Milvus at once, because each needs its own rollback.",
+      [
+        `Migrate the data while still on \`milvus ${before.milvus.text}\`.`,
+        canApply(after)
+          ? `Change the version, and run ${upgradeCommand(after)}.`
+          : `Run ${upgradeCommand(after)}.`,
+      ],
+    );
   const store = kept.find(
     (one) => !isSameResolved(one.before.identity, one.after.identity),
   )?.before;
   return (
     store && {
-      title: `${store.product} would refuse its data under another cluster name:`,
+      title: `${store.product} would reject its existing data under a different cluster name. To avoid that:`,
       commands: [
-        `# 1. Keep its first name: \`storage ${store.product}(${store.members}) { cluster-name ${before.cluster} }\`.`,
-        "# 2. Build again. If data must still move, milvusc then prints the commands.",
+        `# 1. Keep its original name with \`storage ${store.product}(${store.members}) { cluster-name ` +
+          `${before.cluster} }\`.`,
+        "# 2. Build again. If data still needs to be migrated, milvusc will print the commands.",
       ],
     }
   );
@@ -141,13 +145,14 @@ function mirrorInstructions({
   if (!isReachable || !isOnlyChange || !isSameResolved(before.names.prefix, after.names.prefix))
     return undefined;
   return {
-    title: "Only the objects move. Copy them yourself, while Milvus is stopped:",
+    title:
+      "Only the files in the object store need to move. Copy them yourself while Milvus is stopped:",
     commands: [
-      "# 1. Stop Milvus, and leave its stores running.",
-      `# 2. Copy all of ${shownStore(before, after)} to ${shownStore(after, before)}.`,
+      "# 1. Stop Milvus, but leave its data stores running.",
+      `# 2. Copy everything from ${shownStore(before, after)} to ${shownStore(after, before)}.`,
       "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
-      '# 3. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
-      "# 4. If the build prints a command for data that you have copied, run it. Then apply the new files.",
+      '# 3. Add `allow data-left-behind "REASON"` to the cluster file, with a new reason, and build again.',
+      "# 4. If the build prints a command for confirming copied data, run it. Then apply the new files.",
     ],
   };
 }
@@ -163,10 +168,11 @@ export function consentsFor(
   const accept = changedStores.length > 0 ? platform.forget?.(after) : undefined;
   const afresh = platform.allowEmptyStart?.(after);
   const copied =
-    "The data check refuses other stores. If you have copied the data, let it compare the new ones:";
+    "milvusc's startup data check won't let Milvus start with different data stores. If you've copied the data, " +
+    "run this so that it checks the new ones:";
   const empty =
-    "To start empty, run this instead. If one store still has the old data, the data check refuses the start, " +
-    "and its log names the next step:";
+    "To start with no data, run this instead. If one data store still has the old data, " +
+    "the data check will stop Milvus from starting, and its log will tell you what to do:";
   return [
     ...(accept === undefined ? [] : [{ title: copied, commands: [accept] }]),
     ...(afresh === undefined ? [] : [{ title: empty, commands: [afresh] }]),
@@ -182,16 +188,18 @@ function backupInstructions(
     isResized(one.before, one.after, before, after),
   )?.after;
   const why = resized
-    ? `There is no safe way to change the replicas of a chart's ${resized.product} in place.`
-    : `This data cannot be copied directly, because ${declined.reason}.`;
+    ? `There's no safe way to change the number of replicas of an existing ${resized.product} that ` +
+      "a Helm chart installed."
+    : `This data can't be copied directly, because ${declined.reason}.`;
   const page =
     before.target === after.target && before.mode === after.mode ? "backups" : "moving-data";
   return {
-    title: `${why} Move the collections into a new cluster with a backup:`,
+    title: `${why} Instead, use a backup to move the collections into a new cluster:`,
     commands: [
-      `# 1. Undo the change. If ${cluster} has no backup \`to s3\`, add and apply one: \`milvusc explain backup\`.`,
+      `# 1. Revert the change. If cluster "${cluster}" has no backup \`to s3\`, add one and apply it. ` +
+        "See `milvusc explain backup`.",
       "# 2. Stop all writes, and make a backup.",
-      `# 3. Restore it into a new cluster that has your change. \`milvusc explain ${page}\` has the steps.`,
+      `# 3. Restore the backup into a new cluster that has your change. See \`milvusc explain ${page}\`.`,
     ],
   };
 }

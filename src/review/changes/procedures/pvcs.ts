@@ -94,9 +94,11 @@ export function pvcProcedure(
     return procedure.script ? { changes, onRequest: procedure } : { changes };
   const { files, options, out } = rebuild;
   const build = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
-  const mover = procedure.worksWithApply ? "`milvusc apply --move`" : `The script of \`${build}\``;
+  const mover = procedure.worksWithApply
+    ? "`milvusc apply --move`"
+    : `The script that \`${build}\` writes`;
   const how = procedure.script
-    ? `Do not apply the files yourself. ${mover} copies the data into new PVCs.`
+    ? `Don't apply the files yourself. ${mover} copies the data into new PVCs.`
     : `${procedure.title} ${procedure.commands.join(" ").replaceAll("# ", "")}`;
   const namesClass = replaced.every((pvc) => growthOf(pvc) >= 0 && !pvc.before.storageClass?.text);
   // A class gets into a StatefulSet only if that can be created again.
@@ -105,7 +107,7 @@ export function pvcProcedure(
     .some((workload) => platform.whyNotRecreated?.(comparison.after, workload) !== undefined);
   const shortcut =
     namesClass && !isFixed && canApply(comparison.after)
-      ? " If the PVCs have this class already, `milvusc apply` is enough."
+      ? " If the PVCs already use this storage class, a plain `milvusc apply` is enough."
       : "";
   const help = `${how}${shortcut} See \`milvusc explain disks\`.`;
   // A refused change with `needsManualStep`, such as a new root password, needs a manual step that the script lacks.

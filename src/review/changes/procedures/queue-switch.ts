@@ -79,24 +79,25 @@ export function queueSwitch(comparison: Comparison, platform: Platform): Step | 
   const forget = checksData(before) && checksData(after) ? platform.forget?.(after) : undefined;
   return {
     title:
-      "Milvus can switch its queue while it runs. Milvus documents that for 3.0 only, and calls it a high risk:",
+      "Milvus can switch message queues while it's running. The Milvus documentation only covers this for 3.0, " +
+      "and calls it high-risk:",
     commands: [
-      "# 1. Keep the old files running, and make a backup. Manual: milvusc explain backups",
+      "# 1. Keep the cluster running from the old files, and make a backup. See `milvusc explain backups`.",
       ...(apiProtection?.effect === "closes"
         ? [
-            `#    ${apiProtection.key} turns the request of step 2 off. Write \`management open\`, or remove that`,
-            "#    key, and apply that first, with the old queue. Undo that edit in step 4.",
+            `#    ${apiProtection.key} blocks the request in step 2. Add \`management open\`, or remove that`,
+            "#    key, and apply that first, still with the old queue. Revert that in step 4.",
           ]
         : []),
-      `# 2. Run this in the container of ${role}:`,
+      `# 2. Run this in the ${role} container:`,
       `#    curl ${asRoot}-X POST localhost:${metricsPort}/management/wal/alter -H 'Content-Type: application/json' ` +
         `-d '{"target_wal_name": "${queue}"}'`,
       `# 3. Wait until ${role} logs "successfully updated mq.type configuration in etcd".`,
-      '# 4. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
+      '# 4. Add `allow data-left-behind "REASON"` to the cluster file, with a new reason, and build again.',
       ...(forget === undefined
         ? ["# 5. Apply the new files."]
         : [
-            `# 5. Make the data check forget the old queue: ${forget}`,
+            `# 5. Make milvusc's startup data check forget the old queue: ${forget}`,
             "# 6. Apply the new files.",
           ]),
     ],

@@ -21,8 +21,8 @@ export function reclaimStep(comparison: Comparison, platform: Platform): Step | 
   if (commands.length === 0) return undefined;
   return {
     title:
-      "These commands stop Milvus, and copy its data into its own stores. They change nothing in the other project. " +
-      "Then add the `allow`, build again, and start Milvus:",
+      "These commands stop Milvus and copy its data into its own data stores, without changing the other " +
+      'project. Afterwards, add `allow data-left-behind "REASON"`, build again, and start Milvus:',
     commands,
   };
 }

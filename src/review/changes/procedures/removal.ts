@@ -51,14 +51,17 @@ export async function removalFor(
 
 /** Stopping and erasing are separate steps, so that nobody pastes both by accident. */
 export function removalSteps({ cluster, stop, erase, external }: ReportedRemoval): readonly Step[] {
-  const remark = external.length === 0 ? "" : ` What it has in ${external.join(" and ")} stays.`;
+  const remark =
+    external.length === 0
+      ? ""
+      : ` These commands won't touch its data in ${external.join(" and ")}.`;
   return [
     {
-      title: `Cluster ${cluster} still runs.${remark} To stop it, and keep its data:`,
+      title: `Cluster "${cluster}" will keep running until you stop it.${remark} To stop it and keep its data, run:`,
       commands: stop,
     },
     ...(erase.length === 0
       ? []
-      : [{ title: "To DELETE its data for good, afterwards:", commands: erase }]),
+      : [{ title: "After that, to permanently DELETE its data, run:", commands: erase }]),
   ];
 }

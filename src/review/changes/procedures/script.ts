@@ -81,11 +81,11 @@ function headerOf(script: Script, fileName: string): readonly string[] {
   return [
     ...parts.flatMap(({ summary }) => [...summary, ""]),
     ...(isSupervised(script)
-      ? [`To run only its checks, and estimate the downtime: ${run} check`]
+      ? [`To only run the checks and estimate the downtime: ${run} check`]
       : []),
     `Run it with: ${run}`,
-    "It stops at the first command that fails. Correct the fault, and run it again.",
-    ...(back ? ["", `To go back: ${run} back`, ...back.summary] : []),
+    "The script stops at the first command that fails. Fix the problem, and run it again.",
+    ...(back ? ["", `To roll back: ${run} back`, ...back.summary] : []),
   ];
 }
 

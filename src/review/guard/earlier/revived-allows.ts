@@ -21,7 +21,7 @@ import { isProjectFile } from "../../lint/diagnostics.ts";
 const notice = defineNotices({
   "shallow-allow-history": {
     effect: "none",
-    text: message`whether the \`allow\` was used before, as this clone is shallow`,
+    text: message`whether the \`allow\` was already used for an earlier change (this Git clone is shallow)`,
   },
 });
 
@@ -45,8 +45,8 @@ export function withoutRevivedAllows(host: Host, difference: Difference, base: s
 
 function withUsedUpAllow(change: Change, commit: string): Change {
   const usedUp =
-    `The \`allow\` is used up: it was there until commit ${commit}, and has come back. ` +
-    "To accept this change, write a new reason.";
+    "This `allow` was already used for an earlier change (it was in the file until commit " +
+    `${commit}). To accept this change too, give it a new reason.`;
   return { ...change, allowed: undefined, help: [change.help, usedUp].filter(Boolean).join(" ") };
 }
 

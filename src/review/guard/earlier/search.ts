@@ -87,10 +87,13 @@ export function findEarlier(
     );
   } catch (error) {
     if (!(error instanceof HostError)) throw error;
-    if (isGitLimit(error)) return onDisk() ?? { doubt: `Git cannot be asked (${error.message})` };
+    if (isGitLimit(error))
+      return (
+        onDisk() ?? { doubt: `milvusc couldn't query Git for a previous build (${error.message})` }
+      );
     throw new HostError(
-      `cannot look for the earlier files of cluster ${output.resolved.deployment.name}: ${error.message}\n` +
-        "If the cluster has never run, `milvusc build --new-cluster` does without Git.",
+      `couldn't search Git for a previous build of cluster "${output.resolved.deployment.name}": ` +
+        `${error.message}\nIf the cluster has never run, skip this search with \`milvusc build --new-cluster\`.`,
     );
   }
 }
@@ -175,7 +178,7 @@ function hasMovedFrom(
 function doubtAboutOrphan([orphan]: readonly EmittedFiles[]): NoEarlierFiles | undefined {
   return (
     orphan && {
-      doubt: `${folderText(orphan.folder)} has earlier files of that name, and they were not compared`,
+      doubt: `${folderText(orphan.folder)} contains a previous build of a cluster with that name`,
     }
   );
 }
@@ -253,10 +256,20 @@ function doubtAbout(
       resolved.deployment.targets[lost.stamp.target] === undefined,
   )?.stamp.target;
   if (formerTarget !== undefined)
-    return { doubt: `it starts without the data that it has with ${formerTarget}` };
+    return {
+      doubt: `it was previously built for ${formerTarget}, and it will start without that data`,
+    };
   if (history.isIgnored(realFolder(host, main)))
-    return { doubt: `Git ignores the files in ${folderText(host.paths.dirname(main))}` };
+    return {
+      doubt:
+        `Git ignores the files in ${folderText(host.paths.dirname(main))}, ` +
+        "so a previous build wouldn't be in this checkout",
+    };
   return history.isShallow()
-    ? { doubt: "this clone is shallow (`git fetch --unshallow` completes it)" }
+    ? {
+        doubt:
+          "this Git clone is shallow, so it may be missing a previous build (to fetch the full history, " +
+          "run `git fetch --unshallow`)",
+      }
     : {};
 }

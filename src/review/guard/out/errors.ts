@@ -29,7 +29,7 @@ export function missingOutAdvice(request: BuildRequest): readonly string[] {
   const root = sources.rootOf(first.origins.placeOf([]).source);
   const { found } = emittedBelow(request, root);
   return lacking.flatMap((one) => [
-    `In cluster ${one.deployment.name} (${placeText(one.origins.placeOf([]))}), write:`,
+    `Add this to cluster "${one.deployment.name}" (${placeText(one.origins.placeOf([]))}):`,
     ...blocksFor(host, one, { root, found, hasSiblings: clusters.length > 1 }).map(
       (block) => `  ${block}`,
     ),
@@ -52,7 +52,7 @@ function blocksFor(
   if (own.length > 0)
     return own.map(
       ({ folder, stamp }) =>
-        `target ${stamp.target} { ${outLine(host, cluster, folder)} }  // its files are there now`,
+        `target ${stamp.target} { ${outLine(host, cluster, folder)} }  // where its generated files are now`,
     );
   const { name, targets } = cluster.deployment;
   // The last `target` block in the text is proposed, because a cluster's own blocks follow those that it inherits.
@@ -92,11 +92,11 @@ function blocksForData(
   const [only, other] = uniqueBy(files, (file) => host.paths.dirname(file));
   if (only !== undefined && other === undefined) {
     const out = outLine(host, cluster, host.paths.dirname(only));
-    return [`target compose { ${out} }  // ${only} has the same data folders`];
+    return [`target compose { ${out} }  // ${only} uses the same data folders`];
   }
   return [
     "target compose { out FOLDER }",
-    "// Relative data folders and .env count from FOLDER. If the cluster runs already, name the folder of its",
-    "// Compose file, in quotes and as seen from the program. `docker compose ls` shows that file.",
+    "// Relative data folders and .env are looked up in FOLDER. If the cluster is already running, use the folder of",
+    "// its Compose file, in quotes and relative to the cluster file. `docker compose ls` shows that Compose file.",
   ];
 }

@@ -48,7 +48,10 @@ function problemOf(
   const { name } = resolved.deployment;
   const written = outOf(resolved.deployment, target.name) ?? "";
   if (/^~(?:\/|$)|\$[{A-Z]/.test(written))
-    return `\`out\` does not expand "${written}"\nWrite a path from the program's folder, such as "deploy".`;
+    return (
+      "`out` doesn't expand ~ or environment variables, " +
+      `as in "${written}"\nUse a path relative to the cluster file, such as "deploy".`
+    );
   const root = sources.rootOf(at.source);
   if (!staysInside(host, folder, [root])) {
     const real = followLinks(host, folder).real ?? root;
@@ -56,19 +59,19 @@ function problemOf(
     return `${folder} is outside the root folder, ${root}\nChoose a folder inside it, or add --root ${wider}`;
   }
   const kind = host.kindFollowingLinks(folder);
-  const nameFolder = "Name a folder in `out`. milvusc chooses the names of the files.";
+  const nameFolder = "Set `out` to a folder. milvusc chooses the file names itself.";
   if (kind !== "directory" && kind !== "nothing") return `${folder} is a file\n${nameFolder}`;
   if (kind === "nothing" && /\.ya?ml$/.test(folder))
-    return `${folder} is the name of a file\n${nameFolder}`;
+    return `${folder} looks like a file name\n${nameFolder}`;
   const other = earlier.find((one) => isSameFolder(host, one.folder, folder));
   if (other === undefined) return undefined;
   const isOneCluster = other.resolved === resolved;
   const both = isOneCluster
-    ? `the targets ${other.target.name} and ${target.name} of cluster ${name}`
-    : `the clusters ${other.resolved.deployment.name} and ${name}`;
+    ? `targets ${other.target.name} and ${target.name} of cluster "${name}"`
+    : `clusters "${other.resolved.deployment.name}" and "${name}"`;
   const proposal = `deploy/${isOneCluster ? target.name : name}`;
   return (
-    `${both} have the same folder, "${folder}"\n` +
-    `The other \`out\` is at ${placeText(other.at)}. Give each its own folder, such as \`out "${proposal}"\`.`
+    `${both} have the same output folder, "${folder}"\nThe other \`out\` is at ${placeText(other.at)}. ` +
+    `Give each its own folder, such as \`out "${proposal}"\`.`
   );
 }

@@ -36,14 +36,14 @@ import { type BuildRequest, clusterNames, folderBuildsOf } from "../request.ts";
 const notice = defineNotices({
   "incomplete-search": {
     effect: "none",
-    text: message`looked for earlier files in only ${"count"} of the folders in ${"root"}. If you changed
-      \`out\`, move the old folder to the new location before you start the cluster`,
+    text: message`milvusc only searched ${"count"} of the folders in ${"root"} for a previous build.
+      If you changed \`out\`, move the old folder to the new location before you start the cluster`,
   },
   "other-target-files": {
     effect: "none",
-    text: message`cluster ${"cluster"} also has files for ${"otherTarget"}, in ${"folder"}. With ${"target"},
-      it starts without their data: see \`milvusc explain moving-data\`. To keep those files up to date, write
-      \`target ${"otherTarget"} { ${"out"} }\``,
+    text: message`cluster "${"cluster"}" was also built for ${"otherTarget"}, in ${"folder"}. On ${"target"}, it
+      will start without the data of that deployment (see \`milvusc explain moving-data\`).
+      To keep those files up to date, add \`target ${"otherTarget"} { ${"out"} }\``,
   },
 });
 
@@ -141,8 +141,8 @@ function isNamedByOut(
 /** Asks to keep the folder, because the script that moves data from Compose to Kubernetes works within one folder. */
 function keepFolderError(host: Host, { folder }: EmittedFiles, { resolved }: Destination): string {
   return (
-    `to move the data of cluster ${resolved.deployment.name} from Compose, keep its folder: write ` +
-    `\`target k8s { ${outLine(host, resolved, folder)} }\`. You can change \`out\` after the move.`
+    `to migrate the data of cluster "${resolved.deployment.name}" from Compose, keep its current output ` +
+    `folder by using \`target k8s { ${outLine(host, resolved, folder)} }\`. You can change \`out\` after the migration.`
   );
 }
 

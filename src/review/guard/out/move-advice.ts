@@ -51,23 +51,24 @@ export async function moveAdvice(
   const ways =
     losses.length > 0
       ? [
-          `Another change of the program would leave data behind too: ${listed(losses)}.`,
-          `Make one change at a time. First write \`${stay}\`, and build.`,
+          `Another change to the cluster file would also leave data behind: ${listed(losses)}.`,
+          `Make one change at a time. First go back to \`${stay}\`, and build.`,
         ]
       : [
-          `To leave the files where they are, write \`${stay}\`.`,
+          `To leave the files where they are, use \`${stay}\`.`,
           ...instructions(host, move, build),
           ...leftBehind(host, move),
         ];
   const problem =
     formerName === name
-      ? `\`out\` names ${newFolder}, but the files of cluster ${name} are in ${oldFolder}`
-      : `${newFolder} has no files yet, and ${oldFolder} has the files of cluster ${formerName}, which no ` +
-        `program has any more\nIf ${formerName} is now called ${name}, it needs what is in that folder.`;
+      ? `\`out\` points to ${newFolder}, but the generated files of cluster "${name}" are in ${oldFolder}`
+      : `${newFolder} has no generated files yet, and ${oldFolder} has those of cluster "${formerName}", which ` +
+        `is no longer in any cluster file\nIf you renamed "${formerName}" to "${name}", ` +
+        "the cluster needs what's in that folder.";
   return [
     `${placeText(to.at)}: ${problem}`,
     ...ways,
-    `If ${name} is a new cluster, and needs no data of the old files, run:`,
+    `If "${name}" is a new cluster that doesn't need the old data, run:`,
     `  ${buildCommand(request.operands, { cluster: [name], root })} --new-cluster`,
   ].join("\n");
 }
@@ -153,14 +154,14 @@ function instructions(host: Host, move: FolderMove, build: string): readonly str
   const users = isCompose
     ? (includer ?? "cron jobs and scripts")
     : "Flux, Argo CD and your scripts";
-  const newPath = `Then give the new path to ${users}.`;
+  const newPath = `Then update the path in ${users}.`;
   // The user gets no commands if they would overwrite a file, or would have to stop the including application.
   if (taken.length > 0 || includer !== undefined) {
     const all = listed([...used, ...copied, ...emitted]);
     return [
       `To move them, ${isCompose ? "stop the cluster, and " : ""}` +
         `move these from ${folderText(from)} to ${folderText(to)}: ${all}.`,
-      ...taken.map((path) => `${join(to, path)} exists already. Keep what you need of both.`),
+      ...taken.map((path) => `${join(to, path)} already exists, so merge the two yourself.`),
       newPath,
     ];
   }
@@ -185,7 +186,9 @@ function instructions(host: Host, move: FolderMove, build: string): readonly str
     "",
     commands.map((line) => `  ${line}`).join(" &&\n"),
     "",
-    ...(used.length > 0 ? ["A folder that a container has written may need `sudo mv`."] : []),
+    ...(used.length > 0
+      ? ["You may need `sudo mv` for folders that a container has written to."]
+      : []),
     newPath,
   ];
 }
@@ -200,7 +203,7 @@ function leftBehind(host: Host, { from, used, emitted }: FolderMove): readonly s
   // A long list, as in the top folder of a project, would not help the user.
   const some = names.length <= mostNames ? listed(names) : "everything else";
   return [
-    `Not moved: ${some} in ${folderText(from)}. If the cluster needs any of that, move it too.`,
+    `This doesn't move ${some} in ${folderText(from)}. If the cluster needs any of that, move it too.`,
   ];
 }
 

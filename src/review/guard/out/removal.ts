@@ -36,7 +36,10 @@ export async function planRemoval(
   const files = fileNamesOf(host, removed).map((name) => pathWord(host.paths.join(folder, name)));
   const steps = [
     ...(difference ? await stopAndErase(request, difference, rebuild) : []),
-    { title: "To delete its files, which ends this warning:", commands: [`rm ${files.join(" ")}`] },
+    {
+      title: "To delete its generated files and stop this warning, run:",
+      commands: [`rm ${files.join(" ")}`],
+    },
   ];
   return { ...removed, difference, steps };
 }

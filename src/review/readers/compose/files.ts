@@ -136,11 +136,13 @@ export class ProjectFiles {
   #pathAt(node: YamlNode): string | Obstacle {
     const scope = this.#scopeOf(node);
     const written = valueAt(scope, node);
-    if (written === undefined) return { why: "a path of `include` is not text" };
+    if (written === undefined) return { why: "a path in `include` isn't a string" };
 
     const path = resolvedOf(written);
     if (path === undefined)
-      return { why: `\`include\` is not followed through the variable in ${written.text}` };
+      return {
+        why: `milvusc can't follow \`include\`, because the path ${written.text} contains a variable`,
+      };
     if (remote.test(path)) return { why: "an included file is remote" };
 
     return normalPath(path.startsWith("/") ? path : scope.base + path).replace(/^\.\//, "");

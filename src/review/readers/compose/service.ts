@@ -79,11 +79,16 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   });
   const hidden = [
     ...["extends", "volumes_from"].map(
-      (key) => [key, `\`${key}\` of ${name} is not followed`, get(node, key)?.keyAt] as const,
+      (key) =>
+        [
+          key,
+          `milvusc doesn't follow \`${key}\` in service "${name}"`,
+          get(node, key)?.keyAt,
+        ] as const,
     ),
     [
       "volumes",
-      `a mount of ${name} has no known path`,
+      `the path of a mount in service "${name}" is unknown`,
       mounts.find(({ path }) => path.includes("${"))?.at,
     ] as const,
   ];
@@ -92,7 +97,7 @@ export function readService(name: string, node: YamlNode, project: Project): Wor
   const built = get(node, "build");
   if (built && identity.product === "milvus" && !stated)
     project.unread.push({
-      why: `the image of ${name} is built here`,
+      why: `the image of service "${name}" is built from a Dockerfile`,
       cause: field("build"),
       at: spanOfNode(built),
       workload: name,

@@ -15,7 +15,7 @@ import type { EditedDeployment } from "./deployments.ts";
 import type { InputEdit, OldAndNewFileTrees } from "./edits.ts";
 
 const notice = defineNotices({
-  "failed-render": { effect: "none", text: message`${"folder"} was not rendered: ${"why"}` },
+  "failed-render": { effect: "none", text: message`couldn't render ${"folder"}: ${"why"}` },
 });
 
 export interface Renders {
@@ -79,7 +79,10 @@ export async function renderAll(
         .flatMap((one) => ("differences" in one ? one.differences : [])),
     hintFor(edit) {
       const why = obstacleOf(edit);
-      return why && `\`${edit.roots[0]?.tool}\` would give an exact answer, but ${why}.`;
+      return (
+        why &&
+        `Rendering the files with \`${edit.roots[0]?.tool}\` would show the exact effect, but ${why}.`
+      );
     },
     unforeseenChangesOf: ({ roots }) =>
       roots
@@ -139,7 +142,8 @@ function listOwnRoots({ roots, sides: [, now] }: EditedDeployment): readonly Ren
 
 async function renderIfComplete(render: DiffPlan["render"], root: RenderRoot): Promise<Rendered> {
   const missing = root.missingInput ?? root.oldArguments?.missingInput;
-  if (missing !== undefined) return { unavailable: `it cannot be given the input from ${missing}` };
+  if (missing !== undefined)
+    return { unavailable: `milvusc can't pass it the input from ${missing}` };
   return (await render?.(root)) ?? { unavailable: "rendering is turned off" };
 }
 
@@ -167,7 +171,7 @@ function whyRenderProvesNothing(
   );
   return isShown
     ? undefined
-    : "the edit has no effect with the values in the repository, and a flag may turn it on";
+    : "the change has no effect with the values in the repository, though a command-line flag may activate it";
 }
 
 /** Tells whether Helm has printed the entry. A condition or a Boolean leaves no text, and counts as printed. */

@@ -20,7 +20,10 @@ import type { DeploymentSide, InputEdit, OldAndNewFileTrees } from "./edits.ts";
 import type { Renders } from "./rendering.ts";
 
 const notice = defineNotices({
-  "unevaluated-deployment": { effect: "none", text: message`${"cluster"} is not evaluated` },
+  "unevaluated-deployment": {
+    effect: "none",
+    text: message`milvusc couldn't work out what ${"cluster"} deploys, so it wasn't compared`,
+  },
 });
 
 /** The ids of the changed files that the comparison has read. */

@@ -17,7 +17,10 @@ import { type ComparedDeployment, sideWithInputs } from "./deployments.ts";
 import type { DeploymentSide, OldAndNewFileTrees } from "./edits.ts";
 
 const notice = defineNotices({
-  "unevaluated-template": { effect: "none", text: message`${"cluster"} is not evaluated` },
+  "unevaluated-template": {
+    effect: "none",
+    text: message`milvusc doesn't evaluate the template ${"cluster"}, so it wasn't compared`,
+  },
 });
 
 /** Adds the templates in `folders` to `found`. The single files of a chart become one deployment. */

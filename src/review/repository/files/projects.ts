@@ -174,7 +174,8 @@ export class Projects {
   unusedOverrides(folder: string, files: readonly string[]): readonly Diagnostic[] {
     const { paths, cwd } = this.#host;
     const code = "ignored-project-setting";
-    const help = "Correct them, or remove the entry. Paths start at the folder of this file.";
+    const help =
+      "Correct the paths, or remove the entry. Paths are relative to this file's folder.";
     return this.#all
       .filter((project) => isInside(this.#host, project.folder, paths.resolve(cwd, folder)))
       .flatMap((project) =>

@@ -23,7 +23,7 @@ import { placeAtFluxFolder, placeAtInstalledOutput, placeInOwnFolders } from "./
 const notice = defineNotices({
   "moved-files": {
     effect: "none",
-    text: message`the files move from ${"from"} to ${"to"}. ${"advice"}`,
+    text: message`the files will move from ${"from"} to ${"to"}. ${"advice"}`,
   },
 });
 
@@ -154,8 +154,8 @@ function withMoveWarning(difference: Difference): Difference {
 
   const advice =
     after.target === "compose"
-      ? "Git does not move .env and data folders: move them on each host that runs the cluster"
-      : "Give the new path to Flux, Argo CD and your scripts";
+      ? "Git won't move .env or the data folders, so move them yourself on each host that runs the cluster"
+      : "Update the path in Flux, Argo CD and your scripts";
   return {
     ...difference,
     warnings: [...warnings, notice("moved-files", { from: from ?? ".", to: to ?? ".", advice })],

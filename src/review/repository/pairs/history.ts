@@ -13,7 +13,7 @@ import { contentOf, Sources } from "../files/sources.ts";
 const notice = defineNotices({
   "uncompared-file": {
     effect: "none",
-    text: message`${"path"} has changed too. If it serves this cluster, run \`${"command"}\``,
+    text: message`${"path"} also changed, but wasn't compared. If this cluster uses it, run \`${"command"}\``,
   },
 });
 

@@ -20,7 +20,9 @@ export function withoutChangesOfPrograms(
     if (difference.after?.resolved) return describeReplacement({ ...difference, changes: own });
     if (own.length === difference.changes.length) return difference;
 
-    const note = `the changes of cluster ${program.cluster}${own.length > 0 ? ", and these" : ""}`;
+    const note =
+      "this has the same changes as cluster " +
+      `"${program.cluster}"${own.length > 0 ? ", plus the following" : ""}`;
     return { ...difference, changes: own, rank: worstRank(own), note };
   });
 }
@@ -28,7 +30,7 @@ export function withoutChangesOfPrograms(
 /** The release has left the files, and was compared with the program. The objects beside it only seem to be new. */
 function describeReplacement(difference: Difference): Difference {
   const changes = difference.changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
-  const note = changes.length === 0 ? `replaces ${difference.before?.cluster}` : undefined;
+  const note = changes.length === 0 ? `this replaces ${difference.before?.cluster}` : undefined;
   return { ...difference, changes, rank: worstRank(changes), note };
 }
 

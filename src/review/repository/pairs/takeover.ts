@@ -25,7 +25,10 @@ import { type Compared, compare } from "./compare.ts";
 import { placeInOwnFolders } from "./out-folders.ts";
 
 const notice = defineNotices({
-  takeover: { effect: "none", text: message`compared with ${"cluster"}, which it takes over` },
+  takeover: {
+    effect: "none",
+    text: message`this was compared with ${"cluster"}, because it takes over that deployment`,
+  },
 });
 
 /** Returns `compared`, with each new cluster of the program `name` compared with the old files that it takes over. */

@@ -13,8 +13,8 @@ import { type Compared, compare } from "./compare.ts";
 const notice = defineNotices({
   "variant-risk": {
     effect: "data-at-risk",
-    text: message`do not apply this file to a cluster that runs from ${"base"} alone, because its data would be
-      at risk (${"changes"})`,
+    text: message`don't apply this file to a cluster that was started from ${"base"} alone,
+      because that would put its data at risk: ${"changes"}`,
   },
 });
 
@@ -100,7 +100,7 @@ export function withoutRepeatedChanges(differences: readonly Difference[]): read
     const own = changes.filter((change) => !ofBase.some((other) => isSameChange(change, other)));
     if (own.length === changes.length) return difference;
 
-    const note = `the same changes as ${name}${own.length > 0 ? ", and these" : ""}`;
+    const note = `this has the same changes as ${name}${own.length > 0 ? ", plus the following" : ""}`;
     return { ...difference, changes: own, note };
   });
 }

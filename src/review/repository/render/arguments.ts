@@ -48,7 +48,7 @@ export function chartArgumentsOf(
       .filter((key) => !knownKeys.test(key)),
     ...(inlineValues.some((text) => ambiguous.test(text)) ? ["values"] : []),
     ...(parameters.some(({ value }) => ambiguous.test(value)) ? ["parameters"] : []),
-    ...(hasAllFiles(tree, helm, files) ? [] : ["a file of values"]),
+    ...(hasAllFiles(tree, helm, files) ? [] : ["a values file"]),
     ...tree
       .list(folder)
       .map((path) => tree.paths.basename(path))

@@ -28,8 +28,8 @@ export function chartJob(side: RenderSide, folder: string, root: RenderArguments
   const { paths } = side.disk;
   const values = (root.valueFiles ?? []).flatMap((path, index) => {
     const entry = path.includes("://")
-      ? copy.follow(folder, path, "a file of values")
-      : copy.find(paths.join(folder, path), "a file of values");
+      ? copy.follow(folder, path, "a values file")
+      : copy.find(paths.join(folder, path), "a values file");
     if (entry?.kind !== "file") return [];
     // The file is renamed in the copy, because Helm would split its real name at a comma.
     copy.add(entry, `values-${index}.yaml`);
@@ -88,7 +88,8 @@ function addChart(
       textAt(dependency, key),
     );
     const referrer = lineOf(dependency.at);
-    if (!/^\w[\w.-]*$/.test(name)) throw new NotRendered(`${referrer} is no name of a chart`);
+    if (!/^\w[\w.-]*$/.test(name))
+      throw new NotRendered(`the chart name at ${referrer} isn't valid`);
     const own = `${as}/charts/${name}`;
     if (repository.startsWith("file://")) {
       const source = copy.follow(folder, repository.slice("file://".length), referrer);
@@ -97,7 +98,7 @@ function addChart(
       addChart(copy, source.path, own, depth + 1);
     } else if (!copy.files.has(`${own}/Chart.yaml`) && archivesOf(copy, own).length === 0)
       throw new NotRendered(
-        `${referrer} names a remote chart. Run \`helm dependency build\` first`,
+        `${referrer} refers to a remote chart. Run \`helm dependency build\` first`,
       );
   }
   return dependencies;

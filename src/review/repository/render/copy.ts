@@ -69,11 +69,12 @@ export class RenderCopy {
   /** Checks the path `written`, relative to `folder`. `referrer` says where it is written, for messages. */
   follow(folder: string, written: string, referrer: string): CheckedPath {
     const { paths } = this.side.disk;
-    if (remote.test(written)) throw new NotRendered(`${referrer} names something remote`);
+    if (remote.test(written)) throw new NotRendered(`${referrer} refers to a remote resource`);
     if (paths.isAbsolute(written))
-      throw new NotRendered(`${referrer} leads outside the repository`);
+      throw new NotRendered(`${referrer} points outside the repository`);
     const entry = this.find(paths.join(folder, written), referrer);
-    if (entry === undefined) throw new NotRendered(`${referrer} names a file that is missing`);
+    if (entry === undefined)
+      throw new NotRendered(`${referrer} refers to a file that doesn't exist`);
     return entry;
   }
 
@@ -81,7 +82,7 @@ export class RenderCopy {
   find(path: string, referrer = path): CheckedPath | undefined {
     const { files, disk, top, isIgnored } = this.side;
     const full = disk.paths.resolve(disk.cwd, path);
-    const outside = new NotRendered(`${referrer} leads outside the repository`);
+    const outside = new NotRendered(`${referrer} points outside the repository`);
     if (!isWrittenInside(disk, full, [top])) throw outside;
     const isOnlyOnDisk = files.kindOf(path) === "nothing" && disk.kindOf(path) !== "nothing";
     const own = isOnlyOnDisk && isIgnored?.(path) ? disk : files;
@@ -91,7 +92,7 @@ export class RenderCopy {
       if (isLink && !this.#staysInside(own, above)) throw outside;
       // A link to a folder is refused, because `..` behind it would mean another folder in the copy.
       if (isLink && own.kindFollowingLinks(above) !== "file")
-        throw new NotRendered(`${referrer} leads through a link to a folder`);
+        throw new NotRendered(`${referrer} goes through a symbolic link to a folder`);
     }
     const kind = own.kindFollowingLinks(path);
     if (kind === "file") this.loaded.add(full);

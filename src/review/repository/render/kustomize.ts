@@ -71,9 +71,13 @@ class OverlayCopier {
     if (!written?.fields) throw new NotRendered(`${entry.path} is empty`);
     const root = withComponents(written, components);
     const charts = get(root, "helmCharts")?.keyAt;
-    if (charts) throw new NotRendered(`${lineOf(charts)} makes Kustomize fetch and run a chart`);
+    if (charts)
+      throw new NotRendered(`${lineOf(charts)} would make Kustomize download and run a chart`);
     const unknown = unknownKeyOf(root);
-    if (unknown) throw new NotRendered(`${lineOf(unknown)} has a key that may load something`);
+    if (unknown)
+      throw new NotRendered(
+        `${lineOf(unknown)} has a key that milvusc doesn't know, and that might load other files`,
+      );
     // Kustomize gets JSON of what was checked, so that it cannot read the same text in another way.
     copy.write(copy.pathOf(entry.path), JSON.stringify(withCheckedInlines(root)));
     for (const reference of referencesOf(root)) this.#addReference(folder, reference);
@@ -91,7 +95,8 @@ class OverlayCopier {
   }
 
   #addPlugins(entry: CheckedPath, referrer: string): void {
-    if (entry.kind === "directory") throw new NotRendered(`${referrer} may name a plugin`);
+    if (entry.kind === "directory")
+      throw new NotRendered(`${referrer} may refer to a plugin, which milvusc doesn't run`);
     const { documents } = yamlOf(entry);
     requirePlain(documents, referrer);
     this.copy.write(this.copy.pathOf(entry.path), asJson(documents));
@@ -109,7 +114,8 @@ function withComponents(root: YamlNode, components: readonly string[]): YamlNode
 function requirePlain(plugins: readonly YamlNode[], referrer: string): void {
   const isPlain = (plugin: YamlNode) =>
     textAt(plugin, "apiVersion") === "builtin" && plainPlugin.test(textAt(plugin, "kind") ?? "");
-  if (!plugins.every(isPlain)) throw new NotRendered(`${referrer} names a plugin`);
+  if (!plugins.every(isPlain))
+    throw new NotRendered(`${referrer} refers to a plugin, which milvusc doesn't run`);
 }
 
 function asJson(documents: readonly YamlNode[]): string {

@@ -117,7 +117,9 @@ function jobsOf({ old, now }: Rendering, root: RenderRoot): readonly (CheckedJob
       "path" in file && !file.isInCommit && old.files !== old.disk && file.path.endsWith(".tgz"),
   );
   if (borrows && !isSame(versionsOf(before?.dependencies), versionsOf(after?.dependencies)))
-    throw new NotRendered("the commit lacks the archives of its old dependencies");
+    throw new NotRendered(
+      "the old commit doesn't contain the archives of the chart's dependencies",
+    );
   return [before, after];
 }
 
@@ -127,9 +129,9 @@ function versionsOf(dependencies: unknown): unknown {
 }
 
 const failures = {
-  failed: "fails",
-  late: "takes too long",
-  long: "prints too much",
+  failed: "failed",
+  late: "timed out",
+  long: "produced too much output",
 } as const;
 
 /** Renders both sides. If Helm's outputs differ, it renders them again, to tell the edit from random values. */
@@ -149,13 +151,13 @@ function renderSides(
   const first = renderAll();
   // With an empty old side, Milvus would look newly installed, and no loss of data would be reported.
   if (jobs[0] && first[0]?.trim() === "" && first[1] !== first[0])
-    throw new NotRendered(`${jobs[0].tool} prints nothing for the old files`);
+    throw new NotRendered(`${jobs[0].tool} produced no output for the old files`);
   // Without plugins, Kustomize prints the same each time.
   if (first[0] === first[1] || !jobs.some((job) => job?.tool === "helm")) return first;
   const second = renderAll();
   const texts = withoutNoise(first.map((text, index) => [text, second[index] ?? ""]));
   if (texts === undefined)
-    throw new RenderFailure("two renders of the same files have other objects");
+    throw new RenderFailure("rendering the same files twice produced different objects");
   return texts;
 }
 
@@ -178,6 +180,7 @@ async function compareRenders(
   const [before, after] = texts.map((text) => new Map([[name, text]]));
   const { differences, errors } = await compareTexts(plan, before ?? new Map(), after ?? new Map());
   if (errors.length > 0) throw unreadable;
-  if (differences.length === 0) throw new NotRendered(`the output of ${tool} shows no Milvus`);
+  if (differences.length === 0)
+    throw new NotRendered(`the output of ${tool} doesn't contain Milvus`);
   return differences;
 }
