@@ -7,6 +7,8 @@ export interface Page {
   readonly name: string;
   /** From the top of the repository. */
   readonly path: string;
+  /** Whether the list indents it, as a detail of the main page above it. */
+  readonly isSubpage: boolean;
 }
 
 export interface Part {
@@ -20,11 +22,14 @@ export function manualParts(): Part[] {
 
   return sections.map((section) => ({
     title: section.slice(0, section.indexOf("\n")),
-    pages: [...section.matchAll(/^\* \[(.+?)\]\((.+?)\)/gm)].map(([, title = "", file = ""]) => ({
-      title,
-      name: basename(file, ".md"),
-      path: `docs/${file}`,
-    })),
+    pages: [...section.matchAll(/^( *)\* \[(.+?)\]\((.+?)\)/gm)].map(
+      ([, indent, title = "", file = ""]) => ({
+        title,
+        name: basename(file, ".md"),
+        path: `docs/${file}`,
+        isSubpage: indent !== "",
+      }),
+    ),
   }));
 }
 

@@ -27,7 +27,7 @@ SMALL_PROD = {
 
 @dataclass(frozen=True)
 class Subject:
-    # `init`, or the number of a program in the README and in environments.md.
+    # `init`, or the first example of the README (0) or of environments.md (1).
     source: str | int
     target: str
     query_nodes: int = 0
@@ -75,9 +75,9 @@ class Installation:
             run("node", self.program, "init", folder=self.folder)
             return (self.folder / "cluster.mvs").read_text()
 
-        pages = ["README.md", "docs/configure/environments.md"]
-        text = "".join((self.program.parents[1] / page).read_text() for page in pages)
-        return re.findall(r"```mvs\n(.*?)```", text, re.DOTALL)[self.subject.source]
+        page = ["README.md", "docs/configure/environments.md"][self.subject.source]
+        text = (self.program.parents[1] / page).read_text()
+        return re.findall(r"```mvs\n(.*?)```", text, re.DOTALL)[0]
 
     def edit(self, **statements: str) -> None:
         self.statements |= statements

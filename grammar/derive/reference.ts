@@ -61,7 +61,7 @@ export function deriveReference(): string {
     [...commonArguments].map(([name, type]) => `* \`${name}\`: ${type}.`).join("\n"),
     "## Changing passwords, keys and certificates",
     "See the recipes for [passwords](../operate/passwords.md) and " +
-      "[certificates](../configure/security.md#renew-a-certificate). These commands print the steps for each setting:",
+      "[certificates](../configure/tls.md#renew-a-certificate). These commands print the steps for each setting:",
     changeablePaths(all, "")
       .map((path) => `* \`milvusc explain ${path}\``)
       .join("\n"),
@@ -101,7 +101,7 @@ function linkTo(path: string): string {
 /** The forms of `data` are combinations of a few parts, which examples show better than a list. */
 const dataRow =
   '| `data COMPONENT PLACE` | The folder, such as `"./volumes"`, or the volume in which a component keeps its data. ' +
-  "`COMPONENT` can be `all`.<br>[Where the data is](../deploy/compose.md#where-the-data-is) shows the longer forms, " +
+  "`COMPONENT` can be `all`.<br>[Where the data is](../deploy/compose-data.md) shows the longer forms, " +
   "with `each`, `external`, `key`, `env` and `below`.<br>Default: a volume for each component. |";
 
 function table(settings: readonly (readonly [name: string, entry: Entry])[]): string {

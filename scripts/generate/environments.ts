@@ -1,4 +1,4 @@
-/** Generates the table of blocks that a child replaces. The rest of the page on environments is written by hand. */
+/** Generates the table of blocks that a child replaces. The rest of the page on inheritance is written by hand. */
 import { readFileSync } from "node:fs";
 import type { Entries } from "../../grammar/entry.ts";
 import { roleStatement } from "../../grammar/role-statements.ts";
@@ -6,7 +6,7 @@ import { statements } from "../../grammar/vocabulary.ts";
 import { groupBy } from "../../src/base/text/lists.ts";
 import { table } from "./pages.ts";
 
-export const environmentsPath = "docs/configure/environments.md";
+export const environmentsPath = "docs/configure/inheritance.md";
 
 const top = "the cluster";
 
@@ -27,7 +27,7 @@ export function environmentsPage(): string {
   });
 
   const page = readFileSync(environmentsPath, "utf8");
-  return page.replace(/^\| block \|.*(?:\n\|.*)*/m, () => table(["block", "in", "replaces"], rows));
+  return page.replace(/^\| Block \|.*(?:\n\|.*)*/m, () => table(["Block", "In", "Replaces"], rows));
 }
 
 /** Returns the outermost blocks that are not merged. `standby-of` is not inherited at all. */

@@ -48,12 +48,12 @@ async function drawFirstProgram(markdown: string): Promise<string> {
 function frontPage(): string {
   const picture = "![The roles and stores of the one-line cluster](./opening.svg)";
   const readme = withSiteLinks(read("README.md"), "README.md")
-    .replace(/^## Work on milvusc$.*/ms, "")
+    .replace(/^## Contributing$.*/ms, "")
     .replace(
       /\[Playground\]\(.*?\)/,
       '<a href="playground/index.html" target="_self">Playground</a>',
     )
-    .replace(/^\[Install\].*?\n\n/ms, `$&${picture}\n\n`)
+    .replace(/^\[Quickstart\].*?\n\n/ms, `$&${picture}\n\n`)
     // The grammar of a shell session paints all output in one colour.
     .replaceAll("```console", "```text");
   return `---\naside: false\npageClass: front\n---\n\n${readme}`;

@@ -48,7 +48,7 @@ describe("a word that is no name", () => {
     ["PVC", "disks"],
     ["argocd", "gitops"],
     ["airgapped", "offline"],
-    ["hpa", "kubernetes"],
+    ["hpa", "scheduling"],
     ["disaster-recovery", "backups"],
     ["external-secrets", "other-tools"],
     ["terraform", "other-tools"],
@@ -59,15 +59,15 @@ describe("a word that is no name", () => {
 
   test.each([
     ["restart", "stopping"],
-    ["scale", "sizes"],
-    ["increase memory", "sizes"],
-    ["renew certificate", "security"],
+    ["scale", "scaling"],
+    ["increase memory", "scaling"],
+    ["renew certificate", "tls"],
     ["unlock", "apply"],
     ["change port", "connecting"],
     ["rotate secret", "passwords"],
-    ["subnet", "compose"],
-    ["slow", "configuration"],
-    ["inserts are slow", "configuration"],
+    ["subnet", "compose-networks"],
+    ["slow", "queues"],
+    ["inserts are slow", "queues"],
     ["backup", "backups"],
   ])("the last line for %s names the guide %s", async (words, name) => {
     const { output } = await explain(...words.split(" "));

@@ -44,9 +44,9 @@ test.each(paths)("explain prints %s, by its name and by its file", async (path) 
 });
 
 test("a page that has become a section prints that section, and names its page", async () => {
-  const { output } = await milvusc(["explain", "podman"]);
-  expect(output.match(/^#+ .*/gm)).toEqual(["## Podman", "### SELinux"]);
-  expect(output).toMatch(/milvusc explain compose\n$/);
+  const { output } = await milvusc(["explain", "autopilot"]);
+  expect(output.match(/^#+ .*/gm)).toEqual(["## GKE Autopilot"]);
+  expect(output).toMatch(/milvusc explain clouds\n$/);
 });
 
 test("the page on compatibility leads to the steps for an update", async () => {
@@ -60,5 +60,5 @@ test("the page on compatibility leads to the steps for an update", async () => {
 
 test("`explain drain`, which the warnings name, prints the procedure", async () => {
   const { output } = await milvusc(["explain", "drain"]);
-  expect(output).toMatch(/^## Node maintenance\n.*mc admin heal.*milvusc destroy/s);
+  expect(output).toMatch(/^# Drain a Kubernetes node\n.*mc admin heal.*milvusc destroy/s);
 });

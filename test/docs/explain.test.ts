@@ -1,7 +1,7 @@
 /** `milvusc explain` prints each page of the manual, and everything that a message or header tells users to look up. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { pagePaths, readPage } from "../../scripts/manual-layout.ts";
+import { manualParts, pagePaths, readPage } from "../../scripts/manual-layout.ts";
 import { milvusc } from "../support/command-line.ts";
 import { listFiles } from "../support/fixture.ts";
 
@@ -31,12 +31,13 @@ test("lists the pages, and suggests one for a misspelt name", async () => {
   expect([exit, errors]).toEqual([2, expect.stringContaining('"troubleshooting"')]);
 });
 
-test("alone, it shows each page on one screen", async () => {
+test("alone, it shows each main page on one screen", async () => {
   const lines = (await explain()).trimEnd().split("\n");
   expect(lines.length).toBeLessThan(24);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const shown = lines.join(" ").split(/\s+/);
-  expect(names.filter((name) => !shown.includes(name))).toEqual([]);
+  const mainPages = manualParts().flatMap(({ pages }) => pages.filter((page) => !page.isSubpage));
+  expect(mainPages.filter(({ name }) => !shown.includes(name))).toEqual([]);
 });
 
 test("a link becomes the command that prints the page", async () => {

@@ -5,8 +5,10 @@
 
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { wrap } from "../../src/base/diagnostics/render/style.ts";
 import { check } from "../../src/index.ts";
 import { milvusc } from "../support/command-line.ts";
+import { builtFolder } from "./built-folder.ts";
 import { Terminal } from "./tutorial.ts";
 
 const page = readFileSync("README.md", "utf8");
@@ -14,7 +16,9 @@ const blocksIn = (language: string): string[] =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(([, text]) => text);
 const environments = readFileSync("docs/configure/environments.md", "utf8");
 const [, repository] = /```mvs\n(.*?)```/s.exec(environments);
+const [oneLine] = blocksIn("mvs");
 const terminal = new Terminal();
+const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");
 afterAll(() => rmSync(terminal.home, { recursive: true }));
 
 /** What stands in for the programs that would install something, or that need a cluster. */
@@ -22,33 +26,50 @@ const standIns = `npm() { echo "npm $*"; }
 npx() { "$@"; }
 milvusc() { if [ "$1" = apply ]; then shift; set -- build "$@"; fi; command milvusc "$@"; }`;
 
-test("each block is one command line, and all can be pasted in their order", async () => {
-  const [line] = blocksIn("mvs");
-  writeFileSync(`${terminal.home}/cluster.mvs`, line);
-  mkdirSync(`${terminal.home}/new`);
-  mkdirSync(`${terminal.home}/shop`);
-  writeFileSync(`${terminal.home}/shop/cluster.mvs`, repository);
+const values =
+  "image: { all: { tag: v2.6.27 } }\netcd: { replicaCount: 3 }\nminio:\n  rootPath: file\n";
+const commitAll = `git init --quiet; git add .
+  git -c user.name=Test -c user.email=test@example.com commit --quiet --message files`;
 
-  for (const block of [...blocksIn("sh"), "milvusc build\n"]) {
-    expect(block.trimEnd()).not.toContain("\n");
-    const folder = block.includes("milvusc init")
-      ? "new"
-      : block === "milvusc build\n"
-        ? "shop"
-        : ".";
-    const { isGood, output } = await terminal.paste(
-      `cd ${terminal.home}/${folder}; set -o pipefail\n${standIns}\n${block}`,
-    );
+/** Creates a folder with these files, and returns a function that pastes commands there. */
+function folderWith(name: string, files: Record<string, string>) {
+  const folder = `${terminal.home}/${name}`;
+  mkdirSync(folder);
+  for (const [file, text] of Object.entries(files)) writeFileSync(`${folder}/${file}`, text);
+  return (script: string) =>
+    terminal.paste(`cd ${folder}; set -o pipefail\n${standIns}\n${script}`);
+}
+
+test("all commands can be pasted in their order", async () => {
+  const inNew = folderWith("new", {});
+  const inOneLine = folderWith("one-line", { "cluster.mvs": oneLine });
+  const inChart = folderWith("values", { "values.yaml": values });
+  await inChart(commitAll);
+
+  for (const block of blocksIn("sh")) {
+    const inOwnFolder = block.includes("values.yaml") ? inChart : inOneLine;
+    const { isGood, output } = await (block.includes("milvusc init") ? inNew : inOwnFolder)(block);
     expect(isGood, block + output).toBe(true);
-    if (block.includes("build cluster.mvs")) expect(output).not.toContain("warning[");
+    if (block.startsWith("milvusc build")) expect(output).not.toContain("warning[");
   }
 
-  const read = (path: string) => readFileSync(`${terminal.home}/${path}`, "utf8");
-  expect(read("compose/compose.yaml")).toMatch(/^# Size: +16 containers/m);
+  expect(read("one-line/deploy/compose.yaml")).toMatch(/^# Size: +16 containers/m);
+  expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
+});
+
+test.each(blocksIn("mvs"))("the README's hook accepts %s", async (text) => {
+  const checked = await milvusc(["check", "--strict", "."], { files: { "cluster.mvs": text } });
+  expect(checked.exit, checked.errors).toBe(0);
+});
+
+test("the file with all environments builds each of them", async () => {
+  const { isGood, output } = await folderWith("shop", { "cluster.mvs": repository })(
+    "milvusc build",
+  );
+  expect(isGood, output).toBe(true);
   expect(read("shop/deploy/prod/kustomization.yaml")).toContain("deployment-querynode.yaml");
   expect(read("shop/deploy/dev/compose.yaml")).toContain("maxFieldNum: 128");
   expect(read("shop/deploy/dev/compose.yaml").split("\n").length).toBeLessThan(200);
-  expect(read("new/compose.yaml")).toContain("127.0.0.1:19530");
 });
 
 test("the file with all environments is formatted, and has no finding", async () => {
@@ -86,41 +107,47 @@ test("the manual gives the cores and memory of `prod`, and of a standalone for t
   expect(text).toContain(`for the same data requests ${await sizeOf(standalone)},`);
 });
 
-const statements = [...page.matchAll(/ \| `(.*)` \|$/gm)].map(([, statement]) => statement);
+const quickstart = readFileSync("docs/start/quickstart.md", "utf8");
+const statements = [...quickstart.matchAll(/ \| `(.*)` \|$/gm)].map(([, statement]) => statement);
 
-test.each(statements)("the table's `%s` compiles", async (statement) => {
-  const text = `cluster a standalone < milvus 2.6.27; ${statement} >`;
-  const errors = (await check([{ name: "a.mvs", text }])).filter(
-    ({ severity }) => severity === "error",
-  );
-  // These two ask for more than the rest of this program has.
-  const codes = errors.map(({ code }) => code);
-  if (/^(?:survive|environment)/.test(statement))
-    expect(codes.join()).not.toMatch(/unknown|invalid/);
-  else expect(codes).toEqual([]);
+test.each(statements)("the starter file builds with the quickstart's `%s`", async (statement) => {
+  const { edit, run } = await builtFolder();
+  edit(`+ ${statement}`);
+  const { exit, errors } = await run("milvusc build");
+  expect(exit, errors).toBe(0);
 });
 
-test("the trial shows all that `diff` prints, and changes no file", async () => {
+test("the README shows the real error for its dangerous change", async () => {
   const sessions = blocksIn("console");
   expect(sessions).toHaveLength(1);
 
-  const values =
-    "image: { all: { tag: v2.6.27 } }\netcd: { replicaCount: 3 }\nminio:\n  rootPath: file\n";
-  mkdirSync(`${terminal.home}/chart`);
-  writeFileSync(`${terminal.home}/chart/values.yaml`, values);
-  await terminal.paste(`cd ${terminal.home}/chart; git init --quiet; git add .
-    git -c user.name=Test -c user.email=test@example.com commit --quiet --message values`);
-  writeFileSync(`${terminal.home}/chart/values.yaml`, values.replace("file", "prod"));
-
   const [line, command] = /^\$ (.*)/.exec(sessions[0]);
-  const { output } = await terminal.paste(`cd ${terminal.home}/chart; ${command}`);
-  const real = `${line}\n${output}`;
-  expect(output).toMatch(/^values.yaml, helm: data at risk/);
-  expect((await terminal.paste("git status --short")).output).toBe(" M values.yaml\n");
+  const paste = folderWith("changed", { "cluster.mvs": oneLine });
+  await paste(command);
+  const before = read("changed/deploy/compose.yaml");
+  writeFileSync(`${terminal.home}/changed/cluster.mvs`, oneLine.replace("etcd(3)", "etcd(5)"));
 
-  const updated = page.replace(sessions[0], () => real);
+  const { isGood, output } = await paste(command);
+  expect([isGood, read("changed/deploy/compose.yaml")]).toEqual([false, before]);
+  expect(output).toMatch(/^error\[data-left-behind\]/);
+
+  // The page ends the error after its reason, and wraps that as a terminal does.
+  const [, start, reason] = /^(.*?) {2}= why: (.*?)\n/s.exec(output);
+  const why = wrap(reason, 92).join("\n         ");
+  const real = `console\n${line}\n${start}  = why: ${why}\n…\n`;
+  const updated = page.replace(`console\n${sessions[0]}`, () => real);
   if (process.env.UPDATE) writeFileSync("README.md", updated);
   else expect(page).toBe(updated);
+});
+
+test("the README's `diff` reports data at risk, and changes no file", async () => {
+  const paste = folderWith("chart", { "values.yaml": values });
+  await paste(commitAll);
+  writeFileSync(`${terminal.home}/chart/values.yaml`, values.replace("file", "prod"));
+
+  const [command] = /^milvusc diff .*/m.exec(page);
+  expect((await paste(command)).output).toMatch(/^result: data at risk/m);
+  expect((await paste("git status --short")).output).toBe(" M values.yaml\n");
 });
 
 test("a misspelt key is reported", async () => {

@@ -14,13 +14,13 @@ export const recipePages = [
 
 /** Recipes on pages whose other sections are no recipes. */
 export const singleRecipes = {
-  "Add query nodes": "sizes",
-  "Give Milvus more memory": "sizes",
+  "Add query nodes": "scaling",
+  "Give Milvus more memory": "scaling",
   "Adopt the Milvus of `standalone_embed.sh`": "existing-deployments",
   "Set a configuration key": "configuration",
-  "Change Pulsar's retention": "configuration",
-  "Renew a certificate": "security",
-  "Choose the subnet": "compose",
+  "Change Pulsar's retention": "queues",
+  "Renew a certificate": "tls",
+  "Choose the subnet": "compose-networks",
 };
 
 export interface Block {

@@ -245,7 +245,7 @@ export function recipePrograms(version, bucket = `${anyHost}:9000`) {
     "vectors",
   ]);
   const distributed = afterRecipe(first, "Go from standalone to distributed");
-  const [{ text }] = recipe("application", "A throw-away Milvus in CI");
+  const [{ text }] = recipe("integration-tests", "Start a temporary Milvus in CI");
   return { first, distributed, onS3, inCi: forRelease(text, version) };
 }
 

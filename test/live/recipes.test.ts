@@ -17,7 +17,7 @@ async function applyWithQueuedRow(program) {
 }
 
 test("a throw-away Milvus takes rows, and leaves nothing behind, although a test fails", async () => {
-  const [, { text }] = recipe("application", "A throw-away Milvus in CI");
+  const [, { text }] = recipe("integration-tests", "Start a temporary Milvus in CI");
   const client = `${pythonFor(cluster.version)} -W ignore ${import.meta.dirname}/client.py \${MILVUS_URI##*:}`;
   cluster.write("ci.mvs", inCi);
   const { isGood, output, errors } = await cluster.attempt(`

@@ -66,7 +66,7 @@ test("four members of MinIO with a new login, killed while both stores run", asy
 });
 
 test("a lost member of each store is replaced as the manual says", async () => {
-  const [{ text }] = recipe("compose", "Replace a replica that lost its disk");
+  const [{ text }] = recipe("lost-node", "Replace a replica that lost its disk");
   await cluster.shell(`docker compose down --timeout 10
     docker volume rm $name-renamed_etcd-0 $name-renamed_minio-0\n${text}`);
   await cluster.shell(up);

@@ -278,7 +278,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     const [hooks] = await recipesWith("repos:", "README.md");
     const [forCi] = await recipesWith("--from-ref");
     const [, ignored] = /add `(.+)` to `\.gitignore`/.exec(
-      readFileSync(join(root, environments), "utf8"),
+      readFileSync(join(root, "docs/configure/repository.md"), "utf8"),
     );
     writeFileSync(join(work, "year.mvs"), program);
     const { folder, shell } = await starter("year", "cp ../year.mvs cluster.mvs");

@@ -8,11 +8,7 @@ export interface Successor {
 
 export const formerPages: Readonly<Record<string, Successor>> = {
   adopting: { page: "existing-deployments", heading: "Adopt the Milvus of `standalone_embed.sh`" },
-  autopilot: { page: "kubernetes", heading: "GKE Autopilot" },
-  editors: { page: "install", heading: "Editors" },
-  "embedding-functions": { page: "configuration", heading: "Embedding functions" },
+  autopilot: { page: "clouds", heading: "GKE Autopilot" },
   lock: { page: "apply", heading: "Unlock a cluster" },
-  podman: { page: "compose", heading: "Podman" },
   removing: { page: "stopping", heading: "Remove a cluster" },
-  scaling: { page: "sizes", heading: "Scale a running cluster" },
 };

@@ -15,17 +15,11 @@ const pagesOfStatements: Readonly<Record<string, string>> = {
   config: "configuration",
   monitor: "monitoring",
   "log-files": "monitoring",
-  tls: "security",
   workload: "sizes",
   "target compose": "compose",
   "target k8s": "kubernetes",
   "target helm": "helm",
   "target operator": "operator",
-};
-
-/** Sections that messages name by a word. */
-const namedSections: Readonly<Record<string, Successor>> = {
-  drain: { page: "kubernetes", heading: "Node maintenance" },
 };
 
 /** The text of each page, by its name. */
@@ -41,7 +35,7 @@ export function overview(): string {
     wrap(names, 64).map((line, at) => (at === 0 ? title : "").padEnd(14) + line),
   );
   return page([
-    block("Pages of the manual", lines),
+    block("Main pages of the manual", lines),
     table([
       ["milvusc explain PAGE", "prints a page, such as how-to"],
       ["milvusc explain NAME", "describes a statement or a code, such as storage"],
@@ -65,7 +59,7 @@ export function pageText(word: string): string | undefined {
   const name = /^(?:docs\/(?:[a-z]+\/)?)?(.*)\.md$/.exec(word)?.[1] ?? word;
   if (name === "changelog") return forTerminal(changelog);
 
-  const successor = own(formerPages, name) ?? own(namedSections, name);
+  const successor = own(formerPages, name);
   if (successor !== undefined) return successorText(name, successor);
 
   const text = own(pages, name);
@@ -83,7 +77,7 @@ function successorText(name: string, successor: Successor): string {
 
   return section === undefined
     ? `The page ${name} is now part of ${successor.page}.\n\n${text}`
-    : `${section}The whole page, with its limits: milvusc explain ${successor.page}\n`;
+    : `${section}The whole page: milvusc explain ${successor.page}\n`;
 }
 
 /** The last line of a statement's explanation, or "" if no page treats the statement. */

@@ -2,32 +2,51 @@
 import api_md from "../../../docs/reference/api.md?raw";
 import application_md from "../../../docs/deploy/application.md?raw";
 import apply_md from "../../../docs/operate/apply.md?raw";
+import authentication_md from "../../../docs/configure/authentication.md?raw";
 import backups_md from "../../../docs/operate/backups.md?raw";
 import changes_md from "../../../docs/existing/changes.md?raw";
 import checking_yaml_md from "../../../docs/existing/checking-yaml.md?raw";
+import clouds_md from "../../../docs/deploy/clouds.md?raw";
 import commands_md from "../../../docs/reference/commands.md?raw";
+import comparing_md from "../../../docs/configure/comparing.md?raw";
 import compatibility_md from "../../../docs/reference/compatibility.md?raw";
 import compose_md from "../../../docs/deploy/compose.md?raw";
+import compose_data_md from "../../../docs/deploy/compose-data.md?raw";
+import compose_networks_md from "../../../docs/deploy/compose-networks.md?raw";
+import compose_options_md from "../../../docs/deploy/compose-options.md?raw";
 import configuration_md from "../../../docs/configure/configuration.md?raw";
 import connecting_md from "../../../docs/operate/connecting.md?raw";
 import data_check_md from "../../../docs/troubleshoot/data-check.md?raw";
 import dictionary_md from "../../../docs/deploy/dictionary.md?raw";
 import disks_md from "../../../docs/operate/disks.md?raw";
 import doctor_md from "../../../docs/troubleshoot/doctor.md?raw";
+import drain_md from "../../../docs/operate/drain.md?raw";
+import editors_md from "../../../docs/start/editors.md?raw";
+import embedding_functions_md from "../../../docs/configure/embedding-functions.md?raw";
 import environments_md from "../../../docs/configure/environments.md?raw";
 import existing_deployments_md from "../../../docs/existing/existing-deployments.md?raw";
+import external_access_md from "../../../docs/deploy/external-access.md?raw";
 import gitops_md from "../../../docs/deploy/gitops.md?raw";
+import gitops_releases_md from "../../../docs/deploy/gitops-releases.md?raw";
+import gitops_upgrades_md from "../../../docs/deploy/gitops-upgrades.md?raw";
 import glossary_md from "../../../docs/start/glossary.md?raw";
+import gpus_md from "../../../docs/configure/gpus.md?raw";
 import groups_md from "../../../docs/configure/groups.md?raw";
 import helm_md from "../../../docs/deploy/helm.md?raw";
 import high_availability_md from "../../../docs/configure/high-availability.md?raw";
 import hooks_and_ci_md from "../../../docs/existing/hooks-and-ci.md?raw";
+import how_it_works_md from "../../../docs/start/how-it-works.md?raw";
 import how_to_md from "../../../docs/operate/how-to.md?raw";
+import inheritance_md from "../../../docs/configure/inheritance.md?raw";
 import install_md from "../../../docs/start/install.md?raw";
+import integration_tests_md from "../../../docs/deploy/integration-tests.md?raw";
 import kubernetes_md from "../../../docs/deploy/kubernetes.md?raw";
 import language_md from "../../../docs/configure/language.md?raw";
+import linux_server_md from "../../../docs/deploy/linux-server.md?raw";
+import lost_node_md from "../../../docs/operate/lost-node.md?raw";
 import monitoring_md from "../../../docs/operate/monitoring.md?raw";
 import moving_data_md from "../../../docs/operate/moving-data.md?raw";
+import network_policies_md from "../../../docs/deploy/network-policies.md?raw";
 import object_stores_md from "../../../docs/configure/object-stores.md?raw";
 import offline_md from "../../../docs/deploy/offline.md?raw";
 import operator_md from "../../../docs/deploy/operator.md?raw";
@@ -35,19 +54,28 @@ import other_tools_md from "../../../docs/configure/other-tools.md?raw";
 import own_settings_md from "../../../docs/configure/own-settings.md?raw";
 import passes_md from "../../../docs/configure/passes.md?raw";
 import passwords_md from "../../../docs/operate/passwords.md?raw";
+import podman_md from "../../../docs/deploy/podman.md?raw";
 import power_cuts_md from "../../../docs/operate/power-cuts.md?raw";
 import production_md from "../../../docs/configure/production.md?raw";
+import queues_md from "../../../docs/configure/queues.md?raw";
+import quickstart_md from "../../../docs/start/quickstart.md?raw";
 import reference_md from "../../../docs/reference/reference.md?raw";
 import refusals_md from "../../../docs/reference/refusals.md?raw";
+import repository_md from "../../../docs/configure/repository.md?raw";
 import requirements_md from "../../../docs/reference/requirements.md?raw";
 import rules_md from "../../../docs/reference/rules.md?raw";
+import scaling_md from "../../../docs/operate/scaling.md?raw";
+import scheduling_md from "../../../docs/deploy/scheduling.md?raw";
 import scripts_md from "../../../docs/operate/scripts.md?raw";
 import security_md from "../../../docs/configure/security.md?raw";
+import shared_clusters_md from "../../../docs/deploy/shared-clusters.md?raw";
 import sizes_md from "../../../docs/configure/sizes.md?raw";
 import standby_md from "../../../docs/operate/standby.md?raw";
 import status_md from "../../../docs/operate/status.md?raw";
 import stopping_md from "../../../docs/operate/stopping.md?raw";
 import targets_md from "../../../docs/deploy/targets.md?raw";
+import tenants_md from "../../../docs/configure/tenants.md?raw";
+import tls_md from "../../../docs/configure/tls.md?raw";
 import troubleshooting_md from "../../../docs/troubleshoot/troubleshooting.md?raw";
 import tutorial_md from "../../../docs/start/tutorial.md?raw";
 import upgrades_md from "../../../docs/operate/upgrades.md?raw";
@@ -60,32 +88,51 @@ export const pages: Readonly<Record<string, string>> = {
   "api": api_md,
   "application": application_md,
   "apply": apply_md,
+  "authentication": authentication_md,
   "backups": backups_md,
   "changes": changes_md,
   "checking-yaml": checking_yaml_md,
+  "clouds": clouds_md,
   "commands": commands_md,
+  "comparing": comparing_md,
   "compatibility": compatibility_md,
   "compose": compose_md,
+  "compose-data": compose_data_md,
+  "compose-networks": compose_networks_md,
+  "compose-options": compose_options_md,
   "configuration": configuration_md,
   "connecting": connecting_md,
   "data-check": data_check_md,
   "dictionary": dictionary_md,
   "disks": disks_md,
   "doctor": doctor_md,
+  "drain": drain_md,
+  "editors": editors_md,
+  "embedding-functions": embedding_functions_md,
   "environments": environments_md,
   "existing-deployments": existing_deployments_md,
+  "external-access": external_access_md,
   "gitops": gitops_md,
+  "gitops-releases": gitops_releases_md,
+  "gitops-upgrades": gitops_upgrades_md,
   "glossary": glossary_md,
+  "gpus": gpus_md,
   "groups": groups_md,
   "helm": helm_md,
   "high-availability": high_availability_md,
   "hooks-and-ci": hooks_and_ci_md,
+  "how-it-works": how_it_works_md,
   "how-to": how_to_md,
+  "inheritance": inheritance_md,
   "install": install_md,
+  "integration-tests": integration_tests_md,
   "kubernetes": kubernetes_md,
   "language": language_md,
+  "linux-server": linux_server_md,
+  "lost-node": lost_node_md,
   "monitoring": monitoring_md,
   "moving-data": moving_data_md,
+  "network-policies": network_policies_md,
   "object-stores": object_stores_md,
   "offline": offline_md,
   "operator": operator_md,
@@ -93,32 +140,41 @@ export const pages: Readonly<Record<string, string>> = {
   "own-settings": own_settings_md,
   "passes": passes_md,
   "passwords": passwords_md,
+  "podman": podman_md,
   "power-cuts": power_cuts_md,
   "production": production_md,
+  "queues": queues_md,
+  "quickstart": quickstart_md,
   "reference": reference_md,
   "refusals": refusals_md,
+  "repository": repository_md,
   "requirements": requirements_md,
   "rules": rules_md,
+  "scaling": scaling_md,
+  "scheduling": scheduling_md,
   "scripts": scripts_md,
   "security": security_md,
+  "shared-clusters": shared_clusters_md,
   "sizes": sizes_md,
   "standby": standby_md,
   "status": status_md,
   "stopping": stopping_md,
   "targets": targets_md,
+  "tenants": tenants_md,
+  "tls": tls_md,
   "troubleshooting": troubleshooting_md,
   "tutorial": tutorial_md,
   "upgrades": upgrades_md,
   "verification": verification_md,
 };
 
-/** The pages of each part of the manual, in reading order. */
+/** The main pages of each part of the manual, in reading order. */
 export const parts: Readonly<Record<string, string>> = {
-  "Start": "install tutorial glossary",
-  "Configure": "language passes configuration object-stores sizes groups security environments production high-availability own-settings other-tools",
-  "Deploy": "targets compose application kubernetes dictionary helm operator gitops offline",
-  "Operate": "how-to apply status stopping connecting passwords disks power-cuts moving-data upgrades scripts backups standby monitoring",
+  "Get started": "install quickstart tutorial how-it-works targets",
+  "Deploy": "compose application kubernetes helm operator gitops offline",
+  "Configure": "production configuration own-settings environments object-stores queues sizes high-availability authentication tls security other-tools",
+  "Operate": "how-to apply scaling drain status stopping connecting passwords disks power-cuts moving-data upgrades scripts backups standby monitoring",
   "Your YAML": "checking-yaml changes existing-deployments hooks-and-ci",
   "Troubleshoot": "doctor data-check troubleshooting",
-  "Reference": "commands reference rules refusals requirements api compatibility verification",
+  "Reference": "commands reference language rules refusals requirements api compatibility verification",
 };

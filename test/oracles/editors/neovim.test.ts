@@ -1,4 +1,4 @@
-/** The settings for Neovim in docs/start/install.md, in a real Neovim. */
+/** The settings for Neovim in docs/start/editors.md, in a real Neovim. */
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -30,7 +30,7 @@ withOracle("neovim", findNeovim, (neovim) => {
   test("shows problems and completes", { timeout: 120_000 }, () => {
     const folder = mkdtempSync(join(tmpdir(), "milvusc-neovim-"));
     try {
-      const page = readFileSync(join(root, "docs/start/install.md"), "utf8");
+      const page = readFileSync(join(root, "docs/start/editors.md"), "utf8");
       const settings = /```lua\n(.*?)```/s.exec(page)?.[1] as string;
       writeFileSync(join(folder, "init.lua"), settings);
       writeFileSync(join(folder, "questions.lua"), questions);

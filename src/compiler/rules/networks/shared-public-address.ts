@@ -24,7 +24,7 @@ export const sharedPublicAddress = defineWorkspaceRule({
     "Clusters inherit these values through `extends`. Either one of the two will be " +
     "rejected, or one cluster's clients will reach the other cluster.",
   help: "Give the second cluster a different value.",
-  source: "kubernetes/ingress-nginx docs/how-it-works.md (the oldest rule wins)",
+  source: "kubernetes/ingress-nginx/docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both use the ${"what"} ${"value"}` },
   examples: {
     wrong: parent + child(""),
