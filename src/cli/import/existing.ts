@@ -25,7 +25,9 @@ export async function readProgram(
 
   const [resolved, another] = side;
   if (resolved === undefined || another !== undefined)
-    throw new UsageError(`${program} must have exactly one cluster until the switch is done`);
+    throw new UsageError(
+      `${program} must contain exactly one cluster until you've switched to the generated files`,
+    );
 
   const out = destinationsOf(host, [resolved]).find(({ target }) => target.name === "compose");
   const way = host.paths.relative(realFolder(host, home), realFolder(host, out?.folder ?? home));
@@ -48,9 +50,11 @@ export async function checkProgram(
 export function requireLayout(name: string, { folder }: EditedProgram, isInPlace: boolean): void {
   if (isInPlace === (folder !== ".")) return;
 
-  const need = isInPlace ? "--in-place needs a subfolder beside" : "--script needs the folder of";
+  const need = isInPlace
+    ? "--in-place needs it to be a subfolder next to"
+    : "--script needs it to be the folder of";
   throw new UsageError(
-    `${name} exists already, and has another \`out\`: ${need} your Compose file`,
-    "Rename the program, import again, and then repeat your edits.",
+    `${name} already exists with a different \`out\`, but ${need} your Compose file`,
+    "Rename the cluster file, import again, and then redo your changes.",
   );
 }

@@ -70,12 +70,17 @@ export async function runImport(call: Call): Promise<number> {
 
 function checkOptions({ host, operands, has }: Call): void {
   if (has("check") && (!has("out") || has("script")))
-    throw new UsageError("--check needs --out with the program, and writes no script");
+    throw new UsageError(
+      "--check needs --out with the cluster file to check, and can't be combined with --script",
+    );
 
   const rival = ["script", "check"].find((name) => has(name));
   if (has("in-place") && rival) throw new UsageError(`--in-place does not work with --${rival}`);
   if (has("in-place") && operands.includes("-"))
-    throw new UsageError("--in-place cannot edit standard input", "Name your Compose file.");
+    throw new UsageError(
+      "--in-place cannot edit standard input",
+      "Pass the path of your Compose file instead.",
+    );
 
   const wrong = operands.find(
     (name) => name.endsWith(".mvs") || host.kindFollowingLinks(name) === "directory",
@@ -83,7 +88,7 @@ function checkOptions({ host, operands, has }: Call): void {
   if (wrong !== undefined)
     throw new UsageError(
       `${wrong} is not a YAML file`,
-      "Name the files of one deployment, such as docker-compose.yml or values.yaml.",
+      "Pass the files of one deployment, such as docker-compose.yml or values.yaml.",
     );
 }
 
@@ -187,12 +192,12 @@ async function printReport(
 
 function aboutProgram({ name, isWritten, existing, isEdited }: ProgramFile, text: string): string {
   if (!isWritten)
-    return `Save the program as ${name}: its \`out\` and the commands count from there.`;
+    return `Save this cluster file as ${name}. Its \`out\` folder and the commands assume that location.`;
   if (existing === text) return `unchanged ${name}`;
   if (!isEdited) return `${existing === undefined ? "created" : "updated"} ${name}`;
   return (
-    `warning: ${name} was kept. It differs from this import, so the report may not hold for it. ` +
-    "The script first checks that it keeps your data."
+    `warning: ${name} already exists and wasn't overwritten. It differs from this import, ` +
+    "so the report may not apply to it. The script will first check that it keeps your data."
   );
 }
 
@@ -218,12 +223,12 @@ function aboutTheRest({ name }: ProgramFile, { diagnostics, files }: ImportResul
 function variantWarning(files: readonly SourceFile[], variant: SourceFile): string {
   const names = [...files, variant].map(({ name }) => pathWord(name)).join(" ");
   return (
-    `\nwarning: ${variant.name} changes this cluster too, and was not imported. ` +
-    `If you start Milvus with it, run \`milvusc import ${names}\` instead.\n`
+    `\nwarning: ${variant.name} also configures this cluster, but wasn't imported. ` +
+    `If you start Milvus with that file, run \`milvusc import ${names}\` instead.\n`
   );
 }
 
 function refuseToReplace(host: Host, file: string): number {
-  host.writeError(`milvusc: ${file} exists already, not changed\n`);
+  host.writeError(`milvusc: ${file} already exists, so it wasn't changed\n`);
   return exitCodes.errors;
 }

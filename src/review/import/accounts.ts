@@ -17,7 +17,7 @@ type Section = "covered" | "changed" | "added" | "idle" | "lost";
 function classOf({ before, after }: Difference): string | undefined {
   const old = (before ?? after?.standard)?.value.text;
   if (old !== undefined && after?.value.text === `docker.io/${old}`)
-    return "the names of images get their registry, docker.io";
+    return "image names will include their registry, docker.io";
   return (before ?? after)?.covered;
 }
 
@@ -103,7 +103,9 @@ function addition({ after }: Difference): string {
 
 function loss({ subject, before }: Difference): Note {
   const { name, value, standard } = before as Entry;
-  const instead = standard?.value.text ? `, which becomes ${shown({ name, ...standard })}` : "";
+  const instead = standard?.value.text
+    ? `, which will be ${shown({ name, ...standard })} instead`
+    : "";
   return { what: `${name}${subject && ` of ${subject}`}${instead}`, span: value.at };
 }
 

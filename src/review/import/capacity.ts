@@ -9,8 +9,8 @@ import type { Obstacle } from "./draft.ts";
 import { successorOf } from "./ledger.ts";
 
 const asGroups =
-  `Or give each its own value of ${groupVariable}, in lower-case letters, digits and \`-\`. ` +
-  "That needs Milvus 2.6.8, and 2.6.16 for streaming nodes.";
+  `Or give each its own value for ${groupVariable}, using lower-case letters, digits and \`-\`. ` +
+  "That requires Milvus 2.6.8 or later (2.6.16 for streaming nodes).";
 
 function withGroupHelp(help: string, component: string): string {
   return isGroupRole(component) ? `${help} ${asGroups}` : help;
@@ -26,7 +26,7 @@ export function unevenComponents({ workloads }: View): Obstacle[] {
     if (fields.length === 0) return [];
     const names = listed(all.map(({ name }) => name));
     return {
-      what: `${names} differ in ${listed(fields)}, but a program has one kind of ${component}`,
+      what: `${names} differ in ${listed(fields)}, but in a cluster file all ${component} replicas are identical`,
       span: all[1]?.at,
       help: withGroupHelp("Give them the same values first.", component),
     };
@@ -53,9 +53,9 @@ export function lostCapacity(before: View, after: View): Obstacle[] {
     return sizes
       .filter((size) => now && amountOf(now, size) < Number(resolvedOf(old.limits[size])))
       .map((size) => ({
-        what: `the program would give ${old.name} less ${size}`,
+        what: `the cluster file would give "${old.name}" less ${size} than it has now`,
         span: old.limits[size]?.at,
-        help: "Lower it in your file first. After the switch, raise it in a file of your own.",
+        help: "Lower the limit in your file first. After you switch, you can raise it again in a file of your own.",
       }));
   });
 }

@@ -58,12 +58,12 @@ export function whatChanges(before: View, after: View): string[] {
   const only = (view: View, other: View) =>
     view.workloads.filter((one) => !partner(other, one)).map(({ name }) => name);
   return [
-    "the containers are replaced: Milvus is down meanwhile",
-    ...listed("new", only(after, before)),
-    ...listed("not in the program", only(before, after)),
+    "Milvus will be down while the containers are replaced",
+    ...listed("new services", only(after, before)),
+    ...listed("services that aren't in the cluster file", only(before, after)),
     ...Object.entries(interfaceOf(before)).flatMap(([title, items]) =>
       listed(
-        `${title} that go away`,
+        `${title} that will be removed`,
         items.filter((item) => !now[title]?.includes(item)),
       ),
     ),
@@ -81,6 +81,6 @@ export function newSharedNames(before: View, after: View): Note[] {
 
   return [...groupBy(joins, ({ network }) => today(network.name))].map(([network, group]) => {
     const names = group.map(({ name }) => name).join(" or ");
-    return { what: `make sure that no other service on the network ${network} is called ${names}` };
+    return { what: `make sure that no other service on network "${network}" is named ${names}` };
   });
 }

@@ -25,7 +25,9 @@ export function commonEntries(view: View, workload: Workload): Entry[] {
       value: { ...value, at },
       // A file of variables is often shared with the application, whose passwords may have any name.
       isHidden: isShared,
-      idle: isShared ? `variables that ${workload.name} no longer gets` : undefined,
+      idle: isShared
+        ? `environment variables that ${workload.name} will no longer receive`
+        : undefined,
     })),
   ];
 }
@@ -44,7 +46,7 @@ function settingEntry(version: string, normalized: string, { key, value, at }: S
     value: { ...value, at },
     meaning: meaningOf(value),
     standard: found && { value: usual, meaning: meaningOf(usual) },
-    idle: isRead ? undefined : `keys that Milvus ${version} does not read`,
+    idle: isRead ? undefined : `settings that Milvus ${version} ignores`,
   };
 }
 

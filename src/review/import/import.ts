@@ -86,9 +86,10 @@ export async function importFiles(
   };
   const attempt = { plan, entry, files, paths };
   if (importer.kind === "adoption" && files.isInPlace) {
-    const help = "Leave it out. The program emits the same values, so your file needs no edit.";
+    const help =
+      "Leave out --in-place. The cluster file generates the same values, so your file doesn't need to change.";
     return refused({
-      obstacles: [{ what: "--in-place is for Compose files", span: undefined, help }],
+      obstacles: [{ what: "--in-place only works with Compose files", span: undefined, help }],
     });
   }
   if (importer.kind === "adoption") {

@@ -76,7 +76,10 @@ export async function proveProgram(
     ...importer.entriesOf(side, workload),
   ]);
 
-  const unread = before.unread.map(({ why, at }) => ({ what: `not read: ${why}`, span: at }));
+  const unread = before.unread.map(({ why, at }) => ({
+    what: `couldn't be read: ${why}`,
+    span: at,
+  }));
   const proven = {
     program,
     emitted,
@@ -130,8 +133,8 @@ async function findRisks(proven: Proven, { plan, entry }: Attempt): Promise<read
 /** The old file would be no way back from a newer release. */
 function otherVersion(before: View, after: View): Obstacle[] {
   const [old, now] = [before, after].map(({ milvus }) => currentText(milvus));
-  const help = "Switch first, and change the version afterwards.";
-  const what = `the program has Milvus ${now}, and not ${old}`;
+  const help = "Switch to the generated files first, and change the version afterwards.";
+  const what = `the cluster file uses Milvus ${now} instead of ${old}`;
   return old === now ? [] : [{ what, span: before.milvus.at, help }];
 }
 
@@ -159,10 +162,10 @@ function relativeVariables({ before, after, folder }: Proven): Obstacle[] {
     return {
       what:
         resolvedOf(disk?.source) === undefined
-          ? `the data folder ${currentText(disk?.source)} has a variable that is not set`
-          : `${name} has a relative path, which would start at ${folder}/`,
+          ? `the data folder ${currentText(disk?.source)} uses a variable that isn't set`
+          : `${name} is a relative path, which Compose would resolve from ${folder}/ after the import`,
       span: disk?.source.at,
-      help: "Write the absolute path into .env, and import again.",
+      help: "Put the absolute path in .env, and import again.",
     };
   });
 }

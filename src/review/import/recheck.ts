@@ -43,11 +43,11 @@ export async function recheckProgram(
     return notCompared("no Milvus was found there", diagnostics);
   const importer = await entry.importer?.();
   if (importer?.kind !== "switch")
-    return notCompared("--check is for Compose files. Use `milvusc diff OLD NEW`");
+    return notCompared("--check only works with Compose files. Use `milvusc diff OLD NEW` instead");
 
   const target = await entry.load();
   const limits = target.supports(cluster);
-  if (limits.some(isError)) return notCompared("the program has errors", limits);
+  if (limits.some(isError)) return notCompared("the cluster file has errors", limits);
 
   const whole = withGroupsApart(view);
   const shared =
@@ -63,16 +63,15 @@ export async function recheckProgram(
 
   const isSafe = !risks.some(isUnaccepted);
   const lines = [
-    ...linesOf(
-      risks.map(({ object, message, at }) => ({ what: `${object}: ${message}`, span: at })),
-    ),
-    ...(isSafe ? ["The program accepts this with `allow data-left-behind`."] : remedy),
+    ...linesOf(risks.map(({ message, at }) => ({ what: message, span: at }))),
+    ...(isSafe ? ["The cluster file accepts this with `allow data-left-behind`."] : remedy),
   ];
   const report = section(`${program.name} puts the data of ${names} at risk`, lines).join("");
   return { isSafe, report: hideSecrets(report, [...sources, program]), errors: [] };
 }
 
 const remedy = [
-  "help: Undo the edit, and switch first. Afterwards, `milvusc apply --move` can move the data.",
-  'To give the data up, write `allow data-left-behind "REASON"` into the cluster.',
+  "help: Revert that change, and switch to the generated files first. Afterwards, " +
+    "you can migrate the data with `milvusc apply --move`.",
+  'If you don\'t need the data, add `allow data-left-behind "REASON"` to the cluster.',
 ];

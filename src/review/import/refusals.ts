@@ -17,7 +17,8 @@ import type { Platform } from "../changes/platform.ts";
 import type { Note, Obstacle } from "./draft.ts";
 import type { Difference } from "./ledger.ts";
 
-const viaBackup = "Restore a backup into a new cluster: see `milvusc explain backups`.";
+const viaBackup =
+  "Instead, make a backup and restore it into a new cluster. See `milvusc explain backups`.";
 
 export function unreadable(
   sources: readonly SourceFile[],
@@ -28,33 +29,40 @@ export function unreadable(
   if (script)
     return [
       {
-        what: "it is a script",
+        what: "this is a script, not a YAML file",
         span: script.primary,
-        help: "Write the program yourself, as `milvusc explain adopting` shows.",
+        help: "Write the cluster file yourself. See `milvusc explain adopting`.",
       },
     ];
   const error = diagnostics.find(isError);
   if (error)
     return [
-      { what: "the file has errors", span: error.primary, help: "Correct them, and import again." },
+      {
+        what: "the file has errors",
+        span: error.primary,
+        help: "Fix the errors, and import again.",
+      },
     ];
   // A failed `helm get values` prints nothing, which must not pass for the chart's defaults.
   if (sources.every(({ text }) => text.trim() === ""))
     return [
       {
-        what: "it is empty",
+        what: "the file is empty",
         span: undefined,
         help: "For a Helm release without values, pass `{}`.",
       },
     ];
   if (view?.mode !== undefined) {
-    const what = "manifests can only be checked: those of milvusc have other names and selectors";
+    const what =
+      "Kubernetes manifests can be checked but not imported, because milvusc's manifests use " +
+      "different names and selectors";
     return [{ what, span: view.workloads[0]?.at, help: viaBackup }];
   }
-  const what = "it deploys no Milvus, or is in no format that milvusc reads";
+  const what = "the file doesn't deploy Milvus, or isn't in a format that milvusc can read";
   const help = view
-    ? "Also pass the file that has Milvus."
-    : "Pass a whole Compose file, with `services:`, or the operator's resource. For Helm values, pass --chart VERSION.";
+    ? "Also pass the file that defines Milvus."
+    : "Pass a complete Compose file (with `services:`), or a Milvus resource for the Milvus Operator. " +
+      "For Helm values, add --chart VERSION.";
   const unread = (view?.unread ?? []).map(({ why, at }) => ({ what: why, span: at, help }));
   return [{ what, span: undefined, help }, ...unread];
 }
@@ -83,7 +91,7 @@ export async function notWholeDeployment(
 
 function otherChart(span: Span): Obstacle {
   return {
-    what: "the chart is not Milvus' own, so its data has other names",
+    what: "this isn't the official Milvus chart, so it stores its data under different names",
     span,
     help: viaBackup,
   };
@@ -98,11 +106,11 @@ function installedByTool(span: Span, found?: FoundDeployment): Obstacle {
   const flags = `--release ${release} --namespace ${namespace} --chart ${chart ?? "VERSION"}`;
   const command = `helm get values ${release} -n ${namespace} -o yaml | milvusc import - ${flags}`;
   return {
-    what: "it lets another tool install a chart",
+    what: "this file tells another tool to install a Helm chart, so milvusc can't import it directly",
     span,
     help:
-      `Import what is installed: \`${command}\`. ` +
-      "Argo CD makes no release: put its values into a file, and import that.",
+      `Import the installed values with \`${command}\`. Argo CD doesn't create a Helm release, ` +
+      "so in that case copy its values into a file, and import that.",
   };
 }
 
@@ -119,7 +127,7 @@ export function uninstallable(findings: readonly Diagnostic[]): Obstacle[] {
     .map(({ code, message, primary, help }) => ({
       what: `${message} [${code}]`,
       span: primary,
-      help: help ?? "Correct it, and import again.",
+      help: help ?? "Fix it, and import again.",
     }));
 }
 
@@ -128,7 +136,7 @@ export function inexpressible({ what, span, component }: Note, view: View): Obst
   const workload = view.workloads.find((one) => one.component === component);
   const help =
     "Change this in your file first. If that would move data, see `milvusc explain backups`.";
-  return { what: `a program cannot have this: ${what}`, span, help, ...ofStore(workload) };
+  return { what: `a cluster file doesn't allow this: ${what}`, span, help, ...ofStore(workload) };
 }
 
 function ofStore(workload: Workload | undefined): Pick<Obstacle, "kind" | "workload"> {
@@ -160,9 +168,11 @@ export function takenByOtherProjects(
       const old = before.workloads.find(({ component }) => component === workload.component);
       const [name, network] = [(old ?? workload).name, currentText(rival.network.name)];
       return {
-        what: `this service has the name ${host} on the network ${network}, which ${name} would get too`,
+        what:
+          `this service uses the host name "${host}" on network "${network}", ` +
+          `and "${name}" would use that name too`,
         span: rival.workload.at,
-        help: `Rename this service first, or take ${name} off that network.`,
+        help: `Rename this service first, or remove "${name}" from that network.`,
         ...ofStore(old),
       };
     });
@@ -177,9 +187,9 @@ export function movedData(before: View, after: View, platform: Platform): Obstac
         ({ name }) => name === store?.workloads[0] || name === object,
       );
       return {
-        what: `the closest program differs: ${object}: ${message}`,
+        what: `no cluster file can match these files exactly. With the closest one, ${message}`,
         span: store?.disks[0]?.source.at ?? workload?.at ?? store?.at,
-        help: `A program cannot express this layout. ${viaBackup}`,
+        help: `A cluster file can't describe this layout. ${viaBackup}`,
         ...ofStore(workload),
       };
     });
@@ -194,9 +204,11 @@ export function unsure(
   return differences.flatMap(({ subject, before }) => {
     if (!before?.mayMoveData || covers(before.value.at)) return [];
     return {
-      what: `${before.name} cannot be carried over, and may decide where data is`,
+      what: `${before.name} can't be imported, and it may affect where data is stored`,
       span: before.value.at,
-      help: "If it does not, import a copy without it, and keep it in a file of your own.",
+      help:
+        "If it doesn't affect that, import a copy of your file without it, " +
+        "and keep the setting in a file of your own.",
       ...ofStore(view.workloads.find(({ name }) => name === subject)),
     };
   });

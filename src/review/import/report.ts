@@ -43,9 +43,12 @@ export function renderReport(report: Report, advice?: ScriptAdvice): string {
       sentence === undefined ? untilFailure(inFolder(folder, commands)) : [...summary, sentence],
     );
   const proviso =
-    stated.length === 0 ? "" : `, if the script of ${listed(stated)} sets only what you stated`;
+    stated.length === 0
+      ? ""
+      : `, provided that the startup script of ${listed(stated)} only sets what you passed with --script-sets`;
   return [
-    `Same data${proviso}: the files that this program emits were read back and compared with yours.\n`,
+    `Same data${proviso}: milvusc built this cluster file and checked that it uses the same ` +
+      "data as your existing files.\n",
     ...section("Stays", report.stays),
     ...section("Changes", report.changes),
     ...section("Added", report.added),
@@ -122,7 +125,10 @@ export function describeWithdrawn(view: View, howToChange: string): readonly str
     const members = membersOf(view, workload);
     const successor = findSuccessor(view, withdrawn, members);
     const fix = successor ? ` ${howToChange}` : "";
-    return `${image} cannot be pulled: ${withdrawal.because}. ${adviseSuccessor(image, members, successor)}${fix}`;
+    return (
+      `${image} can no longer be pulled, because ${withdrawal.because}. ` +
+      `${adviseSuccessor(image, members, successor)}${fix}`
+    );
   });
   return [...new Set(notes)];
 }

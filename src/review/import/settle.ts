@@ -41,11 +41,13 @@ export const unchangeable: Readonly<
 > = {
   "unavailable-image": {
     reason: "the data was written with this image",
-    advice: "It only starts on hosts that have it: copy it to a registry of your own.",
+    advice:
+      "It will only start on hosts that already have the image, so copy the image to your own registry.",
   },
   "shared-data-folder": {
     reason: "the data is there already",
-    advice: "The program keeps that. Never delete the files of one store there.",
+    advice:
+      "The cluster file keeps this layout. Never delete a single data store's files from that folder.",
   },
 };
 

@@ -93,14 +93,17 @@ export function summarizeChanges(
     .flatMap(({ node }) => itemsAt(node, "profiles"));
 
   const lists = Object.entries({
-    "Milvus now starts without its profile too": [...new Set(profiles.map(({ value }) => value))],
+    "Milvus will start even without these Compose profiles": [
+      ...new Set(profiles.map(({ value }) => value)),
+    ],
     "new memory limits": limits,
-    "now with seccomp:unconfined": unconfined,
+    "services that will use seccomp:unconfined": unconfined,
     "new services": added.map(({ name }) => name),
-    "not in the program": left.map(({ name }) => name),
+    "services that aren't in the cluster file": left.map(({ name }) => name),
   }).flatMap(([title, items]) => (items.length > 0 ? `${title}: ${items.join(", ")}` : []));
   return [
-    "Milvus restarts once, with the health checks, start order, log rotation and data check of milvusc",
+    "Milvus will restart once, and will then use milvusc's health checks, startup order, " +
+      "log rotation and startup data check",
     ...rows([...changed, ...lists], "; "),
   ];
 }

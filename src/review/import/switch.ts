@@ -21,7 +21,8 @@ import { movedClients } from "./statements/ports.ts";
 import { shortened, summarizeChanges, summarizeLosses, summarizeStays } from "./summary.ts";
 
 const beforeGoingBack =
-  "If the data check stops Milvus, read its log first: with your old file, Milvus may DELETE objects.";
+  "If milvusc's startup data check stops Milvus, read its log before you go back. With your old file, " +
+  "Milvus may DELETE objects.";
 
 type Outcome = ImportResult | readonly Obstacle[];
 
@@ -109,13 +110,13 @@ function offerOf({ plan, files }: Attempt, obstacles: readonly Obstacle[]): read
   const [obstacle] = obstacles;
   if (obstacle === undefined)
     return [
-      `To let ${files.old[0]} include the program's files, run:`,
+      `To make ${files.old[0]} include the generated files, run:`,
       `  ${plan.command} --in-place`,
     ];
 
   return [
-    ...(files.old.length > 0 ? [`--in-place cannot be used: ${linesOf([obstacle])}`] : []),
-    `To write a script that switches, run: ${plan.command} --script switch.sh`,
+    ...(files.old.length > 0 ? [`You can't use --in-place here: ${linesOf([obstacle])}`] : []),
+    `To generate a script that switches to the new files, run: ${plan.command} --script switch.sh`,
   ];
 }
 
@@ -125,9 +126,9 @@ function tasksBeside(edit: Edit, { tasks }: Proven): readonly Note[] {
 
 function errorsOf({ program }: Proven): readonly Obstacle[] {
   return program.diagnostics.filter(isError).map(({ code, message }) => ({
-    what: `the program has an error: ${message} [${code}]`,
+    what: `the imported cluster file has an error: ${message} [${code}]`,
     span: undefined,
-    help: "Import with --out and without --in-place, and correct the program. Then add --in-place.",
+    help: "Import with --out but without --in-place, and fix the cluster file. Then import again with --in-place.",
   }));
 }
 
@@ -160,12 +161,12 @@ function resultOf(proven: Proven, { plan, files }: Attempt, ending: Ending): Imp
       ...proven.tasks,
       ...movedClients(before),
       ...newSharedNames(before, after),
-      ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors of the program" }] : []),
+      ...(hasErrors(program.diagnostics) ? [{ what: "fix the errors in the cluster file" }] : []),
     ],
     folder: files.folder,
     advice: [
       ...program.advice,
-      ...describeWithdrawn(after, "After the switch, write that as `image` in the program."),
+      ...describeWithdrawn(after, "After you switch, set that as `image` in the cluster file."),
     ],
     handover: ending.handover,
     next: ending.next,

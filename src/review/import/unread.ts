@@ -40,11 +40,15 @@ function aboutVersion(milvus: Value): Obstacle[] {
   if (version !== undefined && findLine(version)) return [];
   const span = milvus.at;
   if (version === undefined) {
-    const help = "Pass the version that runs as --milvus VERSION.";
-    return [{ what: "the Milvus version is not known", span, help, kind: "version" }];
+    const help = "Pass the version that's running with --milvus VERSION.";
+    return [
+      { what: "milvusc can't tell the Milvus version from the files", span, help, kind: "version" },
+    ];
   }
   const later = lines.filter(({ oldest }) => isAtLeast(oldest, version));
-  const help = `Move to one of ${later.map(({ name }) => name).join(", ")} first, as Milvus' manual describes.`;
+  const help =
+    `First upgrade to one of ${later.map(({ name }) => name).join(", ")}, ` +
+    "as described in the Milvus documentation.";
   return [{ what: `milvusc does not support Milvus ${version}`, span, help }];
 }
 
@@ -56,9 +60,11 @@ function isNeeded({ workloads, stores }: View, product: string | undefined): boo
 
 function turnedOff({ name, countAt, at }: Workload): Obstacle {
   return {
-    what: `${name} is turned off: it has no replicas, or its profile is not active`,
+    what: `service "${name}" is turned off, because it has no replicas or its profile isn't active`,
     span: countAt ?? at,
-    help: "Turn it on as it is when Milvus runs. Put the variables that do so into .env.",
+    help:
+      "Turn it on the same way as when you run Milvus. If you use environment variables for that, " +
+      "put them in .env.",
   };
 }
 
@@ -69,7 +75,7 @@ function aboutData(view: View, store: Store): Obstacle[] {
     const disk = store.disks.find(({ source }) => source === reason);
     const isServer = disk !== undefined && store.placement === "deployed" && !cure.kind;
     return {
-      what: `it is not known where the data is: ${reason.why}`,
+      what: `milvusc can't tell where the data is stored: ${reason.why}`,
       span: reason.at ?? store.at,
       ...cure,
       ...(isServer && { kind: "foreign", workload: disk.workload }),
@@ -77,11 +83,12 @@ function aboutData(view: View, store: Store): Obstacle[] {
   });
   if (unknown.length > 0) return unknown;
 
-  const help = "Restore a backup into a new cluster: see `milvusc explain backups`.";
+  const help =
+    "Instead, make a backup and restore it into a new cluster. See `milvusc explain backups`.";
   return store.disks
     .filter(({ kind }) => kind === "none")
     .map(({ path, workload }) => ({
-      what: `${store.product} keeps ${path} inside the container of ${workload}`,
+      what: `${store.product} stores ${path} inside the "${workload}" container, not on a volume`,
       span: view.workloads.find(({ name }) => name === workload)?.at,
       help,
       kind: "unsaved",
@@ -96,31 +103,36 @@ function cureOf(
   const other = view.neighbours.find((one) => one.product === "milvus" && one.at === at);
   if (other !== undefined || (cause === undefined && (view.clusters ?? 1) > 1))
     return {
-      help: "Import a copy that has only one of them.",
+      help: "Import a copy of your file that has only one of them.",
       kind: "foreign",
       workload: other?.name,
     };
   if (cause?.kind === "script")
     return {
-      help: "Import a copy that has the script's effect as variables.",
+      help: "Import a copy of your file in which environment variables set what the script sets.",
       kind: "script",
       workload: cause.subject,
     };
   if (cause?.kind === "missing")
     return {
-      help: `Put ${cause.subject} in its place, or run the import where the cluster is started.`,
+      help: `Provide ${cause.subject}, or run the import on the host where you start the cluster.`,
     };
   if (cause?.kind === "file")
     return {
-      help: `Make ${cause.subject} readable. --root FOLDER allows files outside this folder.`,
+      help: `Make ${cause.subject} readable. To allow files outside this folder, pass --root FOLDER.`,
     };
   if (cause?.subject === "build") {
     const workload = view.workloads.find(({ node }) => node?.fields?.has("build"))?.name;
-    return { help: "Import a copy that names the built image.", kind: "script", workload };
+    return {
+      help: "Import a copy of your file that specifies the built image with `image`.",
+      kind: "script",
+      workload,
+    };
   }
-  if (cause?.subject === "volumes_from") return { help: "Write the mounts in `volumes`." };
+  if (cause?.subject === "volumes_from")
+    return { help: "List the mounts under `volumes` instead." };
 
-  const help = "Write the value out, as it is when Milvus runs.";
+  const help = "Replace it with the literal value that Milvus runs with.";
   if (hasVariable(at)) return { help: `${help} Or set its variable in .env.`, kind: "unresolved" };
   return { help, kind: cause?.kind === "field" ? "unresolved" : undefined };
 }
@@ -137,15 +149,15 @@ function aboutImage({ name, product, image, at }: Workload): Obstacle[] {
   if (text === undefined)
     return [
       {
-        what: `the image of ${name} is not known`,
-        help: "Write the image that runs, with its tag.",
+        what: `milvusc can't tell which image service "${name}" uses`,
+        help: "Specify the image that's running, with its tag.",
         ...place,
       },
     ];
   if (isTooOldSeaweed(product, text))
     return [
       {
-        what: `programs need SeaweedFS ${oldestSeaweedOfPrograms} or later`,
+        what: `cluster files require SeaweedFS ${oldestSeaweedOfPrograms} or later`,
         help: "Make a backup, and update SeaweedFS in the old files first.",
         ...place,
       },
@@ -154,8 +166,10 @@ function aboutImage({ name, product, image, at }: Workload): Obstacle[] {
     product === "minio" &&
     release.startsWith("RELEASE") &&
     !isReleaseAtLeast(release, oldestMinioOfPrograms);
-  const help = `Update MinIO first, to a release from before ${minioWithoutFiles}: later ones may refuse its disk.`;
+  const help =
+    `First update MinIO to a release from before ${minioWithoutFiles}. ` +
+    "Later releases may reject its existing data.";
   return isOld
-    ? [{ what: `programs need MinIO ${oldestMinioOfPrograms} or later`, help, ...place }]
+    ? [{ what: `cluster files require MinIO ${oldestMinioOfPrograms} or later`, help, ...place }]
     : [];
 }

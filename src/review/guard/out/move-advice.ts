@@ -51,7 +51,7 @@ export async function moveAdvice(
   const ways =
     losses.length > 0
       ? [
-          `Another change to the cluster file would also leave data behind: ${listed(losses)}.`,
+          `Another change to the cluster file would also leave data behind: ${losses.join("; ")}.`,
           `Make one change at a time. First go back to \`${stay}\`, and build.`,
         ]
       : [

@@ -99,7 +99,7 @@ export async function adopt(
   const report = renderAdoption({
     claim:
       adopter.doubt?.(view, given) ??
-      `${adopter.claim(view)}\nThere is nothing to apply, and nothing restarts.`,
+      `${adopter.claim(view)}\nThere is nothing to apply, and nothing will restart.`,
     view,
     cluster,
     program,

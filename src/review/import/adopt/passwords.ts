@@ -52,11 +52,13 @@ export function passwordsIn(values: ValueMap, view: View): Passwords {
       apart.push({ path, span, keys: [key], blank: blanked(path, value), ...inUserFile });
     else
       obstacles.push({
-        what: `${key} holds the password ${name}, and also ${hidden}, which the program must see`,
+        what:
+          `${key} contains both the password ${name}, which must stay out of the cluster file, ` +
+          `and ${hidden}, which the cluster file needs`,
         span,
         help:
-          "First put the password into a Secret, and pass it as a variable with `valueFrom`. " +
-          "That restarts Milvus once: see `milvusc explain existing-deployments`.",
+          "First move the password into a Secret, and pass it as an environment variable with `valueFrom`. " +
+          "That restarts Milvus once. See `milvusc explain existing-deployments`.",
       });
   }
   return { apart, obstacles };

@@ -54,7 +54,7 @@ export function withTargetSettings(cluster: Statement, added: readonly Statement
 }
 
 const ownHeader =
-  "# What the program has no statement for. `milvusc build` merges this file into its output.\n";
+  "# Settings that the cluster file has no statement for. `milvusc build` merges this file into its output.\n";
 
 export function completeProgram(exact: Statement, plan: ProgramPlan): Program {
   const { own, ownName, omits, comments } = plan;
@@ -85,8 +85,8 @@ export function completeProgram(exact: Statement, plan: ProgramPlan): Program {
 function omitStatements(omits: readonly Omission[], own: ValueMap): Statement[] {
   const groups = groupBy(omits, ({ path }) =>
     valueAt(own, path) === undefined
-      ? "Not deployed: your files do not have this, so the installer's default stays."
-      : "Not deployed: your own value stays.",
+      ? "Left out, because your files don't set this. The chart's or the operator's default applies."
+      : "Left out, so that your own value applies.",
   );
   return [...groups].flatMap(([comment, group]) =>
     group.map(({ key, value }, index) => ({

@@ -124,16 +124,18 @@ function valuesOf(file: OutputFile | undefined, { hasParent }: View): ValueMap {
 
 function programError({ code, message }: Diagnostic): Obstacle {
   return {
-    what: `the program would not build: ${message} [${code}]`,
+    what: `the imported cluster file wouldn't build: ${message} [${code}]`,
     span: undefined,
-    help: `Change this in your file and in the cluster first. \`milvusc explain ${code}\` gives the reason.`,
+    help: `First change this in your file and in the running cluster. For the reason, see \`milvusc explain ${code}\`.`,
   };
 }
 
 function changedValue(path: KeyPath, { root }: View): Obstacle {
   return {
-    what: `the program would change ${keyText(path)}`,
+    what: `the imported cluster file would change ${keyText(path)}`,
     span: get(root, ...path)?.keyAt,
-    help: "Keep your file, which `check` and `diff` can read, and report this as a fault of milvusc.",
+    help:
+      "Please report this as a bug in milvusc. Until it's fixed, keep using your file, " +
+      "which `milvusc check` and `milvusc diff` can read.",
   };
 }

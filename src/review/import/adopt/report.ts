@@ -42,14 +42,14 @@ export interface Adoption {
 
 export function renderAdoption(adoption: Adoption): string {
   const { claim, view, program, passwords, passwordFile, folder, proof } = adoption;
-  const ownPlace = program.ownFile?.name ?? "the program's `set` lines";
+  const ownPlace = program.ownFile?.name ?? "the cluster file's `set` statements";
   const passwordPlace = `${folder === "." ? "" : `${folder}/`}${passwordFile}`;
   return [
     `${claim}\n`,
-    ...section("The program decides", decisions(adoption)),
+    ...section("The cluster file now controls", decisions(adoption)),
     ...section(`Your other values are in ${ownPlace}`, ownKeys(adoption.own)),
     ...section(
-      "These values hold passwords",
+      "These values contain passwords",
       linesOf(passwords.map(({ path, span }) => ({ what: keyText(path), span }))),
     ),
     ...section(
@@ -57,7 +57,7 @@ export function renderAdoption(adoption: Adoption): string {
       blankFile(passwords, view),
     ),
     ...section(
-      "Warning: an edit that replaces these pods DELETES their data",
+      "Warning: any change that replaces these pods will DELETE their data",
       linesOf(adoption.unsaved),
     ),
     ...section("Note", [
@@ -65,14 +65,14 @@ export function renderAdoption(adoption: Adoption): string {
       ...program.advice,
       ...describeWithdrawn(
         view,
-        "For that, run `milvusc check --fix-yaml --unsafe-fixes`, and import again.",
+        "To do that, run `milvusc check --fix-yaml --unsafe-fixes`, and import again.",
       ),
       ...commentNote(adoption.leftComments),
       ...linesOf(otherObjects(view)),
-      "The program keeps the mistakes of your files too. `milvusc check` lists them.",
+      "Any problems in your files were imported too. To list them, run `milvusc check`.",
     ]),
     ...section(
-      "To compare the program with the cluster, without changing it",
+      "To compare the cluster file with the running cluster, without changing anything",
       untilFailure(inFolder(folder, proof)),
     ),
   ].join("\n");
@@ -99,8 +99,8 @@ function commentNote(comments: readonly Span[]): string[] {
   const places = comments.map((at) => `${at.source.name}:${placeAt(at.source, at.start).line}`);
   const rest = places.length > mostComments ? ` and ${places.length - mostComments} more` : "";
   return [
-    `Not copied: the comments at ${places.slice(0, mostComments).join(", ")}${rest}.`,
-    "They belong to no value, to a default of the chart, or may hold a password.",
+    `The comments at ${places.slice(0, mostComments).join(", ")}${rest} weren't copied.`,
+    "Each of them isn't attached to a value, describes one of the chart's defaults, or may contain a password.",
   ];
 }
 
@@ -113,7 +113,7 @@ const subjects: Readonly<Record<string, RegExp>> = {
   configuration: /^config$/,
   "cloud identity": /^identity$/,
   authorization: /^authorization$/,
-  "access of clients": /^(?:service|ingress|expose)$/,
+  "client access": /^(?:service|ingress|expose)$/,
   placement: /^(?:place|spread)$/,
   labels: /^label$/,
   annotations: /^annotate$/,
@@ -137,7 +137,8 @@ function decisions({ view, cluster, omitted }: Adoption): string[] {
     ...view.stores.map((store) => `${store.kind}: ${shownStore(store, store)}`),
     ...(omitted > 0
       ? [
-          `\`omit\` leaves out ${counted(omitted, "value")} that these statements would add or change.`,
+          `To match your files exactly, \`omit\` leaves out ${counted(omitted, "value")} that milvusc would ` +
+            "otherwise add or change.",
         ]
       : []),
   ];
@@ -160,7 +161,9 @@ function otherObjects({ files, root }: View): Note[] {
   return others.slice(0, mostObjects).map((one, index) => {
     const rest = index === mostObjects - 1 && unnamed > 0 ? ` and ${unnamed} more` : "";
     return {
-      what: `keep ${titleOf(one)}${rest} in a file of your own: Argo CD and Flux delete what leaves the files`,
+      what:
+        `keep ${titleOf(one)}${rest} in a file of your own, ` +
+        "because Argo CD and Flux delete objects that are no longer in any file",
       span: one.at,
     };
   });
@@ -168,7 +171,7 @@ function otherObjects({ files, root }: View): Note[] {
 
 export function proofScript(proof: Commands, folder: string): Script {
   const summary = [
-    "This script builds the program, and fails if the result differs from what is installed.",
+    "This script builds the cluster file, and fails if the result differs from what is installed.",
   ];
   const nothing = "The import has not changed the cluster, so there is nothing to undo.";
   return {

@@ -148,10 +148,14 @@ export function mistyped({ root }: View): Obstacle[] {
       return {
         what: `${key} is neither true nor false`,
         span: node.at,
-        help: "Write what is in effect, without quotes.",
+        help: "Set it to the value that's in effect, without quotes.",
       };
     if (/^(?:replicas|replicaCount)$/.test(last) && !/^-?\d+$/.test(String(node.value)))
-      return { what: `${key} is not a number`, span: node.at, help: "Write the number that runs." };
+      return {
+        what: `${key} is not a number`,
+        span: node.at,
+        help: "Set it to the number of replicas that are running.",
+      };
     const isMinioMode = /^(?:minio|spec\.dependencies\.storage\.inCluster\.values)\.mode$/.test(
       key,
     );
@@ -159,7 +163,7 @@ export function mistyped({ root }: View): Obstacle[] {
       return {
         what: `${key} is neither standalone nor distributed, so the chart runs no MinIO`,
         span: node.at,
-        help: "Write the mode that runs.",
+        help: "Set it to the mode that's running.",
       };
     return [];
   });

@@ -41,7 +41,7 @@ export function security(draft: Draft): Maybe[] {
       return known(String(ownSwitch.isOn), value?.at);
     if (value !== undefined && fixedText(draft, value, name) === undefined)
       draft.obstacles.push({
-        what: `${name} is not known`,
+        what: `milvusc can't tell the value of ${name}`,
         span: value.at,
         help: "Set its variable in .env.",
       });

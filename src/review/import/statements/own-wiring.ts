@@ -49,9 +49,9 @@ export function embeddedEtcdFile(
 
   const source = mount.kind === "folder" ? resolvedOf(mount.source) : fileOfConfig(draft, mount);
   if (source === undefined) {
-    const help = `Put them into a file, and mount it under \`volumes\`: ./embedEtcd.yaml:${path}`;
+    const help = `Move the settings into a file, and mount it under \`volumes\` as ./embedEtcd.yaml:${path}`;
     obstacles.push({
-      what: "a program cannot keep these settings of the embedded etcd",
+      what: "a cluster file can't keep these settings for the embedded etcd",
       span: mount.at,
       help,
     });

@@ -59,7 +59,7 @@ export function fromVariable(draft: Draft, name: string, value: Value): string {
   const what =
     own === undefined
       ? `put this value into .env as ${name}='…'`
-      : `unless you set ${own} already, put its default into .env as ${own}='…'`;
+      : `if you haven't set ${own} yet, put its default value into .env as ${own}='…'`;
   const text = variable?.standard ?? resolvedOf(value);
   const assignment = text ? { name: own ?? name, text } : undefined;
   if (variable === undefined || variable.standard !== undefined)

@@ -23,7 +23,9 @@ export function publications(draft: Draft, plain: Deployment): Statement[] {
       if (port.emptyTarget) {
         const variable = variableNamesOf(port.emptyTarget).join(" and ");
         draft.obstacles.push({
-          what: `a port of ${workload.name} is not known, because the variable ${variable} is empty`,
+          what:
+            `milvusc can't tell which port service "${workload.name}" uses, ` +
+            `because the variable ${variable} is empty`,
           span: port.at,
           help: `Set ${variable} in .env.`,
         });
@@ -73,7 +75,7 @@ function hostPorts(
     return ports.filter(({ via }) => via === "host");
   const isClient = component === clientRole(view);
   omitted.push({
-    what: `the ${isClient ? "other " : ""}ports of ${name} on the host: \`expose\` those that you need`,
+    what: `the ${isClient ? "other " : ""}host ports of ${name} (add \`expose\` for those that you need)`,
     span: at,
   });
   const published = settingOf(view, "proxy.port") ?? known(String(clientPort));
@@ -155,7 +157,7 @@ export function movedClients(view: View): Note[] {
           [...command, ...[...variables.values()].map(({ value }) => value)]
             .filter((value) => currentText(value).split(/\D/).includes(String(old)))
             .map(({ at }) => ({
-              what: `${name} seems to connect to port ${old} of ${server.name}: change that to ${usual}`,
+              what: `"${name}" seems to connect to port ${old} of "${server.name}", so change that port to ${usual}`,
               span: at,
             })),
         ),

@@ -76,9 +76,9 @@ function external(draft: Draft, store: Store): Statement {
     const text = fixedText(draft, address, `the address of ${store.product}`, store.product);
     if (text === undefined || isOwnHost(text.replace(/:\d+$/, "")))
       draft.obstacles.push({
-        what: `the files do not say where ${title} runs: Milvus connects to ${address.text}`,
+        what: `milvusc can't tell where ${title} runs, because Milvus is set to connect to ${address.text}`,
         span: address.at ?? draft.view.workloads.find(({ product }) => product === "milvus")?.at,
-        help: "Set the address that Milvus uses when it runs. In a container, localhost is that container.",
+        help: "Set the address that Milvus really uses. Inside a container, localhost means that container itself.",
       });
     const host = text ?? `${store.product}.invalid:443`;
     if (account && !host.includes(".blob.")) return quoted(`${account}.blob.${host}`);

@@ -66,7 +66,8 @@ export function fixedText(
   if (value === undefined || value.kind === "known") return value?.text;
   const text = resolvedOf(value);
   const place = { span: value.at, component };
-  if (text === undefined) draft.omitted.push({ what: `${what}: its value is not known`, ...place });
+  if (text === undefined)
+    draft.omitted.push({ what: `${what}, because its value is unknown`, ...place });
   return text;
 }
 

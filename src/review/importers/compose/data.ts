@@ -120,11 +120,11 @@ function pairStatements(
     if (argument && !isPrivate)
       return statement(`${keyword} ${quoted(name)} ${argument}`, node?.at);
 
-    const what = `a program cannot declare the ${keyword} ${name} of this volume`;
+    const what = `a cluster file can't declare the ${keyword} ${name} of this volume`;
     draft.obstacles.push({
       what,
       span: node?.at,
-      help: `Let one variable stand for its value. ${viaScript}`,
+      help: `Use a single environment variable for the whole value. ${viaScript}`,
     });
     return undefined;
   });
@@ -169,9 +169,9 @@ function dataArgumentOf(
   // The commands of the switch verify that a volume of this name exists.
   const name = kind === "volume" ? nameArgument(draft, source) : undefined;
   if (name !== undefined) return { argument: name };
-  const help = "Write the path out, or let one variable stand at its start.";
+  const help = "Use a literal path, or a path with a single environment variable at its start.";
   draft.obstacles.push({
-    what: `a program cannot name ${source.text}`,
+    what: `a cluster file can't express the path ${source.text}`,
     span: at,
     help,
     kind: "unresolved",

@@ -41,7 +41,7 @@ const fields: ReadonlyMap<string, Field> = new Map([
   ["depends_on", dependencies],
   [
     "healthcheck",
-    coveredBy("healthcheck", "healthcheck: the services get the health checks of milvusc"),
+    coveredBy("healthcheck", "healthcheck: the services will use milvusc's health checks"),
   ],
 ]);
 
@@ -140,11 +140,17 @@ function command({ command: words, product, node }: Workload): Entry[] {
 const ownScripts = new Map([
   [
     "data-check",
-    "Milvus starts through the data check, which has variables and a volume of its own",
+    "Milvus will start through milvusc's startup data check, which adds its own variables and volume",
   ],
-  ["sync", "Milvus first runs `chattr +S` on its data, to keep its rows in a power cut"],
-  ["heal", "each member of the object store starts a script that heals its disk"],
-  ["settings-file", "a script writes user.yaml from a variable if the engine ignores `configs`"],
+  [
+    "sync",
+    "at startup, Milvus will run `chattr +S` on its data, so that rows survive a power failure",
+  ],
+  ["heal", "each object store server will run a script that heals its disk"],
+  [
+    "settings-file",
+    "a script will write user.yaml from a variable if Docker or Podman ignores `configs`",
+  ],
 ]);
 
 function nameScript(word: string): string {
@@ -188,7 +194,7 @@ function mounts(section: string): Field {
       if (mount === undefined) return [];
       const { source, path, isReadOnly } = mount;
       if (settingsFile.test(path)) {
-        const covered = `${path}: the keys that differ from Milvus' defaults are in the program`;
+        const covered = `${path}: the settings that differ from the Milvus defaults are now in the cluster file`;
         return entryOf(`${section} ${path}`, source.text, item.at, { covered });
       }
       const name = `${section} ${source.text || path}`;
@@ -249,7 +255,7 @@ function networkOptions(node: YamlNode, service: Workload): Entry[] {
 }
 
 function dependencies(node: YamlNode, _: Workload, { workloads }: View): Entry[] {
-  const covered = "depends_on: the services of the cluster start in the order of milvusc";
+  const covered = "depends_on: the cluster's services will use milvusc's startup order";
   return entriesAt(node).map(([name, one]) =>
     entryOf(`depends_on ${name}`, JSON.stringify(one.value), spanOfNode(one), {
       covered: workloads.some((other) => other.name === name) ? covered : undefined,
@@ -263,7 +269,7 @@ function topLevel({ workloads, place }: View, key: string, node: YamlNode): Entr
   // Jobs are not the cluster's, and stay in the old file like other services.
   if (key === "jobs") return [];
   if (key !== "volumes" && key !== "networks")
-    return [entryOf(key, textOfNode(node), node.keyAt, { idle: "fields that deploy nothing" })];
+    return [entryOf(key, textOfNode(node), node.keyAt, { idle: "fields that have no effect" })];
   const used = workloads.flatMap(({ node: service, networks }) =>
     key === "networks"
       ? networks.map((one) => one.key)

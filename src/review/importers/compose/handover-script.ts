@@ -56,7 +56,7 @@ export function handoverScript(before: View, after: View, commands: SwitchComman
       'sed "s|file: data-check.yaml|file: $work/stage/data-check.yaml|" "$work/stage/compose.yaml" >"$work/new.yaml"',
       'images=$(docker compose -p "$project" --project-directory . -f "$work/new.yaml" config --images)',
       'pull_missing "$images"',
-      'echo "The checks have passed. No data is copied, so Milvus is down for about a minute."',
+      'echo "The checks have passed. No data needs to be copied, so Milvus will be down for about a minute."',
       '[ "$verb" != check ] || exit 0',
       "",
       'enter_step "2 of 3: write the new files"',

@@ -17,8 +17,8 @@ const ours = "compose.yaml";
 const isBuilt = `grep -qs milvusc:hash ${ours}`;
 
 const withoutCheck =
-  "Your old file has no data check. If the check refuses to start Milvus, read its log before you go back: " +
-  "with your file, Milvus DELETES the objects that its metadata does not know.";
+  "If milvusc's startup data check won't let Milvus start, read its log before you go back. Your old file has no " +
+  "such check, and with it Milvus will DELETE any objects that aren't listed in its metadata.";
 
 const names = (services: readonly Workload[]): string =>
   services.map(({ name }) => shellWord(name)).join(" ");
@@ -51,7 +51,7 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
     .flatMap(({ kind, source }) => (kind === "volume" ? (resolvedOf(source) ?? []) : []));
   const commands = {
     check: [
-      "# The program may have been edited since the import. It must still use the data of the old files.",
+      "# The cluster file may have been edited since the import. It must still use the data of the old files.",
       recheckCommand(before, old.map(currentName), files, given),
       ...(volumes.length > 0
         ? [
@@ -62,7 +62,7 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
       ...freeNames(before, after, project),
     ],
     build: [
-      `# Build ${ours}${moved.length > 0 ? ", and keep the files that are in its way" : ""}.`,
+      `# Build ${ours}${moved.length > 0 ? ", after renaming the files that would conflict with it" : ""}.`,
       ...moved.map((name) => `[ -e ${aside(name)} ] || mv ${name} ${aside(name)}`),
       ...(foreignFiles({ ...files, old }).length > 0 ? firstBuild(build) : []),
       build,
@@ -89,20 +89,20 @@ export function handover(before: View, after: View, files: HandoverFiles, given:
     notes: [
       ...(files.old.length > 0
         ? []
-        : [`The commands take ${old.join(" and ")} for what you piped in.`]),
+        : [`The commands assume that the piped input came from ${old.join(" and ")}.`]),
       ...aboutFiles({ ...files, old }),
       ...aboutFileList(before, given),
       ...aboutNetworks(before, after),
       ...aboutOthers(others, renamed, oldCompose),
       ...(after.workloads.some(({ name }) => name === "data-check") ? [withoutCheck] : []),
-      `After the switch, never start ${gone} from the old file: two servers would use the same data.`,
+      `After you switch, never start ${gone} from the old file, because two servers would then use the same data.`,
     ],
     summary: [
       `The script builds ${ours} from ${files.program}, and starts Milvus from that file, on the same data.`,
       ...(moved.length > 0
         ? [`It first renames ${listed(moved.map((name) => `${name} to ${aside(name)}`))}.`]
         : []),
-      `Milvus is down while it replaces the containers of ${gone}. No volume or folder is deleted.`,
+      `Milvus will be down while the script replaces the containers of ${gone}. No volume or folder will be deleted.`,
     ],
     commands: [...lock, ...commands.check, ...commands.build, ...commands.replace],
     script: handoverScript(before, after, { ...commands, buildLine: build, folder: files.folder }),
@@ -171,7 +171,7 @@ function freeNames(before: View, after: View, project: string): string[] {
   return [
     "# Another file of the project may have a service with one of the new names, which `up` would replace.",
     `if ! ${isBuilt} && ${taken}; then`,
-    "  echo 'is another service of this project: rename it first'; exit 1",
+    "  echo 'is already the name of another service in this project, so rename that service first'; exit 1",
     "fi",
   ];
 }
@@ -199,20 +199,20 @@ function firstBuild(build: string): string[] {
 function aboutFiles(files: OldFiles): string[] {
   const foreign = foreignFiles(files).map((name) =>
     name === ours
-      ? `Rename your ${ours} first: milvusc does not overwrite it.`
-      : `Compose prefers the new ${ours} to ${name}. From then on, start the services of ${name} ` +
-        `with \`-f ${name}\`, and never pass --remove-orphans.`,
+      ? `Rename your ${ours} first, because milvusc won't overwrite it.`
+      : `Compose will read the new ${ours} instead of ${name}. From then on, ` +
+        `start the services in ${name} with \`-f ${name}\`, and never pass --remove-orphans.`,
   );
   const overrides = files.overrides
     .filter((name) => files.exists(name) && !files.old.includes(name))
-    .map((name) => `Rename ${name} first: Compose would merge it into the new ${ours}.`);
+    .map((name) => `Rename ${name} first, or Compose will merge it into the new ${ours}.`);
   return [...foreign, ...overrides];
 }
 
 function aboutFileList({ root }: View, { load }: Given): string[] {
   const file = load?.(".env", root.at.source);
   const isSet = file && "name" in file && isSetIn(file.text, "COMPOSE_FILE");
-  const advice = `After the switch, remove COMPOSE_FILE from .env: Compose would not use ${ours}.`;
+  const advice = `After you switch, remove COMPOSE_FILE from .env, or Compose won't use ${ours}.`;
   return isSet ? [advice] : [];
 }
 
@@ -225,7 +225,7 @@ function aboutNetworks(before: View, after: View): string[] {
     .filter((name) => !external(before).includes(name))
     .map(
       (name) =>
-        `The network ${name} has options of its own, so ${ours} only joins it: do not remove it.`,
+        `Don't remove network "${name}". It has custom options, so ${ours} only joins it and won't recreate it.`,
     );
 }
 
@@ -238,13 +238,11 @@ function aboutOthers(
   const awaited = others.flatMap(({ waitsFor = [] }) => waitsFor.map(({ workload }) => workload));
   const renamed = withNewNames
     .filter(({ name }) => awaited.includes(name))
-    .map(({ name, component }) => `${component} for ${name}`);
+    .map(({ name, component }) => `${component} instead of ${name}`);
   return [
     "The other services stay in the old file and keep running.",
     `Start them with: ${compose} up -d --no-deps ${names(others)}`,
-    "Until you move them to compose.override.yaml, Compose calls them orphans: do not pass --remove-orphans.",
-    ...(renamed.length > 0
-      ? [`When you move them, write ${renamed.join(", ")} in depends_on.`]
-      : []),
+    "Until you move them to compose.override.yaml, Compose treats them as orphans, so don't pass --remove-orphans.",
+    ...(renamed.length > 0 ? [`When you move them, use ${renamed.join(", ")} in depends_on.`] : []),
   ];
 }

@@ -12,10 +12,12 @@ import { serversOf } from "../../import/statements/stores.ts";
 import { keptNamesOf } from "./names.ts";
 
 export function obstaclesOfFiles(view: View, given: Given): Obstacle[] {
-  const help = "Pass --project NAME, as `docker compose ls` shows it.";
+  const help = "Pass --project NAME, with the name that `docker compose ls` shows.";
   const isNamed = resolvedOf(view.place.project) !== undefined;
   return [
-    ...(isNamed ? [] : [{ what: "the project is not known", span: undefined, help }]),
+    ...(isNamed
+      ? []
+      : [{ what: "milvusc can't tell the Compose project name", span: undefined, help }]),
     ...misnamed(view, given),
     ...view.workloads.flatMap((service) => undeclared(view, service)),
     ...view.workloads
@@ -43,9 +45,9 @@ function misnamed({ root }: View, { external = [], scripts = new Map() }: Given)
   return [...external, ...scripts.keys()]
     .filter((name) => !services.includes(name))
     .map((name) => ({
-      what: `an option names the service ${name}, which is not in the files`,
+      what: `an option refers to service "${name}", which isn't in the files`,
       span: get(root, "services")?.keyAt,
-      help: `Name one of ${services.join(", ")}.`,
+      help: `Use one of these services: ${services.join(", ")}.`,
     }));
 }
 
@@ -61,9 +63,11 @@ function hiddenServers(view: View, store: Store, { scripts }: Given): Obstacle[]
         ![...variables.keys()].some((name) => /^ETCD_DATA_DIR$|_VOLUMES$/.test(name)),
     )
     .map(({ name, at }) => ({
-      what: `the files do not show in which folder ${name} keeps its data`,
+      what: `milvusc can't tell in which folder service "${name}" stores its data`,
       span: at,
-      help: `State it: --script-sets ${name}:${store.kind === "metadata" ? "ETCD_DATA_DIR" : "MINIO_VOLUMES"}=FOLDER.`,
+      help:
+        "Pass the folder with --script-sets " +
+        `${name}:${store.kind === "metadata" ? "ETCD_DATA_DIR" : "MINIO_VOLUMES"}=FOLDER.`,
       ...(!scripts?.has(name) && { kind: "foreign" as const, workload: name }),
     }));
 }
@@ -72,8 +76,9 @@ function missingRoles({ workloads }: View, { components }: Deployment): Obstacle
   const names = components
     .filter((role) => isMilvus(role) && !workloads.some(({ component }) => component === role.name))
     .map(({ name }) => name);
-  const what = `this is only a part of a cluster: it has no ${names.join(", ")}`;
-  const help = "Pass all files of the cluster. A program describes a cluster on one host.";
+  const what = `this is only part of a cluster, because it's missing ${names.join(", ")}`;
+  const help =
+    "Pass all of the cluster's files. On Compose, a cluster file describes a cluster that runs on one host.";
   return names.length === 0 ? [] : [{ what, span: workloads[0]?.at, help }];
 }
 
@@ -88,7 +93,7 @@ function takenNames(view: View, { components }: Deployment): Obstacle[] {
         // The program needs no name for a store that stays in the old file.
         const owner = workloads.find(({ component }) => component === host);
         return {
-          what: `the program needs the name ${host} for ${owner?.name ?? "a service of its own"}`,
+          what: `the cluster file needs the name "${host}" for ${owner?.name ?? "one of its own services"}`,
           help: "Rename this service first, and start it under its new name.",
           span: at,
           ...(owner && { kind: "foreign", workload: owner.name }),
@@ -110,7 +115,7 @@ function undeclared({ root }: View, { node, networks, at }: Workload): Obstacle[
     keys
       .filter((key) => key !== "default" && !get(root, section)?.fields?.has(key))
       .map((key) => ({
-        what: `${key} is not in \`${section}\``,
+        what: `"${key}" isn't declared under \`${section}\``,
         help: "Declare it, or also pass the file that declares it.",
         span: at,
       })),
@@ -123,15 +128,15 @@ function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] 
   if (mode !== undefined && !(mode.value === "host" && view.mode === "standalone"))
     return [
       {
-        what: `a program cannot keep the network_mode of ${name}`,
+        what: `a cluster file can't keep the \`network_mode\` of service "${name}"`,
         span: mode.at,
-        help: "Use networks and ports first.",
+        help: "First replace `network_mode` with `networks` and `ports`.",
       },
     ];
   if (image === undefined || image.kind === "unknown")
     return [
       {
-        what: `${name} has no image, and a program builds none`,
+        what: `service "${name}" has no \`image\`, and milvusc doesn't build images`,
         span: at,
         help: "Give the service an `image`, and build it once.",
         kind: "foreign",
@@ -142,9 +147,9 @@ function ofService(view: View, { name, node, image, at }: Workload): Obstacle[] 
     return [];
   return [
     {
-      what: `the image of ${name} has start scripts of its own, which a program cannot use`,
+      what: `the image of service "${name}" has its own startup scripts, which a cluster file can't use`,
       span: image.at,
-      help: "Restore a backup into a new cluster: see `milvusc explain backups`.",
+      help: "Instead, make a backup and restore it into a new cluster. See `milvusc explain backups`.",
       kind: "foreign",
       workload: name,
     },
@@ -157,8 +162,10 @@ function renamedMembers(view: View, store: Store, { components }: Deployment): O
   const ours = components.filter(({ group }) => group === store.product).flatMap(defaultNames);
   const renamed = servers.find(({ name }) => !ours.includes(name));
   if (store.kind === "objects" || servers.length < 2 || renamed === undefined) return [];
-  const what = `the members of ${store.product} know each other by name, and would become ${ours.join(", ")}`;
-  const help = "Move them to a file of their own, so that they become `external`.";
+  const what =
+    `the ${store.product} servers identify each other by name, ` +
+    `and the import would rename them to ${ours.join(", ")}`;
+  const help = "Move them to a separate Compose file, so that milvusc imports them as `external`.";
   return [{ what, span: renamed.at, help, kind: "foreign", workload: renamed.name }];
 }
 
@@ -169,7 +176,10 @@ function garbledAddress({ addresses, kind }: Store): Obstacle[] {
   const address = addresses.find((value) => isGarbled(resolvedOf(value)));
   if (address === undefined) return [];
 
-  const what = `the address of the ${kind === "queue" ? kind : `store for ${kind}`} is not of the form HOST:PORT`;
+  const what =
+    "the address of the " +
+    `${{ metadata: "metadata store", objects: "object store", queue: "message queue" }[kind]} isn't ` +
+    "in the form HOST:PORT";
   return [{ what, span: address.at, help: "Correct the address, and import again." }];
 }
 
@@ -182,8 +192,8 @@ function ownHosts({ workloads }: View, { addresses, product }: Store): Obstacle[
     )
     .filter(({ value }) => hosts.some((host) => JSON.stringify(value).toLowerCase().includes(host)))
     .map((node) => ({
-      what: `a program cannot define the host name of ${product}`,
-      help: "First give Milvus the store's real address.",
+      what: `a cluster file can't keep this host name mapping for ${product}`,
+      help: "First give Milvus the data store's real address.",
       span: spanOfNode(node),
     }));
 }

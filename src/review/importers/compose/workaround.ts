@@ -38,10 +38,12 @@ export function workaround(
   const helpFor = (one: Obstacle): string | undefined => {
     if (one.kind === "script") return scriptHelp(one.workload ?? "", isExternal(one));
     if (isExternal(one))
-      return `With --external, ${one.workload} stays in your file, and Milvus goes on using it.`;
+      return `With --external, "${one.workload}" stays in your file, and Milvus continues to use it.`;
     if (copies.has(one.workload ?? "")) return "Copy it to a folder with the commands below.";
     if (one.kind === "unresolved")
-      return needsConfig ? "Let Compose fill in the values, with the command below." : one.help;
+      return needsConfig
+        ? "Use the command below, which has Compose fill in the values."
+        : one.help;
     return one.kind === "version" ? one.help : undefined;
   };
   const has = (kind: Obstacle["kind"]): boolean => obstacles.some((one) => one.kind === kind);
@@ -65,7 +67,7 @@ export function workaround(
   const steps: Step[] = [];
   if (has("version")) {
     const commands = [`${compose} logs ${shellWord(milvus?.name ?? "")} | grep -m 1 ' Version: '`];
-    steps.push({ title: "To see the version", commands });
+    steps.push({ title: "To find out the Milvus version", commands });
   }
   let again = [importing(old)];
   if (copies.size > 0) {
@@ -73,7 +75,9 @@ export function workaround(
     const advice = files.overrides.includes(file)
       ? ""
       : `. From then on, always pass -f ${file} too`;
-    const title = `To copy the data out of the containers to ${copyFolder}/ (Milvus is down meanwhile${advice})`;
+    const title =
+      `To copy the data out of the containers to ${copyFolder}/ (Milvus will be ` +
+      `down during the copy${advice})`;
     steps.push({ title, commands: copyCommands(view, [...copies.values()], compose, file) });
     again = [importing([...old, file])];
   } else if (needsConfig) {
@@ -104,8 +108,10 @@ function leftAlone(
 function scriptHelp(service: string, isStore: boolean): string {
   const flag = `--script-sets ${shellWord(service)}`;
   return isStore
-    ? `With --external, ${service} stays in your file, with its script. To move it without the script, pass ${flag}.`
-    : `State each key or variable that it sets, as in ${flag}:minio.bucketName=docs. If it sets none, pass ${flag}.`;
+    ? `With --external, "${service}" stays in your file, along with its script. To import it without the script, ` +
+        `pass ${flag}.`
+    : `Pass each setting or variable that the script sets, as in ${flag}:minio.bucketName=docs. If it sets none, ` +
+        `pass just ${flag}.`;
 }
 
 /** Compose finds an override file by itself, so a plain `docker compose up` cannot drop the new mounts. */

@@ -52,9 +52,15 @@ function obstacles(view: View, given: Given): Obstacle[] {
     resolvedOf(place.namespace) === undefined && "--namespace NAME",
     (given.chart ?? chart?.at) === undefined && "--chart VERSION",
   ].filter(Boolean);
-  const help = `Pass ${flags.join(" ")}, as \`helm list -A\` shows them.`;
+  const help = `Pass ${flags.join(" ")}. You can look up the values with \`helm list -A\`.`;
   if (flags.length > 0)
-    return [{ what: "values do not say where they are installed", span: undefined, help }];
+    return [
+      {
+        what: "Helm values don't say which release, namespace or chart version they're for",
+        span: undefined,
+        help,
+      },
+    ];
   const [first, second] = [...workloads, ...neighbours].filter(({ name }) =>
     name.startsWith(pulsarSections[0]),
   );
@@ -68,9 +74,10 @@ function obstacles(view: View, given: Given): Obstacle[] {
 function inMysql({ root, chart }: View): Obstacle[] {
   const section = ["mysql", "externalMysql"].find((one) => flagAt(root, one, "enabled"));
   if (section === undefined || compareVersions(chart?.text ?? "", "4.1.8") >= 0) return [];
-  const help = "Restore a backup into a new cluster: see `milvusc explain backups`.";
+  const help =
+    "Instead, make a backup and restore it into a new cluster. See `milvusc explain backups`.";
   const span = get(root, section, "enabled")?.at;
-  return [{ what: "a program cannot keep the metadata in MySQL", span, help }];
+  return [{ what: "a cluster file can't store metadata in MySQL", span, help }];
 }
 
 function statements(draft: Draft): Maybe[] {

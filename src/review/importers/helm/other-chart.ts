@@ -6,7 +6,8 @@ import { loadYaml } from "../../../compiler/read/yaml.ts";
 import type { Obstacle } from "../../import/draft.ts";
 import { documentsIn, ownerOf } from "../../readers/helm/recognize.ts";
 
-const onlyOfficial = "Only values of the chart of zilliztech/milvus-helm can be imported.";
+const onlyOfficial =
+  "milvusc can only import values for the official chart, from zilliztech/milvus-helm.";
 
 export function otherChart(view: View, given: Given): Obstacle[] {
   const found = [wrapped, ownChart, installedFromElsewhere, nothingRead]
@@ -48,9 +49,11 @@ function wrapped(view: View, given: Given): Obstacle | undefined {
   );
   if (inner === undefined && dependency === undefined) return undefined;
   return {
-    what: "Milvus' chart reads its values below `milvus.milvus`, and a program can only write them below `milvus`",
+    what:
+      "here the Milvus chart reads its values under `milvus.milvus`, " +
+      "but a cluster file can only generate them under `milvus`",
     span: inner?.keyAt ?? dependency?.at,
-    help: "Make the chart of zilliztech/milvus-helm a direct dependency first.",
+    help: "First make the Milvus chart from zilliztech/milvus-helm a direct dependency.",
   };
 }
 
@@ -83,7 +86,9 @@ function installedFromElsewhere(view: View, given: Given): Obstacle | undefined 
       // The address is left out, because it may have a login.
       what: "these values are installed with a chart from another repository",
       span: origin.at,
-      help: `${onlyOfficial} If this is a copy of it, import a copy of the values with another name.`,
+      help:
+        `${onlyOfficial} If that repository is a mirror of it, ` +
+        "copy the values to a file with a different name, and import that.",
     }
   );
 }
@@ -109,7 +114,7 @@ function nothingRead({ root, ignored, chart }: View): Obstacle | undefined {
   const isIgnored = (key: string) => ignored.some(({ path }) => path.join(".") === key);
   if (keys.length === 0 || !keys.every(isIgnored)) return undefined;
   return {
-    what: `chart ${chart?.text} reads none of these values`,
+    what: `version ${chart?.text} of the Milvus chart doesn't use any of these values`,
     span: ignored[0]?.at,
     help: `${onlyOfficial} For a release with its defaults, pass \`{}\`.`,
   };

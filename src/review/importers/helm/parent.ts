@@ -20,7 +20,8 @@ export function parentObstacles(view: View, given: Given): Obstacle[] {
   const span = view.root.keyAt;
   const chart = parentChart(view, given);
   if (chart === undefined) {
-    const what = "these are values of a parent chart, whose own values may deploy another cluster";
+    const what =
+      "these are values for a parent chart, whose own values.yaml may change what is deployed";
     const help =
       "Pass the parent's values.yaml first, from the folder that has its Chart.yaml, and then this file.";
     return [{ what, span, help }];
@@ -33,7 +34,7 @@ export function parentObstacles(view: View, given: Given): Obstacle[] {
     /bitnami/.test(textAt(dependency, "repository") ?? "")
   ) {
     const what =
-      "Chart.yaml does not name the chart of zilliztech/milvus-helm as the dependency `milvus`";
+      "Chart.yaml doesn't list the chart from zilliztech/milvus-helm as its `milvus` dependency";
     const help =
       "If requirements.yaml does, copy its `dependencies` to Chart.yaml. Other charts cannot be imported.";
     return [{ what, span: dependency?.at ?? span, help }];

@@ -12,7 +12,10 @@ import { parentOf } from "./parent.ts";
 
 export function claim({ chart }: View): string {
   const version = currentText(chart);
-  return `Same values: chart ${version} of zilliztech/milvus-helm renders this program as it renders your files.`;
+  return (
+    `Same values: chart ${version} from zilliztech/milvus-helm renders the same manifests for this cluster ` +
+    "file as for your files."
+  );
 }
 
 /** Returns a warning if the release may come from a copy of the chart, whose templates can differ from the original. */
@@ -20,8 +23,8 @@ export function doubt(view: View, given: Given): string | undefined {
   const folder = findCopiedChart(view, given);
   if (folder === undefined) return undefined;
   return [
-    `warning: ${folder} is a copy of the chart. Its templates, subcharts and Chart.yaml are not carried over:`,
-    "the program installs the original. If the copy was edited, pods may restart, and Helm deletes the objects",
+    `warning: ${folder} is a copy of the chart. Its templates, subcharts and Chart.yaml weren't imported, so the`,
+    "cluster file installs the original chart. If the copy was edited, pods may restart, and Helm will delete objects",
     "that only the copy has, even a Namespace or a PVC. Run the comparison below before you apply anything.",
   ].join("\n");
 }
@@ -35,20 +38,24 @@ export function notes(view: View, given: Given): string[] {
   return [
     ...(nearestChart
       ? [
-          "milvusc does not know this chart's defaults, so it emits what your files state, and where the data is.",
-          `If your values omit a role or a store, it assumes the default of chart ${nearestChart}.`,
+          "milvusc doesn't know this chart's defaults, so it only generates what your files set, " +
+            "plus the data locations.",
+          "If your values don't mention a role or a data store, " +
+            `milvusc assumes the default from chart ${nearestChart}.`,
           "Check those with the comparison below, before you apply anything.",
         ]
       : []),
     ...(parent
       ? [
-          `From now on, pass the emitted values as the last -f of ${parent}. Remove your own keys below \`milvus\`,`,
-          `except those that ${parent} itself reads: otherwise a statement that you delete stays in effect.`,
+          `From now on, pass the generated values as the last -f when you install ${parent}. ` +
+            "Remove your own keys under `milvus`,",
+          `except those that ${parent} itself reads. Otherwise, ` +
+            "a setting that you delete from the cluster file will stay in effect.",
         ]
       : []),
     ...(etcd?.placement === "deployed" && etcd.members > 1
       ? [
-          "The first `helm upgrade` of a release restarts etcd, one member at a time, whatever its values are.",
+          "The first `helm upgrade` of a release restarts etcd one member at a time, even if no values have changed.",
         ]
       : []),
   ];

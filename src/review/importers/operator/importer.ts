@@ -29,7 +29,8 @@ export const importer: Adopter = {
   wanted,
   // They depend on the release of the operator that created the resource.
   defaultsOf: () => () => false,
-  claim: () => "Same resource: this program emits each field of your resource, and no other.",
+  claim: () =>
+    "Same resource: this cluster file generates exactly the same fields as your Milvus resource.",
   notes,
   proof,
 };
@@ -39,12 +40,18 @@ function obstacles(view: View): Obstacle[] {
   const kind = get(root, "kind");
   if (kind?.value !== "Milvus") {
     const help = "Import the output of `kubectl get milvus NAME -o yaml`.";
-    return [{ what: "this kind is obsolete", span: kind?.at, help }];
+    return [
+      {
+        what: "this kind of resource is obsolete, and has been replaced by `Milvus`",
+        span: kind?.at,
+        help,
+      },
+    ];
   }
   const mode = get(root, "spec", "mode");
   if (mode?.value && !["standalone", "cluster"].includes(String(mode.value))) {
     const help =
-      "Kubernetes refuses this file. Import the output of `kubectl get milvus NAME -o yaml`.";
+      "Kubernetes would reject this file. Import the output of `kubectl get milvus NAME -o yaml` instead.";
     return [{ what: "mode is neither standalone nor cluster", span: mode.at, help }];
   }
   const unnamed = Object.entries({ release: "name", namespace: "namespace" })
@@ -52,7 +59,7 @@ function obstacles(view: View): Obstacle[] {
     .map(([flag, field]) => ({
       what: `the resource has no ${field}`,
       span: get(root, "metadata")?.keyAt,
-      help: `Pass --${flag} NAME, as \`kubectl get milvus -A\` shows it.`,
+      help: `Pass --${flag} NAME. You can look it up with \`kubectl get milvus -A\`.`,
     }));
   return [...unnamed, ...mistyped(view)];
 }
@@ -126,7 +133,8 @@ function notes({ root }: View): string[] {
   return get(root, "status")
     ? []
     : [
-        "Where your file is silent, the program describes the stores with the defaults of operator 1.3.",
+        "For data store settings that your file doesn't specify, " +
+          "the cluster file assumes the defaults of Milvus Operator 1.3.",
       ];
 }
 

@@ -79,10 +79,11 @@ export function changedStores({ old, now }: Comparison): Obstacle[] {
       ? variableNamesOf(disk?.source)
       : [];
     const help = variable
-      ? `A relative path in ${variable} would start at the emitted file. Make it absolute, or leave it unset.`
+      ? `Compose would resolve a relative path in ${variable} from the generated file's folder. ` +
+        "Make it absolute, or leave it unset."
       : viaScript;
     return {
-      what: `the data of ${store.product} would be elsewhere`,
+      what: `${store.product} would look for its data in a different location`,
       span: disk?.source.at ?? store.at,
       help,
     };
@@ -100,7 +101,7 @@ export function changedLogins(comparison: Comparison): Obstacle[] {
 
       const [name] = [...pair[1].variables].find(([, { value }]) => value === is) ?? [part];
       const help = `Set it as ${name} under \`environment\`, and import again.`;
-      return { what: `${pair[0].name} would have another ${part}`, span: was?.at, help };
+      return { what: `the ${part} of "${pair[0].name}" would change`, span: was?.at, help };
     }),
   );
 
@@ -109,8 +110,9 @@ export function changedLogins(comparison: Comparison): Obstacle[] {
       const [was, is] = [store, now.stores[index]].map((side) => resolvedOf(side?.login?.[part]));
       return Boolean(was && is) && was !== is;
     });
-    const help = "Give Milvus the login that the store has, also in .env, and import again.";
-    const what = `Milvus would log in to ${store.product} with other credentials`;
+    const help =
+      "Give Milvus the same credentials as the data store, including in .env, and import again.";
+    const what = `Milvus would log in to ${store.product} with different credentials`;
     return isOther ? { what, span: store.login?.password?.at, help } : [];
   });
 
@@ -118,9 +120,9 @@ export function changedLogins(comparison: Comparison): Obstacle[] {
   const ofMilvus = Object.keys(was)
     .filter((key) => was[key] !== is[key])
     .map((key) => ({
-      what: `Milvus would have another ${key}`,
+      what: `the Milvus setting ${key} would change`,
       span: settingOf(old, `common.security.${key}`)?.at,
-      help: "Set it under `environment`, as a text or as one variable, and import again.",
+      help: "Set it under `environment`, as a literal value or a single variable, and import again.",
     }));
   return [...ofServers, ...ofClient, ...ofMilvus];
 }
@@ -164,7 +166,8 @@ export function changedInterfaces(comparison: Comparison): InterfaceChange[] {
 
       const span = get(old.node, field)?.at ?? old.at;
       const help =
-        "A program cannot follow this value. Write out the one that all checkouts should have.";
+        "A cluster file can't keep this value variable. Replace it with the literal value " +
+        "that all checkouts should use.";
       return count === 0
         ? []
         : { what: `\`${field}\` of ${old.name} would change`, span, help, field, count };
@@ -188,11 +191,13 @@ export function changedServices({ old, now, replaced, obsolete }: Comparison): O
     if (replaced.includes(name) && successor && !get(successor.node, "extends")) return [];
 
     if (successor === undefined || !isSameTree(service.node, successor.node)) {
-      const help = "Write out what it takes from a service of Milvus, or give it another name.";
-      return { what: `the edit would change the service ${name}`, span, help };
+      const help =
+        "Copy what it inherits from a Milvus service into its own definition, or rename it.";
+      return { what: `editing your file would also change service "${name}"`, span, help };
     }
-    const what = `${name} has a volume or network whose key the emitted file needs`;
-    const help = "Give it another key, and keep its real name with `name:`. Then import again.";
+    const what = `service "${name}" uses a volume or network key that the generated file also needs`;
+    const help =
+      "Give the volume or network a different key, and keep its real name with `name:`. Then import again.";
     return placesOf(service) === placesOf(successor) ? [] : { what, span, help };
   });
 }
@@ -216,7 +221,7 @@ export function changedNetworks({ old, now }: Comparison): Obstacle[] {
         .some(({ key }) => !isSameTree(optionsOf(old, network.key), optionsOf(now, key))),
     )
     .map(({ key }) => ({
-      what: `the network ${key} has options that a program cannot declare`,
+      what: `network "${key}" has options that a cluster file can't declare`,
       span: get(old.root, "networks", key)?.keyAt,
       help: viaScript,
     }));
@@ -230,7 +235,7 @@ export function newErrors({ old, now }: Comparison): Obstacle[] {
 
 function errorsOf(view: View): Obstacle[] {
   const ofFields = composeProblems({ view, isMain: false }).map(({ key, node, problem, help }) => ({
-    what: `Compose would stop, because "${key}" ${problem}`,
+    what: `Compose would fail, because "${key}" ${problem}`,
     span: spanOfNode(node),
     help,
   }));
@@ -251,9 +256,9 @@ function missingDependencies(service: Workload, view: View): Obstacle[] {
       !dependency || mayStartWithout(profileNamesOf(service), profileNamesOf(dependency));
     if (!mayBeOff || flagAt(wait, "required") === false) return [];
 
-    const help = `There, give ${service.name} a \`depends_on\` for it with \`required: false\`.`;
+    const help = `In that file, give "${service.name}" a \`depends_on\` entry for it with \`required: false\`.`;
     return {
-      what: `${service.name} would need ${name}, which may be off`,
+      what: `"${service.name}" would depend on "${name}", which may be turned off by its profile`,
       span: get(dependency?.node, "profiles")?.at,
       help,
     };
@@ -265,9 +270,9 @@ function repeatedOptions({ name, product, command, variables }: Workload): Obsta
   return (product === "etcd" ? commandParts(command).options : [])
     .filter((option) => variables.has(etcdVariable(option.name)))
     .map((option) => ({
-      what: `${name} would get ${option.name} twice, and exit`,
+      what: `"${name}" would be given ${option.name} twice, and would exit`,
       span: variables.get(etcdVariable(option.name))?.at,
-      help: "Take it out of the further file, and import again.",
+      help: "Remove it from the additional Compose file, and import again.",
     }));
 }
 
@@ -279,7 +284,7 @@ function repeatedKeys({ name, product, variables }: Workload): Obstacle[] {
     if (!first || !second || currentText(first[1].value) === currentText(second[1].value))
       return [];
 
-    const what = `${name} would get both ${first[0]} and ${second[0]}`;
+    const what = `"${name}" would be given both ${first[0]} and ${second[0]}`;
     return {
       what,
       span: second[1].at,

@@ -55,11 +55,14 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
   }));
   const up = upCommand(request);
   const restores = edited.map(({ copy, path }) => `cp ${pathWord(copy)} ${pathWord(path)}`);
-  const moved = "passwords move to .env, which Git ignores: copy them to other checkouts";
+  const moved =
+    "passwords will move to .env, which Git ignores, so copy them to your other checkouts";
   const folded = files.old.slice(home + 1, before.files.length);
   const includers = request.includers.map(({ path }) => path);
-  const choice = `choose YOUR-FILE, with which you start Milvus: ${[files.old[0], ...includers].join(", ")}`;
-  const unset = `set ${listed(proof.unset)}: Compose now stops without a value`;
+  const choice =
+    "replace YOUR-FILE with the file that you start Milvus with: " +
+    `${[files.old[0], ...includers].join(", ")}`;
+  const unset = `set ${listed(proof.unset)}, because Compose will now fail without a value`;
   return {
     files: [...privateFiles(request), ...copies, ...emitted, ...edited],
     changes: [
@@ -68,10 +71,13 @@ export function editInPlace(request: EditRequest): Edit | readonly Obstacle[] {
         ({ name }) =>
           `the service ${name} is removed, because the generated file sets the data folder's owner where that's needed`,
       ),
-      ...saved.map(({ path }) => `the embedded etcd now reads ${path}, and no longer \`configs\``),
-      ...folded.map((name) => `what ${name} says of Milvus now holds without that file too`),
+      ...saved.map(({ path }) => `the embedded etcd will read ${path} instead of \`configs\``),
+      ...folded.map(
+        (name) => `the Milvus settings in ${name} will apply even if you don't pass that file`,
+      ),
       ...(proof.clashing ?? []).map(
-        (name) => `${name} counts as another stack: do not pass it with -f together with this one`,
+        (name) =>
+          `${name} is treated as a separate deployment, so don't pass it with -f together with this file`,
       ),
       ...(request.assignments.length > 0 ? [moved] : []),
     ],
@@ -133,13 +139,15 @@ function unsharedPasswords({ assignments, files, tasks }: EditRequest): Obstacle
   const span = tasks.find(({ assignment }) => assignment)?.span;
   if (checkout.isTracked(old[0] ?? "")) {
     const help =
-      "Let one variable without a default stand for the whole value, and set it in .env.";
-    return [{ what: "the program cannot keep this password for other checkouts", span, help }];
+      "Use a single environment variable without a default for the whole value, and set it in .env.";
+    return [
+      { what: "the cluster file can't preserve this password for other checkouts", span, help },
+    ];
   }
 
   const isUnfit = checkout.isTracked(".env") || (exists(".env") && read(".env") === undefined);
   const help = "Make .env readable, and run `git rm --cached .env` if Git tracks it.";
-  return isUnfit ? [{ what: ".env cannot take this password", span, help }] : [];
+  return isUnfit ? [{ what: "milvusc can't move this password into .env", span, help }] : [];
 }
 
 function ignoredFiles(emitted: readonly EditedFile[], files: OldFiles): Obstacle[] {
@@ -156,7 +164,7 @@ function filesInTheWay(emitted: readonly EditedFile[], files: OldFiles): Obstacl
   return emitted
     .filter(({ path, text }) => files.exists(path) && files.read(path) !== text)
     .map(({ path }) => ({
-      what: `${path} exists already, and is not what this program emits`,
+      what: `${path} already exists, and differs from what this cluster file generates`,
       span: undefined,
       help: "Update it with `milvusc build`, or remove it. Then import again.",
     }));

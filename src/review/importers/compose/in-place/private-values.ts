@@ -48,9 +48,11 @@ export function privateValues(request: EditRequest): Obstacle[] {
       return variables
         .filter((name) => !kept.includes(name))
         .map((name) => ({
-          what: `${name} decides where the data of ${product} is, and the program would fix its value`,
+          what:
+            `${name} determines where ${product} stores its data, ` +
+            "and the cluster file would hard-code its current value",
           span: at,
-          help: `If all checkouts have the same value, write it out. ${viaScript}`,
+          help: `If all checkouts use the same value, replace the variable with that value. ${viaScript}`,
         }));
     });
   });
@@ -63,10 +65,11 @@ export function privateValues(request: EditRequest): Obstacle[] {
     .filter(({ source }) => files.checkout.isIgnored(source));
   if (ignored === undefined) return ofData;
 
-  const what = "Git ignores this file, and its values would enter the shared program";
+  const what =
+    "Git ignores this file, but its values would be copied into the cluster file, which you commit";
   const help =
-    "Set these values under `environment`, from variables of .env. " +
-    "Or move all passwords out of the file, and let Git track it.";
+    "Set these values under `environment`, using variables from .env. Or move all passwords out of the file, " +
+    "and let Git track it.";
   return [...ofData, { what, span: ignored, help }];
 }
 
@@ -80,9 +83,9 @@ export function listCaveats(request: EditRequest): readonly string[] {
   const dropped = droppedVariables(request);
   return [
     ...[...new Set([...folderVariablesOf(before), ...ofDevices])].map(
-      (name) => `a relative path in ${name} now starts at ${folder}/: make it absolute`,
+      (name) => `a relative path in ${name} is now resolved from ${folder}/, so make it absolute`,
     ),
-    ...(dropped.length > 0 ? [`Milvus and its stores no longer read ${listed(dropped)}`] : []),
+    ...(dropped.length > 0 ? [`Milvus and its data stores no longer read ${listed(dropped)}`] : []),
     ...replacedWorkloads(before, after).flatMap((old) =>
       caveatsOf(old, successorOf(old, before, after)),
     ),
@@ -117,10 +120,12 @@ function caveatsOf(old: Workload, now: Workload | undefined): readonly string[] 
       ? [`an override file must use the spelling ${listed(respelled)}`]
       : []),
     ...(renamed.length > 0
-      ? [`an override file must set the login of ${name} as ${listed(renamed)}`]
+      ? [`an override file must set the credentials of ${name} with ${listed(renamed)}`]
       : []),
     ...(envFiles.length > 0
-      ? [`${name} gets only the variables that the program names, not all of ${listed(envFiles)}`]
+      ? [
+          `${name} only receives the variables that the cluster file lists, not everything in ${listed(envFiles)}`,
+        ]
       : []),
   ];
 }

@@ -184,7 +184,9 @@ function overruledValues(comparison: Comparison, reported: Comparison): Obstacle
     .map(({ subject, before }) => ({
       what: `${before?.name} of ${subject} would lose its effect`,
       span: before?.value.at,
-      help: "The variables of the emitted file win over mounted files and `env_file`. Set it under `environment`.",
+      help:
+        "The generated file's variables take precedence over mounted files and `env_file`. " +
+        "Set it under `environment` instead.",
     }));
 }
 
@@ -205,7 +207,7 @@ function unreadableEdit(
     return word ? spanOf(source, word.index, word.index + anchor.length) : [];
   });
   return {
-    what: `a service of Milvus defines the anchor ${anchor}, which other lines use`,
+    what: `one of the Milvus services defines the YAML anchor ${anchor}, which other lines use`,
     span,
     help: "Move the anchor to a top-level `x-` field, and import again.",
   };
@@ -222,8 +224,8 @@ function conflicts({ files, included = [] }: View, { after }: EditRequest): Obst
   return [...includers, ...handWritten.map((source) => parse(source).value?.documents[0])]
     .flatMap((document) => redefinitionsOf(document, after.root))
     .map(({ section, key, node }) => ({
-      what: `the emitted file declares ${section}.${key} too`,
+      what: `the generated file also declares ${section}.${key}`,
       span: spanOfNode(node),
-      help: "Remove this entry if another file declares it too, or else write it on a line of its own.",
+      help: "Remove this entry if another file also declares it. Otherwise, put it on its own line.",
     }));
 }

@@ -31,7 +31,9 @@ export function sharedPart(whole: View, given: Given, named: number): View | rea
   if (whole.files.length <= named || unreadObstacles(whole).length > 0) return whole;
 
   const later = listed(whole.files.slice(first.files.length).map(({ source }) => source.name));
-  const help = `If every checkout uses ${later}, name it too: its settings then enter the program.`;
+  const help =
+    `If every checkout uses ${later}, pass it to \`milvusc import\` too. ` +
+    "Its settings will then become part of the cluster file.";
   return [{ what: `without ${later}, ${gap.what}`, span: gap.span, help }];
 }
 
