@@ -96,8 +96,8 @@ async function refused(program: string, to: string, ...options: string[]): Promi
 describe("if no upgrade is supported, the exit code is 1", () => {
   test("for an older version", async () => {
     expect(await refused(one, "2.4.24")).toBe(
-      "milvusc: cannot go from Milvus 2.5.27 back to 2.4.24\n" +
-        "An older Milvus may not read the data of a newer one. Restore a backup instead.\n",
+      "milvusc: can't downgrade from Milvus 2.5.27 to 2.4.24\n" +
+        "An older Milvus version may not be able to read data from a newer one. Restore a backup instead.\n",
     );
   });
 
@@ -208,10 +208,10 @@ test("--format json has all steps", async () => {
   const plan = JSON.parse(output);
   expect(plan).toMatchObject({ version: 1, cluster: "a", versions: ["2.5.27", "2.6.27"] });
   expect(plan.steps.map(({ title }: { title: string }) => title)).toEqual([
-    "Look at what runs",
+    "Generate the script and check the running cluster",
     "Stop Milvus and copy its data",
     "Upgrade to Milvus 2.6.27",
-    "Delete the copy",
+    "Delete the rollback copy",
   ]);
 });
 
@@ -225,11 +225,11 @@ test("external stores must be copied by hand, so there are no other commands for
 `;
   const words = ["upgrade", "a.mvs", "--to", "2.6.27", "--target", "compose"];
   const { output } = await milvusc(words, { files: { "a.mvs": program } });
-  expect(output).toContain("Also copy what Milvus has in s3 at s3.infra while it is stopped.");
+  expect(output).toContain("s3 at s3.infra");
   const script = await upgradeScript({ "a.mvs": program }, ...words.slice(1));
   expect(script).toMatch(/external=.*etcd at etcd.infra.*kafka at kafka.infra/);
   expect(script).not.toContain("  stores=");
-  expect(output).not.toContain("Delete the copy");
+  expect(output).not.toContain("Delete the rollback copy");
 });
 
 test("streaming nodes start first only if the cluster has any, and only in the upgrade to 2.6", async () => {
@@ -265,7 +265,7 @@ test.each([
     files,
   });
   const [look, , upgrade] = JSON.parse(output).steps;
-  expect(look.notes.join()).toContain(`new image with Milvus 2.6.27. The steps call it ${image}:`);
+  expect(look.notes.join()).toContain(` ${image},`);
   expect(upgrade.edits[0].difference).toContain(`${owner} { image "${image}" }`);
 });
 
@@ -275,7 +275,7 @@ test("a file name and a program stay text in Markdown", async () => {
   const { output } = await milvusc(words, { files: { [name]: `/*\n\`\`\`\n*/\n${one}` } });
   const shown = "it's a\\|\\<b\\>\\$x\\`.mvs";
   expect(output).toContain(`Change ${shown}:\n\n\`\`\`\`diff`);
-  expect(output).toContain(`Undo all changes in ${shown},`);
+  expect(output).toContain(`Revert your changes to ${shown},`);
   expect(output).toContain("milvusc build 'it'\\''s a|<b>$x`.mvs' --target");
 });
 

@@ -20,7 +20,9 @@ withNode(() => {
 
     cluster.write("cluster.mvs", onKubernetes);
     await cluster.refusalOf("milvusc build --script move.sh");
-    expect(await cluster.refusalOf("sh move.sh")).toMatch(/has no namespace.*not stopped/s);
+    expect(await cluster.refusalOf("sh move.sh")).toMatch(
+      /kubectl create namespace.*didn't stop Milvus/s,
+    );
     await cluster.shell(`kubectl create namespace $name
       kubectl label namespace $name pod-security.kubernetes.io/enforce=restricted; sh move.sh`);
     cluster.service = "standalone";
@@ -29,7 +31,7 @@ withNode(() => {
 
     cluster.write("../older.mvs", onCompose);
     const older = "mkdir ../older; cd ../older; cp ../older.mvs cluster.mvs; milvusc apply --yes";
-    expect(await cluster.refusalOf(older)).toContain("was moved away");
+    expect(await cluster.refusalOf(older)).toContain("code: outdated-data");
   });
 
   test("more replicas of etcd and MinIO, killed once", async () => {

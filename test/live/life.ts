@@ -142,7 +142,7 @@ export function testLife(target) {
     const bucket = withLine(programs.older, "config { minio.bucketName other }");
     const image = `standalone { image "127.0.0.1:1/milvusdb/milvus:v${olderVersion}" }`;
     const failed = await cluster.failedSearchesDuring(async () => {
-      expect(await refusalOf(bucket)).toContain("data is at risk");
+      expect(await refusalOf(bucket)).toContain("code: data-left-behind");
       expect(await refusalOf(withLine(programs.older, image))).toContain("unpullable-image");
     });
     expect(failed).toBe(0);
@@ -160,7 +160,9 @@ export function testLife(target) {
 
   test("so is its rollback, and a second rollback keeps the newer rows", async () => {
     write(programs.older);
-    expect(await finishAfterKill("rollback", "--rollback")).toMatch(/All writes since .* are lost/);
+    expect(await finishAfterKill("rollback", "--rollback")).toMatch(
+      /written since .* will be lost/,
+    );
     await expectRowsOn(olderVersion, copiedRows);
 
     await cluster.apply("--rollback");
@@ -183,8 +185,8 @@ export function testLife(target) {
     expect(await cluster.instances()).toEqual(application);
 
     expect(await refusalOf(programs.olderMoved)).toContain("older Milvus");
-    expect(await refusalOf(programs.replicated)).toContain("data is at risk");
-    if (isCompose) expect(await refusalOf(programs.newer)).toContain("was moved away");
+    expect(await refusalOf(programs.replicated)).toContain("code: data-left-behind");
+    if (isCompose) expect(await refusalOf(programs.newer)).toContain("code: outdated-data");
 
     await cluster.apply();
     await expectRowsOn(newerVersion);

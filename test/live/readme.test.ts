@@ -10,7 +10,7 @@ async function applyAndSearch(options = "") {
   const output = await cluster.apply(options);
   expect(output).toMatch(/^Milvus (?:is ready|runs, but)/m);
 
-  const [, reading] = /To read the password:\n(.*)/.exec(output) ?? [];
+  const [, reading] = /To see the password, run:\n(.*)/.exec(output) ?? [];
   if (reading) cluster.login = ["--password", (await cluster.shell(reading)).trim()];
   await cluster.fill();
 }

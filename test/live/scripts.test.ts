@@ -37,9 +37,9 @@ test("another name: given up after Ctrl-C, and then run twice at once", async ()
   await cluster.expectRows();
 
   const both = await cluster.shell("sh move.sh 2>&1 & sh move.sh 2>&1 || true; wait");
-  expect(both.match(/The data has moved|Nothing was changed/g), both).toEqual([
+  expect(both.match(/The data was migrated|Nothing was changed/g), both).toEqual([
     "Nothing was changed",
-    "The data has moved",
+    "The data was migrated",
   ]);
   await cluster.expectRows();
 });

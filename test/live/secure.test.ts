@@ -38,7 +38,7 @@ test("it admits only its generated passwords", async () => {
   await cluster.shell(`openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost \\
       -addext subjectAltName=DNS:localhost -keyout ../tls.key -out ../tls.crt
     mkdir -p secrets/milvus-tls; install -m 644 ../tls.crt ../tls.key secrets/milvus-tls`);
-  first = (await cluster.shell(/To read the password:\n(.*)/.exec(await apply())[1])).trim();
+  first = (await cluster.shell(/To see the password, run:\n(.*)/.exec(await apply())[1])).trim();
   cluster.login = [...certificate, "--password", first];
   await cluster.fill();
   await expectOnly(first, ["", "Milvus"]);
@@ -85,7 +85,7 @@ test("a new password works, and a rollback says that it has brought the old one 
   await expectOnly(second, [first]);
 
   cluster.write("cluster.mvs", older);
-  expect(await apply("--rollback")).toContain("rejects the password of root");
+  expect(await apply("--rollback")).toContain("rejected the root password");
   await expectOnly(first, [second], copiedRows);
 });
 

@@ -80,7 +80,7 @@ function checkPlans(text: string, target: Target, files: Readonly<Record<string,
       expect(stops.reason).toContain("`disk off`");
       continue;
     }
-    if ("reason" in stops && stops.reason.includes("does not accept some statements")) {
+    if ("reason" in stops && stops.diagnostics !== undefined) {
       // Only the user can decide these: a port of a role that takes over another's replicas, and who joins a network.
       for (const { message } of stops.diagnostics)
         expect(message).toMatch(/cannot share host port|cannot join network/);

@@ -27,7 +27,8 @@ const hostWith = (input) =>
   createMemoryHost({ files: { ...input.files, [nameOf(input)]: input.text } });
 
 function verdictOf({ exit, output, errors }) {
-  const marks = /^\w+\[[\w-]+\]|^ *code: .*|(?<=compose: )(?:new|starts on existing data)$/gm;
+  const marks =
+    /^\w+\[[\w-]+\]|^ *code: .*|(?<=\(Compose\): .*)(?:new cluster|start on existing data)$/gm;
   return [`exit ${exit}`, ...((output + errors).match(marks) ?? []).map((mark) => mark.trim())];
 }
 

@@ -69,7 +69,9 @@ test("no allow lets a store run on another device than its program says", async 
   const world = new World(compose(""));
   await world.apply();
   world.clone(compose(boundVolume("minio", "/a"), 'allow data-left-behind "copied"'));
-  expect((await world.apply()).said).toContain("shop_minio exists with another device");
+  expect((await world.apply()).said).toContain(
+    '"shop_minio" already exists with a different device',
+  );
   expect((await world.destroy(["--dry-run"])).said).not.toContain("rm -rf");
 });
 
@@ -96,10 +98,10 @@ test("apply says that a volume keeps its labels", async () => {
   const world = new World(compose(""));
   await world.apply();
   world.clone(compose('volume-options minio { label "backup" "daily" }'));
-  expect((await world.apply()).said).toContain("shop_minio keeps its old labels");
+  expect((await world.apply()).said).toContain('"shop_minio" will keep its old labels');
 
   world.docker.volumes.get("shop_minio").backup = "daily";
-  expect((await world.apply()).said).not.toContain("keeps its old labels");
+  expect((await world.apply()).said).not.toContain("redeclared-volume");
 });
 
 test.each([

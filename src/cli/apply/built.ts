@@ -34,15 +34,17 @@ export function onlyOutput({ plan }: PlannedBuild): NewFiles {
   const [output, another] = outputs;
   if (output === undefined)
     throw new UsageError(
-      "the program has no cluster",
-      "To remove a cluster, put it back into the program, and run `milvusc destroy`.",
+      "the cluster file doesn't define a cluster",
+      "To remove a cluster, put its definition back in the cluster file and run `milvusc destroy`.",
     );
   if (another === undefined) return output;
 
-  const names = outputs.map(({ resolved, target }) => `${resolved.deployment.name} for ${target}`);
+  const names = outputs.map(
+    ({ resolved, target }) => `"${resolved.deployment.name}" (target ${target})`,
+  );
   throw new UsageError(
-    `this command works on one cluster and target, and found ${listed(names)}`,
-    "Choose with --cluster NAME and --target NAME.",
+    `this command works on one cluster and one target at a time, but found ${listed(names)}`,
+    "Choose one with `--cluster NAME` and `--target NAME`.",
   );
 }
 
@@ -119,7 +121,9 @@ async function readOutput(
   const snapshot = generated(resolved, { entry, target: await entry.load() }, "", present);
   const { value: view, diagnostics } = await sideOf(snapshot);
   if (view === undefined)
-    throw new HostError(`${main} cannot be read: ${diagnostics[0]?.message ?? "no Milvus found"}`);
+    throw new HostError(
+      `couldn't read ${main}: ${diagnostics[0]?.message ?? "it doesn't deploy Milvus"}`,
+    );
   if (view.includer === undefined || includedBy) return { snapshot, view, compose };
 
   const both = readEnvFiles(main, view.includer, (path) => contentOf(host, path));
@@ -171,7 +175,8 @@ async function openOnKubernetes(
   built: Built,
   environment: Environment,
 ): Promise<Installer> {
-  if (value("engine") !== undefined) throw new UsageError("--engine is for the target compose");
+  if (value("engine") !== undefined)
+    throw new UsageError("--engine only applies to the `compose` target");
 
   switch (built.view.target) {
     case "helm":

@@ -5,13 +5,22 @@ import { type Call, type Option, targetOption, UsageError } from "../command.ts"
 
 /** These choose the cluster. */
 export const selectionOptions: readonly Option[] = [
-  { name: "cluster", value: "NAME", summary: "choose this cluster of the program" },
-  targetOption("choose this target of the cluster"),
-  { name: "out", value: "DIR", choices: "folders", summary: "the folder of the emitted files" },
+  {
+    name: "cluster",
+    value: "NAME",
+    summary: "the cluster to use, if the cluster file defines several",
+  },
+  targetOption("the target to use, if the cluster has several"),
+  {
+    name: "out",
+    value: "DIR",
+    choices: "folders",
+    summary: "the folder that contains the generated files",
+  },
   {
     name: "context",
     value: "NAME",
-    summary: "the context of kubectl or Docker, or the connection of Podman",
+    summary: "the kubectl or Docker context, or the Podman connection",
   },
   {
     name: "engine",
@@ -26,7 +35,7 @@ export const clusterOptions: readonly Option[] = [
   {
     name: "timeout",
     value: "TIME",
-    summary: "how long to wait for each step, and for the cluster (default: 20m)",
+    summary: "how long to wait for each step, and for the cluster to become ready (default: 20m)",
   },
 ];
 
@@ -35,11 +44,18 @@ export const procedureOptions: readonly Option[] = [
     name: "upgrade",
     value: "METHOD",
     choices: ["copy", "rolling", "in-place"],
-    summary: "go to the program's newer Milvus: copy (allows a rollback), rolling or in-place",
+    summary:
+      "upgrade to the Milvus version in the cluster file: copy (allows a rollback), rolling or in-place",
   },
-  { name: "rollback", summary: "after the edit is undone, bring back the copy of an upgrade" },
-  { name: "move", summary: "copy the data to where the edited program has it" },
-  { name: "delete-copy", summary: "delete the copies that upgrades and moves have left" },
+  {
+    name: "rollback",
+    summary: "restore the rollback copy from an upgrade (revert the cluster file first)",
+  },
+  { name: "move", summary: "migrate the data to the new location in the cluster file" },
+  {
+    name: "delete-copy",
+    summary: "delete the rollback copies and old data left by upgrades and migrations",
+  },
 ];
 
 /** Returns the operands and options that have chosen the cluster, quoted for a shell. */
@@ -56,10 +72,11 @@ const weekSeconds = 7 * 24 * 3600;
 
 /** Returns the seconds of `--timeout`. Throws a `UsageError` for options that do not fit together. */
 export function checkOptions(call: Call): number {
-  if (call.has("out") && !call.has("target")) throw new UsageError("--out needs --target NAME");
+  if (call.has("out") && !call.has("target")) throw new UsageError("--out requires --target NAME");
   if (call.has("fix") && call.has("dry-run"))
-    throw new UsageError("--fix edits the cluster file, so it does not work with --dry-run");
-  if (call.operands.includes("-")) throw new UsageError("this command cannot read standard input");
+    throw new UsageError("--fix edits the cluster file, so it can't be combined with --dry-run");
+  if (call.operands.includes("-"))
+    throw new UsageError("this command can't read from standard input");
 
   return parseTimeout(call.value("timeout") ?? "20m");
 }
@@ -69,7 +86,7 @@ export function parseTimeout(text: string): number {
   const seconds = parseDuration(text);
   if (!seconds || seconds > weekSeconds)
     throw new UsageError(
-      `--timeout takes a time of up to a week, such as 90s or 20m, not "${text}"`,
+      `--timeout expects a duration of up to a week, such as 90s or 20m, but got "${text}"`,
     );
   return seconds;
 }

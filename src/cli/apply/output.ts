@@ -83,7 +83,7 @@ export class Output implements Printer {
 
   /** A container that restarts goes through the same reasons again and again, so each is shown once. */
   async #showCause(cause: Cause): Promise<void> {
-    const line = `${cause.component}: ${cause.reason}${cause.isFirstCrash ? " (once so far)" : ""}`;
+    const line = `${cause.component}: ${cause.reason}${cause.isFirstCrash ? " (first crash, restarting)" : ""}`;
     if (this.#shownCauses.has(line)) return;
     this.#shownCauses.add(line);
     this.error(`  ${printable(this.hide(line), this.style.ascii)}\n`);
@@ -121,7 +121,7 @@ async function readLog(cause: Cause): Promise<readonly string[]> {
   try {
     return (await cause.readLog?.()) ?? [];
   } catch (error) {
-    if (error instanceof Failure) return [`The log cannot be read: ${error.message}`];
+    if (error instanceof Failure) return [`Couldn't read the log: ${error.message}`];
     throw error;
   }
 }

@@ -43,7 +43,8 @@ export function chooseProcedure(call: Call): ProcedureOption | undefined {
   if (option === undefined) return undefined;
 
   const rival = other?.name ?? ["fail-on", "set-root-password"].find((name) => call.has(name));
-  if (rival !== undefined) throw new UsageError(`--${option.name} does not work with --${rival}`);
+  if (rival !== undefined)
+    throw new UsageError(`--${option.name} can't be combined with --${rival}`);
 
   const method = option.value ? ` ${call.value(option.name)}` : "";
   return `--${option.name}${method}` as ProcedureOption;

@@ -62,11 +62,11 @@ async function runSession(
     // `destroy` installs nothing, and a rollback is meant to change the version that the earlier files have.
     const checksPins = work === applyCluster && !call.has("rollback");
     const cluster = await openCluster(call, computer, output, checksPins);
-    if (cluster === undefined) report.failure = "the program cannot be built";
+    if (cluster === undefined) report.failure = "the cluster file couldn't be built";
     else {
       report.subject = cluster.installer.subject;
       report.folder = cluster.installer.folder ?? cluster.built.folder;
-      output.print(`Looking at ${cluster.installer.subject}\n\n`);
+      output.print(`Inspecting ${cluster.installer.subject}\n\n`);
 
       const session = {
         ...cluster,
@@ -84,7 +84,7 @@ async function runSession(
   } catch (error) {
     // Ctrl-C also reaches the tools, which then fail.
     if (error instanceof Interruption || computer.user.interruption.aborted) {
-      output.error("\nInterrupted. Run the same command again to finish.\n");
+      output.error("\nInterrupted. To continue, run the same command again.\n");
       report.outcome = "interrupted";
     } else if (error instanceof Failure) {
       output.failure(error);

@@ -59,7 +59,9 @@ export class Run {
       if (repairs.length === 0) stopIfHopeless(progress);
 
       if (machine.now() >= deadline)
-        throw new Timeout(`not ready after ${seconds} seconds: ${progress.waiting.join(", ")}`);
+        throw new Timeout(
+          `timed out after ${seconds} seconds waiting for ${progress.waiting.join(", ")} to become ready`,
+        );
       if (progress.ready.length > mostReady)
         [stalledAt, mostReady] = [machine.now() + stallSeconds, progress.ready.length];
       if (machine.now() >= stalledAt) {
@@ -136,8 +138,8 @@ export class Run {
 
 function stopIfHopeless({ causes = [], obstacle, waiting }: Progress): void {
   if (obstacle !== undefined)
-    throw new Failure(`${obstacle}, so this run does not wait for ${waiting.join(", ")}`);
+    throw new Failure(`stopped waiting for ${waiting.join(", ")}, because ${obstacle}`);
 
   const cause = causes.find(({ isPermanent }) => isPermanent);
-  if (cause !== undefined) throw new Failure(`${cause.component} cannot start: ${cause.reason}`);
+  if (cause !== undefined) throw new Failure(`${cause.component} can't start: ${cause.reason}`);
 }

@@ -146,7 +146,7 @@ function describeChange(change: ValueChange, isHidden: boolean): FieldChange {
   const [from, to] =
     texts[0] === texts[1] ? [before, after].map((value) => JSON.stringify(value)) : texts;
   const values = [from, to].filter((text) => text !== undefined);
-  const effect = `${from ?? "unset"} becomes ${to ?? "unset"}`;
+  const effect = `${from ?? "unset"} -> ${to ?? "unset"}`;
   return { ...field, effect, values, detail: values.join(" -> ") };
 }
 

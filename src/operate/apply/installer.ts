@@ -8,6 +8,7 @@ import type { YamlFile } from "../../compiler/read/node.ts";
 import type { Snapshot } from "../../review/changes/files/snapshot.ts";
 import type { Change } from "../../review/changes/kind.ts";
 import type { ClusterView } from "../../review/changes/pair.ts";
+import { about } from "../../review/changes/sentences.ts";
 import type { Grace } from "../../review/changes/stop-times.ts";
 import type { Tools } from "../running/tools.ts";
 import type { Refusal } from "./codes/index.ts";
@@ -123,7 +124,7 @@ export interface Installed {
   readonly refusals: readonly Refusal[];
   /** What has left the program, and is removed by the steps, such as `Ingress milvus`. */
   readonly removed?: readonly string[];
-  /** What has left the program and stays, and why, such as `Ingress milvus: --no-prune`. */
+  /** What has left the program and stays, and why, such as `Ingress milvus: you passed --no-prune`. */
   readonly kept?: readonly string[];
   /** Whether `kept` names a field that a person has added. That is drift, although no step removes it. */
   readonly hasAddedFields?: boolean;
@@ -177,10 +178,10 @@ export interface Cause {
 /** A change that only the installed state shows. It has the code of the kind that `diff` would give it. */
 export function objectChange(
   object: string,
-  message: string,
+  predicate: string,
   rank: "restart" | "outage" = "restart",
 ): Change {
   const why = "Requests may fail until the new containers are ready.";
   const code = rank === "outage" ? "replaced-together" : "updated-in-place";
-  return { code, rank, object, message, why, source: "", causes: [] };
+  return { code, rank, ...about(object, predicate), why, source: "", causes: [] };
 }

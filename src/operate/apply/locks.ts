@@ -75,21 +75,29 @@ export function labelProcess({ user }: Environment): Readonly<Record<string, str
 /** `run` is what TAKE_OVER must name. */
 export function lockRefusal(place: string, procedure: Procedure, run: string | undefined): Refusal {
   const { job: name, step, holder, since, finish: command, trace, isUnfinished } = procedure;
-  const seen = [trace, step && `step: ${step}`, holder && `run by ${holder}, since ${since}`];
+  const seen = [
+    trace,
+    step && `Current step: ${step}`,
+    holder && `Started by ${holder} at ${since}`,
+  ];
   const details = seen.flatMap((line) => line || []);
 
   if (isUnfinished)
     return {
       code: "unfinished-procedure",
-      reason: `${place} is locked by an unfinished ${name}`,
-      remedy: [...details, `Wait for it, or finish it: ${command ?? "run its script again"}`],
+      reason: `${place} is locked because an earlier ${name} hasn't finished`,
+      remedy: [
+        ...details,
+        `If it's still running, wait for it. Otherwise, to finish it: ${command ?? "run its script again"}`,
+      ],
     };
   return {
     code: "locked-cluster",
-    reason: `${place} is locked by a running ${name}`,
+    reason: `${place} is locked because another ${name} is running`,
     remedy: [
       ...details,
-      `Wait for it. If it was killed, or its computer is lost, run this command again with TAKE_OVER=${run}`,
+      "Wait for it to finish. If it was killed or its machine is gone, set the environment " +
+        `variable TAKE_OVER=${run} and run this command again.`,
     ],
   };
 }

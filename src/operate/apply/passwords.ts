@@ -33,9 +33,9 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   const [values] = main.documents;
   const passwords = source && loadYaml(source).value?.documents[0];
   if (source === undefined || passwords === undefined || problems.length > 0) {
-    const reason = `the file of passwords ${view.passwords} ${problems.join(", and ")}`;
+    const reason = `the passwords file ${view.passwords} ${problems.join(", and ")}`;
     const remedy = [
-      "Give that file the keys that the program lists after `passwords`, as nested YAML.",
+      "The file must contain, as nested YAML, the keys that the `passwords` statement in the cluster file lists.",
     ];
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }

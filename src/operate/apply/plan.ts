@@ -13,6 +13,7 @@ import { type Change, type Limit, reaches } from "../../review/changes/kind.ts";
 import type { ClusterView, Comparison } from "../../review/changes/pair.ts";
 import type { Platform } from "../../review/changes/platform.ts";
 import { withSearchEffects } from "../../review/changes/searches.ts";
+import { about } from "../../review/changes/sentences.ts";
 import { patchedGraceIn } from "../../review/changes/stop-times.ts";
 import { compareTotals } from "../../review/changes/totals.ts";
 import { unreadOnBothSides } from "../../review/changes/unread-parts.ts";
@@ -242,14 +243,23 @@ export function reachesRank(plan: Plan, limit: Limit): boolean {
 function settle(change: Change): readonly Change[] {
   const { help: _, needsManualStep, ...rest } = change;
   if (downgradeCodes.includes(change.code)) {
-    const why = "The newer Milvus has never started, so the data is as the older one left it.";
+    const why =
+      "The newer Milvus version never started, so the data is still as the older version left it.";
     return [{ ...rest, code: "replaced-together", object: "milvus", rank: "outage", why }];
   }
   if (needsManualStep || change.claimFields) return [];
   if (change.rank !== "refused") return [rest];
 
-  const why = "The object is created again with the new fields.";
-  return [{ ...rest, code: "updated-in-place", rank: "restart", message: "created again", why }];
+  const why = "The object will be deleted and created again with the new fields.";
+  return [
+    {
+      ...rest,
+      code: "updated-in-place",
+      rank: "restart",
+      ...about(change.object, "will be recreated"),
+      why,
+    },
+  ];
 }
 
 /** The help of `diff` leads to the plain commands, and the refusal to the options of `apply`. */
@@ -284,11 +294,14 @@ function accept(
 
 function remindOfAllows({ resolved }: Built, isUsed: boolean): readonly string[] {
   const written = resolved.deployment.allowances.map(({ code }) => code);
-  const verb = isUsed ? "After this run, remove" : "Remove";
+  const verb = isUsed ? "After this apply, remove" : "Remove";
 
   return singleUseCodes
     .filter((code) => written.includes(code))
-    .map((code) => `${verb} \`allow ${code}\` from the program: it accepts no later change.`);
+    .map(
+      (code) =>
+        `${verb} \`allow ${code}\` from the cluster file. It only applies once, so it won't cover later changes.`,
+    );
 }
 
 export async function compareFiles(
@@ -320,8 +333,8 @@ async function readSide(snapshot: Snapshot): Promise<ClusterView> {
   const { value, diagnostics } = await sideOf(snapshot);
   if (value !== undefined) return value;
 
-  const why = diagnostics[0]?.message ?? "no Milvus found";
-  throw new Failure(`what is installed cannot be compared with the files: ${why}`);
+  const why = diagnostics[0]?.message ?? "it doesn't deploy Milvus";
+  throw new Failure(`couldn't compare the installed cluster with the generated files: ${why}`);
 }
 
 /** What the heading says in place of the rank. */
@@ -333,11 +346,11 @@ function chooseHeading(
 ): string | undefined {
   const { steps, refusals, fields, removed = [], unchecked = [] } = installed;
   if (difference.changes.length > 0) return noteOf(difference, titles.nothing);
-  if (refusals.length > 0) return "not applied";
+  if (refusals.length > 0) return "this change wasn't applied";
   if (presence === "none") return (history && describeStart(history)) ?? "new";
-  if (installed.hasAddedFields && steps.length === 0) return "has fields that were added by hand";
+  if (installed.hasAddedFields && steps.length === 0) return "some fields were added manually";
 
   const isUnknown = unchecked.length > 0 && fields.length + removed.length === 0;
-  if (isUnknown) return "no change found in what was checked";
-  return steps.length > 0 ? "not yet what the files say" : undefined;
+  if (isUnknown) return "no changes were found, but some checks were skipped";
+  return steps.length > 0 ? "the running cluster doesn't match the generated files yet" : undefined;
 }

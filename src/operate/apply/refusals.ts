@@ -52,12 +52,14 @@ export function joinRefusals(
   );
 }
 
-/** Returns the refusal of a downgrade. `versions` is a phrase such as `2.6.27 becomes 2.6.26`. */
-export function downgradeRefusal(versions: string): Refusal {
+/** Returns the refusal of a downgrade. `downgrade` is a sentence that names both versions. */
+export function downgradeRefusal(downgrade: string): Refusal {
   return {
     code: "older-milvus",
-    reason: `the files have an older Milvus than the cluster (${versions})`,
-    remedy: ["Write the installed version into the program, or pull the commit that has it."],
+    reason: `the cluster file has an older Milvus version than the cluster: ${downgrade}`,
+    remedy: [
+      "Set the installed version in the cluster file, or pull the commit that has that version.",
+    ],
   };
 }
 
@@ -72,9 +74,9 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
 function refuseSeries(change: Change): Refusal {
   return {
     code: refusalCodeOf(change),
-    reason: `the program has another release series than the cluster (${change.message})`,
+    reason: `changing the minor version of Milvus requires the --upgrade option: ${change.message}`,
     remedy: [
-      "Run `milvusc apply --upgrade copy`, which stops Milvus, and copies its data for a rollback.",
+      "Run `milvusc apply --upgrade copy`. It stops Milvus and copies the data first, so you can roll back.",
     ],
   };
 }
@@ -88,18 +90,20 @@ export function isRelocation(change: Change): boolean {
 export function refuseRisks(risks: readonly Change[]): Refusal {
   const causes = [...groupBy(risks, ({ code }) => code).values()].map((alike) => {
     const others = alike.slice(1).map(({ store, object }) => store ?? object);
-    const likewise = others.length > 0 ? `, likewise for ${listed([...new Set(others)])}` : "";
+    const likewise = others.length > 0 ? `, and the same for ${listed([...new Set(others)])}` : "";
     return summarize(alike.slice(0, 1)) + likewise;
   });
 
   const [first] = risks;
   const isUsedUp = risks.some(({ help }) => help?.includes(usedUpHelp));
-  const ofAllow = isUsedUp ? ", and the `allow` is used up: each change needs a new reason" : "";
+  const ofAllow = isUsedUp
+    ? ". Your `allow` statement was already used, and each change needs a new reason"
+    : "";
   const ownHelp = risks.some(isRelocation) ? "" : first?.help?.replace(usedUpHelp, "").trim();
   return {
     code: "data-left-behind",
-    reason: `data is at risk (${causes.join("; ")})${locate(first?.at)}${ofAllow}`,
-    remedy: [ownHelp || "To leave the data where it is, undo the edit."],
+    reason: `this change puts data at risk: ${causes.join("; ")}${locate(first?.at)}${ofAllow}`,
+    remedy: [ownHelp || "To keep using the data where it is now, revert this change."],
   };
 }
 
@@ -113,9 +117,10 @@ export function locate(span: Span | undefined): string {
 function refuseRootPassword(change: Change): Refusal {
   return {
     code: refusalCodeOf(change),
-    reason: `the program has another password of root than the cluster${locate(change.at)}`,
+    reason: `the root password in the cluster file differs from the one that the cluster uses${locate(change.at)}`,
     remedy: [
-      "Make sure that your .env or Secret is not out of date. Then give root that password:",
+      "Check that your .env file or Secret is up to date. Then, to change the root password to the " +
+        "new value, run:",
       "  milvusc apply --set-root-password",
     ],
   };
@@ -126,15 +131,17 @@ function lacksStep(change: Change): boolean {
 }
 
 function refuseStep(change: Change, forget: string | undefined): Refusal {
-  const { object, message, help = "Undo the change." } = change;
+  const { object, message, help = "Revert this change." } = change;
   const code = refusalCodeOf(change);
-  const reason = `${object}: ${message}${locate(change.at)}`;
+  const reason = `${message}${locate(change.at)}`;
 
   if (object === "ConfigMap data-check" && forget !== undefined) {
-    const advice = "If you have copied the data, let the data check compare the new stores:";
+    const advice =
+      "If you've already copied the data, run this so that milvusc's startup data check accepts the " +
+      "new data stores:";
     return {
       code,
-      reason: `${object} records the old stores, and cannot change`,
+      reason: `${object} identifies the old data stores and can't be modified`,
       remedy: [advice, `  ${forget}`],
     };
   }
@@ -142,6 +149,7 @@ function refuseStep(change: Change, forget: string | undefined): Refusal {
   if (code === "first-start-setting") return refuseRootPassword(change);
   if (!confirmableCodes.includes(code)) return { code, reason, remedy: [help] };
 
-  const confirmation = "To confirm that you take this step, write into the cluster:";
+  const confirmation =
+    "To confirm that you'll do this step yourself, add this to the cluster file:";
   return { code, reason, remedy: [change.why, help, confirmation, '  allow manual-step "REASON"'] };
 }

@@ -37,9 +37,9 @@ export function renderPlan(plan: Plan, folder: string, style: PrettyStyle): stri
 /** Returns the lists that follow the changes, with their titles. A refused plan has no steps. */
 export function listSections(plan: Plan, folder: string): readonly Section[] {
   return [
-    ["Not in the program, and kept:", plan.kept.map(oneLine)],
+    ["Not in the cluster file, but will be kept:", plan.kept.map(oneLine)],
     ["Not checked:", plan.unchecked.map(renderNotice).map(oneLine)],
-    [`Steps, in ${folderText(folder)}:`, listSteps(plan)],
+    [`Steps (run in ${folderText(folder)}):`, listSteps(plan)],
   ];
 }
 
@@ -47,8 +47,8 @@ export function listSections(plan: Plan, folder: string): readonly Section[] {
 export function renderDestruction(destruction: Destruction, style: PrettyStyle): string {
   const { warnings, removed, kept, unchecked } = destruction;
   const sections: readonly Section[] = [
-    ["Removed:", removed.map((object) => signed(style, "-", object))],
-    ["Kept:", kept.map(oneLine)],
+    ["Will be removed:", removed.map((object) => signed(style, "-", object))],
+    ["Will be kept:", kept.map(oneLine)],
     ["Not checked:", unchecked.map(renderNotice).map(oneLine)],
     ["Steps:", listSteps(destruction)],
   ];
@@ -91,13 +91,13 @@ export function renderRefusals(refusals: readonly Refusal[], style: PrettyStyle)
 
 function abridge(lines: readonly string[], most: number): readonly string[] {
   const hidden = lines.length - most;
-  const more = hidden > 0 ? [`and ${hidden} more, which --format json lists`] : [];
+  const more = hidden > 0 ? [`and ${hidden} more (use --format json to list all)`] : [];
   return [...lines.slice(0, most), ...more];
 }
 
 function listSteps({ steps, refusals }: Pick<Plan, "steps" | "refusals">): readonly string[] {
   const toLines = (step: Step): readonly string[] =>
-    step.needsReadyCluster ? ["# When all is ready:", printStep(step)] : [printStep(step)];
+    step.needsReadyCluster ? ["# Once the cluster is ready:", printStep(step)] : [printStep(step)];
   return refusals.length > 0 ? [] : steps.flatMap(toLines);
 }
 

@@ -67,7 +67,7 @@ export function renderMarkdownReport(report: Report, hide: Hide): string {
   return [
     ...(ofPlan ?? []),
     ...refusals.map(({ code, reason, remedy }) =>
-      block(`Refused as \`${code}\`: ${reason}`, remedy),
+      block(`Refused (\`${code}\`): ${reason}`, remedy),
     ),
     ...(failure === undefined ? [] : [paragraph(failure)]),
     paragraph(subject === undefined ? `Outcome: ${outcome}` : `Outcome for ${subject}: ${outcome}`),
@@ -76,8 +76,8 @@ export function renderMarkdownReport(report: Report, hide: Hide): string {
 
 function listAll(plan: Plan, folder: string): readonly Section[] {
   return [
-    ["From what is installed to the files:", plan.fields.map(printField)],
-    ["Not in the program, and removed:", plan.removed],
+    ["Changes to the installed cluster:", plan.fields.map(printField)],
+    ["Not in the cluster file, and will be removed:", plan.removed],
     ...listSections(plan, folder),
   ];
 }

@@ -142,7 +142,7 @@ function droppedCounts(before: View, after: View): readonly DroppedCount[] {
     return [
       {
         workload,
-        help: `To keep the pods, run \`${command}\` with the new file, before you apply it.`,
+        help: `To keep the pods running, run \`${command}\` with the new file before you apply it.`,
       },
     ];
   });

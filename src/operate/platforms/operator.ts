@@ -44,12 +44,12 @@ const installer = {
 } satisfies Installer;
 
 export const platform: Platform = {
-  name: "the Milvus operator",
+  name: "the Milvus Operator",
   keepPlace: (view) => placeSettings(view, "name"),
   start: (before, after) => startResource(before, after, []),
   // zilliztech/milvus-operator pkg/controllers/deploy_ctrl_util.go, planScaleForRollout.
   doubledRole: "querynode",
-  removalAdvice: () => "Nothing to do: it is removed with the update.",
+  removalAdvice: () => "You don't need to do anything, because the update removes it.",
   leftovers: (before, after) => [
     ...leftObjects(before, after),
     ...leftovers(
@@ -83,10 +83,10 @@ export const platform: Platform = {
     ]),
     isDocumented: () => true,
     prerequisite: ({ operator }) =>
-      `The operator must have version ${operator} or later. Upgrade it first.`,
+      `This upgrade needs Milvus Operator ${operator} or later, so upgrade the operator first.`,
   },
   rolling: {
-    note: "The operator replaces the roles itself, and goes on if the commands stop.",
+    note: "The operator replaces the roles itself, and will continue even if these commands are interrupted.",
     obstacle,
     whyOutOfOrder,
     ...rollingCommands,
@@ -121,7 +121,7 @@ function startResource(before: View, after: View, awaitPods: Commands): Commands
  */
 function whyNotRecreated(view: View, { product }: Workload): string | undefined {
   if (!`${releaseOf(view)}-${product}`.includes("etcd")) return undefined;
-  return "Do not delete its StatefulSet: the operator would never create it again.";
+  return "Don't delete its StatefulSet, because the operator would never recreate it.";
 }
 
 function renderObjects({ files }: View, folder: string): Commands {
@@ -143,15 +143,18 @@ function obstacle(_: View, after: View): ProcedureObstacle | undefined {
     const statements = coordinators.map(({ component }) => `\`${component} x2\``);
     return {
       reason:
-        "with one coordinator, milvusc turns the operator's rolling update off, so it replaces all roles at once",
-      help: `Write ${listed(statements)}, build and apply that change, and plan again.`,
+        "with only one coordinator replica, milvusc turns off the operator's rolling update, so " +
+        "all roles would be replaced at once",
+      help: `Set ${listed(statements)}, build and apply that change, and then plan the upgrade again.`,
     };
   }
   const own = roles.find(({ image }) => image?.text !== imageOf(after));
   return (
     own && {
-      reason: `${own.component} has an image of its own, so the operator would wait for it without end`,
-      help: "Give all roles one image with `roles { image … }`, build and apply that change, and plan again.",
+      reason: `${own.component} has its own image, so the operator would wait for it forever`,
+      help:
+        "Give all roles the same image with `roles { image … }`, build and apply that change, and " +
+        "then plan the upgrade again.",
     }
   );
 }
@@ -164,11 +167,11 @@ function whyOutOfOrder(before: View, after: View): string | undefined {
     .filter((path) => !/^components\.(?:image|version)$/.test(path));
   if (changed.length === 0) return undefined;
   const what = changed.every((path) => path.includes("initContainers"))
-    ? "the image of their init containers, which is that of Milvus"
-    : "other settings of their pods";
+    ? "their init containers, which use the Milvus image"
+    : "other pod settings";
   return (
-    `All roles restart at once, in no order. The operator orders only their main image, and this upgrade also ` +
-    `changes ${what}.`
+    "All roles will restart at once, in no particular order. The operator only orders changes to " +
+    `the main image, and this upgrade also changes ${what}.`
   );
 }
 
@@ -216,14 +219,14 @@ function uninstallObjectStore(view: View): Commands {
     readMounts(view),
     `case $found,$(echo "$mounts" | grep -cE ${mount} || true) in`,
     `  0,${name},[01]) ${helm} uninstall ${name}-minio --namespace ${view.place.namespace?.text} --no-hooks --wait ;;`,
-    `  [0-9]*) echo "The release ${name}-minio stays: milvusc has not stopped it, or others mount its PVC." ;;`,
+    `  [0-9]*) echo "Kept release ${name}-minio: milvusc did not stop it, or other workloads mount its PVC." ;;`,
     "esac",
   ]);
 }
 
 const foreignResource =
-  "milvusc has not installed this resource, so it stays. " +
-  "If it is yours, give it the label app.kubernetes.io/managed-by=milvusc.";
+  "Kept this resource, because milvusc did not install it. If it is yours, add the label " +
+  "app.kubernetes.io/managed-by=milvusc to it.";
 
 function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["remove"]> {
   const [tool, name] = [kubectl(view), releaseOf(view)];
@@ -233,7 +236,7 @@ function remove(view: View, { staying }: RemovalContext): ReturnType<Platform["r
   const stopStore = nameObjectStore(view).flatMap((store) => [
     ifPresent(store, `annotate --overwrite ${store} ${storeOwnerKey}=${name}`),
     ifPresent(store, `scale ${store} --replicas=0`),
-    "echo 'The object store stays installed, with 0 replicas. milvusc apply starts it again.'",
+    "echo 'The object store is still installed, with 0 replicas. milvusc apply will start it again.'",
   ]);
   // The operator gives this PVC no label, and nothing else would show later whose it is.
   const labelClaim = listCreatedClaims(view)

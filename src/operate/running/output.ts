@@ -20,8 +20,8 @@ export function parsed<T>(text: string): T | undefined {
 
 /** Returns why a command has failed, as a clause. */
 export function whyOf(program: string, { status, errors, output }: Ended): string {
-  if (status === "missing") return `${program} is not installed`;
-  if (status === "late") return `${program} did not answer in time`;
+  if (status === "missing") return `${program} isn't installed`;
+  if (status === "late") return `${program} timed out`;
   if (status === "long") return `${program} printed more than ${usualBytes / 2 ** 20} MiB`;
   const [, verb, resource] = /cannot (\w+) resource "([^"]+)"/.exec(errors) ?? [];
   if (verb !== undefined) return `no permission to ${verb} ${resource}`;

@@ -48,21 +48,21 @@ export async function readRootPassword(
     return parseSecret(await getSecret(part.name), part.name, part.key);
 
   const [variable] = variableNamesOf(setting);
-  const source = variable === undefined ? "the program" : `the variable ${variable}`;
+  const source = variable === undefined ? "the cluster file" : `the variable ${variable}`;
   const value = resolvedOf(setting);
-  return value ? { source, value } : { source, problem: `${source} has no password` };
+  return value ? { source, value } : { source, problem: `${source} doesn't contain a password` };
 }
 
 function parseSecret({ status, output, errors }: Ended, name: string, key: string): RootPassword {
-  const source = `the Secret ${name}`;
+  const source = `Secret "${name}"`;
   if (status !== 0 && forbiddenError.test(errors))
-    return { source, problem: `you may not read ${source}` };
-  if (status !== 0) return { source, problem: `kubectl could not read ${source}` };
+    return { source, problem: `you don't have permission to read ${source}` };
+  if (status !== 0) return { source, problem: `kubectl couldn't read ${source}` };
 
   const [secret] = oneOrList(kinds.secret).safeParse(parsed(output)).data ?? [];
-  if (secret === undefined) return { source, problem: `${source} is missing` };
+  if (secret === undefined) return { source, problem: `${source} doesn't exist` };
 
   const encoded = secret.data?.[key];
-  if (!encoded) return { source, problem: `${source} has no key ${key}` };
+  if (!encoded) return { source, problem: `${source} has no key "${key}"` };
   return { source, value: Buffer.from(encoded, "base64").toString() };
 }

@@ -111,7 +111,7 @@ export class Tools {
     this.stopIfInterrupted();
     if (ended.status !== 0 && limit.aborted)
       throw new Failure(
-        `\`${commandText(command)}\` did not end within ${this.environment.seconds} seconds`,
+        `\`${commandText(command)}\` timed out after ${this.environment.seconds} seconds`,
       );
     if (ended.status !== 0) throw failureOf(command, { ...ended, errors: lines.join("\n") });
   }
@@ -145,14 +145,14 @@ export class Tools {
 /** Returns the JSON that `command` has printed as `text`. Throws if it does not fit the schema. */
 export function parseOutput<T>(schema: z.ZodMiniType<T>, command: Command, text: string): T {
   const value = parsed<unknown>(text);
-  if (value === undefined) throw new Failure(`\`${commandText(command)}\` printed no JSON`);
+  if (value === undefined) throw new Failure(`\`${commandText(command)}\` didn't print valid JSON`);
 
   const result = schema.safeParse(value);
   if (result.success) return result.data;
 
   const paths = result.error.issues.map(({ path }) => `at .${path.join(".")}`);
   throw new Failure(
-    `\`${commandText(command)}\` printed JSON of an unknown form`,
+    `\`${commandText(command)}\` printed JSON in an unexpected format`,
     paths.slice(0, shownLines),
   );
 }

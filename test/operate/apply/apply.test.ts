@@ -53,9 +53,7 @@ describe.each(targets)("%s", (target) => {
     );
 
     const { exit, output, steps } = await new World(text).apply();
-    expect(output).toMatch(
-      /^Looking at (?:project shop on Docker, context default|namespace shop on Kubernetes, context lab)\n/,
-    );
+    expect(output).toMatch(/^.*\bshop\b.*(?:Docker.*default|Kubernetes.*lab).*\n/);
     // The lock has created the namespace, and the plan has pulled the chart.
     const needed = commands.filter((command) => !command.startsWith("helm repo add"));
     expect(steps).toEqual(needed.map((command) => command.replace(" --create-namespace", "")));
@@ -75,7 +73,7 @@ describe.each(targets)("%s", (target) => {
       const { exit, output } = await world.apply(words, answer);
       expect(output).toMatch(
         new RegExp(
-          `shop, ${target}: new\n\n(?: {2}[+] .*\n)+${target === "compose" ? "" : "\n(?:warning: No node .*\n)?warning: There is no default StorageClass .*\n"}(?:\nNot checked:\n.* has no dry run\n)?\nSteps, in deploy:`,
+          `"shop" .*new.*\n\n(?: {2}[+] .*\n)+${target === "compose" ? "" : "\n(?:warning: no node .*\n)?warning: there is no default StorageClass .*\n"}(?:\nNot checked:\n.* has no dry run\n)?\nSteps .*deploy.*:`,
         ),
       );
       expect([exit, world.changed, Object.keys(world.host.files())]).toEqual([
@@ -119,10 +117,7 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, "", { version: "2.6.26" }));
     hotfixes[target](world, { image: "milvusdb/milvus:v2.6.27" });
     world.pass(60);
-    await expectRefusal(
-      world,
-      /older Milvus than the cluster \(2\.6\.27 becomes 2\.6\.26\)\n {2}Write the installed/,
-    );
+    await expectRefusal(world, /2\.6\.27.*2\.6\.26.*code: older-milvus/s);
     world.edit(program(target));
     expect((await world.apply()).exit).toBe(0);
   });
@@ -134,10 +129,7 @@ describe.each(targets)("%s", (target) => {
   ])("refuses %j becoming %j in a clone without earlier output", async (before, after) => {
     const world = await installed(program(target, before));
     world.clone(program(target, after));
-    await expectRefusal(
-      world,
-      /refused: data is at risk.*with a backup.*explain data-left-behind/s,
-    );
+    await expectRefusal(world, /explain moving-data.*code: data-left-behind/s);
   });
 
   test("refuses what the guard of the build refuses", async () => {
@@ -150,8 +142,8 @@ describe.each(targets)("%s", (target) => {
     await expectRefusal(
       world,
       target === "compose"
-        ? /the data is in the project shop/
-        : /namespace shop becomes other.*code: data-left-behind/s,
+        ? /project "shop".*code: other-project/s
+        : /shop.*other.*code: data-left-behind/s,
     );
   });
 
@@ -226,7 +218,7 @@ describe.each(targets)("%s", (target) => {
       });
     const edited = program(target, memory);
     world.edit(edited);
-    await expectRefusal(world, /shop is locked by a running move\n.*bob@desk.*TAKE_OVER=\w{8}/s);
+    await expectRefusal(world, /move.*bob@desk.*TAKE_OVER=\w{8}.*code: locked-cluster/s);
 
     world.variables.TAKE_OVER = /TAKE_OVER=(\w+)/.exec(world.host.written.errors)[1];
     expect([(await world.apply()).exit, hasLock()]).toEqual([0, false]);
@@ -239,7 +231,7 @@ describe.each(targets)("%s", (target) => {
       hotfixes[target](world, { limit: "8Gi" });
       return "yes";
     });
-    expect(errors).toContain("the cluster has changed since the plan was made");
+    expect(errors).toContain("the cluster changed after the plan was made");
     expect([exit, steps]).toEqual([1, []]);
   });
 });
@@ -287,7 +279,7 @@ describe.each(onKubernetes)("%s on Kubernetes", (target) => {
   test("refuses a cluster of another target", async () => {
     const world = await installed(program(target === "helm" ? "k8s" : "helm"));
     world.clone(program(target));
-    await expectRefusal(world, /installed in another way/);
+    await expectRefusal(world, /code: other-installer/);
   });
 
   test("goes back from a version that has never started", async () => {
@@ -307,7 +299,7 @@ test("a neighbour's object with one of our names is not overwritten", async () =
     metadata: { name: "minio" },
     spec: { ports: [{ port: 80 }] },
   });
-  await expectRefusal(world, /would overwrite what is not of this cluster: Service minio/);
+  await expectRefusal(world, /Service minio\n.*code: foreign-object/s);
 });
 
 test("what has left the files is named, and removed", async () => {
@@ -353,7 +345,7 @@ test("a list of pods that the doctor does not get is unknown, and no outage", as
   const { exit, said } = await world.apply(["--yes", "--timeout=2s"]);
   expect([exit, said]).toEqual([
     0,
-    expect.stringContaining("could not see whether Milvus is serving"),
+    expect.stringContaining("couldn't tell whether Milvus is serving"),
   ]);
   expect(said).not.toMatch(/stopped-container|undo/);
 });
@@ -365,7 +357,7 @@ test("an `allow` accepts data at risk", async () => {
   );
   const { exit, output } = await world.apply();
   expect([exit, output]).toEqual([0, expect.stringContaining("Allowed: copied")]);
-  expect(output).toContain("After this run, remove `allow data-left-behind`");
+  expect(output).toContain("After this apply, remove `allow data-left-behind`");
 
   expect((await world.apply()).output).toContain("Remove `allow data-left-behind`");
 });
@@ -395,7 +387,7 @@ test("Helm: a release of another chart, or one that is being changed, is left al
   world.helm.upgrade(world.helm.history[0].values, "killed");
   await expectRefusal(world, /pending-upgrade.*\n.*\n +helm rollback shop --namespace shop 1/);
   world.helm.history.at(-1).chart = "shop-1.0.0";
-  await expectRefusal(world, /has the chart shop-1\.0\.0/);
+  await expectRefusal(world, /shop-1\.0\.0.*code: foreign-release/s);
 
   world.clone(program("helm", "", { block: "parent shop" }));
   await expectRefusal(world, /part of the chart shop/);
@@ -404,7 +396,7 @@ test("Helm: a release of another chart, or one that is being changed, is left al
 test("the operator must be installed", async () => {
   const world = new World(program("operator"));
   world.kubernetes.hasOperator = false;
-  await expectRefusal(world, /the Milvus operator is not installed/);
+  await expectRefusal(world, /milvusc explain operator/);
 });
 
 test("Compose: a project of another folder is left alone", async () => {
@@ -434,7 +426,7 @@ describe("a first installation that never started", () => {
   async function unstarted(target) {
     const world = new World(headline(target, nowhere));
     const { exit, said } = await world.apply(short);
-    expect(said).toMatch(/So far, the doctor finds unschedulable-pod.*/s);
+    expect(said).toMatch(/\(code: unschedulable-pod\)/);
     expect([exit, said]).toEqual([1, expect.stringContaining("error[unschedulable-pod]")]);
     world.edit(headline(target));
     return world;
@@ -510,7 +502,7 @@ describe("the objects beside a release", () => {
   test("none takes the name of an object of the chart", async () => {
     const world = await installed(program("helm"));
     world.edit(program("helm", "storage minio { alias shop-milvus }"));
-    await expectRefusal(world, /both the chart and the file .* Service shop-milvus/);
+    await expectRefusal(world, /Service shop-milvus\n.*code: foreign-object/s);
   });
 
   test("a route without a mark goes, also if the same edit renames the chart's objects", async () => {

@@ -57,6 +57,6 @@ test("a resource stays if the operator would delete its PVCs with it", async () 
 test("a cluster stays if the user says no", async () => {
   const world = await install("compose");
   const { exit, changed, said } = await world.destroy([], "no");
-  expect(said).toContain("Milvus stops, and its data stays");
+  expect(said).toContain("its data will be kept");
   expect([exit, changed]).toEqual([1, []]);
 });

@@ -105,7 +105,7 @@ test("it ends with the command that starts this cluster again", async () => {
   const { exit, output } = await installed.compose.copy().destroy(["--yes", "--cluster", "shop"]);
   expect([exit, output.trimEnd().split("\n").at(-1)]).toEqual([
     0,
-    "shop is removed. To start it again, with its data: `milvusc apply --cluster shop`",
+    "shop is removed. To start it again with its data, run `milvusc apply --cluster shop`.",
   ]);
 });
 
@@ -116,7 +116,7 @@ test("it removes nothing if the cluster has changed before it has the lock", asy
   };
   expect(await world.destroy(["--yes"])).toMatchObject({
     changed: [],
-    errors: expect.stringContaining("the cluster has changed since the plan was made"),
+    errors: expect.stringContaining("the cluster changed after the plan was made"),
   });
 });
 
@@ -181,7 +181,7 @@ test("each run names a finalizer, until the object is gone", async () => {
   const expectHeld = async (command) => {
     const { exit, errors } = await world[command](["--yes", "--timeout=5s"]);
     expect(exit).not.toBe(0);
-    expect(errors).toContain(`${title} (held by the finalizer a.test/cleanup)`);
+    expect(errors).toContain(`${title} (blocked by finalizer a.test/cleanup)`);
   };
 
   await expectHeld("destroy");
@@ -195,13 +195,13 @@ test("each run names a finalizer, until the object is gone", async () => {
 
 describe("the operator's object store", () => {
   test.each([
-    ["would not start again", operator("1.3.11"), "Silo's chart"],
+    ["would not start again", operator("1.3.11"), "Silo chart"],
     ["has an operator of an unknown version", operator("main"), "version is unknown"],
     ["has `keep` only on its live PVC", storeRecord({}), "Helm would delete"],
     [
       "has a record that cannot be read",
       { ...storeRecord(keep), data: { release: "?" } },
-      "cannot be read",
+      "couldn't read",
     ],
   ])("is only stopped if it %s", async (_, change, reason) => {
     const world = installed.operator.copy();
@@ -269,7 +269,7 @@ describe("a PVC that is mounted", () => {
     const world = installed.k8s.copy();
     world.kubernetes.put({ ...object(kind, "reader"), spec: fields });
     const { output } = await world.destroy(["--dry-run"]);
-    expect(output).toContain(`data-etcd-0: holds data, and ${kind} reader mounts it too`);
+    expect(output).toContain(`data-etcd-0: contains data, and is also mounted by ${kind} reader`);
     expect(output).not.toContain(deletion);
   });
 

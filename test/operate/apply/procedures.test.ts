@@ -38,18 +38,18 @@ describe.each(targets)("%s", (target) => {
   test("another series needs a choice, and in-place makes no copy", async () => {
     const world = await upgraded(target, "2.5.27", "2.6.27");
     await expectNoChange(world, "--yes", 1, /Run `milvusc apply --upgrade copy`/);
-    await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*The copy needs/s);
+    await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*copy needs/s);
     await expectNoChange(world, "--upgrade rolling --yes", 1, /no-rolling-upgrade/);
     await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
 
     const { exit, said } = await world.apply(["--upgrade", "in-place", "--yes"]);
-    expect([exit, said]).toEqual([0, expect.stringContaining("no way back to 2.5.27")]);
+    expect([exit, said]).toEqual([0, expect.stringContaining("go back to 2.5.27")]);
     expect(said).toMatch(/^Before: .+\nAfter: {2}.+$/m);
   });
 
   test("a patch says that there is no way back", async () => {
     const world = await upgraded(target, "2.6.26", "2.6.27");
-    await expectNoChange(world, "--dry-run", 0, /no way back to 2.6.26/);
+    await expectNoChange(world, "--dry-run", 0, /go back to 2.6.26/);
   });
 
   test("each choice shows the edit to a version in between", async () => {
@@ -74,7 +74,12 @@ test.each(["compose", "k8s"])("%s: separate coordinators must be merged first", 
     }),
     program(target, "storage kafka", { mode: "distributed" }),
   );
-  await expectNoChange(world, "--upgrade copy --yes", 1, /`milvus 2.5.27` again, with `mixcoord`/);
+  await expectNoChange(
+    world,
+    "--upgrade copy --yes",
+    1,
+    /`milvus 2.5.27` .*`mixcoord`.*code: skipped-merge/s,
+  );
 });
 
 test("a default queue that would change is kept by the next edit", async () => {
@@ -85,20 +90,25 @@ test("a default queue that would change is kept by the next edit", async () => {
 test("an allow does not let an upgrade copy other stores than those that run", async () => {
   const other = 'config { minio.bucketName other }; allow data-left-behind "a test"';
   const world = await edited(program("k8s", "", { version: "2.6.26" }), program("k8s", other));
-  await expectNoChange(world, "--upgrade copy --yes", 1, /also changes a store/);
+  await expectNoChange(world, "--upgrade copy --yes", 1, /also changes a data store/);
 });
 
 test("--yes does not answer for the copy of an external store", async () => {
   const world = await upgraded("compose", "2.6.26", "2.6.27", 'external etcd "etcd.infra:2379"');
-  await expectNoChange(world, "--upgrade copy --yes", 1, /etcd at etcd.infra, and --yes does not/);
+  await expectNoChange(
+    world,
+    "--upgrade copy --yes",
+    1,
+    /etcd at etcd.infra.*code: unattended-step/s,
+  );
 });
 
 test("an option with nothing to do applies no other change", async () => {
   const world = await edited(program("k8s"), program("k8s", "standalone { memory 4Gi }"));
   await expectNoChange(world, "--upgrade copy --yes", 1, /needless-procedure/);
   await expectNoChange(world, "--move --yes", 1, /needless-procedure/);
-  await expectNoChange(world, "--delete-copy --yes", 0, /has no copy/);
-  await expect(world.apply(["--move", "--rollback"])).rejects.toThrow("does not work with");
+  await expectNoChange(world, "--delete-copy --yes", 0, /has no rollback copy/);
+  await expect(world.apply(["--move", "--rollback"])).rejects.toThrow("can't be combined");
 });
 
 test.each([
@@ -153,14 +163,19 @@ test("only a ready copy is offered and planned, with its time", async () => {
     world,
     "--rollback --dry-run",
     0,
-    /since 2026\S+ \(0 seconds ago\) are lost. Users, roles and passwords/,
+    /since 2026\S+ \(0 seconds ago\) will be lost. Users, roles and passwords/,
   );
 
   putCopy(world, "changed", "5Gi");
   await expectNoChange(world, "--rollback --yes", 1, /data-etcd-0 had 5Gi, not 10Gi/);
 
   putCopy(world, "restored");
-  await expectNoChange(world, "--rollback --yes", 1, /used up.*`milvus 2.6.27` again/s);
+  await expectNoChange(
+    world,
+    "--rollback --yes",
+    1,
+    /already used.*`milvus 2.6.27`.*code: missing-copy/s,
+  );
   expect((await world.apply()).said).not.toContain("--rollback");
 });
 
@@ -225,15 +240,15 @@ test("`upgrade --to` after the edit leads to a plan of apply", async () => {
 test("an old tag does not hide a ready copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "2.6.26");
   putCopy(world, "changed");
-  await expectNoChange(world, "--dry-run", 0, /was not rolled back/);
-  await expectNoChange(world, "--rollback --dry-run", 0, /bring back the copy/);
+  await expectNoChange(world, "--dry-run", 0, /was never rolled back/);
+  await expectNoChange(world, "--rollback --dry-run", 0, /restore the rollback copy/);
 });
 
 test("after a plain downgrade, the advised upgrade keeps the copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "3.0.6");
   putCopy(world, "changed");
-  await expectNoChange(world, "--yes", 1, /To keep that copy.*--upgrade in-place/);
-  await expectNoChange(world, "--upgrade in-place --dry-run", 0, /still has the copy/);
+  await expectNoChange(world, "--yes", 1, /--upgrade in-place.*code: existing-copy/s);
+  await expectNoChange(world, "--upgrade in-place --dry-run", 0, /still has the rollback copy/);
 });
 
 test("the copy of a deleted cluster is neither brought back nor replaced", async () => {
@@ -244,7 +259,7 @@ test("the copy of a deleted cluster is neither brought back nor replaced", async
 
   world.clone(old);
   await expectNoChange(world, "--rollback --dry-run", 0, /Nothing to do.*an earlier installation/);
-  await expectNoChange(world, "--dry-run", 0, /data was deleted\)\. Once you need no way back/);
+  await expectNoChange(world, "--dry-run", 0, /data was deleted\. When you no longer/);
   world.clone(newer);
   await expectNoChange(world, "--upgrade copy --yes", 1, /existing-copy/);
 });
@@ -311,7 +326,7 @@ test("a failed upgrade in place advises no undo, which would be refused", async 
   world.fault = (call) =>
     / up -d --wait/.test(call) && !call.includes("dry-run") ? "lost" : undefined;
   const { said } = await world.apply(["--upgrade", "in-place", "--yes"]);
-  expect(said).toContain("Remove the cause, and run `milvusc apply --upgrade in-place` again.");
+  expect(said).toContain("`milvusc apply --upgrade in-place` again.");
 
   world.fault = () => undefined;
   expect((await world.apply(["--upgrade", "in-place", "--yes"])).exit).toBe(0);

@@ -115,9 +115,9 @@ describe.each(targets)("%s", (target) => {
   test("the remedy leads back to the version that ran", async () => {
     const world = stop(await installed(base));
     world.clone(withVersion("3.0.6"));
-    const [, version] = /ran last,\s+with\s+`milvus\s(.*)`/.exec((await world.apply()).errors);
+    const [, version] = /with\s+`milvus\s([\d.]+)`/.exec((await world.apply()).errors);
     world.clone(withVersion(version));
-    expect((await succeed(world)).output).toContain(`${target}: starts again, with its data`);
+    expect((await succeed(world)).output).toContain("start again with its existing data");
   });
 
   test("--upgrade in-place gives a stopped cluster another series, and records it", async () => {
@@ -132,8 +132,7 @@ describe.each(targets)("%s", (target) => {
     const world = stop(await installed(base));
     world.edit(withVersion("3.0.6"));
     await run(["build"], world.host);
-    const advice =
-      /earlier output \S+ has 3.0.6, and the record has 2.6.27 If Milvus 3.0.6 has run/;
+    const advice = /generated \S+ has 3.0.6, but the saved state has 2.6.27 If Milvus 3.0.6 /;
     const say = async (...words) => (await world.apply(words)).errors.replace(/\s+/g, " ");
     expect(await say("--yes")).toMatch(advice);
     expect(await say("--yes", "--upgrade", "copy")).toMatch(advice);
@@ -156,7 +155,7 @@ describe.each(targets)("%s", (target) => {
   test("a patch of a stopped cluster says that there is no way back", async () => {
     const world = stop(await installed(base));
     world.edit(withVersion("2.6.28"));
-    expect((await world.apply(["--dry-run"])).output).toContain("no way back to 2.6.27");
+    expect((await world.apply(["--dry-run"])).output).toContain("go back to 2.6.27");
   });
 
   test("once the data is deleted, any program installs, also beside earlier output", async () => {
@@ -175,9 +174,7 @@ describe.each(targets)("%s", (target) => {
     world.edit(withVersion("3.0.6"));
     expect(await verdict(world)).toBe("other-milvus-line");
     world.clone(base);
-    expect((await succeed(world)).output).toContain(
-      "starts on existing data of an unknown version",
-    );
+    expect((await succeed(world)).output).toContain("existing data from an unknown Milvus version");
   });
 
   test("a cluster without a record gets one, and nothing else changes", async () => {
@@ -432,14 +429,14 @@ test("after a plain start on the old location of a move, each location needs an 
 
   world.clone(program("compose", "", { block: 'data etcd "moved"' }));
   expect((await world.apply(["--move", "--dry-run"])).errors).toContain(
-    "To return to the moved data",
+    "To return to the migrated data",
   );
 
   world.clone(program("compose"));
   expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await verdict(world)).toBe("outdated-data");
   world.clone(program("compose", "", { block: 'data etcd "moved"' }));
-  expect((await world.apply()).errors).toContain("To return to the moved data");
+  expect((await world.apply()).errors).toContain("To return to the migrated data");
 });
 
 test.each([
@@ -544,10 +541,10 @@ test("the refusal says if plain commands have changed the stores, and not the pr
   const wrong = program("compose", "config { minio.bucketName wrong }");
   const edited = world.copy();
   edited.clone(wrong);
-  expect((await edited.apply()).errors).not.toContain("installed others");
+  expect((await edited.apply()).errors).not.toContain("installed different ones");
 
   world.docker.containers = (await installed(wrong)).docker.containers;
-  expect((await world.apply()).errors).toContain("installed others");
+  expect((await world.apply()).errors).toContain("installed different ones");
 });
 
 test("a patch release says whether its rows were compared", async () => {
@@ -628,7 +625,7 @@ test.each([
     /^older-milvus$/,
   ],
   ["of a later format", '{"format":2}', /a newer milvusc/],
-  ["that is damaged", "{", /is damaged/],
+  ["that is damaged", "{", /is corrupted/],
 ])("a record %s does not pass for none", async (_, record, expected) => {
   const world = stop(await installed(program("k8s")));
   world.kubernetes.patch(recordTitle, { data: { record } });

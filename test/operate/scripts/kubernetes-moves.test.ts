@@ -133,7 +133,7 @@ test.each([
     on("operator", "", "storage woodpecker, minio(4) { sync on; heal on }"),
     "no safe way",
   ],
-  ["no class any more with Helm", on("helm", fast), on("helm"), "name of the default class"],
+  ["no class any more with Helm", on("helm", fast), on("helm"), "kubectl get storageclass"],
   ["a class and a version", on("k8s"), on("k8s", fast).replace("2.6.27", "2.6.26"), "two steps"],
   [
     "replicas and the mode",

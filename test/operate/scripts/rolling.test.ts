@@ -25,10 +25,10 @@ test("each role of a distributed cluster has a place in the order", () => {
 });
 
 test.each([
-  ["compose", cluster("2.6.22"), "2.6.27", "Docker Compose stops a container"],
-  ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a standalone is one process"],
+  ["compose", cluster("2.6.22"), "2.6.27", "Docker Compose stops each container"],
+  ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a single process"],
   ["k8s", cluster("2.2.2"), "2.2.16", "from 2.2.3 on"],
-  ["k8s", cluster("2.5.27"), "2.6.27", "cannot add streamingnode"],
+  ["k8s", cluster("2.5.27"), "2.6.27", "can't add streamingnode"],
   ["k8s", cluster("2.6.22"), "3.0.6", `such as --to ${lineOf("2.6.22").newest}`],
   ["k8s", cluster("2.4.24"), "2.5.27", "adds or removes roles"],
   ["k8s", cluster("2.6.7"), "2.6.8", "to mixcoord:53100"],
@@ -38,7 +38,7 @@ test.each([
     "operator",
     cluster("2.4.20", "mixcoord x2; querynode { gpu 1 }"),
     "2.4.24",
-    "querynode has an image of its own",
+    "querynode has its own image",
   ],
 ])("%s refuses %s to %s", async (target, text, to, reason) => {
   const { exit, output, errors } = await upgrade(text, to, target, "--rolling");
@@ -48,23 +48,33 @@ test.each([
 });
 
 test.each([
-  ["k8s", cluster("2.6.22"), "2.6.27", "No role pauses"],
-  ["k8s", cluster("2.6.7", "target k8s { network-policies off }"), "2.6.8", "No role pauses"],
+  ["k8s", cluster("2.6.22"), "2.6.27", "Every role will always"],
+  [
+    "k8s",
+    cluster("2.6.7", "target k8s { network-policies off }"),
+    "2.6.8",
+    "Every role will always",
+  ],
   ["k8s", cluster("2.5.20"), "2.5.27", "`mixcoord x2`"],
-  ["k8s", cluster("2.5.20", "mixcoord x2"), "2.5.27", "No role pauses"],
+  ["k8s", cluster("2.5.20", "mixcoord x2"), "2.5.27", "Every role will always"],
   ["k8s", cluster("2.4.20"), "2.4.24", "`rootcoord x2`, `datacoord x2` and `querycoord x2`"],
-  ["k8s", cluster("3.0.1", "storage woodpecker(4)"), "3.0.6", "No role pauses"],
+  ["k8s", cluster("3.0.1", "storage woodpecker(4)"), "3.0.6", "Every role will always"],
   ["k8s", cluster("2.6.22", "querynode { gpu 1 }"), "2.6.27", "`querynode x2`"],
-  ["k8s", cluster("2.6.22", "cdc"), "2.6.27", "No role pauses but cdc"],
+  ["k8s", cluster("2.6.22", "cdc"), "2.6.27", "Every role except cdc"],
   [
     "operator",
     cluster("2.6.22", "mixcoord x2; querynode x2 { gpu 1 }"),
     "2.6.27",
-    "No role pauses",
+    "Every role will always",
   ],
   ["helm", cluster("2.6.22"), "2.6.27", "`mixcoord x2`"],
-  ["helm", cluster("2.6.22", "mixcoord x2; storage kafka"), "2.6.27", "No role pauses"],
-  ["operator", cluster("2.6.22", "mixcoord x2; storage pulsar(3)"), "2.6.27", "No role pauses"],
+  ["helm", cluster("2.6.22", "mixcoord x2; storage kafka"), "2.6.27", "Every role will always"],
+  [
+    "operator",
+    cluster("2.6.22", "mixcoord x2; storage pulsar(3)"),
+    "2.6.27",
+    "Every role will always",
+  ],
 ])("%s has a plan for %s to %s", async (target, text, to, said) => {
   expect((await plan(text, to, target, "--rolling")).notes[0]).toContain(said);
   const usual = await plan(text, to, target);
@@ -86,13 +96,13 @@ test("the groups of a role are replaced together", async () => {
 test("the plan says if a backup cannot lead back to the old version", async () => {
   const notesFrom = async (version) =>
     (await plan(cluster(version), "2.6.27", "k8s", "--rolling")).steps[1].notes.join();
-  expect(await notesFrom("2.6.11")).toContain("only into 2.6.12 or newer");
-  expect(await notesFrom("2.6.12")).not.toContain("cannot restore");
+  expect(await notesFrom("2.6.11")).toContain("Milvus 2.6.12 or later");
+  expect(await notesFrom("2.6.12")).not.toContain("can only restore");
 });
 
 test.each([
-  ["", "The order is mixcoord,"],
-  ["log-files { claim logs }", "in no order. The operator orders only their main image"],
+  ["", "order: mixcoord,"],
+  ["log-files { claim logs }", "in no particular order"],
 ])("the operator's plan for Milvus 3.0 with `%s` says: %s", async (more, said) => {
   const { steps } = await plan(
     cluster("3.0.4", `mixcoord x2; ${more}`),
@@ -137,7 +147,7 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
 
   test("replace nothing after a backup that failed", () => {
     expect(shell(`SUCCEEDED= ${save}`, replace)).toMatch(
-      /The backup failed.\nerror: Make the backup first.\n$/,
+      /The backup failed.\nerror: run the backup step first.\n$/,
     );
   });
 
@@ -171,7 +181,7 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
     const kept = "grep -oh 'Milvus 2.6.2[27]' .milvus-2.6.22/*.yaml | uniq";
     for (let request = 1, output = ""; !output.includes("ENDED"); request += 1) {
       output = shell(save, `KILL_AT=${request} ${replace} && echo ENDED`, replace, save, kept);
-      expect(output).toMatch(/The upgrade has begun.*\nMilvus 2.6.22\n$/);
+      expect(output).toMatch(/the upgrade has already begun.*\nMilvus 2.6.22\n$/);
       expect(output).not.toContain("scale");
     }
   });
@@ -184,7 +194,7 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
       shell(save, replace, "echo CANCEL", `PODS='${pods}' ${cancel}`, running).split("CANCEL\n")[1];
     expect(cancelled(`${old} containerd://1\\n${now} \\n`)).toMatch(/apply.*\nMilvus 2.6.22\n$/s);
     expect(cancelled(`${old} containerd://1\\n${now} containerd://2\\n`)).toMatch(
-      /^The new Milvus has started.*\nMilvus 2.6.27\n$/,
+      /^Cannot cancel.*\nMilvus 2.6.27\n$/,
     );
   });
 
@@ -195,7 +205,9 @@ describe.each(["k8s", "helm", "operator"])("the commands for %s", async (target)
       `printf '\\nnightly-1\\n' | ${restore}`,
       "echo END; cat built a-new.mvs",
     ).split("END\n");
-    expect(said).toMatch(/Create Secret d as the top of a-new.*restored a\/nightly-1\n/s);
+    expect(said).toMatch(
+      /Create Secret d as described at the top of a-new.*restored a\/nightly-1\n/s,
+    );
     expect(said).not.toMatch(/namespace a\s/);
     const [words, ...program] = written.split("\n");
     const built = await milvusc(words.split(" "), {

@@ -116,12 +116,12 @@ function testTarget(server, target) {
     if (target !== "operator") kubectl("rollout", "restart", kind, workload);
 
     const { kept, steps } = await apply(nightly, "exceeded-rank");
-    const added = kept.flatMap((line) => /(\w+): added by hand/.exec(line)?.[1] ?? []).sort();
+    const added = kept.flatMap((line) => /(\w+) was added manually/.exec(line)?.[1] ?? []).sort();
     expect([added, steps]).toEqual([
       [...(target === "operator" ? [] : ["ADDED"]), "schedulerName"],
       [],
     ]);
-    expect(kept.join()).toContain(`HorizontalPodAutoscaler ${name}: is somebody else's`);
+    expect(kept.join()).toContain(`HorizontalPodAutoscaler ${name}: scales`);
 
     // The server fills its default in, and records the person as its owner.
     patch({ schedulerName: null });

@@ -78,7 +78,7 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
     expect([exit, after], errors).toEqual([1, before]);
     // `diff` does not know that the PVC of the logs cannot get another class, nor grow while it is not bound.
     const isForLogs = report.refusals.every(({ reason }) =>
-      /^the server rejects PersistentVolumeClaim \S+-logs:/.test(reason),
+      /^the API server rejects PersistentVolumeClaim \S+-logs:/.test(reason),
     );
     expect(pair.mayBeRefused || isForLogs, `a refusal that diff does not foresee\n${errors}`).toBe(
       true,
@@ -99,7 +99,7 @@ async function tryPair({ platform, cluster, checkout, pair, number }) {
 
   // The last release set no marks, so a Service with a name of the user's choice is only named.
   const doubtful = report.kept
-    .flatMap((line) => /^Service \S+(?=: .* somebody's copy$)/.exec(line) ?? [])
+    .flatMap((line) => /^Service \S+(?=: .* a copy that someone else made$)/.exec(line) ?? [])
     .filter((title) => isFromLastRelease && !after[title].isCopy);
   for (const title of doubtful) after[title].isCopy = true;
 
@@ -166,7 +166,7 @@ function expectAnnounced(before, after, report, errors) {
 
 /** Returns the commands with which `destroy` says that the data can be deleted. */
 export function findDataDeletions(output) {
-  return /^To delete the data for good.*\n((?: {2}.*\n)+)/m.exec(output)?.[1] ?? "";
+  return /^To delete the data permanently.*\n((?: {2}.*\n)+)/m.exec(output)?.[1] ?? "";
 }
 
 async function expectNothingToDestroy(cluster, checkout) {

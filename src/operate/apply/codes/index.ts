@@ -9,7 +9,7 @@ import { procedureRefusals } from "./procedures.ts";
 
 const groups = {
   data: dataRefusals,
-  "upgrades and moves": procedureRefusals,
+  "upgrades and migrations": procedureRefusals,
   "other owners and jobs": ownerRefusals,
   "avoidable outages": outageRefusals,
   prerequisites: prerequisiteRefusals,

@@ -9,11 +9,15 @@ export const outageRefusals = {
       "run `milvusc apply --allow unschedulable-pod`.",
   },
   "changed-store-secret": {
-    summary: "a store's Secret has changed since the store started, and the plan restarts pods",
-    why: "Pods read a Secret only when they start, so after the restart the store rejects the credentials of Milvus.",
+    summary:
+      "a data store's Secret changed after the data store started, and the plan restarts pods",
+    why:
+      "Pods only read a Secret at startup, so after the restart the data store will reject the " +
+      "credentials that Milvus sends.",
     help:
-      "Restore the old value, or restart the store and Milvus together with the commands that the refusal prints. " +
-      "If you know that the credentials are the same, run `milvusc apply --allow changed-store-secret`.",
+      "Restore the old value, or restart the data store and Milvus together with the commands in " +
+      "the error message. If you know that the credentials are the same, run `milvusc apply " +
+      "--allow changed-store-secret`.",
   },
   "stranded-replica": {
     summary: "there would be fewer query or streaming nodes than loaded in-memory replicas",

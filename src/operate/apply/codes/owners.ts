@@ -2,82 +2,89 @@
 
 export const ownerRefusals = {
   "locked-cluster": {
-    summary: "a running job holds the lock of the cluster",
-    why: "Two jobs at once could undo each other's steps.",
-    help: "Wait for it. If its computer is lost, run the command again with the printed TAKE_OVER.",
+    summary: "another running job has locked the cluster",
+    why: "Two jobs running at the same time could undo each other's changes.",
+    help:
+      "Wait for the other job to finish. If its machine is gone, run the command again with the " +
+      "TAKE_OVER variable from the error message.",
   },
   "unfinished-procedure": {
-    summary: "an upgrade, a move or a restore has stopped halfway",
-    why: "The stores may hold only a part of the data.",
-    help: "Finish that job with the printed command.",
+    summary: "an upgrade, migration or restore stopped before it finished",
+    why: "The data stores may contain only part of the data.",
+    help: "Finish that job with the command in the error message.",
   },
   "deleted-namespace": {
     summary: "the cluster's namespace is being deleted",
-    why: "Kubernetes creates nothing there any more, and deletes the PVCs and Secrets.",
-    help: "To keep the volumes, follow the help of `milvusc doctor` at once. Then wait until the namespace is gone.",
+    why: "Kubernetes won't create anything in that namespace, and will delete its PVCs and Secrets.",
+    help:
+      "To keep the volumes, run `milvusc doctor` right away and follow its advice. Then wait until " +
+      "the namespace is gone.",
   },
   "pending-release": {
-    summary: "another `helm` is changing the release",
-    why: "Helm allows one operation on a release at a time.",
-    help: "Wait for it. If it was killed, run the printed command.",
+    summary: "another `helm` command is changing the release",
+    why: "Helm only allows one operation on a release at a time.",
+    help: "Wait for that command to finish. If it was killed, run the command in the error message.",
   },
   "files-in-the-way": {
-    summary: "the build would overwrite a file that was edited, or that milvusc did not write",
-    why: "The content of that file would be lost.",
-    help: "Move your edit into the program. `milvusc build --force` then replaces the file.",
+    summary:
+      "the build would overwrite a file that was edited manually, or that milvusc didn't generate",
+    why: "The file's current contents would be lost.",
+    help: "Move your changes into the cluster file, then run `milvusc build --force` to replace the file.",
   },
   "gitops-owner": {
-    summary: "Argo CD or Flux installs this cluster",
-    why: "Its next sync would undo the change.",
-    help: "Run `milvusc build`, and commit the files.",
+    summary: "Argo CD or Flux manages this cluster",
+    why: "The next sync would revert the change.",
+    help: "Run `milvusc build` and commit the generated files.",
   },
   "parent-chart": {
-    summary: "Milvus is a part of your own chart",
-    why: "milvusc does not know the other values of that release.",
-    help: "Run `milvusc build`, and upgrade your chart with Helm.",
+    summary: "Milvus is installed as a dependency of your own Helm chart",
+    why: "milvusc doesn't know the other values of that release.",
+    help: "Run `milvusc build`, then upgrade your chart with Helm.",
   },
   "foreign-object": {
-    summary: "an object that is not of this cluster has one of its names",
+    summary: "an object that doesn't belong to this cluster has a name that the cluster needs",
     why: "That object would be overwritten or deleted.",
-    help: "Give the cluster its own namespace or another name. If nobody needs the object, delete it.",
+    help: "Give the cluster its own namespace or a different name. If nobody needs the object, delete it.",
   },
   "foreign-project": {
-    summary: "another cluster or application has the name of the Compose project",
-    why: "Its containers would be replaced, and this Milvus would start on its volumes.",
+    summary: "another cluster or application uses the same Compose project name",
+    why: "Its containers would be replaced, and this Milvus instance would start on its volumes.",
     help:
-      "Give this cluster another `project` in `target compose`. " +
-      'If it is the same cluster, `allow foreign-project "REASON"` lets `apply` take it over once.',
+      "Set a different `project` in `target compose`. If it really is the same cluster, add `allow " +
+      'foreign-project "REASON"` to take it over once.',
   },
   "foreign-release": {
-    summary: "the Helm release of this name has another chart",
-    why: "Helm would delete the objects of that chart.",
-    help: "Name another `release` in `target helm`. If that chart includes Milvus, write `parent`.",
+    summary: "a Helm release with this name already exists and uses a different chart",
+    why: "Helm would delete that chart's objects.",
+    help: "Set a different `release` in `target helm`. If that chart includes Milvus as a dependency, add `parent`.",
   },
   "other-installer": {
-    summary: "a Milvus of this name was installed with another target",
-    why: "The two installations would have different PVCs, and could share labels and Services.",
+    summary: "a Milvus cluster with this name was installed with a different target",
+    why: "The two installations would use different PVCs, and their labels and Services could conflict.",
     help:
-      "Use the target that installed it, or give this cluster another name or namespace. " +
-      "To change the target and keep the data, see `milvusc explain moving-data`.",
+      "Use the target that it was installed with, or give this cluster a different name or " +
+      "namespace. To change the target and keep the data, see `milvusc explain moving-data`.",
   },
   "other-project": {
-    summary: "the data belongs to another Compose project name",
-    why: "Volumes carry the project's name, so Milvus would start without its data.",
+    summary: "the data belongs to a Compose project with a different name",
+    why: "Volume names include the project name, so Milvus would start without its data.",
     help:
-      "Write the former name as `project` in `target compose`, or copy the data with `milvusc apply --move`. " +
-      "With `include`, set COMPOSE_PROJECT_NAME to that name in `.env`. " +
-      "A `name:` in the including file would also rename the volumes of every other checkout. " +
-      "If a move is unfinished, finish it first. " +
-      'To start empty, run `milvusc destroy` under the former name, and write `allow data-left-behind "REASON"`.',
+      "Set `project` in `target compose` to the previous name, or migrate the data with `milvusc apply " +
+      "--move`. If your Compose file uses `include`, set COMPOSE_PROJECT_NAME to the previous name in `.env`. " +
+      "(A `name:` in the including file would also rename the volumes of every other checkout.) If a " +
+      "migration is unfinished, finish it first. To start with no data, run `milvusc destroy` under the " +
+      'previous name, then add `allow data-left-behind "REASON"`.',
   },
   "network-in-use": {
-    summary: "a Docker network must be created anew, and has other containers",
-    why: "Docker does not remove a network that is in use.",
-    help: "Disconnect those containers with the printed commands, apply, and create them anew.",
+    summary: "a Docker network has to be recreated, but other containers are connected to it",
+    why: "Docker can't remove a network that is in use.",
+    help:
+      "Disconnect those containers with the commands in the error message, run `milvusc apply`, and " +
+      "then recreate them.",
   },
   "unusable-overlay": {
-    summary: "the patches of a Kustomize overlay cannot be kept",
-    why: "Applying the emitted files alone would undo those patches.",
-    help: "Correct the overlay, so that `kubectl kustomize` renders it with the new files.",
+    summary: "the patches in a Kustomize overlay can't be applied to the new files",
+    why: "Applying the generated files without the overlay would undo those patches.",
+    help: "Fix the overlay so that `kubectl kustomize` can render it with the new files.",
   },
 } as const;

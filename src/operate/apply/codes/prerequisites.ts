@@ -2,148 +2,156 @@
 
 export const prerequisiteRefusals = {
   "exceeded-rank": {
-    summary: "the plan reaches the rank of `--fail-on`",
-    why: "You have asked to make no change of this rank.",
+    summary: "the plan's impact reaches the level set with `--fail-on`",
+    why: "You asked milvusc not to make changes with this much impact.",
     help:
-      "Read the plan. To make its changes, run `milvusc apply` without `--fail-on`. A field that was added " +
-      "by hand stays, until you remove it or write it into the program.",
+      "Review the plan. To apply it anyway, run `milvusc apply` without `--fail-on`. A field that was added " +
+      "to the cluster manually will stay until you remove it or add it to the cluster file.",
   },
   "missing-secret": {
-    summary: "a Secret, a variable or a mounted file does not exist",
-    why: "The new containers could not start without it.",
-    help: "Create what the refusal names, and apply again.",
+    summary: "a required Secret, variable or mounted file doesn't exist",
+    why: "The new containers can't start without it.",
+    help: "Create the item named in the error message, then run `milvusc apply` again.",
   },
   "missing-secret-key": {
-    summary: "a Secret lacks a key that the program names",
-    why: "Kubernetes does not start a container whose key is missing.",
-    help: "Add the key, or name another one in the program.",
+    summary: "a Secret is missing a key that the cluster file uses",
+    why: "Kubernetes won't start a container that refers to a missing key.",
+    help: "Add the key to the Secret, or use a different key in the cluster file.",
   },
   "lost-secret": {
-    summary: "a generated secret is missing, and the cluster or its data already uses it",
-    why: "Milvus and your applications would not know a new value.",
-    help: "Restore `.env` or the Secret. To store new values instead, see `milvusc explain passwords`.",
+    summary: "a generated secret is missing, but the cluster or its data already uses it",
+    why: "A newly generated value wouldn't match the one that Milvus and your applications use.",
+    help: "Restore the `.env` file or the Secret. To set new values instead, see `milvusc explain passwords`.",
   },
   "conflicting-secret": {
     summary:
-      "the project's `.env` and the one beside the included file give a password different values",
-    why: "Compose uses the project's value, so an edit of the other would change nothing.",
-    help: "Keep the password only in the `.env` beside the including file.",
+      "a password has different values in the project's `.env` and in the `.env` next to the included file",
+    why: "Compose uses the project's value, so changing the other one would have no effect.",
+    help: "Keep the password only in the `.env` next to the including file.",
   },
   "tracked-secrets": {
-    summary: "Git tracks the file `.env`, into which `apply` would generate passwords",
-    why: "The next commit would publish them.",
+    summary: "`milvusc apply` would write generated passwords to a `.env` file that Git tracks",
+    why: "Your next commit would publish the passwords.",
     help:
-      "Take the file out of Git. The next pull deletes it in other checkouts. " +
-      "Or choose the passwords yourself, and export them in your shell.",
+      "Stop tracking the file in Git. The next pull will delete it in other checkouts. Or choose " +
+      "the passwords yourself and export them in your shell.",
   },
   "unusable-secret": {
     summary:
-      "a certificate has expired or does not match its key, or a password has a length that is rejected",
-    why: "The new containers would not start, or clients could not connect.",
-    help: "Correct the value that the refusal names, and apply again.",
+      "a certificate has expired or doesn't match its key, or a password is too short or too long",
+    why: "The new containers wouldn't start, or clients wouldn't be able to connect.",
+    help: "Fix the value named in the error message, then run `milvusc apply` again.",
   },
   "inaccessible-mount": {
-    summary: "Milvus' user may not read a mounted file, or may not write to a mounted folder",
-    why: "From 3.0 on, Milvus runs as user 999. It does not start without its TLS key.",
+    summary: "the user that Milvus runs as can't read a mounted file or write to a mounted folder",
+    why: "Milvus 3.0 and later run as user 999, and won't start if they can't read the TLS key.",
     help:
-      "Run the printed `chgrp` and `chmod`, or admit the user with `setfacl`. " +
-      "Do not mount what Milvus does not need. In an override file, give `:ro` to a folder that it only reads.",
+      "Run the `chgrp` and `chmod` commands in the error message, or give the user access with `setfacl`. " +
+      "Only mount what Milvus needs. In an override file, add `:ro` to folders that Milvus only reads.",
   },
   "unknown-root-password": {
-    summary: "`--set-root-password` does not know the present password of root",
-    why: "Milvus changes a password only for somebody who knows the present one.",
-    help: "Pass it with `--token-env NAME`, or reset it: see `milvusc explain passwords`.",
+    summary: "`--set-root-password` needs the current root password, and milvusc doesn't know it",
+    why: "Milvus requires the current password to set a new one.",
+    help:
+      "Pass the current password with `--token-env NAME`. To reset a lost password, see `milvusc " +
+      "explain passwords`.",
   },
   "invalid-passwords": {
-    summary: "the file of `passwords` is missing, or has other keys than the program names",
-    why: "The chart or the operator would use its public default passwords.",
-    help: "Write the keys that `passwords` names into the file, as nested YAML.",
+    summary: "the file named in `passwords` is missing, or its keys don't match the cluster file",
+    why: "The Helm chart or the operator would use its default passwords, which are publicly known.",
+    help: "Add the keys that the `passwords` statement lists to that file, as nested YAML.",
   },
   "missing-network": {
-    summary: "the Docker network of `join` does not exist",
-    why: "Compose does not create an external network.",
-    help: "Start the project that creates it, or correct the name.",
+    summary: "the Docker network named in `join` doesn't exist",
+    why: "Compose doesn't create external networks.",
+    help: "Start the project that creates the network, or fix the name.",
   },
   "missing-volume": {
-    summary: "a volume does not exist as the program describes it",
-    why: "Compose does not create an external volume, and does not change the device of any volume.",
-    help: "Create the volume, or correct the name. For another device, use another `key`.",
+    summary: "a volume is missing, or doesn't match its definition in the cluster file",
+    why: "Compose doesn't create external volumes, and can't change the device of an existing volume.",
+    help: "Create the volume, or fix the name. To use a different device, use a different `key`.",
   },
   "missing-crd": {
-    summary: "Kubernetes has no CRD for an emitted object",
-    why: "The run would stop at that object, with a part of the change made.",
-    help: "Install the CRD, or remove the statement that asks for the object.",
+    summary: "a generated object needs a CRD that isn't installed",
+    why: "The apply would fail at that object and leave the change partly applied.",
+    help: "Install the CRD, or remove the statement that generates the object.",
   },
   "missing-chart": {
-    summary: "the chart's file is not available",
-    why: "Helm plans and installs from that file.",
-    help: "Get the chart as the refusal says. See also `milvusc explain helm`.",
+    summary: "the Helm chart archive isn't available",
+    why: "Helm needs that file to plan and install the release.",
+    help: "Get the chart as the error message describes. See also `milvusc explain helm`.",
   },
   "missing-right": {
-    summary: "your Kubernetes account lacks a right that a step needs",
-    why: "The run would stop at that step, with a part of the change made.",
-    help: "Ask an administrator for the rights that the refusal lists.",
+    summary: "your Kubernetes account is missing a permission that a step needs",
+    why: "The apply would fail at that step and leave the change partly applied.",
+    help: "Ask an administrator for the permissions listed in the error message.",
   },
   "unexpandable-claim": {
-    summary: "a PVC must grow, but its storage class cannot expand it",
-    why: "The disk would keep its size, whatever the program says.",
-    help: "Ask for `allowVolumeExpansion: true` in the class, or copy the data with `milvusc apply --move`.",
+    summary: "a PVC needs to grow, but its storage class doesn't allow expansion",
+    why: "The disk would keep its current size, regardless of the cluster file.",
+    help:
+      "Ask an administrator to set `allowVolumeExpansion: true` on the storage class, or migrate the " +
+      "data with `milvusc apply --move`.",
   },
   "unpullable-image": {
-    summary: "a new image cannot be pulled",
-    why: "The old container would stop, and the new one would not start.",
+    summary: "a new image can't be pulled",
+    why: "The old container would stop, and the new one wouldn't start.",
     help:
-      "Correct the version or `image`. For a private registry, log in, or add a `pull-secret`. " +
-      "Without a registry, load the image.",
+      "Fix the version or `image`. For a private registry, log in or add a `pull-secret`. If there " +
+      "is no registry, load the image manually.",
   },
   "occupied-host-port": {
-    summary: "another container or program uses a host port",
-    why: "The container that publishes this port would not start.",
-    help: "Free the port, or choose another one with `expose`.",
+    summary: "another container or process is using a host port",
+    why: "The container that publishes this port wouldn't start.",
+    help: "Free the port, or choose a different one with `expose`.",
   },
   "occupied-container-name": {
-    summary: "another container has the name that `container-name` gives",
-    why: "Docker would refuse the new container, after Compose has removed the old one.",
-    help: "Choose another name, or rename the other container.",
+    summary: "another container already has the name set with `container-name`",
+    why: "Compose would remove the old container, and then Docker would refuse to create the new one.",
+    help: "Choose a different name, or rename the other container.",
   },
   "too-few-processors": {
-    summary: "a CPU limit is above the engine's number of processors",
+    summary: "a CPU limit is higher than the number of CPUs available to Docker or Podman",
     why: "Docker refuses to create such a container.",
-    help: "Lower `cpu`, or give the engine more processors.",
+    help: "Lower `cpu`, or give Docker or Podman more CPUs.",
   },
   "unsupported-quick-start": {
-    summary: "the program has `quick-start on`, and the engine is Podman or a Docker before 25",
-    why: 'Compose before 5.1 fails with "can\'t set healthcheck.start_interval" on such an engine.',
+    summary:
+      "the cluster file has `quick-start on`, which doesn't work with Podman or with Docker before version 25",
+    why: 'Compose versions before 5.1 would fail with "can\'t set healthcheck.start_interval".',
     help: "Remove `quick-start on`, or update Docker.",
   },
   "exceeded-quota": {
-    summary: "the cluster needs more than a ResourceQuota of the namespace allows",
-    why: "Kubernetes would accept the workloads, but create no pods or PVCs for them.",
-    help: "Raise the quota, or ask for less in the program.",
+    summary: "the cluster needs more resources than a ResourceQuota in the namespace allows",
+    why: "Kubernetes would accept the workloads, but wouldn't create their pods or PVCs.",
+    help: "Raise the quota, or request less in the cluster file.",
   },
   "refused-pod": {
-    summary: "an admission policy, such as Pod Security, denies a new pod",
-    why: "Kubernetes would accept the workload, and could stop an old pod that it cannot replace.",
-    help: "Change the program as the quoted policy asks, or ask an administrator for an exception.",
+    summary: "an admission policy, such as Pod Security, rejects a new pod",
+    why: "Kubernetes would accept the workload, and might stop an old pod that it then can't replace.",
+    help: "Change the cluster file to satisfy the policy, or ask an administrator for an exception.",
   },
   "rejected-object": {
-    summary: "the API server rejects an object in a dry run, for example for a taken node port",
-    why: "The real request would fail too, with a part of the change made.",
-    help: "Change the program as the server's message says.",
+    summary:
+      "the API server rejects an object in a dry run, for example because a node port is taken",
+    why: "The real request would fail too, and leave the change partly applied.",
+    help: "Change the cluster file to fix the problem that the API server reports.",
   },
   "rejected-release": {
     summary: "Helm's dry run of the release fails",
     why: "The real upgrade would fail too.",
-    help: "Correct the value that Helm's message names.",
+    help: "Fix the value named in Helm's error message.",
   },
   "docker-snap": {
-    summary: "Docker is installed as Ubuntu's snap",
-    why: "The snap starts no container that has `no-new-privileges`.",
-    help: "Write the printed override file. To keep that protection, install Docker from a package.",
+    summary: "Docker is installed as an Ubuntu snap",
+    why: "The snap can't start containers that use `no-new-privileges`.",
+    help:
+      "Create the override file shown in the error message. To keep that protection, install Docker " +
+      "from a regular package instead.",
   },
   "remote-mount": {
-    summary: "the host of a remote engine lacks a mounted file",
-    why: "Docker looks for the file on the engine's host, and not on yours.",
+    summary: "a mounted file doesn't exist on the remote host where Docker or Podman runs",
+    why: "Docker looks for mounted files on its own host, not on your machine.",
     help: "Run `milvusc apply` on that host, or copy the file to the same path there.",
   },
 } as const;

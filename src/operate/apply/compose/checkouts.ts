@@ -26,12 +26,13 @@ import { boundFolderOf } from "./volumes.ts";
 const notice = defineNotices({
   "other-checkout": {
     effect: "none",
-    text: message`The project was started from ${"folder"}. This checkout takes it over.`,
+    text: message`This Compose project was started from ${"folder"}. From now on, it will be managed from this
+      checkout.`,
   },
   "mounts-of-other-checkout": {
     effect: "none",
-    text: message`The containers of ${"services"} mount ${"sources"} of another checkout.\nThey cannot start
-      once that checkout is gone, so they are replaced.${"advice"}`,
+    text: message`The containers of ${"services"} mount ${"sources"} from another checkout.\nThey couldn't start if
+      that checkout were deleted, so they will be recreated.${"advice"}`,
   },
 });
 
@@ -85,10 +86,13 @@ export function refuseOtherProject(
   return [
     {
       code: "foreign-project",
-      reason: `the project ${name} was started from ${labelOf(foreign.raw, "project.config_files")}`,
+      reason:
+        `a Compose project named "${name}" already exists, and was started from ` +
+        `${labelOf(foreign.raw, "project.config_files")}`,
       remedy: [
-        "If that is another cluster, give this one another `project` in `target compose`.",
-        "If it is this one, apply it there. After `milvusc import`, follow the steps that it has printed.",
+        "If that's a different cluster, set another `project` in this cluster's `target compose` block.",
+        "If it's the same cluster, run `milvusc apply` from there. If you used `milvusc import`, " +
+          "follow the steps that it printed.",
       ],
     },
   ];
@@ -111,8 +115,12 @@ export function refuseUnfinishedRename(
   return [
     {
       code: "other-project",
-      reason: `the move from the project ${job["milvusc.unfinished"]} is unfinished, so its copy may lack rows`,
-      remedy: [`To finish it, run this in the checkout where it began: ${job["milvusc.finish"]}`],
+      reason:
+        `the migration from project "${job["milvusc.unfinished"]}" hasn't finished, so the copied ` +
+        "data may be missing rows",
+      remedy: [
+        `To finish it, run this in the checkout where it was started: ${job["milvusc.finish"]}`,
+      ],
     },
   ];
 }
@@ -149,8 +157,8 @@ export function refuseDataInUse(
       .map(
         ({ name }): Refusal => ({
           code: "data-in-use",
-          reason: `the container ${name}, which is not of the project ${project.name}, has its data in ${source}`,
-          remedy: ["Give this cluster its own `data` in `target compose`."],
+          reason: `${source} is already used by container "${name}", which isn't part of project "${project.name}"`,
+          remedy: ["Give this cluster its own location with `data` in `target compose`."],
         }),
       ),
   );
@@ -197,11 +205,12 @@ export function describeTakeOver(
   const advice: string[] = [];
   if (project.built.files.some(({ path }) => path === checkFileName))
     advice.push(
-      "\nSo that a new checkout restarts nothing, change `data-check-script file` to `extends`.",
+      "\nTo avoid restarts when you switch checkouts, change `data-check-script file` to `extends`.",
     );
   if (mounts.some(({ isScript }) => !isScript))
     advice.push(
-      "\nKeep mounted files outside the checkout, with an absolute path, or always use the same folder.",
+      "\nTo avoid this, keep mounted files outside the checkout and use absolute paths, or always " +
+        "apply from the same folder.",
     );
   return [
     ...notes,

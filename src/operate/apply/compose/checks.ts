@@ -26,26 +26,27 @@ import { refuseRivals } from "./renames.ts";
 const notice = defineNotices({
   "short-image-names": {
     effect: "none",
-    text: message`Podman may not know the registry of ${"images"}. ${"remedy"}`,
+    text: message`Podman may not know which registry to use for ${"images"}. ${"remedy"}`,
   },
   "remote-mounts": {
     effect: "none",
-    text: message`The engine runs on another host or in a virtual machine, and may not see ${"paths"}. ${"advice"}`,
+    text: message`Docker or Podman runs on another host or in a virtual machine, so it may not be able to mount
+      ${"paths"}. ${"advice"}`,
   },
   "untried-pull": {
     effect: "none",
     text: message`whether ${"images"} can be pulled`,
-    why: message`that is tried before the first step`,
+    why: message`milvusc will try that before it changes anything`,
   },
   "included-paths": {
     effect: "none",
-    text: message`podman-compose looks for ${"paths"} from the folder of the including file, and not from
-      \`out\`. Unless Milvus' data is there, write absolute paths into the program.`,
+    text: message`podman-compose resolves ${"paths"} relative to the including file, not to the \`out\` folder.
+      Unless your Milvus data is already there, use absolute paths in the cluster file.`,
   },
   "limit-above-engine-memory": {
     effect: "none",
-    text: message`${"name"} may use ${"limit"} of memory, and the engine has ${"available"}. It starts, but may
-      be killed under load.`,
+    text: message`${"name"} has a memory limit of ${"limit"}, but the container host only has ${"available"}. It
+      will start, but may be killed under load.`,
   },
 });
 
@@ -55,13 +56,13 @@ export interface HostPort {
   readonly address: string | undefined;
 }
 
-export const portRemedy = "Choose a free port with `expose`.";
+export const portRemedy = "Choose a free port with `expose` in the cluster file.";
 
 /** Returns the next step for mounted files that the engine's host may lack. */
 export function adviseOnMounts(mounted: readonly string[]): string {
   return mounted.some((path) => path.endsWith(checkFileName))
-    ? "Remove `data-check-script file` from the program."
-    : "Copy these files to the engine's host, and write their absolute paths.";
+    ? "Remove `data-check-script file` from the cluster file."
+    : "Copy these files to the host where the containers run, and use their absolute paths in the cluster file.";
 }
 
 /** Returns the services for which the steps create or start a container. */
@@ -176,12 +177,10 @@ function refuseTakenPorts(
     const holder = others.find((container) => publishes(container, wanted));
     if (holder === undefined && !programs.some((listener) => overlaps(listener, wanted))) return [];
 
-    const user = holder
-      ? `the container ${holder.name} publishes it`
-      : "a program on this host listens on it";
+    const user = holder ? `container "${holder.name}"` : "another process on this host";
     return {
       code: "occupied-host-port",
-      reason: `host port ${wanted.port} is in use: ${user}`,
+      reason: `host port ${wanted.port} is already in use by ${user}`,
       remedy: [portRemedy],
     };
   });
@@ -212,13 +211,13 @@ async function refuseMissingObjects(
   const refusals = [
     ...networks.map((name) => ({
       code: "missing-network" as const,
-      reason: `the network ${name} does not exist`,
-      remedy: ["`join` does not create a network. Start the project that does."],
+      reason: `network "${name}" doesn't exist`,
+      remedy: ["`join` only connects to an existing network. Start the project that creates it."],
     })),
     ...volumes.map((name) => ({
       code: "missing-volume" as const,
-      reason: `the volume ${name} does not exist`,
-      remedy: ["Write the name of an existing volume after `external` in `data`."],
+      reason: `external volume "${name}" doesn't exist`,
+      remedy: ["In the `data` statement, put the name of an existing volume after `external`."],
     })),
   ];
   return uniqueBy(refusals, ({ reason }) => reason);
@@ -233,8 +232,8 @@ function refuseProcessors(
     .filter(({ limits }) => most && Number(limits.cpu?.text) > most)
     .map(({ name, limits }) => ({
       code: "too-few-processors",
-      reason: `${name} has a limit of ${limits.cpu?.text} CPUs, and the engine has ${most}`,
-      remedy: [`Write a limit of at most \`cpu ..${most}\`.`],
+      reason: `service "${name}" has a limit of ${limits.cpu?.text} CPUs, but the container host only has ${most}`,
+      remedy: [`Lower the limit to \`cpu ..${most}\` or less.`],
     }));
 }
 
@@ -271,9 +270,11 @@ function refuseSnap(project: Project, comparison: Comparison): readonly Refusal[
   return [
     {
       code: "docker-snap",
-      reason: "Docker is installed as a snap, which starts no container that has no-new-privileges",
+      reason:
+        "Docker is installed as a snap, which can't start containers that use no-new-privileges",
       remedy: [
-        `To run without that protection, write into ${project.paths.join(project.folder, "compose.override.yaml")}:`,
+        "To run without that protection, add this to " +
+          `${project.paths.join(project.folder, "compose.override.yaml")}:`,
         "  services:",
         ...overrides,
       ],

@@ -34,7 +34,8 @@ import { boundFolderOf } from "./volumes.ts";
 const notice = defineNotices({
   "dependent-service": {
     effect: "none",
-    text: message`${"service"} depends on Milvus, and stays. Its next \`up\` starts Milvus again.`,
+    text: message`service "${"service"}" depends on Milvus and won't be removed. The next time you start it with
+      \`up\`, Compose will start Milvus too.`,
   },
 });
 
@@ -82,8 +83,8 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
       ...networks.removed.map((network) => `Network ${network.name}`),
     ],
     kept: [
-      ...volumes.map((volume) => `Volume ${volume}: holds data`),
-      ...folders.map((folder) => `Folder ${folder}: holds data`),
+      ...volumes.map((volume) => `Volume ${volume}: contains data`),
+      ...folders.map((folder) => `Folder ${folder}: contains data`),
       ...sortLeftovers(doubtful, { prunes: true, mode: undefined, withoutDisk: [] }).kept,
       ...networks.kept,
     ],
@@ -95,7 +96,12 @@ export async function planDestruction(project: Project, recorded: OwnData): Prom
     dataDeletions: [
       ...(volumes.length > 0 ? [commandStep([engine.program, "volume", "rm", ...volumes])] : []),
       ...(folders.length > 0
-        ? [{ ...commandStep(["sudo", "rm", "-rf", ...folders]), comment: "on the engine's host" }]
+        ? [
+            {
+              ...commandStep(["sudo", "rm", "-rf", ...folders]),
+              comment: "on the host where the containers run",
+            },
+          ]
         : []),
     ],
   };
@@ -111,8 +117,12 @@ function refuseDataLoss(
   return [
     {
       code: "unkept-data",
-      reason: `data would go with the containers of ${listed(services)}, because it is on no volume`,
-      remedy: ["To keep the data, move it to a disk first: see `milvusc explain moving-data`."],
+      reason:
+        `removing the containers of ${listed(services)} would delete their data, because it isn't ` +
+        "stored on a volume",
+      remedy: [
+        "To keep the data, migrate it to a volume first. See `milvusc explain moving-data`.",
+      ],
     },
   ];
 }

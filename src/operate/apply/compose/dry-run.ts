@@ -15,13 +15,13 @@ import type { Invocation } from "./wanted.ts";
 const notice = defineNotices({
   "no-dry-run": {
     effect: "none",
-    text: message`what \`up\` will change`,
-    why: message`${"why"}, so the step runs`,
+    text: message`what \`compose up\` will change`,
+    why: message`${"why"}, so that step will run anyway`,
   },
   "unfinished-dry-run": {
     effect: "none",
-    text: message`whether \`up\` changes more than is listed`,
-    why: message`Compose could not finish its dry run, so the step runs`,
+    text: message`whether \`compose up\` will change more than is listed here`,
+    why: message`Compose couldn't finish its dry run, so that step will run anyway`,
   },
 });
 
@@ -58,7 +58,7 @@ export async function askCompose(
   const unknown = { restarted: [], removedNetworks: [], isIdle: false };
   if (invocation === undefined) {
     const why = project.hasDockerCompose
-      ? `${project.built.view.includer} does not include ${project.main.path} directly`
+      ? `${project.built.view.includer} doesn't include ${project.main.path} directly`
       : "podman-compose has no dry run";
     return {
       ...unknown,

@@ -25,13 +25,16 @@ import type { Project } from "./project.ts";
 const notice = defineNotices({
   "remote-file-access": {
     effect: "none",
-    text: message`whether user ${"user"} may open the mounted files`,
-    why: message`the engine does not share this host's users`,
+    text: message`whether user ${"user"} can open the mounted files`,
+    why: message`the containers don't share this host's users`,
   },
-  "file-acl": { effect: "none", text: message`whether the ACL of ${"path"} admits user ${"user"}` },
+  "file-acl": {
+    effect: "none",
+    text: message`whether the ACL on ${"path"} gives user ${"user"} access`,
+  },
   "denied-file": {
     effect: "none",
-    text: message`${"denial"}. If Milvus needs that, run: ${"command"}`,
+    text: message`${"denial"}. If Milvus needs that access, run: ${"command"}`,
   },
 });
 
@@ -86,7 +89,7 @@ export async function checkFileAccess(
       code: "inaccessible-mount",
       reason: describeDenial(denial),
       remedy: [
-        "Open it to the group of that user, and run this command again:",
+        "Give that user's group access, then run this command again:",
         `  ${writeRemedy(denial, host)}`,
       ],
     })),
@@ -204,7 +207,7 @@ function breaksMilvus(
 }
 
 function describeDenial({ user, verb, closedPath }: Denial): string {
-  return `Milvus will run as user ${user}, who may not ${verb} ${closedPath}`;
+  return `Milvus will run as user ${user}, which doesn't have permission to ${verb} ${closedPath}`;
 }
 
 function writeRemedy({ path, group, verb }: Denial, host: Host): string {

@@ -8,7 +8,7 @@ import type { Refusal } from "../installer.ts";
 
 /** Podman asks for the registry of a short name, and fails without a terminal (containers/podman#11530). */
 export const shortNameRemedy =
-  'Write `registry "docker.io" "docker.io"` into the cluster: see `milvusc explain podman`.';
+  'Add `registry "docker.io" "docker.io"` to the cluster file. See `milvusc explain podman`.';
 
 /** Returns whether the name of an image lacks its registry. */
 export function isShortName(image: string): boolean {
@@ -29,14 +29,14 @@ export function refuseImage(image: string, { details, message }: Failure): Refus
   const errors = details.filter((line) => /error|denied|invalid/i.test(line));
   const cause = errors.at(-1) ?? details.at(-1) ?? message;
   const usualRemedy = /manifest unknown|not found/i.test(cause)
-    ? "Correct the version or `image`."
-    : "Check the name, and that the engine reaches the registry and is logged in.";
+    ? "Fix the version or the `image` in the cluster file."
+    : "Check the image name, and check that Docker or Podman can reach the registry and is logged in.";
   const remedy = details.some((line) => line.includes("short-name"))
     ? shortNameRemedy
     : usualRemedy;
   return {
     code: "unpullable-image",
-    reason: `the image ${image} cannot be pulled`,
+    reason: `couldn't pull image ${image}`,
     remedy: [cause, remedy],
   };
 }

@@ -192,7 +192,7 @@ function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
   return [
     {
       code: "missing-secret",
-      reason: "a secret or a file is missing",
+      reason: "a required secret or file is missing",
       remedy: steps,
     },
   ];

@@ -84,9 +84,9 @@ export function sortLeftovers(
 ): Leftovers {
   const { prunes, mode, withoutDisk, predecessors = [] } = circumstances;
   const explainStay = (container: EngineContainer): string | undefined => {
-    if (!isProvablyOurs(container)) return "nothing proves that milvusc made it";
-    if (withoutDisk.includes(container.service)) return "holds data, and has no volume";
-    return prunes || predecessors.includes(container) ? undefined : "--no-prune";
+    if (!isProvablyOurs(container)) return "milvusc can't confirm that it created this container";
+    if (withoutDisk.includes(container.service)) return "contains data that isn't on a volume";
+    return prunes || predecessors.includes(container) ? undefined : "you passed --no-prune";
   };
   const isRole = (container: EngineContainer): boolean => identityOf(container).role === "milvus";
   const isSuperseded = (container: EngineContainer): boolean =>
@@ -128,7 +128,7 @@ export function findHalfMade(containers: readonly EngineContainer[]): readonly E
 
 /** Returns a container as a plan lists it. */
 export function describeContainer({ name, service }: EngineContainer): string {
-  return `Container ${name} of ${service}`;
+  return `Container ${name} (service "${service}")`;
 }
 
 /** Returns the services that keep data of Milvus in their containers, as after `disk off`. */

@@ -80,13 +80,15 @@ export class ProjectLock implements Lock {
     const [used] = await readImages(containers, (references) => engine.images(references));
     const image = used?.Id ?? missing[0];
     if (image === undefined)
-      throw new Failure("the files name no image for the container of the lock");
+      throw new Failure(
+        "milvusc needs an image to create its lock container, but the Compose files don't list any",
+      );
     return image;
   }
 
   async check(): Promise<void> {
     if (this.#isOwn((await this.#read()).lock)) return;
-    throw new Failure(`this run has lost the lock of ${this.#project}`);
+    throw new Failure(`this run no longer holds the lock on project "${this.#project}"`);
   }
 
   async release(): Promise<void> {

@@ -102,9 +102,9 @@ export function sortLeftoverNetworks(
 
   const explainStay = (network: Network): string | undefined => {
     const [user] = findOtherUsers(network, inventory, ours);
-    if (user !== undefined) return `${user.name} is on it`;
-    if (!isOurs(network)) return "nothing proves that milvusc made it";
-    return prunes ? undefined : "--no-prune";
+    if (user !== undefined) return `container "${user.name}" is connected to it`;
+    if (!isOurs(network)) return "milvusc can't confirm that it created this network";
+    return prunes ? undefined : "you passed --no-prune";
   };
   const isOurs = (network: Network): boolean =>
     hasEmittedName(network) || ours.some((container) => isAttached(container, network));

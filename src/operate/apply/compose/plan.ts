@@ -49,8 +49,8 @@ export function planProject(project: Project, comparison: Comparison): Installed
     before: running && [running.file],
     ...(wanted.merged && { after: [wanted.merged] }),
     changes: findStopped(comparison).map((name) => ({
-      ...objectChange(name, "is started"),
-      why: "It does not run at present.",
+      ...objectChange(name, "will be started"),
+      why: "It isn't running at the moment.",
     })),
     fields:
       running === undefined || steps.length === 0
@@ -149,9 +149,9 @@ function describeServices(
 
     const lines = describeDifferences(before, service, fieldsOf(emitted[name]));
     if (replaced.includes(name))
-      return lines.length > 0 ? lines : objectEffect(name, "gets a new container");
+      return lines.length > 0 ? lines : objectEffect(name, "container will be recreated");
     return forecast?.restarted.includes(name)
-      ? [...lines, objectEffect(name, "may restart with what it depends on")]
+      ? [...lines, objectEffect(name, "may restart along with its dependencies")]
       : lines;
   });
 }
@@ -171,7 +171,7 @@ function describeNetworks({
     const lines = changedFields({ internal: false, ...before }, { internal: false, ...after });
     return lines.length > 0
       ? inObject(`Network ${name}`, lines)
-      : objectEffect(`Network ${name}`, "created anew");
+      : objectEffect(`Network ${name}`, "will be recreated");
   });
   return [...added.map((name) => objectEffect(`Network ${name}`, "created", "+")), ...changed];
 }
@@ -199,9 +199,12 @@ function refuseStrangers(project: Project, { strangers }: Comparison): readonly 
   return [
     {
       code: "second-milvus",
-      reason: `the project has a Milvus that is not in its files (${listed(strangers.map(({ name }) => name))})`,
+      reason:
+        "the Compose project has a Milvus container that isn't in its Compose files " +
+        `(${listed(strangers.map(({ name }) => name))})`,
       remedy: [
-        "Two of them on the same stores damage the data. If the program replaces it, stop it first:",
+        "Two Milvus instances that use the same data stores will corrupt the data. If this cluster " +
+          "replaces that container, stop it first:",
         printCommand(project, "stop", strangers),
       ],
     },
@@ -221,9 +224,9 @@ function refuseSharedNetworks(
     const names = listed(users.map(({ name }) => name));
     return {
       code: "network-in-use",
-      reason: `the network ${network.name} must be created anew, and other containers are on it (${names})`,
+      reason: `network "${network.name}" has to be recreated, but other containers are connected to it (${names})`,
       remedy: [
-        "Disconnect them now, and create them anew after `milvusc apply`:",
+        "Disconnect them with these commands, run `milvusc apply`, and then recreate them:",
         ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),
       ],
     };

@@ -85,7 +85,7 @@ export class Watch {
         return [{ component: name, reason: "is starting" }];
       const needed = waitsFor.map(({ workload }) => workload);
       return awaited.length > 0
-        ? [{ component: name, reason: `starts after ${listed(needed)}` }]
+        ? [{ component: name, reason: `will start after ${listed(needed)}` }]
         : [];
     });
     return {
@@ -121,14 +121,16 @@ export class Watch {
     if (isWell(container) || isBlocked) this.#failures.delete(raw.Id);
     if (isWell(container)) return undefined;
     if (restarts === 0 && state === "running")
-      return health === "unhealthy" ? { reason: "fails its health check", readLog } : undefined;
+      return health === "unhealthy"
+        ? { reason: "is failing its health check", readLog }
+        : undefined;
 
     const failure = this.#failures.get(raw.Id) ?? { since: now, restarts };
     this.#failures.set(raw.Id, failure);
     const isPermanent =
       now - failure.since >= crashLoop.seconds && restarts - failure.restarts >= crashLoop.restarts;
     return {
-      reason: this.#ends.get(raw.Id) ?? "has crashed, and is starting again",
+      reason: this.#ends.get(raw.Id) ?? "crashed and is restarting",
       readLog,
       isFirstCrash: restarts <= 1 && health !== "unhealthy",
       isPermanent,
@@ -137,9 +139,9 @@ export class Watch {
 }
 
 function describeEnd({ exitCode, wasOutOfMemory, memoryLimit }: EngineContainer): string {
-  const limit = memoryLimit === undefined ? "" : `, with a limit of ${formatBytes(memoryLimit)}`;
+  const limit = memoryLimit === undefined ? "" : ` (memory limit: ${formatBytes(memoryLimit)})`;
   if (wasOutOfMemory) return `ran out of memory${limit}`;
   return exitCode === killedCode
-    ? `was killed, probably for lack of memory${limit}`
+    ? `was killed, probably because it ran out of memory${limit}`
     : `exited with code ${exitCode}`;
 }

@@ -9,14 +9,14 @@ import type { Project } from "./project.ts";
 const notice = defineNotices({
   "slow-start": {
     effect: "none",
-    text: message`${"reason"}, so a start can take a minute longer. ${"remedy"}`,
+    text: message`${"reason"}, so startup can take a minute longer. ${"remedy"}`,
   },
 });
 
 /** Older releases reject `start_interval` for an engine that lacks it (docker/compose pkg/compose/convert.go). */
 const firstTolerantCompose = "5.1.0";
 
-const remedy = "Remove `quick-start on` from the program.";
+const remedy = "Remove `quick-start on` from the cluster file.";
 
 /** Returns a refusal if Compose would fail to create the containers. */
 export async function refuseQuickStart(project: Project): Promise<readonly Refusal[]> {
@@ -44,5 +44,8 @@ function describeMismatch({ built, info }: Project): string | undefined {
 
   // On Podman's socket, `docker info` has Podman's version.
   const engine = isBefore(version, "10.0.0") ? "Podman" : "Docker";
-  return `\`quick-start on\` needs Docker ${minimumVersions.quickStartDocker}, and the engine is ${engine} ${version}`;
+  return (
+    `\`quick-start on\` needs Docker ${minimumVersions.quickStartDocker} or later, but you're using ` +
+    `${engine} ${version}`
+  );
 }

@@ -88,8 +88,13 @@ export function refuseRivals(
     return [
       {
         code: "data-in-use",
-        reason: `the container ${writer.name} runs on the disk of a store, and is not part of the program`,
-        remedy: ["If the program replaces it, stop it first:", `  ${tool} stop ${writer.name}`],
+        reason:
+          `container "${writer.name}" is using a disk that one of the data stores needs, and it ` +
+          "isn't in the cluster file",
+        remedy: [
+          "If this cluster replaces that container, stop it first:",
+          `  ${tool} stop ${writer.name}`,
+        ],
       },
     ];
 
@@ -101,9 +106,9 @@ export function refuseRivals(
     .filter((container) => services.some((service) => isInTheWay(container, service)))
     .map(({ name }) => ({
       code: "occupied-container-name",
-      reason: `another container has the name ${name}`,
+      reason: `the container name "${name}" is already taken`,
       remedy: [
-        "Choose another `container-name`, or rename that container:",
+        "Choose a different `container-name`, or rename the existing container:",
         `  ${tool} rename ${name} ${name}-old`,
       ],
     }));

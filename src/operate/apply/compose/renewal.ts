@@ -16,8 +16,8 @@ import { type EngineContainer, nameServices, type Project } from "./project.ts";
 const notice = defineNotices({
   "served-certificate": {
     effect: "none",
-    text: message`the certificate that ${"service"} serves`,
-    why: message`no TLS handshake`,
+    text: message`which certificate ${"service"} is serving`,
+    why: message`couldn't complete a TLS handshake`,
   },
 });
 
@@ -47,8 +47,8 @@ export async function withRenewal(
     ...outdated.map(({ name }) => name),
   ]);
   const changes = nameServices(outdated).map((service) => ({
-    ...objectChange(service, "certificate renewed", "outage"),
-    why: "Milvus reads its certificate only at its start. Requests fail until it has restarted.",
+    ...objectChange(service, "will restart to load its renewed certificate", "outage"),
+    why: "Milvus only reads its certificate at startup. Requests will fail until it has restarted.",
   }));
   return {
     ...installed,
@@ -79,10 +79,11 @@ async function compare(
   if (served === undefined)
     return { unchecked: notice("served-certificate", { service: server.service }) };
 
-  const kept = `Milvus keeps the certificate that it serves, because ${file.title}`;
-  if (!isNewer(stored, served)) return isNewer(served, stored) ? { note: `${kept} is older.` } : {};
+  const kept = `Milvus will keep its current certificate, because ${file.title}`;
+  if (!isNewer(stored, served))
+    return isNewer(served, stored) ? { note: `${kept} contains an older one.` } : {};
   if (stored.validFrom > engine.tools.environment.machine.now())
-    return { note: `${kept} is not valid before ${formatTime(stored.validFrom)}.` };
+    return { note: `${kept} isn't valid until ${formatTime(stored.validFrom)}.` };
   return { isRenewed: true };
 }
 

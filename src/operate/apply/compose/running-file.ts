@@ -37,7 +37,8 @@ export function writeRunningFile(
 ): Fields {
   const { files, name } = project;
   const running = runningView({ containers: [...containers], files }, view, givenOf(files, name));
-  if (running === undefined) throw new Failure(`the containers of ${name} cannot be read`);
+  if (running === undefined)
+    throw new Failure(`couldn't read the configuration of the containers in project "${name}"`);
 
   const document = fieldsOf(running.root.value);
   const services = { ...readServices(document) };

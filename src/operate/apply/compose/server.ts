@@ -10,7 +10,7 @@ import type { Project } from "./project.ts";
 const notice = defineNotices({
   "missing-podman-socket": {
     effect: "none",
-    text: message`Docker Compose needs Podman's socket, and ${"socket"} does not exist. Run \`${"systemctl"}
+    text: message`Docker Compose needs the Podman socket, but ${"socket"} doesn't exist. Run \`${"systemctl"}
       enable --now podman.socket\`.`,
   },
 });
@@ -42,6 +42,7 @@ export function adviseOnCron(project: Project, host: Host): readonly string[] {
   const tool = variables + toolText(engine.program, context);
   const lines = printCronLines(built.resolved.deployment, shellWord(paths.resolve(folder)), tool);
   return lines.map(
-    (line) => `For this engine, the line of the backup for \`crontab -e\` is:\n  ${line}`,
+    (line) =>
+      `To schedule backups with this Docker or Podman setup, add this line with \`crontab -e\`:\n  ${line}`,
   );
 }

@@ -20,7 +20,7 @@ import { isActive, type Project } from "./project.ts";
 const notice = defineNotices({
   "untried-ports": {
     effect: "none",
-    text: message`the new ports and mounts on the engine's host`,
+    text: message`whether the new ports and mounts work on the container host`,
     why: message`${"error"}`,
   },
 });
@@ -55,7 +55,7 @@ export async function tryOnEngine(project: Project, comparison: Comparison): Pro
   const error =
     ended.errors.split("\n").find((line) => /error/i.test(line)) ?? whyOf(engine.program, ended);
   if (/bind source path does not exist|statfs /.test(error)) {
-    const reason = `the engine's host does not have ${listed(mounted)}`;
+    const reason = `the host where the containers run doesn't have ${listed(mounted)}`;
     return {
       ...passed,
       refusals: [{ code: "remote-mount", reason, remedy: [adviseOnMounts(mounted)] }],
@@ -65,7 +65,7 @@ export async function tryOnEngine(project: Project, comparison: Comparison): Pro
     hasSignature(error, "occupied-host-port", "engine") ||
     /\bbind: |failed to bind|privileged port/i.test(error)
   ) {
-    const reason = "the engine cannot publish a new host port";
+    const reason = "a new port couldn't be published on the host";
     return {
       ...passed,
       refusals: [{ code: "occupied-host-port", reason, remedy: [error, portRemedy] }],

@@ -65,9 +65,9 @@ export function refuseDivergedVolumes(project: Project, inventory: Inventory): r
     .map(({ Name }) => ({
       // A move settles `data-left-behind`, and must not copy into a leftover volume.
       code: mounted.includes(Name) ? "data-left-behind" : "missing-volume",
-      reason: `the volume ${Name} exists with another device, and Docker cannot change a volume`,
+      reason: `volume "${Name}" already exists with a different device, and Docker can't change an existing volume`,
       remedy: [
-        'Give the new volume another key, with `data COMPONENT key "KEY"` and `volume-options "KEY"`.',
+        'Give the new volume a different key, with `data COMPONENT key "KEY"` and `volume-options "KEY"`.',
         "Then run `milvusc apply --move`.",
       ],
     }));
@@ -99,7 +99,8 @@ export function describeRedeclared(wanted: View, { volumes }: Inventory): readon
     .filter(isRedeclared)
     .map(
       ({ Name }) =>
-        `The volume ${Name} keeps its old labels and options, because Docker cannot change a volume.\n` +
-        'If Compose asks you "Recreate (data will be lost)?", answer no. See `milvusc explain redeclared-volume`.',
+        `Volume "${Name}" will keep its old labels and options, because Docker can't change an ` +
+        'existing volume.\nIf Compose asks "Recreate (data will be lost)?", answer no. See ' +
+        "`milvusc explain redeclared-volume`.",
     );
 }

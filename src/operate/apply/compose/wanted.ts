@@ -46,7 +46,7 @@ export async function readWanted(project: Project, variables: Variables): Promis
 
   const { value } = await sideOf({ ...snapshot, files: [merged] });
   if (value === undefined)
-    throw new Failure(`${view.includer} and its override file start no Milvus`);
+    throw new Failure(`${view.includer} and its override file don't start Milvus`);
   return { view: value, merged, invocation };
 }
 

@@ -124,7 +124,7 @@ async function checkPlan(session: Session, plan: Plan): Promise<Plan> {
 
 async function changeCluster(session: Session, shown: Plan): Promise<Outcome> {
   const { request, builder, output, installer } = session;
-  if (!(await isAgreed(session, `Apply this to ${installer.subject}?`))) return "declined";
+  if (!(await isAgreed(session, `Apply these changes to ${installer.subject}?`))) return "declined";
   output.print("\n");
 
   const isUpgrade =
@@ -174,7 +174,9 @@ async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
   const { builder, output, planned } = session;
   const hasNewFiles = planned.plan.folders.some(({ states }) => states.some(isChange));
   if (hasNewFiles) {
-    output.print("\nThe cluster stays as it is, and only the files are written.\n");
+    output.print(
+      "\nThe cluster doesn't need to change. Only the generated files will be updated.\n",
+    );
     if (!(await isAgreed(session, "Write the files?"))) return "declined";
     builder.writeFiles();
   }

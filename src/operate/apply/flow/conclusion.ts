@@ -29,17 +29,19 @@ import { type Session, withSelection } from "./session.ts";
 const notice = defineNotices({
   "released-collections": {
     effect: "none",
-    text: message`This is no longer loaded: ${"collections"}. Check that a client has released or dropped it.`,
+    text: message`No longer loaded: ${"collections"}. Check that a client released or dropped them on purpose.`,
   },
 });
 
-const nodeAdvice = "Bring the node back or replace it, and run `milvusc apply` again.";
+const nodeAdvice = "Bring the node back or replace it, then run `milvusc apply` again.";
 const deletionAdvice =
-  "Its namespace is being deleted. To keep the data, follow the help above at once.";
+  "The cluster's namespace is being deleted. To keep the data, follow the help above right away.";
 const oldFaultAdvice =
-  "It had this fault before the edit too. Follow the help above, and run `milvusc apply` again.";
+  "The cluster already had this problem before your change. Follow the help above, then run " +
+  "`milvusc apply` again.";
 const waitAdvice =
-  "Milvus goes on by itself, so keep the edit. To wait longer, run `milvusc apply` again, or raise --timeout.";
+  "Milvus will keep loading in the background, so you don't need to revert your change. To keep " +
+  "waiting, run `milvusc apply` again, or use a longer --timeout.";
 
 const mostNames = 4;
 
@@ -90,17 +92,19 @@ export async function conclude(session: Session, steps: Steps): Promise<Conclusi
 
   const service = describeService(diagnosis);
   if (hasEnded && diagnosis.status === "unseen") {
-    output.error(`\nAll workloads are ready. ${service} Run \`milvusc doctor\` later.\n`);
+    output.error(
+      `\nAll workloads are ready. ${service} To check again later, run \`milvusc doctor\`.\n`,
+    );
     return success;
   }
 
   const isLate = awaited.length > 0;
-  const cause = isLate ? `the wait has ended without ${nameSome(awaited)}` : undefined;
+  const cause = isLate ? `timed out waiting for ${nameSome(awaited)}` : undefined;
   const advice = isLate ? adviseOnDelay(diagnosis) : adviseOnFault(session, diagnosis, steps);
-  report.failure = `${cause ?? failure?.message ?? "the doctor finds a fault"}. ${service}`;
+  report.failure = `${cause ?? failure?.message ?? "the health checks found a problem"}. ${service}`;
 
   const lines = [
-    `The cluster is not finished${cause ? `: ${cause}` : ""}. ${service}`,
+    `The apply didn't complete${cause ? `: ${cause}` : ""}. ${service}`,
     ...describeEarlierLoads(before, diagnosis),
     ...advice,
   ];
@@ -119,7 +123,7 @@ async function lookAfterFailure(session: Session, failure: Failure): Promise<End
 function adviseOnDelay(diagnosis: Diagnosis): readonly string[] {
   const isOnlySlow = listErrorCodes(diagnosis).every((code) => code === "incomplete-copy");
   if (isOnlySlow) return [waitAdvice];
-  return ["If the doctor's error stays, remove its cause. Then run `milvusc apply` again."];
+  return ["If the error above persists, fix its cause, then run `milvusc apply` again."];
 }
 
 function adviseOnFault(
@@ -147,7 +151,9 @@ function listErrorCodes(diagnosis: Diagnosis): readonly string[] {
 function describeEarlierLoads(before: Diagnosis | undefined, after: Diagnosis): readonly string[] {
   const earlier = before ? nameUnfinished(before) : [];
   const names = nameUnfinished(after).filter((name) => earlier.includes(name));
-  return names.length > 0 ? [`Not fully loaded before this edit either: ${nameSome(names)}.`] : [];
+  return names.length > 0
+    ? [`Even before this change, loading hadn't finished for ${nameSome(names)}.`]
+    : [];
 }
 
 /** Clients release and drop collections at any time, so this is no failure. */

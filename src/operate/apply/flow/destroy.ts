@@ -1,5 +1,6 @@
 /** The procedure of `milvusc stop` and `milvusc destroy`: read, show, ask, lock, remove, and look again. */
 
+import { nameCluster } from "../../../review/changes/headings.ts";
 import { Failure } from "../../running/tools.ts";
 import type { Destruction } from "../installer.ts";
 import { withKeptCopies } from "../procedures/notes.ts";
@@ -35,15 +36,15 @@ export async function stopCluster(session: Session, command: StopCommand): Promi
 
   const heading =
     plan.steps.length > 0
-      ? "Milvus stops, and its data stays"
-      : `nothing to ${isStop ? "stop" : "remove"}`;
-  output.print(`${cluster}, ${target}: ${heading}\n`);
+      ? "Milvus will be stopped, and its data will be kept"
+      : `there is nothing to ${isStop ? "stop" : "remove"}`;
+  output.print(`${nameCluster({ cluster, target })}: ${heading}\n`);
   const warnings = [...plan.warnings, ...(plan.steps.length > 0 ? warnBeforeStop(built) : [])];
   output.print(renderDestruction({ ...plan, warnings }, output.style));
   if (request.isDryRun || plan.steps.length === 0) {
     if (!isStop) printDataDeletions(session, plan);
     const hasData = plan.dataDeletions.length > 0;
-    const restart = isStop ? "To start it again" : "To start it again instead";
+    const restart = isStop ? "To start it again" : "To keep the cluster instead and start it again";
     printLastLine(session, plan, undefined, hasData ? restart : undefined);
     return request.isDryRun ? "planned" : "unchanged";
   }
@@ -85,7 +86,7 @@ async function remove(
 
   const { removed: remaining } = await session.installer.readDestruction();
   if (remaining.length > 0)
-    throw new Failure("a part of the cluster is still there", [
+    throw new Failure("some parts of the cluster weren't removed", [
       ...remaining,
       `Run \`milvusc ${command}\` again.`,
     ]);
@@ -96,7 +97,7 @@ function printDataDeletions(
   { output, environment }: Session,
   { dataDeletions }: Destruction,
 ): void {
-  const title = "To delete the data for good, once the cluster is removed:";
+  const title = "To delete the data permanently after the cluster is removed, run:";
   const commands = dataDeletions.map((step) => printStep(step, environment.context));
   output.print(renderSections([[title, commands]], output.style));
 }
@@ -112,7 +113,7 @@ function printLastLine(
   const sentences = [
     result,
     nameGaps(unchecked),
-    restart && `${restart}, with its data: \`${command}\``,
+    restart && `${restart} with its data, run \`${command}\`.`,
   ].filter(Boolean);
   if (sentences.length > 0) output.print(`\n${sentences.join(" ")}\n`);
 }

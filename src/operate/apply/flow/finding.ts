@@ -24,7 +24,7 @@ export function createRun(session: Session): Run {
   const onStall = async (): Promise<void> => {
     const diagnosis = await diagnose(session);
     const healing = diagnosis.diagnostics.find(({ code }) => code === "healing-member");
-    for (const line of healing?.seen ?? []) output.error(`So far, ${line}.\n`);
+    for (const line of healing?.seen ?? []) output.error(`Still waiting: ${line}.\n`);
 
     const finding = withoutApplications(diagnosis).diagnostics.find(
       ({ severity, code }) => severity === "error" && !shownHints.has(code),
@@ -33,11 +33,11 @@ export function createRun(session: Session): Run {
 
     shownHints.add(finding.code);
     const advice = nodeFaults.includes(finding.code)
-      ? "`milvusc doctor` prints the remedy."
-      : "This may pass. If the program is wrong, press Ctrl-C.";
+      ? "To see how to fix it, run `milvusc doctor`."
+      : "This may resolve itself. If the cluster file has a mistake, press Ctrl-C and fix it.";
     output.error(
-      `So far, the doctor finds ${finding.code}: ${finding.message}\n` +
-        `  ${describeService(diagnosis)} ${advice}\n`,
+      `Still waiting, and a health check reports: ${finding.message} (code: ${finding.code})\n  ` +
+        `${describeService(diagnosis)} ${advice}\n`,
     );
   };
 
@@ -56,7 +56,7 @@ export async function diagnose(
   seconds?: number,
 ): Promise<Diagnosis> {
   const { host, doctor, built, installer, output } = session;
-  output.activity("asking the doctor");
+  output.activity("running health checks");
 
   const options = installer.doctorOptions;
   const main = built.files.slice(0, 1).map(({ path }) => host.paths.join(built.folder, path));
@@ -70,8 +70,12 @@ export function describeService({ status, checks, mayBeServing }: Diagnosis): st
   const answers = checks.some(({ name, outcome }) => name === "request" && outcome === "passed");
   const hasFailed = checks.some(({ outcome }) => outcome === "failed");
   if (answers)
-    return hasFailed ? "Milvus answers, but is not fully serving." : "Milvus is serving.";
+    return hasFailed
+      ? "Milvus responds, but some of its health checks fail."
+      : "Milvus is serving requests.";
 
   const isDown = !mayBeServing && (hasFailed || (checks.length === 0 && status !== "unseen"));
-  return isDown ? "Milvus is not serving." : "The doctor could not see whether Milvus is serving.";
+  return isDown
+    ? "Milvus isn't serving requests."
+    : "milvusc couldn't tell whether Milvus is serving requests.";
 }

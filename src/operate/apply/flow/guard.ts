@@ -27,12 +27,13 @@ import type { Session } from "./session.ts";
 const notice = defineNotices({
   "output-for-other-place": {
     effect: "none",
-    text: message`the earlier output is for another place, which was not looked at (${"rename"})`,
+    text: message`the previously generated files are for a different location, which milvusc didn't inspect
+      (${"rename"})`,
   },
   "nothing-installed": {
     effect: "none",
-    text: message`earlier output exists, but nothing is installed in ${"place"}. If the cluster runs elsewhere,
-      name its \`context\` in the target block.`,
+    text: message`this cluster has been built before, but nothing is installed in ${"place"}. If it runs somewhere
+      else, set \`context\` in the target block.`,
   },
 });
 

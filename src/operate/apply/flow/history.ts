@@ -58,13 +58,13 @@ export function warnOfUndoneApply(session: Session, { steps, history }: Plan): r
 
 /** Returns the last lines of a failed run that has changed the cluster. `plan` was made before its first step. */
 export function describeWayBack(session: Session, plan: Plan | undefined): readonly string[] {
-  const retry = "To go on, fix the cause and run `milvusc apply` again.";
+  const retry = "To continue, fix the cause and run `milvusc apply` again.";
   if (plan?.presence === "none")
     return [retry, "To stop what was started, run `milvusc stop`, which keeps the data."];
   if (plan?.steps.length === 0) return [retry];
 
   const files = listClusterFiles(session).map(({ name }) => pathWord(name));
-  const undo = `To get back to the previous state, undo your change to ${files[0]} and run \`milvusc apply\`.`;
+  const undo = `To return to the previous state, revert your change to ${files[0]} and run \`milvusc apply\`.`;
   const succeeded = plan?.history?.record?.succeeded;
   if (succeeded?.commit === undefined) return [retry, undo];
 

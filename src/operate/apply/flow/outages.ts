@@ -17,7 +17,7 @@ import type { Session } from "./session.ts";
 const notice = defineNotices({
   "uncounted-replicas": {
     effect: "blocks",
-    text: message`whether every in-memory replica keeps a node`,
+    text: message`whether every in-memory replica will still have a node`,
     why: message`Milvus didn't report how many replicas are loaded`,
   },
 });
@@ -70,7 +70,8 @@ export async function checkLoadedReplicas(
           `a collection is loaded with ${needed} in-memory replicas, ` +
           `but ${role} would have only ${counted(to, "node")}`,
         remedy: [
-          `Each replica needs its own ${role}. Keep at least ${needed}, or first release the collection and load it`,
+          `Each in-memory replica needs its own ${role}. Keep at least ${needed}, or first release ` +
+            "the collection and load it",
           `again with replica_number=${to}.`,
         ],
       }),

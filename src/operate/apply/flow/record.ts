@@ -62,7 +62,7 @@ function readOutputVersion(
   const isUnchanged = output?.states[0]?.state === "unchanged";
   const version = earlier ? isSameProject && earlier.milvus : isUnchanged && versionOf(built.view);
   return version && output
-    ? { version, source: "output", title: `the earlier output ${output.main}` }
+    ? { version, source: "output", title: `the previously generated ${output.main}` }
     : undefined;
 }
 
@@ -122,7 +122,10 @@ export async function refreshRecord(session: Session, plan: Plan, isReady: boole
   };
   // Whoever may only read the cluster can still ask whether it matches the program.
   const failure = await catchFailure(withLock(session, write));
-  if (failure) session.output.error(`warning: the record was not updated: ${failure.message}\n`);
+  if (failure)
+    session.output.error(
+      `warning: couldn't update the cluster's saved state: ${failure.message}\n`,
+    );
 }
 
 /** People often apply a change first and commit it afterwards. A run without steps shows which commit has it. */
@@ -144,7 +147,10 @@ export async function readDestruction({ installer }: Session): Promise<Destructi
   if (holder === undefined || isForeign || refusals.length > 0) return { ...plan, refusals };
   return {
     ...plan,
-    kept: [...plan.kept, "The record of what has run on the data"],
+    kept: [
+      ...plan.kept,
+      "milvusc's saved state (which Milvus version and settings last used the data)",
+    ],
     dataDeletions: addDeletion(plan.dataDeletions, holder.command),
   };
 }
@@ -190,8 +196,8 @@ export async function recordInstalled(
 }
 
 const unrecordedWarning =
-  "warning: this checkout cannot make a plan, so no record says what has run on the data. " +
-  "Start the cluster again with the program that ran last.\n";
+  "warning: milvusc couldn't make a plan from this checkout, so it didn't save which Milvus version last used " +
+  "the data. When you start the cluster again, use the cluster file that was last applied.\n";
 
 /** A plan needs the secrets and the chart, and `destroy` works without them. */
 async function tryHistory(session: Session): Promise<Plan["history"]> {

@@ -24,7 +24,7 @@ export function refuseBuild(session: Session, { folders }: BuildPlan): Outcome {
   );
   if (!isApplicationInTheWay) return refuse(session, refusals);
 
-  const remedy = ["Run `milvusc build`, which shows how to keep your application's Compose file."];
+  const remedy = ["To see how to keep your application's Compose file, run `milvusc build`."];
   return refuse(
     session,
     refusals.map((refusal) => ({ ...refusal, remedy })),
@@ -41,7 +41,7 @@ function refuseErrors({ diagnostics, verdict }: FolderPlan): readonly Refusal[] 
     .map((error) => ({
       code: refusalCodeOf(error),
       reason: error.message + locate(error.primary),
-      remedy: [error.help ?? "Run `milvusc build`, which shows the details."],
+      remedy: [error.help ?? "For details, run `milvusc build`."],
     }));
   return risks.length > 0 ? [refuseRisks(risks), ...others] : others;
 }
@@ -59,6 +59,6 @@ function refuseFiles({ host }: Session, { folder, states }: FolderPlan): readonl
 function adviseOnFile(file: FileState): string {
   if (isFromNewerRelease(file)) return "Update milvusc, and run the command again.";
   return file.reason === editedReason
-    ? "Move the edit into the program, and run `milvusc build --force`."
-    : "If the program replaces that file, run `milvusc build --force`.";
+    ? "Move your manual changes into the cluster file, then run `milvusc build --force`."
+    : "If you want the generated file to replace it, run `milvusc build --force`.";
 }

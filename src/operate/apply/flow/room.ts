@@ -14,8 +14,8 @@ import type { Session } from "./session.ts";
 const notice = defineNotices({
   "unmeasured-memory": {
     effect: "blocks",
-    text: message`whether the loaded data still fits`,
-    why: message`the memory in use could not be read`,
+    text: message`whether the loaded data will still fit in memory`,
+    why: message`couldn't read the current memory usage`,
   },
 });
 
@@ -36,7 +36,7 @@ export async function weighRoom({ built, doctor }: Session, plan: Plan): Promise
 
   const changes = withRoomEffects(difference.changes, installedView, built.view, {
     bytes,
-    basis: "by what is loaded now",
+    basis: "based on what is loaded now",
     mostBytes: isAllLoaded(diagnosis) ? bytes : Number.POSITIVE_INFINITY,
   });
   if (changes.length === 0) return plan;

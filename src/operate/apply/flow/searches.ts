@@ -100,17 +100,15 @@ export function nameUnfinished({ collections }: Diagnosis): readonly string[] {
 function listLoads({ collections, checks }: Diagnosis): readonly string[] {
   const { loading = [], incomplete = [] } = collections ?? {};
   const loads = [
-    ...loading.map(
-      ({ name, percent }) => `the collection ${name}${percent ? ` (${percent}%)` : ""}`,
-    ),
-    ...incomplete.map(({ name }) => `a copy of the collection ${name}`),
+    ...loading.map(({ name, percent }) => `collection "${name}"${percent ? ` (${percent}%)` : ""}`),
+    ...incomplete.map(({ name }) => `an in-memory replica of collection "${name}"`),
   ];
 
   // Milvus still says `Loaded` while a new node loads what a killed one had.
   const failsQuery = checks.some(
     ({ name, outcome }) => name === "collections" && outcome === "failed",
   );
-  return loads.length === 0 && failsQuery ? ["an answer to a query"] : loads;
+  return loads.length === 0 && failsQuery ? ["a test query to succeed"] : loads;
 }
 
 /** Returns what is left to wait for, with the `loads` first. Nothing if an error has another cause. */
@@ -120,8 +118,8 @@ export function listAwaited(diagnosis: Diagnosis, loads: readonly string[]): rea
 
   return [
     ...loads,
-    ...stopping.map((pod) => `the stop of the old pod ${pod}`),
-    ...(ranOutOfTime ? ["a check that ends in time"] : []),
+    ...stopping.map((pod) => `old pod "${pod}" to stop`),
+    ...(ranOutOfTime ? ["the health checks to finish"] : []),
   ];
 }
 

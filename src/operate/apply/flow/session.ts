@@ -75,10 +75,10 @@ export async function isAgreed(session: Session, question: string): Promise<bool
   if (request.isApproved) return true;
 
   if (environment.user.canAnswer) {
-    output.error(`\n${question} Type yes: `);
+    output.error(`\n${question} Type "yes" to continue: `);
     const answer = await environment.user.answer();
     if (/^y(?:es)?$/i.test(answer.trim())) return true;
-  } else output.error("\nThere is no terminal to ask in. To apply this, add --yes.\n");
+  } else output.error("\nCan't ask for confirmation without a terminal. To go ahead, add --yes.\n");
 
   output.error("Nothing was changed.\n");
   return false;
@@ -92,7 +92,10 @@ export async function withLock<T>(session: Session, work: () => Promise<T>): Pro
     return await work();
   } finally {
     const failure = await catchFailure(installer.lock.release());
-    if (failure) output.error(`warning: the lock stays until the next run: ${failure.message}\n`);
+    if (failure)
+      output.error(
+        `warning: couldn't release the cluster's lock, so it will remain until the next run: ${failure.message}\n`,
+      );
   }
 }
 
@@ -109,8 +112,8 @@ export async function tryOut({ installer, output, report }: Session): Promise<re
 /** Throws unless what was read under the lock equals what the user has agreed to. */
 export function requireSamePlan(shown: unknown, current: unknown): void {
   if (JSON.stringify(shown) === JSON.stringify(current)) return;
-  throw new Failure("the cluster has changed since the plan was made", [
-    "Nothing was changed. Run this command again.",
+  throw new Failure("the cluster changed after the plan was made", [
+    "milvusc didn't change anything. Run this command again to get a new plan.",
   ]);
 }
 

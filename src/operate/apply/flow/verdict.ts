@@ -8,7 +8,6 @@ import {
   renderSubject,
 } from "../../../base/diagnostics/notice.ts";
 import { type Verdict, verdictFrom } from "../../../base/diagnostics/verdict.ts";
-import { listed } from "../../../base/text/lists.ts";
 import { isAtLeastRank, type Limit } from "../../../review/changes/kind.ts";
 import { handoverGap } from "../../../review/changes/searches.ts";
 import type { Refusal } from "../installer.ts";
@@ -17,7 +16,10 @@ import { isEmpty, unmeasuredMemory } from "./room.ts";
 import type { Session } from "./session.ts";
 
 const notice = defineNotices({
-  "reached-rank": { effect: "blocks", text: message`the plan reaches --fail-on ${"limit"}` },
+  "reached-rank": {
+    effect: "blocks",
+    text: message`the plan's impact reaches the limit set by \`--fail-on ${"limit"}\``,
+  },
 });
 
 const withoutLimit = "To make these changes, run `milvusc apply` without --fail-on.";
@@ -49,7 +51,8 @@ export async function refuseRank(session: Session, plan: Plan): Promise<Refusal 
 
   if (cause.code === "reached-rank") {
     const ofFields =
-      "Write the fields that were added by hand into the program, or remove them with `kubectl edit`.";
+      "Some fields were added to the cluster manually. Add them to the cluster file, or remove " +
+      "them with `kubectl edit`.";
     const remedy = [
       ...(plan.steps.length > 0 || !plan.hasAddedFields ? [withoutLimit] : []),
       ...(plan.hasAddedFields ? [ofFields] : []),
@@ -58,22 +61,26 @@ export async function refuseRank(session: Session, plan: Plan): Promise<Refusal 
   }
 
   const { fact, advice } = explainGap(cause);
-  const reason = `the plan may reach --fail-on ${session.request.failOn.find(stopsOutage)}: ${fact}`;
+  const reason =
+    "the plan's impact may reach the limit set by `--fail-on " +
+    `${session.request.failOn.find(stopsOutage)}\`: ${fact}`;
   return { code: "exceeded-rank", reason, remedy: [...advice, withoutLimit] };
 }
 
 function explainGap(gap: Notice): { readonly fact: string; readonly advice: readonly string[] } {
   if (gap.code === unmeasuredMemory.code)
     return {
-      fact: "nothing shows that the loaded data still fits",
-      advice: ["`milvusc doctor` says why it cannot read the memory in use."],
+      fact: "milvusc couldn't confirm that the loaded data will still fit in memory",
+      advice: ["To see why memory usage couldn't be read, run `milvusc doctor`."],
     };
   if (gap.code === handoverGap.code)
     return {
-      fact: "an old node may be killed before it has handed over its loaded data",
-      advice: ["Follow the plan's warning, and apply that edit once at a quiet time."],
+      fact: "an old node may be killed before it has handed off its loaded data",
+      advice: [
+        "Follow the warning in the plan, and apply that change once, at a time with little traffic.",
+      ],
     };
-  return { fact: `milvusc could not check ${renderNotice(gap)}`, advice: [] };
+  return { fact: `milvusc couldn't check ${renderNotice(gap)}`, advice: [] };
 }
 
 function listGaps({ difference, unchecked }: Plan): readonly Notice[] {
@@ -82,15 +89,16 @@ function listGaps({ difference, unchecked }: Plan): readonly Notice[] {
 
 /** Returns the last line of a dry run, if the plan interrupts clients, opens access or has a gap. */
 export function describeDryRun(plan: Plan): string | undefined {
-  const outages = plan.difference.changes.filter(({ rank }) => isAtLeastRank(rank, "outage"));
-  const codes = listed([...new Set(outages.map(({ code }) => code))]);
+  const interrupts = plan.difference.changes.some(({ rank }) => isAtLeastRank(rank, "outage"));
   const sentences = [
-    outages.length > 0 && `These changes interrupt clients: ${codes}.`,
+    interrupts && "Applying this plan would interrupt clients.",
     plan.difference.changes.some(({ opensAccess }) => opensAccess) &&
-      "The plan opens access to more people.",
+      "This plan gives more people access to the cluster.",
     nameGaps(listGaps(plan)),
   ].filter(Boolean);
-  return sentences.length > 0 ? `Nothing was changed. ${sentences.join(" ")}` : undefined;
+  return sentences.length > 0
+    ? `This was a dry run, so nothing was changed. ${sentences.join(" ")}`
+    : undefined;
 }
 
 /** Returns a sentence with the subjects of the gaps. The plan above it has their reasons. */

@@ -84,23 +84,28 @@ function explainRejection(ended: Ended, { namespace }: Installation): Refusal {
   if (verb !== undefined)
     return {
       code: "missing-right",
-      reason: `you may not ${verb} ${resource} in the namespace ${namespace}, and the chart has such objects`,
-      remedy: ["Ask the cluster's administrator for the role `admin` of this namespace."],
+      reason:
+        `you don't have permission to ${verb} ${resource} in namespace "${namespace}", ` +
+        "which the Helm chart needs",
+      remedy: ["Ask your Kubernetes administrator for the `admin` role in this namespace."],
     };
 
   const [, kind] = unknownKindError.exec(ended.errors) ?? [];
   if (kind !== undefined)
     return {
       code: "missing-crd",
-      reason: `the chart renders a ${kind}, and the server has no CRD for it`,
-      remedy: ["Install that CRD, or remove the statement or the value that asks for the object."],
+      reason: `the Helm chart creates a ${kind}, but its CRD isn't installed`,
+      remedy: ["Install that CRD, or remove the statement or Helm value that creates the object."],
     };
 
   const lines = errorLines(ended).slice(-shownLines);
   return {
     code: "rejected-release",
-    reason: "Helm's dry run of the release has failed",
-    remedy: [...lines.map((line) => `  ${line}`), "Remove the cause, and apply again."],
+    reason: "Helm's dry run of the release failed",
+    remedy: [
+      ...lines.map((line) => `  ${line}`),
+      "Fix this error, then run `milvusc apply` again.",
+    ],
   };
 }
 
@@ -132,8 +137,11 @@ async function pullChart(tools: Tools, version: string): Promise<Chart> {
     answers.push(`${commandText(command)}: ${whyOf("helm", ended)}`);
   }
   const advice =
-    "If your repository `milvus` is a mirror, run `helm repo update milvus`. See `milvusc explain helm`.";
-  throw new Failure(`Helm cannot get the chart ${version}`, [...answers, advice]);
+    "If your `milvus` Helm repository is a mirror, run `helm repo update milvus`. See `milvusc explain helm`.";
+  throw new Failure(`Helm couldn't download version ${version} of the Milvus chart`, [
+    ...answers,
+    advice,
+  ]);
 }
 
 /** Returns a refusal if the program has no chart file where Helm would look for it. */
@@ -141,6 +149,8 @@ export function refuseMissingChart(built: Built, layout: Installation): readonly
   const file = chartFile(layout);
   if (file === undefined || built.exists(file)) return [];
 
-  const remedy = [`Copy it into ${built.folder}. \`milvusc explain helm\` says where to get it.`];
-  return [{ code: "missing-chart", reason: `the chart ${file} is missing`, remedy }];
+  const remedy = [
+    `Copy it into ${built.folder}. To see where to get it, run \`milvusc explain helm\`.`,
+  ];
+  return [{ code: "missing-chart", reason: `the Helm chart archive ${file} is missing`, remedy }];
 }

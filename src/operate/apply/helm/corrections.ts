@@ -94,7 +94,7 @@ function keepReplicas(upgrade: Upgrade): readonly Step[] {
     "-f",
     "-",
   ];
-  const comment = `keeps \`replicas\` of ${counts.map(referTo).join(", ")}`;
+  const comment = `keeps the replica count of ${counts.map(referTo).join(", ")}`;
   return [{ action: "run", command, input: printObjects(counts, namespace.name), comment }];
 }
 

@@ -48,7 +48,7 @@ export async function readReleaseDestruction(
     files && (await sideOf({ ...built.snapshot, files, counterpart: built.view.files })).value;
   if (files && installed === undefined)
     throw new Failure(
-      `the values of the release ${namespace.instance} do not show where its data is`,
+      `couldn't work out where the data is from the values of Helm release "${namespace.instance}"`,
     );
 
   // `helm uninstall` goes by the latest revision, and takes the policy from its record, not from the live object.
@@ -158,7 +158,7 @@ function planUninstall(
     {
       ...commandStep(["kubectl", "create", "-f", "-"]),
       input: printObjects(copies, namespace.name),
-      comment: `puts ${copies.map(referTo).join(", ")} back`,
+      comment: `restores ${copies.map(referTo).join(", ")}`,
     },
     commandStep(uninstall),
   ];
@@ -174,9 +174,10 @@ function canBePutBack(object: KubeObject, namespace: Namespace): boolean {
 function refuseDoomed(object: KubeObject): Refusal {
   return {
     code: isClaim(object) ? "deleted-claim" : "foreign-object",
-    reason: `Helm would delete ${titleOf(object)} together with the release`,
+    reason: `Helm would delete ${titleOf(object)} along with the release`,
     remedy: [
-      `Give it the annotation \`${policyKey}: keep\` in the values, and run \`milvusc apply\` first.`,
+      `To keep it, add the annotation \`${policyKey}: keep\` to it in the Helm values, and run ` +
+        "`milvusc apply` first.",
       "If nobody needs it, delete it.",
     ],
   };
@@ -196,9 +197,11 @@ function dissolvesEtcd({ spec }: KubeObject): boolean {
 function refuseDissolution(workload: KubeObject): Refusal {
   return {
     code: "dissolved-etcd",
-    reason: `the members of ${titleOf(workload)} leave etcd when they stop, and would not start on their data again`,
+    reason:
+      `the members of ${titleOf(workload)} leave the etcd cluster when they stop, so they couldn't ` +
+      "start again with their data",
     remedy: [
-      "Write `set etcd.removeMemberOnContainerTermination false` in `target helm`, and run `milvusc apply` first.",
+      "Add `set etcd.removeMemberOnContainerTermination false` to `target helm`, and run `milvusc apply` first.",
     ],
   };
 }

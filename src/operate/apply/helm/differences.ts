@@ -62,7 +62,7 @@ function summarizeFields(old: unknown, now: unknown): string {
   const telling = all.filter((path) => !path.includes("labels"));
   const keys = [...new Set((telling.length > 0 ? telling : all).map(nameField))];
   const more = keys.length > mostPaths ? ` and ${keys.length - mostPaths} more` : "";
-  return `${keys.slice(0, mostPaths).join(", ")}${more} changed`;
+  return `will restart, because its pod template changes (${keys.slice(0, mostPaths).join(", ")}${more})`;
 }
 
 /** Such as `resources` or `env.TZ`, without the keys that lead to the container. */
@@ -110,7 +110,7 @@ export function findLostAnnotations(
     .map((object) =>
       describeRestart(
         object,
-        "Helm removes the annotations of its pods, such as that of `rollout restart`",
+        "will restart, because Helm removes its pod annotations, such as the one from `kubectl rollout restart`",
       ),
     );
 }
@@ -130,7 +130,7 @@ export function describeRestart(workload: KubeObject, message: string): Change {
 
   if (isLoneStore || stopsFirst)
     return { ...objectChange(titleOf(workload), message, "outage"), objects };
-  const why = "Its pods are replaced one after the other.";
+  const why = "Its pods will be replaced one at a time.";
   return {
     ...objectChange(titleOf(workload), message),
     code: "rolling-restart",

@@ -55,7 +55,7 @@ export async function readDrift(
     .map(({ spec }) => fieldsOf(spec?.scaleTargetRef).name);
   const changes = recorded
     .filter((object) => !present.includes(object))
-    .map((object) => objectChange(titleOf(object), "is missing, and is created again"));
+    .map((object) => objectChange(titleOf(object), "is missing, and will be created again"));
   const fields: FieldChange[] = [];
 
   for (const object of present) {
@@ -95,8 +95,8 @@ function selectCompared(object: KubeObject, isAutoscaled: boolean): KubeObject {
 
 function describeDrift(old: KubeObject, now: KubeObject, isDeployed: boolean): Change {
   const message = isDeployed
-    ? "was changed outside Helm, which sets it anew"
-    : "differs from the last finished revision, and is set anew";
+    ? "was changed outside Helm, and Helm will reset it"
+    : "differs from the last successful revision, and will be reset";
   if (replacesPods(old, now)) return describeRestart(now, message);
 
   const losesPods = Number(now.spec?.replicas) < Number(old.spec?.replicas);
@@ -134,10 +134,12 @@ export async function refuseRejectedObjects(
     !contradictions.some((words) => message.includes(words));
   return errors
     .filter((error) => error.cause === "rejected" && isCertain(error))
-    .map(({ title = "an object of the chart", message }) => ({
+    .map(({ title = "an object in the Helm chart", message }) => ({
       code: "rejected-object",
-      reason: `the server rejects ${title}: ${message}`,
-      remedy: ["Change the program, or ask the cluster's administrator about this rule."],
+      reason: `the API server rejects ${title}: ${message}`,
+      remedy: [
+        "Fix this in the cluster file, or ask your Kubernetes administrator about this rule.",
+      ],
     }));
 }
 

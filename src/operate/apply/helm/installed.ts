@@ -51,7 +51,7 @@ export function refuseParent({ options }: Installation, remedy: string): readonl
   const parent = options.lastArgumentOf("parent");
   if (parent === undefined) return [];
 
-  const reason = `Milvus is a part of the chart ${parent}, which only you can upgrade`;
+  const reason = `Milvus is a dependency of your Helm chart "${parent}", which milvusc can't upgrade for you`;
   return [{ code: "parent-chart", reason, remedy: [remedy] }];
 }
 
@@ -69,8 +69,10 @@ export function refuseRelease(
     return [
       {
         code: "foreign-release",
-        reason: `the release ${namespace.instance} has the chart ${latest.chart}, whose objects would be deleted`,
-        remedy: ["Name another `release` in `target helm`."],
+        reason:
+          `Helm release "${namespace.instance}" already exists with a different chart ` +
+          `(${latest.chart}), and that chart's objects would be deleted`,
+        remedy: ["Set a different `release` in `target helm`."],
       },
     ];
 
@@ -82,8 +84,8 @@ export function refuseRelease(
   return [
     {
       code: "pending-release",
-      reason: `another helm is changing the release ${namespace.instance} (${latest.status})`,
-      remedy: ["Wait for it. If it was killed, run:", `  ${namespace.advice(undo)}`],
+      reason: `another Helm command is changing release "${namespace.instance}" (status: ${latest.status})`,
+      remedy: ["Wait for it to finish. If it was killed, run:", `  ${namespace.advice(undo)}`],
     },
   ];
 }

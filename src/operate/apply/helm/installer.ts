@@ -89,7 +89,7 @@ class Helm implements Installer {
     const values = withPasswords(built);
     const ofParent = refuseParent(
       layout,
-      "Run `milvusc build`, and upgrade that release as the top of values.yaml says.",
+      "Run `milvusc build`, then upgrade your release as described at the top of values.yaml.",
     );
     const obstacles =
       ofParent.length > 0 ? ofParent : [...refuseMissingChart(built, layout), ...values.refusals];
@@ -128,7 +128,7 @@ class Helm implements Installer {
   async readDestruction(recorded: OwnData = {}): Promise<Destruction> {
     const ofParent = refuseParent(
       this.#layout,
-      "Turn its dependency milvus off, and upgrade that release.",
+      'To remove Milvus, disable the "milvus" dependency in your chart and upgrade the release.',
     );
     if (ofParent.length > 0) return refuseDestruction(ofParent);
 

@@ -67,15 +67,15 @@ export function sortReleaseLeftovers(
   );
 
   const explain = (object: KubeObject): string | undefined => {
-    if (object.kind === "PersistentVolumeClaim") return "holds data";
-    if (object.kind === "Secret") return "the data may need its keys";
-    if (hasKeepPolicy(object)) return `has \`${policyKey}: keep\``;
-    if (!removableKinds.includes(object.kind)) return "may hold data";
+    if (object.kind === "PersistentVolumeClaim") return "contains data";
+    if (object.kind === "Secret") return "its keys may be needed to access the data";
+    if (hasKeepPolicy(object)) return `has the annotation \`${policyKey}: keep\``;
+    if (!removableKinds.includes(object.kind)) return "may contain data";
     if (isRecorded(object)) return undefined;
 
-    if (deletesClaims(object)) return "Kubernetes would delete its PVCs with it";
+    if (deletesClaims(object)) return "Kubernetes would delete its PVCs along with it";
     if (object.metadata.namespace !== place.name) return "is in another namespace";
-    return prunes ? undefined : "--no-prune";
+    return prunes ? undefined : "you passed --no-prune";
   };
   const staying = own.filter(explain);
   const going = own.filter((object) => !staying.includes(object));
@@ -92,9 +92,11 @@ export function sortReleaseLeftovers(
     kept: staying.map((object) => `${titleOf(object)}: ${explain(object)}`),
     refusals: foreign.map((object) => ({
       code: "foreign-object",
-      reason: `Helm would delete ${titleOf(object)}, which somebody has replaced with another object`,
+      reason:
+        `Helm would delete ${titleOf(object)}, but someone has replaced it with an object that isn't ` +
+        "part of the release",
       remedy: [
-        `If it is needed, give it the annotation \`${policyKey}: keep\`. Otherwise delete it.`,
+        `If you need it, add the annotation \`${policyKey}: keep\` to it. Otherwise, delete it.`,
       ],
     })),
   };

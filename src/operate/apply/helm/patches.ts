@@ -50,7 +50,7 @@ export function planPatches(
   return {
     patches,
     changes: effects.map(({ deployment, patch }) =>
-      describeRestart(deployment, `${patch.subject} changed`),
+      describeRestart(deployment, `will restart, because its ${patch.subject} changed`),
     ),
     fields: effects
       .filter(({ patch }) => patch.subject === "stop timeout")
@@ -109,7 +109,7 @@ function planUndoing(
   const hasDelay = (current: KubeObject): boolean =>
     wasPatched(current, "preStop") && hasFields(current, drainFields("proxy"));
 
-  const why = "the program no longer has it";
+  const why = "the cluster file no longer sets it";
   return [
     {
       subject: "stop timeout",

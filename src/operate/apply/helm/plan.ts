@@ -51,13 +51,13 @@ import { noUpgrade, planUpgrade, upgradesOnServer } from "./steps.ts";
 const notice = defineNotices({
   "undone-rollback": {
     effect: "none",
-    text: message`this plan undoes a rollback.
-      Someone rolled the Helm release back to revision ${"revision"}, so find out why before you apply.`,
+    text: message`this plan undoes a rollback. Someone rolled the Helm release back to revision ${"revision"}, so
+      find out why before you apply.`,
   },
   "unread-release-objects": {
     effect: "none",
-    text: message`the release's ${"resource"}`,
-    why: message`you may not get ${"resource"}`,
+    text: message`the Helm release's ${"resource"}`,
+    why: message`you don't have permission to get ${"resource"}`,
   },
 });
 
@@ -189,8 +189,8 @@ export async function planRelease(situation: Situation): Promise<ReleasePlan> {
 function refuseNamesake(object: KubeObject): Refusal {
   return {
     code: "foreign-object",
-    reason: `both the chart and the file beside its values have a ${titleOf(object)}`,
-    remedy: ["Change the `alias` or the value that gives it this name."],
+    reason: `the Helm chart and the extra manifests next to the values file both define ${titleOf(object)}`,
+    remedy: ["Change the `alias` or the Helm value that gives it this name."],
   };
 }
 
@@ -351,9 +351,9 @@ function warnOfRollback({ release }: Seen): readonly Notice[] {
 
 function describeState({ release }: Seen, { setUp }: Decision): readonly string[] {
   const { revision, status = "deployed" } = release?.latest ?? {};
-  const failure = `Revision ${revision} of the release is ${status}.`;
+  const failure = `The latest revision of the Helm release (${revision}) has the status "${status}".`;
   const repair =
-    "A store has not been set up yet, so this upgrade does that: see `milvusc explain apply`.";
+    "A data store hasn't been initialized yet, so this upgrade will initialize it. See `milvusc explain apply`.";
   return [...(status === "deployed" ? [] : [failure]), ...(setUp.length > 0 ? [repair] : [])];
 }
 

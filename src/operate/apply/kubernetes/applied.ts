@@ -177,7 +177,7 @@ async function renewDataCheck(
 }
 
 function describeCreation(object: KubeObject): Change {
-  return objectChange(titleOf(object), object.kind === "Job" ? "runs" : "new");
+  return objectChange(titleOf(object), object.kind === "Job" ? "will run" : "will be created");
 }
 
 /** The first key of `config` comes in a new ConfigMap. */
@@ -189,7 +189,13 @@ function describeNew(object: KubeObject, passwords: unknown): readonly FieldChan
 
 function describeMarks(updates: readonly Update[]): readonly Change[] {
   if (!updates.some(({ outcome }) => outcome === "mark")) return [];
-  return [{ ...objectChange("annotations", "updated in place"), why: "No container is replaced." }];
+  return [
+    {
+      ...objectChange("annotations", "will be updated"),
+      message: "some annotations will be updated",
+      why: "No containers will be replaced.",
+    },
+  ];
 }
 
 function describeUpdates(updates: readonly Update[], passwords: unknown): readonly FieldChange[] {
@@ -203,18 +209,21 @@ function describeUpdates(updates: readonly Update[], passwords: unknown): readon
       const fields = inObject(titleOf(wanted), changedFields(...sides, hidden));
       if (step === "keep-replicas")
         return [
-          objectEffect(titleOf(wanted), "keeps its replicas until the autoscaler acts"),
+          objectEffect(titleOf(wanted), "keeps its replica count until the autoscaler changes it"),
           ...fields,
         ];
       if (step === "await-deletion")
-        return [objectEffect(titleOf(wanted), "is being deleted, and is created again"), ...fields];
+        return [
+          objectEffect(titleOf(wanted), "is being deleted, and will be created again"),
+          ...fields,
+        ];
       return fields.length > 0 ? fields : [objectEffect(titleOf(wanted), "changes")];
     });
 
   const marked = updates
     .filter(({ outcome }) => outcome === "mark")
     .map(({ live }) => titleOf(live));
-  const marking = `only the annotations of milvusc and kubectl change on ${marked.join(", ")}`;
+  const marking = `only the milvusc and kubectl annotations will change on ${marked.join(", ")}`;
   return marked.length === 0
     ? lines
     : [...lines, { path: [], sign: "~", effect: marking, detail: marking }];
@@ -225,7 +234,9 @@ function describeUnanswered({ errors }: DryRun): readonly Notice[] {
   if (reasons.length === 0) return [];
 
   const isForbidden = errors.some(({ cause }) => cause === "forbidden");
-  const subject = `whether the server accepts the files${isForbidden ? ", and changes made by hand" : ""}`;
+  const subject =
+    "whether the API server accepts the generated " +
+    `files${isForbidden ? ", and whether anything was changed manually" : ""}`;
   return [notice("server-dry-run", { subject, reasons: [...new Set(reasons)].join("; ") })];
 }
 
@@ -250,10 +261,12 @@ function refuseRejected(
   return errors
     .filter(({ cause, message }) => cause === "rejected" && !isFreed(message))
     .filter(({ title }) => title === undefined || !recreated.includes(title))
-    .map(({ title = "an object of the files", message }) => ({
+    .map(({ title = "an object in the generated files", message }) => ({
       code: "rejected-object",
-      reason: `the server rejects ${title}: ${message}`,
-      remedy: ["Change the program, or ask the cluster's administrator about this rule."],
+      reason: `the API server rejects ${title}: ${message}`,
+      remedy: [
+        "Fix this in the cluster file, or ask your Kubernetes administrator about this rule.",
+      ],
     }));
 }
 
@@ -261,15 +274,15 @@ function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
   const protection = explainProtection(role);
   if (protection === undefined || role.spec?.replicas === 0) return [];
 
-  const reason = `${titleOf(role)} must stop before its successors start, but ${protection}`;
+  const reason = `${titleOf(role)} has to stop before the roles that replace it can start, but ${protection}`;
   return [
     {
       code: "protected-role",
       reason,
       remedy: [
         deletesClaims(role)
-          ? "Set its `persistentVolumeClaimRetentionPolicy` to `Retain`, and apply again."
-          : "Remove it in a way that keeps its PVCs, and apply again.",
+          ? "Set its `persistentVolumeClaimRetentionPolicy` to `Retain`, then run `milvusc apply` again."
+          : "Remove it in a way that keeps its PVCs, then run `milvusc apply` again.",
       ],
     },
   ];

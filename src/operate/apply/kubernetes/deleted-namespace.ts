@@ -16,9 +16,9 @@ export async function refuseDeletedNamespace(namespace: Namespace): Promise<Refu
   const { context } = namespace.tools.environment;
   return {
     code: "deleted-namespace",
-    reason: `the namespace ${name} is being deleted, with its PVCs and Secrets`,
+    reason: `namespace "${name}" is being deleted, along with its PVCs and Secrets`,
     remedy: [
-      "Kubernetes cannot undo that. To keep the volumes that are left, run this at once, and follow its help:",
+      "Kubernetes can't undo that. To keep the remaining volumes, run this right away and follow its advice:",
       `  ${namespace.advice([...doctor, ...(context ? ["--context", context] : [])])}`,
     ],
   };

@@ -108,9 +108,9 @@ export function refuseDataInPods(
 
   return [...names].map((name) => ({
     code: "data-in-pod",
-    reason: `${name} has no PVC, so its data would go with its pods`,
+    reason: `${name} has no PVC, so removing its pods would delete its data`,
     remedy: [
-      "Back up what you need, and delete the cluster by hand: see `milvusc explain removing`.",
+      "Back up what you need, then delete the cluster manually. See `milvusc explain removing`.",
     ],
   }));
 }
@@ -136,11 +136,11 @@ export function refuseOwnedClaims(
     .filter((object) => deletesClaims(object) || owners.includes(object.metadata.uid))
     .map((object) => ({
       code: "deleted-claim",
-      reason: `Kubernetes would delete PVCs together with ${titleOf(object)}`,
+      reason: `deleting ${titleOf(object)} would make Kubernetes delete its PVCs too`,
       remedy: [
         deletesClaims(object)
-          ? "First set `persistentVolumeClaimRetentionPolicy` to `Retain` there."
-          : "Remove the `ownerReferences` of these PVCs first.",
+          ? "First set its `persistentVolumeClaimRetentionPolicy` to `Retain`."
+          : "First remove the `ownerReferences` from those PVCs.",
       ],
     }));
 }

@@ -70,7 +70,9 @@ export async function readDowngrade(
     isHeldUp &&
     !upgraded.some((workload) => hasRolledOut(workload, selectPods(workload, pods))) &&
     (await isFailedEdit(namespace, { upgraded, pods, isNewer }, versionIn(newer)));
-  const refusals = isHarmless ? [] : [downgradeRefusal(`${versionIn(newer)} becomes ${wanted}`)];
+  const refusals = isHarmless
+    ? []
+    : [downgradeRefusal(`Milvus would be downgraded from ${versionIn(newer)} to ${wanted}`)];
   return { refusals, isHarmless };
 }
 

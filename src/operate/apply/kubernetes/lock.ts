@@ -68,7 +68,7 @@ export class NamespaceLock implements Lock {
 
   async check(): Promise<void> {
     if ((await this.#read())?.data?.run === this.#run) return;
-    throw new Failure(`this run has lost the lock of ${this.#namespace.instance}`);
+    throw new Failure(`this run no longer holds the lock on "${this.#namespace.instance}"`);
   }
 
   async release(): Promise<void> {

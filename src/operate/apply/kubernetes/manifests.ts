@@ -92,7 +92,7 @@ async function readManifests(
   const others = roles.length > 0 ? [] : otherInstallerRefusals(namespace, strangers);
 
   const apply = applyStep(built, namespace, wanted, [
-    ...(overlay ? [`with the changes of ${overlay.file}`] : []),
+    ...(overlay ? [`with the patches from ${overlay.file}`] : []),
     ...(wanted.length < written.length ? ["without the Namespace"] : []),
   ]);
   const { first, afterApply, last } = applied.steps;
@@ -113,7 +113,8 @@ async function readManifests(
     unchecked: [...applied.unchecked, ...secrets.unchecked, ...sharing.unchecked],
     notes: overlay
       ? [
-          `With the changes of ${overlay.file}. Its other resources are applied only if these pods need them.`,
+          `This plan includes the patches from ${overlay.file}. The overlay's other resources will ` +
+            "only be applied if these pods need them.",
         ]
       : [],
     refusals: [
@@ -142,6 +143,6 @@ function applyStep(
     action: "run",
     command: ["kubectl", "apply", "-f", "-"],
     input: printObjects(objects, name),
-    comment: ["these files", ...deviations].join(", "),
+    comment: ["the generated files", ...deviations].join(", "),
   };
 }

@@ -125,8 +125,8 @@ export class Namespace {
 
   lackOfRights(verb: string, resources: readonly string[]): Failure {
     return new Failure(
-      `you may not ${verb} ${resources.join(", ")} in the namespace ${this.name}`,
-      ["A plan needs that right. Ask the cluster's administrator for it."],
+      `you don't have permission to ${verb} ${resources.join(", ")} in namespace "${this.name}"`,
+      ["milvusc needs that permission to make a plan. Ask your Kubernetes administrator for it."],
     );
   }
 
@@ -166,7 +166,7 @@ export async function openNamespace(view: View, environment: Environment): Promi
 
   if (context !== undefined && hasLoginHelper(config, context)) {
     const { status } = await logIn(environment.machine, context, environment.user.interruption);
-    if (status !== 0) throw new Failure(`kubectl could not log in to the context ${context}`);
+    if (status !== 0) throw new Failure(`kubectl couldn't log in to context "${context}"`);
   }
   return new Namespace(view, environment, context);
 }

@@ -26,8 +26,8 @@ export async function findResource(
     const isKindUnknown =
       error instanceof Failure && error.details.some((line) => /no matches for kind/.test(line));
     if (!isKindUnknown) throw error;
-    throw new Failure("the Milvus operator is not installed in this context", [
-      "Install it first: see `milvusc explain operator`.",
+    throw new Failure("the Milvus Operator isn't installed in this Kubernetes cluster", [
+      "Install it first. See `milvusc explain operator`.",
     ]);
   }
 }
@@ -137,10 +137,11 @@ function neverReportsUpdate(resource: KubeObject): boolean {
 }
 
 function explainResource(resource: KubeObject, hasOutdatedRoles: boolean): readonly string[] {
-  if (!isObserved(resource)) return ["the operator has not yet acted on the change"];
+  if (!isObserved(resource)) return ["the operator hasn't processed the change yet"];
   if (hasOutdatedRoles && neverReportsUpdate(resource))
     return [
-      "a role with its own image can stall the upgrade. Then write `set spec.components.imageUpdateMode all`",
+      "a role with its own image can stall the upgrade. If that happens, add `set " +
+        "spec.components.imageUpdateMode all`",
     ];
 
   const unmet = listOf(resource.status?.conditions)
@@ -148,9 +149,10 @@ function explainResource(resource: KubeObject, hasOutdatedRoles: boolean): reado
     .filter(({ status }) => status !== "True");
   // The operator creates no role until it has reached each store.
   const ofStores = unmet.filter(({ type }) => !String(type).startsWith("Milvus"));
-  if (ofStores.length === 0) return unmet.slice(0, 1).map(({ type }) => `${type} is not true yet`);
+  if (ofStores.length === 0)
+    return unmet.slice(0, 1).map(({ type }) => `waiting for the condition ${type}`);
   return ofStores.map(
     ({ type, reason, message }) =>
-      `${type} is not true: ${String(message ?? reason).replace(/\s+/g, " ")}`,
+      `waiting for the condition ${type}: ${String(message ?? reason).replace(/\s+/g, " ")}`,
   );
 }

@@ -39,7 +39,7 @@ export async function openOperator(
   const namespace = await openNamespace(built.view, environment);
   const resource = objectsOf(built.view.files)[0] as KubeObject;
   const refusals = findOverlays(disk, built).map((overlay) =>
-    refuseOverlay(overlay, "apply keeps them only for the target k8s"),
+    refuseOverlay(overlay, "`milvusc apply` only supports overlays for the `k8s` target"),
   );
 
   const preflight = createPreflight(namespace, built);

@@ -27,7 +27,7 @@ const notice = defineNotices({
   "required-objects": {
     effect: "none",
     text: message`whether the required ${"resource"} exist`,
-    why: message`you may not get ${"resource"}`,
+    why: message`you don't have permission to get ${"resource"}`,
   },
 });
 
@@ -58,8 +58,10 @@ export function managedRefusals(objects: readonly KubeObject[]): readonly Refusa
   return [
     {
       code: "gitops-owner",
-      reason: `${managerOf(first)} owns ${titleOf(first)}${more}, and would undo the change`,
-      remedy: ["Run `milvusc build`, and commit the files: see `milvusc explain gitops`."],
+      reason: `${managerOf(first)} manages ${titleOf(first)}${more}, and would revert this change`,
+      remedy: [
+        "Run `milvusc build` and commit the generated files instead. See `milvusc explain gitops`.",
+      ],
     },
   ];
 }
@@ -85,8 +87,8 @@ export function foreignRefusals(
   return [
     {
       code: "foreign-object",
-      reason: `the files would overwrite what is not of this cluster: ${listed(foreign.map(titleOf))}`,
-      remedy: ["Give the cluster a `namespace` of its own, in its `target` block."],
+      reason: `applying would overwrite objects that don't belong to this cluster: ${listed(foreign.map(titleOf))}`,
+      remedy: ["Give the cluster its own `namespace` in its `target` block."],
     },
   ];
 }
@@ -117,8 +119,10 @@ export function otherInstallerRefusals(
   return [
     {
       code: "other-installer",
-      reason: `a Milvus named ${namespace.instance} runs here, but was installed in another way (${names})`,
-      remedy: ["Write the `target` that installed it into the program."],
+      reason:
+        `a Milvus cluster named "${namespace.instance}" is already running here, but it was ` +
+        `installed a different way (${names})`,
+      remedy: ["In the cluster file, use the `target` that it was installed with."],
     },
   ];
 }
@@ -188,13 +192,13 @@ export async function checkSecrets(
     if (object === undefined)
       refusals.set(title, {
         code: "missing-secret",
-        reason: `${title} is missing in the namespace ${namespace.name}`,
+        reason: `${title} doesn't exist in namespace "${namespace.name}"`,
         remedy: creationLines(built, namespace, title),
       });
     else if (lacking.length > 0)
       refusals.set(title, {
         code: "missing-secret-key",
-        reason: `${title} lacks the key ${listed(lacking)}`,
+        reason: `${title} is missing the key ${listed(lacking)}`,
         remedy: [`Add that key to ${title}.`],
       });
   }
@@ -214,6 +218,6 @@ function creationLines(
     (object) => object.title === title,
   );
 
-  const unknown = { title, explanation: "(the files refer to it).", lines: [] };
+  const unknown = { title, explanation: "(the generated files refer to it).", lines: [] };
   return printSteps(listFirstSteps(layout, [required ?? unknown]), context);
 }

@@ -190,6 +190,6 @@ function restartTogether(namespace: Namespace, pods: readonly KubeObject[]): Ste
   return {
     action: "run",
     command: namespace.kubectl("delete", "pod", ...names, "--ignore-not-found", "--wait=false"),
-    comment: "they have the old credentials",
+    comment: "these pods still use the old credentials",
   };
 }

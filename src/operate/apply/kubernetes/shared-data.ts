@@ -18,12 +18,12 @@ import { instanceLabel } from "./pruning/ownership.ts";
 const notice = defineNotices({
   "other-milvus": {
     effect: "none",
-    text: message`another Milvus on the same data, in ${"places"}`,
+    text: message`whether another Milvus instance in ${"places"} uses the same data`,
     why: message`${"why"}`,
   },
   "neighbour-store": {
     effect: "none",
-    text: message`where ${"name"} has its ${"kind"}`,
+    text: message`where ${"name"} stores its ${"kind"}`,
     why: message`${"why"}`,
   },
 });
@@ -33,13 +33,13 @@ const sharedStores = [
     kind: "objects",
     code: "shared-bucket",
     remedy:
-      "Each would delete the other's objects. Give this cluster another `bucket` or `root-path`.",
+      "Each instance would delete the other's files. Give this cluster a different `bucket` or `root-path`.",
   },
   {
     kind: "metadata",
     code: "shared-root-path",
     remedy:
-      "Each would overwrite the other's metadata. Give this cluster's etcd another `root-path`.",
+      "Each instance would overwrite the other's metadata. Set a different `root-path` for this cluster's etcd.",
   },
 ] as const;
 
@@ -90,7 +90,7 @@ async function listIn(tools: Tools, name: string | undefined, kinds: string): Pr
   const { objects, forbidden } = parseReading(command, ended);
   // The operator's Deployments say as much as its resource, once they exist.
   const needed = forbidden.filter((resource) => resource !== "milvuses");
-  const why = `you may not list ${needed.join(", ")}`;
+  const why = `you don't have permission to list ${needed.join(", ")}`;
   return needed.length === 0 ? { objects } : { objects, gap: { place, why } };
 }
 
@@ -181,7 +181,7 @@ export function findSharedData(view: View, place: Place, objects: readonly KubeO
       if (sharesStore(view, neighbour, kind))
         refusals.push({
           code,
-          reason: `another Milvus, ${name}, has its ${kind} in ${shownStore(store, store)}`,
+          reason: `another Milvus instance (${name}) already stores its ${kind} in ${shownStore(store, store)}`,
           remedy: [remedy],
         });
       else if (unread) unchecked.push(notice("neighbour-store", { name, kind, why: unread.why }));

@@ -6,6 +6,7 @@ import type { View, Workload } from "../../../compiler/read/view.ts";
 import { restartPause, spareMembers } from "../../../compiler/survival/members.ts";
 import { worstRank } from "../../../review/changes/compare.ts";
 import { type Change, ranks } from "../../../review/changes/kind.ts";
+import { quoteObject } from "../../../review/changes/sentences.ts";
 import { type KubeObject, titleOf } from "../../running/kubernetes/objects.ts";
 import type { Plan } from "../plan.ts";
 import { commandStep, type Step } from "../steps/step.ts";
@@ -84,16 +85,18 @@ function findOutage(restart: Restart): readonly Change[] {
     return [];
 
   const names = listed(unready);
-  const condition = `while ${names} ${unready.length === 1 ? "is" : "are"} not ready`;
+  const condition = `while ${names} ${unready.length === 1 ? "isn't" : "aren't"} ready`;
   return [
     {
       ...change,
       code: "replaced-together",
       rank: "outage",
       message: `${change.message}, ${condition}`,
-      consequence: `restarted ${condition}`,
-      why: `Writes need ${members.length - spare} of ${members.length} members, and stop while another restarts.`,
-      help: `First repair ${names}: see \`milvusc doctor\`. If this edit is the repair, apply it without --fail-on.`,
+      consequence: `${quoteObject(change.object)} will restart ${condition}`,
+      why:
+        `Writes need ${members.length - spare} of the ${members.length} replicas, so they will fail ` +
+        "while another replica restarts.",
+      help: `Repair ${names} first (see \`milvusc doctor\`). If this change is the repair, apply it without --fail-on.`,
     },
   ];
 }

@@ -92,8 +92,8 @@ function nameNeededNode(pod: KubeObject, live: readonly KubeObject[]): string | 
 export function describeUnreadyNodes(nodes: Iterable<string>): string {
   const names = [...new Set(nodes)].sort();
   return names.length === 1
-    ? `the node ${names[0]} is not ready`
-    : `the nodes ${listed(names)} are not ready`;
+    ? `node "${names[0]}" isn't ready`
+    : `nodes ${listed(names)} aren't ready`;
 }
 
 /** Throws if all of these pods are on nodes that are not ready. They may still run there, so no step may follow. */
@@ -102,8 +102,8 @@ export function stopIfAllStranded(pods: readonly KubeObject[]): void {
   if (pods.length === 0 || stranded.size < pods.length) return;
 
   const names = listed(pods.map(({ metadata }) => metadata.name));
-  throw new Failure(`${describeUnreadyNodes(stranded.values())}, so ${names} cannot stop`, [
-    "Bring the node back, or run `kubectl delete node` if its machine is off for good.",
+  throw new Failure(`${describeUnreadyNodes(stranded.values())}, so ${names} can't be stopped`, [
+    "Bring the node back. If its machine is permanently off, run `kubectl delete node` instead.",
     "Then run this command again.",
   ]);
 }

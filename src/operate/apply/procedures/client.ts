@@ -61,7 +61,7 @@ export async function connect(
   const { running } = containers;
   const servers = running.filter((container) => servesClients(identityOf(container)));
   const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
-  if (milvus === undefined) return { kind: "unreachable", why: "Milvus is not running" };
+  if (milvus === undefined) return { kind: "unreachable", why: "Milvus isn't running" };
 
   const etcd = running.find((container) => identityOf(container).role === "metadata");
   const findDatabases = () => databasesIn({ exec }, etcd, view);
@@ -71,15 +71,18 @@ export async function connect(
       const [list] = await send([api.list(defaultDatabase)], requestSeconds);
       if (list?.kind === "done") return { kind: "connected", api, send, findDatabases };
       if (list && isLoginRejected(list))
-        return { kind: "login", why: "Milvus needs a valid login: see --token-env NAME" };
+        return {
+          kind: "login",
+          why: "Milvus requires valid credentials (pass them with --token-env NAME)",
+        };
       if (list?.kind === "refused")
-        return { kind: "unreachable", why: "Milvus refuses to list its collections" };
+        return { kind: "unreachable", why: "Milvus refused to list its collections" };
       if (list?.kind === "failed" || isLate)
-        return { kind: "busy", why: "Milvus does not list its collections" };
+        return { kind: "busy", why: "Milvus didn't list its collections" };
       if (list?.kind !== "absent") break;
     }
   }
-  return { kind: "unreachable", why: "the REST API of Milvus could not be asked" };
+  return { kind: "unreachable", why: "milvusc couldn't query the Milvus REST API" };
 }
 
 /** The same edit may turn TLS on or off, so the usual addresses follow that of the program. */

@@ -62,8 +62,9 @@ export function toRefuse(refusal: Refusal): Decision {
 
 const changedStores: Refusal = {
   code: "data-left-behind",
-  reason: "the program also changes a store, and no `allow` accepts that together with this option",
-  remedy: ["Make that change on its own, with a plain `milvusc apply`."],
+  reason:
+    "the cluster file also changes a data store, which can't be combined with this option, even with `allow`",
+  remedy: ["Make that change separately, with a plain `milvusc apply`."],
 };
 
 /** Returns the plan of a plain `apply`, without the changes and refusals that have these codes. */

@@ -44,41 +44,44 @@ export async function decideRollback(cluster: Cluster): Promise<Decision> {
   if (differences.length === 0) return toRun(restoreCopy(cluster, choice.copy, script));
   return toRefuse({
     code: "edit-not-undone",
-    reason: "a rollback brings the PVCs back as they were, and the program has other ones",
+    reason:
+      "a rollback restores the PVCs as they were, but the cluster file has different disk settings",
     remedy: [
-      "Write the old values as `disk` and `storage-class`, and run `milvusc apply --rollback`:",
+      "Set `disk` and `storage-class` back to their old values, then run `milvusc apply --rollback`:",
       ...differences.map((difference) => `  ${difference}`),
     ],
   });
 }
 
 function restoreCopy(cluster: Cluster, copy: Copy, script: string): Procedure {
-  const loss = `All writes since ${describeCopyTime(cluster, copy)} are lost.`;
+  const loss = `Everything written since ${describeCopyTime(cluster, copy)} will be lost.`;
   const external = externalStores(cluster.emitted.running);
   const manualTask =
-    external.length > 0 ? `bring back your copy of ${listed(external)}` : undefined;
+    external.length > 0 ? `restore your own copy of ${listed(external)}` : undefined;
 
   return {
     name: "rollback",
     restores: copy,
-    heading: `rollback to Milvus ${copy.version}, which loses the newer data`,
+    heading: `this will roll back to Milvus ${copy.version} and discard newer data`,
     question: `${loss} Roll back ${cluster.installer.subject}?`,
     notes: [
-      `${loss} Users, roles and passwords go back to that time too. The copy serves only this one rollback.`,
+      `${loss} Users, roles and passwords will also go back to that time. The rollback copy can ` +
+        "only be used once.",
     ],
     steps: [
-      "verify the copy, and count the rows",
-      "stop Milvus, and DELETE its data",
-      `bring back ${describeCopy(copy)}`,
+      "verify the rollback copy, and count the rows",
+      "stop Milvus, and DELETE its current data",
+      `restore ${describeCopy(copy)}`,
       ...(manualTask ? [`wait while you ${manualTask}`] : []),
-      `write the files, start Milvus ${copy.version}, and count the rows again`,
+      `write the generated files, start Milvus ${copy.version}, and count the rows again`,
     ],
     manualTask,
     settles: settledCodes.rollback,
     script,
     words: ["rollback"],
     afterwards: [
-      `The copy is used up. To free its space, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
+      "The rollback copy can't be used again. To free its disk space, run " +
+        `\`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
     wayBack: [],
   };
@@ -88,10 +91,10 @@ function cancelCopy({ built, installer }: Cluster, script: string): Procedure {
   const version = built.resolved.deployment.milvusVersion;
   return {
     name: "rollback",
-    heading: `the upgrade from Milvus ${version} is cancelled`,
+    heading: `this will cancel the upgrade from Milvus ${version}`,
     question: `Cancel the upgrade of ${installer.subject}?`,
-    notes: ["The upgrade has not touched the data, so the data stays as it is."],
-    steps: [`write the files, start Milvus ${version}, and count the rows`],
+    notes: ["The upgrade hasn't changed the data yet, so nothing needs to be restored."],
+    steps: [`write the generated files, start Milvus ${version}, and count the rows`],
     settles: settledCodes.rollback,
     script,
     words: ["cancel"],
@@ -108,12 +111,12 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
 
   return {
     name: "rollback",
-    heading: `the rolling upgrade from Milvus ${version} is cancelled`,
+    heading: `this will cancel the rolling upgrade from Milvus ${version}`,
     question: `Cancel the upgrade of ${cluster.installer.subject}?`,
     notes: [],
     steps: [
-      "check that no pod of the new version has started",
-      `write the files, and give each role Milvus ${version} again`,
+      "check that no pod has started with the new version",
+      `write the generated files, and return every role to Milvus ${version}`,
     ],
     settles: settledCodes.rollback,
     isRolling: true,
@@ -121,14 +124,19 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
     words: ["cancel", "clean"],
     afterwards: [],
     wayBack: [
-      "If a new pod has started, finish the upgrade, or restore the backup: see `milvusc explain backups`.",
+      "If a pod has already started with the new version, finish the upgrade or restore the backup " +
+        "(see `milvusc explain backups`).",
     ],
   };
 }
 
 /** Returns the deletion of all copies. It applies nothing of the program. */
 export function decideDeletion({ emitted, state, copies, installer }: Cluster): Decision {
-  if (copies.length === 0) return { kind: "skip", why: "the cluster has no copy" };
+  if (copies.length === 0)
+    return {
+      kind: "skip",
+      why: "the cluster has no rollback copy and no old data from a migration",
+    };
 
   if (state.roles.length === 0) return toRefuse(refuseStopped(state));
 
@@ -137,9 +145,9 @@ export function decideDeletion({ emitted, state, copies, installer }: Cluster): 
   const subjects = copies.map(describeCopy);
   return toRun({
     name: "deletion",
-    heading: "the copies are deleted, and Milvus keeps running",
+    heading: "this will delete the old copies of the data, and Milvus will keep running",
     question: `DELETE ${listed(subjects)} in ${installer.subject}?`,
-    notes: ["Afterwards, there is no way back but a backup."],
+    notes: ["After this, you can only go back by restoring a backup."],
     steps: ["check that Milvus is running", ...subjects.map((subject) => `DELETE ${subject}`)],
     deleted: copies.flatMap(({ objects }) => objects.map(describeStorage)),
     script: renderJob(createDeletionJob({ ...emitted, running }, copies)),

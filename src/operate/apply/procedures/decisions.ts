@@ -93,27 +93,28 @@ export function chooseOldVersion(state: ProcedureState, to: string): string | Re
   const from = lock?.from ?? findOldestVersion(roles);
   if (from === undefined)
     return roles[0] ? refuseUnknownVersion(roles[0].image) : refuseStopped(state);
-  if (compareVersions(from, to) > 0) return downgradeRefusal(`${from} becomes ${to}`);
+  if (compareVersions(from, to) > 0)
+    return downgradeRefusal(`Milvus would be downgraded from ${from} to ${to}`);
   if (from !== to || lock?.from === undefined) return from;
 
   return {
     code: "unfinished-upgrade",
-    reason: `the upgrade from Milvus ${from} is unfinished, and the program has that old version`,
+    reason: `the upgrade from Milvus ${from} is unfinished, but the cluster file still has that old version`,
     remedy: [
-      "To finish the upgrade, write the new version into the program, and run this command again.",
+      "To finish the upgrade, set the new version in the cluster file and run this command again.",
     ],
   };
 }
 
 /** Returns the refusal of a procedure for a cluster without workloads. */
 export function refuseStopped({ recordedVersion: version }: ProcedureState): Refusal {
-  const program = `the program that ran last${version ? `, which has \`milvus ${version}\`` : ""}`;
+  const program = `the cluster file that was last applied${version ? ` (with \`milvus ${version}\`)` : ""}`;
   return {
     code: "not-installed",
-    reason: "no Milvus is installed here, and this option needs one",
+    reason: "this option needs an installed Milvus cluster, but none was found",
     remedy: [
-      `Start the cluster first: go back to ${program}, and run \`milvusc apply\`.`,
-      "Then make the edit again, and repeat this command.",
+      `Start the cluster first: go back to ${program} and run \`milvusc apply\`.`,
+      "Then make your change again and repeat this command.",
     ],
   };
 }
@@ -121,8 +122,8 @@ export function refuseStopped({ recordedVersion: version }: ProcedureState): Ref
 function refuseUnknownVersion(image: string): Refusal {
   return {
     code: "unknown-version",
-    reason: `the installed image ${image} names no version of Milvus`,
-    remedy: ["Undo the edit, and follow the plan of `milvusc upgrade --to X.Y.Z`."],
+    reason: `couldn't determine the Milvus version from the installed image ${image}`,
+    remedy: ["Revert the change, then follow the plan from `milvusc upgrade --to X.Y.Z`."],
   };
 }
 
@@ -167,18 +168,20 @@ export function chooseRollback(
       ready.flatMap((old) => old.version ?? []),
     );
 
-  const reason = whySpent ?? "the cluster has no copy from before an upgrade";
+  const reason = whySpent ?? "the cluster has no rollback copy from an upgrade";
   const remedy = other
-    ? [`Write \`milvus ${other}\` again, which the cluster has.`]
-    : ["Only a backup leads back to an older Milvus: see `milvusc explain backups`."];
+    ? [`Set \`milvus ${other}\` again in the cluster file, to match the installed version.`]
+    : [
+        "You can only return to an older Milvus version by restoring a backup. See `milvusc explain backups`.",
+      ];
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
 }
 
 function explainSpentCopy(copy: Copy): string {
-  if (copy.state === "used") return `an earlier rollback has used up ${describeCopy(copy)}`;
+  if (copy.state === "used") return `an earlier rollback already used ${describeCopy(copy)}`;
   if (copy.state === "orphaned")
     return `${describeCopy(copy)} belongs to an earlier installation, whose data was deleted`;
-  return `the upgrade from Milvus ${copy.version} was cancelled, so its copy is outdated`;
+  return `the upgrade from Milvus ${copy.version} was cancelled, so its rollback copy is out of date`;
 }
 
 /** An orphan may be all that is left of data that was deleted by mistake. */
@@ -192,9 +195,10 @@ function leadsBack({ version, state }: Copy): boolean {
 
 const unreadCopy: Refusal = {
   code: "missing-copy",
-  reason: "the state of the copy cannot be read",
+  reason: "couldn't read the state of the rollback copy",
   remedy: [
-    "Pull the program's image of Milvus, whose tools read the copy, and run this command again.",
+    "milvusc uses the Milvus image from the cluster file to read the copy. Pull that image, then " +
+      "run this command again.",
   ],
 };
 
@@ -204,8 +208,8 @@ function refuseOtherVersion(
   possible: readonly string[],
 ): RollbackChoice {
   const statements = possible.map((old) => `\`milvus ${old}\``).join(" or ");
-  const reason = `the program has Milvus ${version}, but the cluster has ${offer}`;
-  const remedy = [`Undo the edit of the upgrade, so that the program has ${statements}.`];
+  const reason = `the cluster file has Milvus ${version}, but the cluster has ${offer}`;
+  const remedy = [`Revert the upgrade in the cluster file, so that it has ${statements}.`];
   return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
 }
 
@@ -220,17 +224,18 @@ export function refuseSecondCopy(
     return {
       code: "unfinished-procedure",
       reason: `the rollback to Milvus ${from} is unfinished`,
-      remedy: [`Write \`milvus ${from}\` again, and run \`milvusc apply --rollback\`.`],
+      remedy: [`To finish it, set \`milvus ${from}\` again and run \`milvusc apply --rollback\`.`],
     };
   if (copy === undefined || !isWorthKeeping(copy) || lock?.from !== undefined) return undefined;
 
   return {
     code: "existing-copy",
-    reason: `the new copy would replace ${describeCopy(copy)}`,
+    reason: `this upgrade's copy would replace ${describeCopy(copy)}`,
     remedy: [
       leadsBack(copy)
-        ? "To keep that copy as the way back, run `milvusc apply --upgrade in-place`."
-        : "Once you need no way back, run `milvusc apply --delete-copy`, and then `milvusc apply --upgrade copy`.",
+        ? "To keep the existing rollback copy, upgrade with `milvusc apply --upgrade in-place`."
+        : "When you no longer need that copy, run `milvusc apply --delete-copy`, and then `milvusc " +
+          "apply --upgrade copy`.",
     ],
   };
 }
@@ -249,12 +254,14 @@ export function refuseMoveBesideCopy(
   );
   if (endangered.length === 0) return undefined;
 
-  const [undo, redo] = isRenamed ? ["undo the edit, and ", "edit again, and "] : ["", ""];
+  const [undo, redo] = isRenamed
+    ? ["revert your change and ", "make the change again and "]
+    : ["", ""];
   return {
     code: "existing-copy",
-    reason: `after a move, ${listed(endangered.map(describeCopy))} could not be brought back`,
+    reason: `migrating now would make it impossible to restore ${listed(endangered.map(describeCopy))}`,
     remedy: [
-      `Once you need no way back from the last upgrade, ${undo}run \`milvusc apply --delete-copy\`.`,
+      `When you no longer need to roll back the last upgrade, ${undo}run \`milvusc apply --delete-copy\`.`,
       `Then ${redo}run \`milvusc apply --move\`.`,
     ],
   };

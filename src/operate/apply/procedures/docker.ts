@@ -124,13 +124,13 @@ function readRole(container: Inspected, { workloads }: View): InstalledRole | un
 async function describeData(view: View, { tools, program }: Engine): Promise<string> {
   const disks = view.stores.flatMap((store) => store.disks);
   const sources = [...new Set(disks.map(({ source }) => currentText(source)))];
-  if (sources.length === 0) return "external stores";
+  if (sources.length === 0) return "external data stores";
 
   const ended = await tools.attempt([program, "system", "df", "--verbose", "--format={{json .}}"]);
   const volumes = diskUsage.safeParse(parsed(ended.output)).data?.Volumes;
   const sizes = sources.map((source) => {
     const size = volumes?.find(({ Name }) => Name === source)?.Size;
-    return `${source} (${size ?? "measured before Milvus stops"})`;
+    return `${source} (${size ?? "size will be measured before Milvus stops"})`;
   });
   return listed(sizes);
 }

@@ -139,14 +139,14 @@ function compareDisks(view: View, copy: Copy, holders: readonly KubeObject[]): r
     const [size, storageClass] = [mount.size?.text, mount.storageClass?.text];
     const oldSize = spec.resources.requests.storage;
     const oldClass = spec.storageClassName
-      ? `the storage class ${spec.storageClassName}`
+      ? `storage class ${spec.storageClassName}`
       : "no storage class";
     return [
       ...(size && parseBytes(size) !== parseBytes(oldSize)
-        ? [`${claim} had ${oldSize}, not ${size}`]
+        ? [`${claim} was ${oldSize}, but the cluster file has ${size}`]
         : []),
       ...(storageClass && storageClass !== spec.storageClassName
-        ? [`${claim} had ${oldClass}, not ${storageClass}`]
+        ? [`${claim} had ${oldClass}, but the cluster file has ${storageClass}`]
         : []),
     ];
   });
@@ -252,6 +252,6 @@ function describeData(view: View, claims: readonly KubeObject[]): string {
       return `${metadata.name} (${storage})`;
     });
 
-  if (sizes.length === 0) return "no PVC of this namespace";
+  if (sizes.length === 0) return "storage other than this namespace's PVCs";
   return listed(sizes);
 }

@@ -15,7 +15,7 @@ export async function logIn(session: Session): Promise<Connection | NoConnection
   const connection = await connectAs(session, password?.value && `root:${password.value}`);
   if (connection.kind !== "login" || password === undefined) return connection;
 
-  const rejection = `Milvus rejects the password of root in ${password.source}`;
+  const rejection = `Milvus rejected the root password from ${password.source}`;
   return { kind: "login", why: password.problem ?? rejection };
 }
 
@@ -24,8 +24,8 @@ export async function requireValidToken(session: Session): Promise<void> {
   const { token } = session.request;
   if (token === undefined || (await connectAs(session, token)).kind !== "login") return;
 
-  throw new Failure("Milvus rejects the login of --token-env", [
-    "Put a valid USER:PASSWORD into that variable, or leave the option out.",
+  throw new Failure("Milvus rejected the credentials from --token-env", [
+    "Set that variable to a valid USER:PASSWORD, or leave out the option.",
   ]);
 }
 

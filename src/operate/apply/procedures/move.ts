@@ -57,7 +57,9 @@ export async function decideMove(cluster: Cluster): Promise<Decision> {
   if (refusal) return toRefuse(refusal);
 
   const data = await cluster.reader.describeData(source);
-  const room = `The move needs room for a second copy of what moves. The data is in ${data}.`;
+  const room =
+    "The migration needs enough disk space for a second copy of the data that it moves. The data is " +
+    `currently in ${data}.`;
   return toRun({ ...decision.procedure, notes: [...decision.procedure.notes, room] });
 }
 
@@ -97,9 +99,9 @@ function refuseOldData(cluster: Cluster, plan: Plan): Refusal | undefined {
 
   return {
     code: "existing-copy",
-    reason: `${place} still has the old data of an earlier move`,
+    reason: `${place} still contains old data from an earlier migration`,
     remedy: [
-      "Once you have checked your rows, delete the old data of the earlier move: `milvusc apply --delete-copy`.",
+      "Check that your rows are all there, then delete that old data with `milvusc apply --delete-copy`.",
       "Then run `milvusc apply --move`.",
     ],
   };
@@ -119,7 +121,7 @@ function findFilledSpare({ built, copies }: Cluster, { installedView }: Plan): s
     .flatMap(({ objects }) => objects)
     .filter(({ kind }) => kind === "PersistentVolumeClaim")
     .find(({ name }) => moved.includes(name.replace(/(?:-\d+)?-spare$/, "")));
-  return spare && `the PVC ${spare.name}`;
+  return spare && `PVC "${spare.name}"`;
 }
 
 /** `plan` is missing in an unfinished move. */
@@ -139,7 +141,7 @@ async function findMove(
       settledCodes.move.some((code) => code === refusal.code),
     );
     if (installedView === undefined || !mustMove)
-      return { kind: "skip", why: "no data has to move" };
+      return { kind: "skip", why: "no data needs to be migrated" };
 
     const needed = moveFor(
       comparisonOf(installedView, built.view),
@@ -165,10 +167,11 @@ async function findMove(
 const missingOutput: Refusal = {
   code: "missing-output",
   reason:
-    "a move on Compose needs the compose.yaml from which the cluster runs, and this checkout lacks it",
+    "a migration on Compose needs the compose.yaml that the cluster was started from, but this " +
+    "checkout doesn't have it",
   remedy: [
-    "Undo the edit, and run `milvusc apply`, which writes the compose.yaml from which the cluster runs.",
-    "Then edit again, and run `milvusc apply --move`.",
+    "Revert your change and run `milvusc apply` to regenerate that compose.yaml.",
+    "Then make the change again and run `milvusc apply --move`.",
   ],
 };
 
@@ -178,7 +181,7 @@ function describeMove(cluster: Cluster, move: Step | ProcedureObstacle): Decisio
   const { script, summary = [] } = move;
   const { name } = cluster.built.resolved.deployment;
   const job = joinMoves([{ cluster: name, summary, script, hashes: listHashes(cluster) }]);
-  const description = ["A script moves the data.", ...summary].join("\n");
+  const description = ["milvusc will run a script to migrate the data.", ...summary].join("\n");
   const text = renderScript(job, { fileName: "move.sh", folder: "" });
   return toRun(toProcedure(cluster, text, [description]));
 }
@@ -188,24 +191,25 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
   const writeScript = buildCommand(files, { ...options, out: [out], script: ["move.sh"] });
   return {
     name: "move",
-    heading: "the data moves, with an outage",
-    question: `Move the data of ${cluster.installer.subject}?`,
+    heading: "this will migrate the data, which causes an outage",
+    question: `Migrate the data of ${cluster.installer.subject}?`,
     notes,
     steps: [
-      "check the room, estimate the downtime, and count the rows",
+      "check the free disk space, estimate the downtime, and count the rows",
       "stop Milvus, and copy the data",
-      "write the files, start Milvus, and count the rows again",
+      "write the generated files, start Milvus, and count the rows again",
     ],
     settles: settledCodes.move,
     script,
     words: [],
     afterwards: [
-      `When you have checked your data, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
+      "The old data was kept. After you've checked your rows, delete it with " +
+        `\`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
-    wayBack: [`To give the move up, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
+    wayBack: [`To abandon the migration, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
     afterLoss: [
-      "The move has kept the old data, so do not run --delete-copy.",
-      "To go back, restore the backup from before the move: see `milvusc explain backups`.",
+      "The migration kept the old data, so don't run --delete-copy.",
+      "To go back, restore a backup from before the migration. See `milvusc explain backups`.",
     ],
   };
 }
@@ -215,8 +219,9 @@ function listHashes({ built }: Cluster): readonly string[] {
 }
 
 function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
-  const reason = "no script can make this change";
-  const backup = "Move the collections with a backup: see `milvusc explain moving-data`.";
+  const reason = "milvusc can't migrate the data for this change automatically";
+  const backup =
+    "Back up the collections and restore them instead. See `milvusc explain moving-data`.";
   return toRefuse({
     code: isStep(move) && move.isEdit ? "data-left-behind" : "unscripted-move",
     reason: isStep(move) ? reason : `${reason}, because ${move.reason}`,

@@ -13,13 +13,13 @@ import { type Copy, describeCopy, describeStorage, mentionCopies } from "./state
 const notice = defineNotices({
   "unread-copies": {
     effect: "none",
-    text: message`the copies of upgrades and moves`,
+    text: message`whether upgrades or migrations have left copies of the data`,
     why: message`${"error"}`,
   },
   "kept-copies": {
     effect: "none",
-    text: message`the copies of upgrades and moves stay, and the commands below do not delete them.
-      \`${"command"}\` does, but only while Milvus runs.`,
+    text: message`the copies of the data from upgrades and migrations will be kept, and the commands below don't
+      delete them. To delete them, run \`${"command"}\` while Milvus is running.`,
   },
 });
 
@@ -70,9 +70,9 @@ function warnOfBypass(
   if (copy === undefined || installedView?.milvus.text !== version) return [];
 
   return [
-    `The upgrade from Milvus ${version} was not rolled back, so this Milvus may run on the data of a newer one. ` +
-      `\`${applyCommand(session, "--rollback")}\` brings the copy back, ` +
-      `and loses all writes since ${describeCopyTime(session, copy)}.`,
+    `Milvus ${version} is installed again, but the upgrade was never rolled back, so it may be running on ` +
+      `data from a newer version. To restore the rollback copy, run \`${applyCommand(session, "--rollback")}\`. ` +
+      `That discards everything written since ${describeCopyTime(session, copy)}.`,
   ];
 }
 
@@ -94,15 +94,17 @@ async function warnOfUpgrade(session: Session, plan: Plan): Promise<readonly str
   const { decideOption, readCluster } = await import("./procedure.ts");
   const { kind } = await decideOption(await readCluster(session), "--upgrade copy");
   const offer =
-    kind === "run" ? ` To keep one, use \`${applyCommand(session, "--upgrade copy")}\`.` : "";
+    kind === "run"
+      ? ` To keep a rollback copy, use \`${applyCommand(session, "--upgrade copy")}\` instead.`
+      : "";
   const to = session.built.resolved.deployment.milvusVersion;
-  return [`Once Milvus ${to} has started, there is no way back to ${from}.${offer}`];
+  return [`Once Milvus ${to} has started, you won't be able to go back to ${from}.${offer}`];
 }
 
 /** Returns how to go on after a failed plan with a newer Milvus. An undo of that edit would be refused. */
 export function adviseOnUpgrade(session: Session, plan: Plan): readonly string[] | undefined {
   if (findUpgradedVersion(session, plan) === undefined) return undefined;
   return [
-    `Remove the cause, and run \`${applyCommand(session, session.request.procedure ?? "")}\` again.`,
+    `Fix the cause, then run \`${applyCommand(session, session.request.procedure ?? "")}\` again.`,
   ];
 }

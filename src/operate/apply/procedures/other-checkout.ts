@@ -29,11 +29,13 @@ export function refuseOtherCheckout(
     const otherProgram = there + program.slice(here.length);
     const step =
       host.kindOf(otherProgram) === "nothing"
-        ? "Write the absolute path of that data as `data` in `target compose`."
-        : `Run \`milvusc apply\` in ${pathWord(dirname(otherProgram))}.`;
+        ? "To use that data, set `data` in `target compose` to its absolute path."
+        : `Run \`milvusc apply\` from ${pathWord(dirname(otherProgram))} instead.`;
     return {
       code: "data-left-behind",
-      reason: `the data is in ${dirname(old.source)}, and this checkout would start without it, in ${dirname(source)}`,
+      reason:
+        `the data is in ${dirname(old.source)}, but this checkout would look in ${dirname(source)} ` +
+        "and start without it",
       remedy: [step],
     };
   }

@@ -138,8 +138,10 @@ async function skipProcedure(
   const plan = option === "--delete-copy" ? undefined : await readSettledPlan(cluster, []);
   const hasChanges = plan !== undefined && plan.difference.changes.length + plan.fields.length > 0;
   if (plan?.refusals.length === 0 && (hasChanges || plan.presence === "none")) {
-    const remedy = [`To make the program's changes, run \`${applyCommand(cluster, "")}\`.`];
-    const reason = `${option} has nothing to do: ${why}`;
+    const remedy = [
+      `To apply the changes in the cluster file, run \`${applyCommand(cluster, "")}\`.`,
+    ];
+    const reason = `${option} isn't needed: ${why}`;
     return refuse(cluster, [{ code: "needless-procedure", reason, remedy }]);
   }
 
@@ -172,7 +174,7 @@ async function describePlan(
   // The lock counts the steps of one script, and the user has seen those of the whole procedure.
   const stepName = step?.replace(/^\d+ of \d+: /, "");
   const ofState = isUnfinished
-    ? [`An earlier run has stopped at the step "${stepName}".`]
+    ? [`An earlier run stopped at the step "${stepName}".`]
     : mentionCopies(otherCopies, applyCommand(cluster, "--delete-copy"));
   // How each workload would be replaced says nothing if the procedure stops them all.
   const changes = base.difference.changes.filter(
@@ -201,9 +203,10 @@ function refuseRename(
   const { old, now } = rename;
   return {
     code: "renamed-service",
-    reason: `the ${name} cannot also rename the service ${old.name} to ${now.name}`,
+    reason: `service "${old.name}" can't be renamed to "${now.name}" during the ${name}`,
     remedy: [
-      `Write \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\` until the ${name} is done.`,
+      `Keep \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\` until the ` +
+        `${name} is done.`,
     ],
   };
 }
@@ -213,8 +216,8 @@ function refuseEngine({ installer }: Session): Refusal | undefined {
   return {
     code: "unsupported-engine",
     reason:
-      "the scripts of upgrades and moves need `docker compose`, and this project runs with podman",
-    remedy: ["Set DOCKER_HOST to Podman's socket, and add `--engine docker`."],
+      "upgrades and migrations need `docker compose`, but this project runs with the `podman` command",
+    remedy: ["Set DOCKER_HOST to the Podman socket, and add `--engine docker`."],
   };
 }
 
@@ -225,7 +228,7 @@ function refuseUnattended(
   if (manualTask === undefined || environment.user.canAnswer) return undefined;
   return {
     code: "unattended-step",
-    reason: `you must ${manualTask}, and --yes does not answer for that`,
-    remedy: ["Run this command in a terminal. It waits for you at that step."],
+    reason: `one step needs you to ${manualTask} and confirm it, which --yes can't do for you`,
+    remedy: ["Run this command in a terminal. milvusc will wait for you at that step."],
   };
 }

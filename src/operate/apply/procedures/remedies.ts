@@ -58,8 +58,10 @@ async function offerRollback(cluster: Cluster, _: Plan, { remedy }: Refusal): Pr
   const copy = decision.kind === "run" ? decision.procedure.restores : undefined;
   if (copy === undefined) return {};
 
-  const loss = `lose all writes since ${describeCopyTime(cluster, copy)}`;
-  return { remedy: [...remedy, `To go back, and ${loss}, run \`milvusc apply --rollback\`.`] };
+  const loss = `discard everything written since ${describeCopyTime(cluster, copy)}`;
+  return {
+    remedy: [...remedy, `To roll back the upgrade and ${loss}, run \`milvusc apply --rollback\`.`],
+  };
 }
 
 function adviseOnMove(decision: Decision): Revision {
@@ -67,12 +69,17 @@ function adviseOnMove(decision: Decision): Revision {
 
   const obstacle = findObstacle(decision);
   if (obstacle === undefined)
-    return { remedy: ["To move the data, with an outage, run `milvusc apply --move`."] };
+    return {
+      remedy: [
+        "To migrate the data to the new location, run `milvusc apply --move`. Milvus will be down " +
+          "during the migration.",
+      ],
+    };
   if (obstacle.code !== "unscripted-move") return { remedy: obstacle.remedy };
 
   const byBackup =
-    "Undo the change, because no script moves this data. " +
-    "`milvusc explain moving-data` shows how to move it with a backup.";
+    "Revert the change, because milvusc can't migrate this data automatically. To migrate it with " +
+    "a backup, see `milvusc explain moving-data`.";
   return { remedy: [byBackup] };
 }
 

@@ -47,7 +47,7 @@ export async function countRows(connection: Connection, earlier?: Count): Promis
   if (failed)
     return {
       kind: "unknown",
-      why: "Milvus does not list its collections",
+      why: "Milvus didn't list its collections",
       isPending: mayPass(failed),
     };
 
@@ -152,7 +152,7 @@ export function nameCollection({ dbName, collectionName }: Collection): string {
 
 /** Returns a phrase such as `2 collections with 500 rows`, which also says what was not counted. */
 export function describeCount(count: Count): string {
-  if (count.kind === "unknown") return `not counted, because ${count.why}`;
+  if (count.kind === "unknown") return `couldn't count the rows, because ${count.why}`;
 
   const { collections, hasAllDatabases } = count;
   const numbers = collections.flatMap(({ rows }) => rows ?? []);
@@ -163,9 +163,9 @@ export function describeCount(count: Count): string {
     counted(collections.length, "collection") +
       (numbers.length > 0 ? ` with ${counted(total, "row")}` : ""),
     ...(estimated > 0
-      ? [`${counted(estimated, "collection")} answered no query, so statistics were used`]
+      ? [`${counted(estimated, "collection")} couldn't be queried, so statistics were used instead`]
       : []),
-    ...(uncounted > 0 ? [`the rows of ${counted(uncounted, "collection")} were not counted`] : []),
-    ...(hasAllDatabases ? [] : ["Milvus did not list its databases"]),
+    ...(uncounted > 0 ? [`the rows in ${counted(uncounted, "collection")} weren't counted`] : []),
+    ...(hasAllDatabases ? [] : ["Milvus didn't list its databases"]),
   ].join("; ");
 }

@@ -58,7 +58,8 @@ export async function runScript(
   const status = await script.status;
 
   if (error === undefined && status === 0) return await finish(cluster, procedure, tasks);
-  if (status === "missing") throw new Failure("upgrades and moves need a POSIX shell as `sh`");
+  if (status === "missing")
+    throw new Failure("upgrades and migrations need a POSIX shell, but `sh` wasn't found");
   return await explainEnd(cluster, procedure, error);
 }
 
@@ -109,7 +110,7 @@ async function finish(
   if (!tasks.hasInstalled) return undefined;
 
   // The data has been upgraded or moved, so a plain undo of the edit would be refused.
-  const advice = [`Remove the cause, and run \`${applyCommand(cluster, "")}\`.`];
+  const advice = [`Fix the cause, then run \`${applyCommand(cluster, "")}\`.`];
   const conclusion = await conclude(cluster, { isUnchanged: false, advice });
   return await verifyResult(cluster, conclusion, tasks.baseline, procedure);
 }
@@ -130,7 +131,8 @@ async function explainEnd(
   const advise = async (): Promise<void> => {
     const { lock } = await reader.readState();
     if (!lock?.procedure.isUnfinished || !lock.isOver) return;
-    const advice = `The ${procedure.name} is unfinished. To go on, run the same command again.`;
+    const name = procedure.name === "move" ? "migration" : procedure.name;
+    const advice = `The ${name} didn't finish. To continue it, run the same command again.`;
     const diagnosis = isInterrupted ? [] : ["If the cause is unclear, run `milvusc doctor`."];
     output.error(`\n${[advice, ...diagnosis, ...procedure.wayBack].join("\n")}\n`);
   };
@@ -141,6 +143,6 @@ async function explainEnd(
   if (error instanceof Declined) return "declined";
   if (error instanceof Refused) return "refused";
   report.failure =
-    error instanceof Failure ? error.message : "the script has stopped before its end";
+    error instanceof Failure ? error.message : "the script stopped before it finished";
   return "failed";
 }

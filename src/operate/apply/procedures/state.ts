@@ -129,8 +129,10 @@ export function markPassedCopies(copies: readonly Copy[]): readonly Copy[] {
 /** Returns a phrase such as `the copy of Milvus 2.6.26 from 2026-12-24T09:30:00Z`. */
 export function describeCopy({ version, time }: Copy): string {
   const subject =
-    version === undefined ? "the old data of a move" : `the copy of Milvus ${version}`;
-  return time === undefined ? subject : `${subject} from ${time}`;
+    version === undefined
+      ? "the old data from a migration"
+      : `the rollback copy of Milvus ${version}`;
+  return time === undefined ? subject : `${subject} (created ${time})`;
 }
 
 export function describeStorage({ kind, name }: Storage): string {
@@ -144,9 +146,11 @@ export function mentionCopies(copies: readonly Copy[], deletion: string): readon
   const isSpent = ({ state }: Copy): boolean => ["making", "copied", "used"].includes(state);
   const subjects = copies.map((copy) => {
     if (copy.state === "orphaned")
-      return `${describeCopy(copy)} (of an earlier installation, whose data was deleted)`;
-    return describeCopy(copy) + (isSpent(copy) ? " (no rollback can use it)" : "");
+      return `${describeCopy(copy)}, which belongs to an earlier installation whose data was deleted`;
+    return describeCopy(copy) + (isSpent(copy) ? ", which can't be used for a rollback" : "");
   });
-  const occasion = copies.every(isSpent) ? "To free the space" : "Once you need no way back";
+  const occasion = copies.every(isSpent)
+    ? "To free the disk space"
+    : "When you no longer need to go back";
   return [`The cluster still has ${listed(subjects)}. ${occasion}, run \`${deletion}\`.`];
 }

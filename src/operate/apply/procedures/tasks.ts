@@ -74,7 +74,8 @@ export class Tasks {
 
     const hasLimit = !this.#procedure.isRolling || request.hasOwnTimeout;
     const isLate = this.#startedAt !== undefined && machine.now() > this.#startedAt + seconds;
-    if (hasLimit && isLate) throw new Failure(`Milvus is not ready after ${seconds} seconds`);
+    if (hasLimit && isLate)
+      throw new Failure(`timed out after ${seconds} seconds waiting for Milvus to become ready`);
   }
 
   /** Another run may have begun or ended a procedure between the plan and the lock. */
@@ -120,9 +121,9 @@ export class Tasks {
   async #ask(request: string): Promise<void> {
     const { environment, output } = this.#cluster;
     if (!environment.user.canAnswer)
-      throw new Failure(`there is no terminal to ask in: ${request}`);
+      throw new Failure(`this step needs your confirmation, but there is no terminal: ${request}`);
 
-    output.error(`\n${request}. When that is done, type yes: `);
+    output.error(`\n${request}. When you're done, type "yes": `);
     if (!/^y(?:es)?$/i.test((await environment.user.answer()).trim())) throw new Declined();
   }
 
@@ -145,7 +146,7 @@ export class Tasks {
 
     const check = async (): Promise<void> => {
       if ((await reader.readState()).lock?.run !== this.#run)
-        throw new Failure("this run has lost the lock of the cluster");
+        throw new Failure("this run no longer holds the lock on the cluster");
     };
     const underScript: Installer = {
       ...installer,

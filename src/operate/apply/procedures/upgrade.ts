@@ -25,7 +25,7 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
 
   const diskless = findDiskOff(emitted.running);
   if (diskless) {
-    const remedy = ["If you can make the data again, run `milvusc apply --upgrade in-place`."];
+    const remedy = ["If you can recreate the data, run `milvusc apply --upgrade in-place`."];
     return toRefuse({ code: "diskless-store", reason: diskless.reason, remedy });
   }
   const secondCopy = refuseSecondCopy(state, cluster.copies, from);
@@ -37,24 +37,24 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
   const data = await reader.describeData(cluster.built.view);
   const external = externalStores(emitted.running);
   const manualTask =
-    external.length > 0 ? `copy what Milvus has in ${listed(external)}` : undefined;
+    external.length > 0 ? `copy the Milvus data in ${listed(external)}` : undefined;
   const wayBack = [
-    `To go back to Milvus ${from}, undo the edit, and run \`${applyCommand(cluster, "--rollback")}\`.`,
+    `To roll back to Milvus ${from}, revert the cluster file and run \`${applyCommand(cluster, "--rollback")}\`.`,
   ];
 
   return toRun({
     name: "upgrade",
-    heading: `upgrade from Milvus ${from} to ${to}, with a copy and an outage`,
+    heading: `this will upgrade Milvus from ${from} to ${to}, with a rollback copy and an outage`,
     question: `Upgrade ${installer.subject}?`,
     notes: [
       ...(before ? changeNotes(before, program.current, emitted.platform) : []),
-      `The copy needs ${emitted.platform.upgrade.needs}. The data is in ${data}.`,
+      `The rollback copy needs ${emitted.platform.upgrade.needs}. The data is currently in ${data}.`,
     ],
     steps: [
-      "check the room and the new images, estimate the downtime, and count the rows",
+      "check the free disk space and the new images, estimate the downtime, and count the rows",
       "stop Milvus, and copy its data",
       ...(manualTask ? [`wait while you ${manualTask}`] : []),
-      `write the files, start Milvus ${to}, and count the rows again`,
+      `write the generated files, start Milvus ${to}, and count the rows again`,
     ],
     manualTask,
     settles: settledCodes.upgrade,
@@ -62,7 +62,8 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
     words: ["copy", "upgrade"],
     afterwards: [
       ...wayBack,
-      `When you are sure that you will not, run \`${applyCommand(cluster, "--delete-copy")}\`.`,
+      "When you're sure that you won't roll back, free the disk space with " +
+        `\`${applyCommand(cluster, "--delete-copy")}\`.`,
     ],
     wayBack,
     afterLoss: wayBack,
@@ -86,7 +87,7 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
   const program = await compileProgram(cluster);
   const [old, after] = [withVersion(program, from), program.current];
   if (old === undefined || platform.rolling === undefined)
-    return refuseRolling(`the program has statements that Milvus ${from} does not accept`);
+    return refuseRolling(`the cluster file has statements that Milvus ${from} doesn't support`);
   const obstacle =
     findObstacle(old, after, platform) ?? findOtherRoles(cluster) ?? findOverlay(cluster);
   if (obstacle) return refuseRolling(obstacle.reason, obstacle.help);
@@ -99,18 +100,19 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
 
   return toRun({
     name: "upgrade",
-    heading: `rolling upgrade from Milvus ${from} to ${to}`,
+    heading: `this will do a rolling upgrade from Milvus ${from} to ${to}`,
     question: `Upgrade ${installer.subject}?`,
     notes: [
       ...rollingNotes(old, after, platform),
       ...restoreNotes(from),
       ...changeNotes(old, after, platform),
-      "Kubernetes needs room for more pods, because a role starts new ones before it stops old ones.",
+      "Kubernetes needs capacity for extra pods, because each role starts its new pods before it " +
+        "stops the old ones.",
     ],
     steps: [
-      "try the new image, and count the rows",
+      "check that the new image can be pulled, and count the rows",
       manualTask ? `wait while you ${manualTask}` : "make a backup",
-      `write the files, give one role after the other Milvus ${to}, and count the rows again`,
+      `write the generated files, upgrade the roles to Milvus ${to} one at a time, and count the rows again`,
     ],
     manualTask,
     settles: settledCodes.upgrade,
@@ -119,7 +121,8 @@ export async function decideRolling(cluster: Cluster): Promise<Decision> {
     words: [...(hasBegun ? [] : ["backup"]), "upgrade", "clean"],
     afterwards: [],
     wayBack: [
-      `If no new pod has started, you can undo the edit, and run \`${applyCommand(cluster, "--rollback")}\`.`,
+      "If no pod has started with the new version, you can revert the cluster file and run " +
+        `\`${applyCommand(cluster, "--rollback")}\`.`,
     ],
   });
 }
@@ -137,7 +140,7 @@ async function chooseVersions(
   const to = cluster.built.resolved.deployment.milvusVersion;
   const from = chooseOldVersion(cluster.state, to);
   if (typeof from !== "string") return toRefuse(from);
-  if (from === to) return { kind: "skip", why: `Milvus ${to} is installed` };
+  if (from === to) return { kind: "skip", why: `Milvus ${to} is already installed` };
 
   const leap = await refuseLeap(cluster, from);
   return leap ? toRefuse(leap) : { kind: "versions", from, to };
@@ -148,20 +151,24 @@ function findOtherRoles({ emitted, state }: Cluster): ProcedureObstacle | undefi
   const installed = state.roles.map(({ role }) => role);
   const wanted = emitted.running.workloads.map(({ component }) => component);
   const gone = installed.filter((role) => role !== "cdc" && !wanted.includes(role));
-  return gone.length === 0 ? undefined : { reason: `the program no longer has ${listed(gone)}` };
+  return gone.length === 0
+    ? undefined
+    : { reason: `the cluster file no longer has ${listed(gone)}` };
 }
 
 function findOverlay({ host, built }: Cluster): ProcedureObstacle | undefined {
   const [overlay] = built.view.values === undefined ? findOverlays(host, built) : [];
   return (
-    overlay && { reason: `its script would apply the roles without the overlay ${overlay.file}` }
+    overlay && { reason: `it would apply the roles without the Kustomize overlay ${overlay.file}` }
   );
 }
 
 function refuseRolling(reason: string, help?: string): Decision {
   return toRefuse({
     code: "no-rolling-upgrade",
-    reason: `there is no rolling upgrade: ${reason}`,
-    remedy: [help ?? "Run `milvusc apply --upgrade copy`, which stops Milvus for the upgrade."],
+    reason: `a rolling upgrade isn't possible: ${reason}`,
+    remedy: [
+      help ?? "Run `milvusc apply --upgrade copy` instead, which stops Milvus during the upgrade.",
+    ],
   });
 }

@@ -33,7 +33,7 @@ export interface Baseline {
 }
 
 export const noBaseline: Baseline = {
-  count: { kind: "unknown", why: "an earlier run had stopped Milvus", isPending: false },
+  count: { kind: "unknown", why: "an earlier run had already stopped Milvus", isPending: false },
 };
 
 type Expectation = Partial<Pick<Procedure, "restores" | "afterwards" | "afterLoss">>;
@@ -87,23 +87,23 @@ interface Verdict {
 }
 
 const restoreAdvice =
-  "To go back, restore a backup into a new cluster: see `milvusc explain backups`.";
+  "To go back, restore a backup into a new cluster. See `milvusc explain backups`.";
 
 function judgeRows(
   before: Count,
   after: Count,
   { afterLoss = [restoreAdvice] }: Expectation,
 ): Verdict {
-  const advice = "Count them with a client.";
+  const advice = "Count them with a Milvus client to check that none are missing.";
   if (before.kind === "unknown" || after.kind === "unknown")
-    return { lines: [`warning: the rows were not compared. ${advice}`] };
+    return { lines: [`warning: couldn't compare the rows before and after. ${advice}`] };
 
   const changes = compareCounts(before, after);
   const losses = changes.filter(isLoss).map(describeChange);
   if (losses.length > 0)
     return {
       failure: `data is missing: ${listed(losses)}`,
-      lines: ["If a client has just deleted that, nothing is wrong.", ...afterLoss],
+      lines: ["If a client deleted that data in the meantime, nothing is wrong.", ...afterLoss],
     };
 
   const fewer = changes.filter(({ kind }) => kind === "fewer").map(describeChange);
@@ -113,18 +113,18 @@ function judgeRows(
   return {
     lines: [
       ...fewer.map(
-        (change) => `warning: ${change}. Check that your clients have deleted the others.`,
+        (change) => `warning: ${change}. Check that your clients deleted the missing rows.`,
       ),
       ...(uncompared.length > 0
-        ? [`warning: the rows of ${listed(uncompared)} were not compared. ${advice}`]
+        ? [`warning: couldn't compare the rows in ${listed(uncompared)}. ${advice}`]
         : []),
     ],
   };
 }
 
 function describeChange({ before, after }: CountChange): string {
-  const fate = after ? `has ${after.rows} of its ${before.rows} rows` : "is gone";
-  return `the collection ${nameCollection(before)} ${fate}`;
+  const fate = after ? `has ${after.rows} rows instead of ${before.rows}` : "no longer exists";
+  return `collection "${nameCollection(before)}" ${fate}`;
 }
 
 /** The logins are in the metadata, so a rollback brings the old ones back. */
@@ -134,20 +134,21 @@ async function judgeLogin(session: Session, { hadDefaultPassword }: Baseline): P
   if (isDefault === undefined && authorization)
     return {
       lines: [
-        "warning: the password of root was not checked. It is that from the time of the copy.",
+        "warning: couldn't check the root password. It's now the password from when the rollback copy was made.",
       ],
     };
   const reminder =
-    "The passwords are those from the time of the copy. Repeat each later change of one.";
+    "All passwords are back to what they were when the rollback copy was made. Repeat any password " +
+    "changes since then.";
   if (!isDefault)
     return { lines: authorization ? [reminder, ...(await warnOfRejection(session))] : [] };
   if (hadDefaultPassword && rootPassword === undefined)
-    return { lines: ["warning: root still has the default password `Milvus`."] };
+    return { lines: ["warning: the root password is still the default, `Milvus`."] };
 
   return {
-    failure: "the rollback is finished, but root has the default password `Milvus` again",
+    failure: "the rollback finished, but the root password is back to the default, `Milvus`",
     lines: [
-      "Anybody who reaches Milvus can log in. Change the password now: see `milvusc explain passwords`.",
+      "Anyone who can reach Milvus can log in. Change the password now (see `milvusc explain passwords`).",
     ],
   };
 }
@@ -158,7 +159,8 @@ async function warnOfRejection(session: Session): Promise<readonly string[]> {
   if ((await connectAs(session, `root:${password.value}`)).kind !== "login") return [];
 
   return [
-    `warning: the password of root in ${password.source} does not work, because the copy has an earlier one.`,
+    `warning: the root password from ${password.source} doesn't work, because the rollback ` +
+      "restored an earlier one.",
     ...unknownPassword.remedy.map((line) => withSelection(line, session.request)),
   ];
 }

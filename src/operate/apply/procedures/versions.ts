@@ -63,10 +63,10 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
   if (next === undefined)
     return {
       code: "unsupported-upgrade",
-      reason: `milvusc knows no upgrade from Milvus ${from} to ${to}`,
+      reason: `milvusc doesn't know an upgrade path from Milvus ${from} to ${to}`,
       remedy: [
-        `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new cluster: ` +
-          "see `milvusc explain backups`.",
+        `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new ` +
+          "cluster. See `milvusc explain backups`.",
       ],
     };
 
@@ -77,9 +77,9 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
   if (unmerged.length > 0)
     return {
       code: "skipped-merge",
-      reason: `Milvus ${lineName(next)} needs mixcoord in place of ${listed(unmerged)} first`,
+      reason: `before you upgrade to Milvus ${lineName(next)}, ${listed(unmerged)} must be replaced by mixcoord`,
       remedy: [
-        `Write \`milvus ${from}\` again, with \`mixcoord\` in place of these roles.`,
+        `Set \`milvus ${from}\` again, and replace those roles with \`mixcoord\`.`,
         `Run \`${applyCommand(cluster, "")}\`, and then upgrade.`,
       ],
     };
@@ -88,10 +88,11 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
   const edit = await describeNextEdit(cluster, from);
   return {
     code: "skipped-version",
-    reason: `Milvus cannot go from ${from} to ${to} at once, and needs ${next} first`,
+    reason: `Milvus can't be upgraded directly from ${from} to ${to}, and must be upgraded to ${next} first`,
     remedy: [
-      ...(edit.length > 0 ? edit : [`Write \`milvus ${next}\`.`]),
-      `Then run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that, go on to ${to}.`,
+      ...(edit.length > 0 ? edit : [`Set \`milvus ${next}\` in the cluster file.`]),
+      `Then run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that, ` +
+        `continue to ${to}.`,
     ],
   };
 }
@@ -109,8 +110,8 @@ export async function withNextEdit(
   const edit = await describeNextEdit(cluster, from);
   const remedy =
     edit.length > 0
-      ? ["An upgrade must keep the stores.", ...edit]
-      : ["Change only the version first, and the stores afterwards."];
+      ? ["An upgrade must keep the same data stores.", ...edit]
+      : ["Change only the version first, and change the data stores afterwards."];
   return [{ ...risk, remedy }, ...refusals.filter((refusal) => refusal !== risk)];
 }
 

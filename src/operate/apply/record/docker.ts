@@ -91,7 +91,7 @@ export class ProjectRecords implements Records {
       tags: [...roles, ...tasks].map((container) => ({
         tag: releaseOf(container.image),
         source: "container",
-        title: `the container ${container.name}`,
+        title: `container "${container.name}"`,
       })),
       find: (disk) => {
         const exists = this.#hasData(disk, names);

@@ -153,14 +153,15 @@ export function requireRecord(text: string | undefined, holder: Holder): DataRec
   if (format > recordFormat || isNewerRelease(writtenBy)) {
     const writer = writtenBy === undefined ? "a newer milvusc" : `milvusc ${writtenBy}`;
     throw new Failure(`the saved state in ${holder.title} was written by ${writer}`, [
-      `This is milvusc ${toolVersion}, which could undo what the newer release has set up.`,
+      `This is milvusc ${toolVersion}, which could undo changes made by the newer release.`,
       "Update milvusc, and run the command again.",
     ]);
   }
   if (result !== undefined) return result;
 
-  throw new Failure(`the record in ${holder.title} is damaged`, [
-    "Make sure that the program is the one that ran last. Then delete the record, which holds no data:",
+  throw new Failure(`the saved state in ${holder.title} is corrupted`, [
+    "Make sure that your cluster file is the one that was last applied. Then delete the saved " +
+      "state, which contains no Milvus data:",
     `  ${holder.deletion}`,
   ]);
 }

@@ -96,7 +96,11 @@ function readTag(object: KubeObject): readonly ImageTag[] {
   );
   if (tag === undefined || product !== "milvus" || manager !== "milvusc") return [];
   return [
-    { tag: releaseOf(`milvus:${tag}`), source: "label", title: `the label of ${titleOf(object)}` },
+    {
+      tag: releaseOf(`milvus:${tag}`),
+      source: "label",
+      title: `the version label on ${titleOf(object)}`,
+    },
   ];
 }
 

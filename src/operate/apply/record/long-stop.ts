@@ -13,8 +13,8 @@ import type { Built } from "../installer.ts";
 const notice = defineNotices({
   "unflushed-rows": {
     effect: "none",
-    text: message`the rows of the last ten minutes may be only in ${"product"}, which may delete them by age.
-      Before a long stop, flush each collection: see \`milvusc explain stopping\`.`,
+    text: message`rows written in the last ten minutes may exist only in ${"product"}, which may delete them when
+      its retention period ends. Before a long stop, flush each collection (see \`milvusc explain stopping\`).`,
   },
 });
 

@@ -68,10 +68,11 @@ export class Checkouts {
     return [
       {
         code: "foreign-project",
-        reason: `the project ${this.#project.name} belongs to ${namesake}`,
+        reason: `the Compose project "${this.#project.name}" belongs to ${namesake}`,
         remedy: [
-          "Give this cluster another `project` in `target compose`.",
-          'Only if it is the same cluster, write `allow foreign-project "REASON"` with a new reason, and apply.',
+          "Set a different `project` in this cluster's `target compose` block.",
+          'If it really is the same cluster, add `allow foreign-project "REASON"` with a reason ' +
+            "you haven't used before, and apply again.",
         ],
       },
     ];
@@ -84,7 +85,7 @@ export class Checkouts {
     const { folder, program, marks } = owner;
     if (folder === this.folder)
       return hadOtherRepository(host, folder, marks)
-        ? "another repository that was in this folder"
+        ? "a different Git repository that used to be in this folder"
         : this.#nameIfBeside(owner);
 
     const ours = readMarks(host, this.folder, searchedCommits);
@@ -99,10 +100,10 @@ export class Checkouts {
         this.hasWrittenProject ||
         hasMoved ||
         (program === undefined && this.#isWithin(folder, this.folder));
-      return isOurs ? undefined : `a program in ${folder}`;
+      return isOurs ? undefined : `a cluster file in ${folder}`;
     }
     if (!theirs.some((mark) => ours.includes(mark)))
-      return `another repository, last seen in ${folder}`;
+      return `a different Git repository, last seen in ${folder}`;
 
     const [ourTop, theirTop] = [findTop(host, this.folder, ours), findTop(host, folder, theirs)];
     if (ourTop === undefined || theirTop === undefined) return undefined;
@@ -144,7 +145,7 @@ export class Checkouts {
           ?.match(/[\w-]+/g)
           ?.some((word) => names.includes(word)),
       );
-    return path && `another program, ${path}`;
+    return path && `another cluster file, ${path}`;
   }
 
   /** A child inherits `project`. A cluster that was only renamed is no longer in the file. */
@@ -155,7 +156,7 @@ export class Checkouts {
     const text = contentOf(this.#host, this.#host.paths.join(this.folder, this.#program)) ?? "";
     const headers = text.matchAll(/(?:^|>)\s*cluster\s+([\w-]+)/gm);
     const isDeclared = [...headers].some(([, name]) => name === cluster);
-    return isDeclared ? `the cluster ${cluster} of this program` : undefined;
+    return isDeclared ? `cluster "${cluster}" in the same cluster file` : undefined;
   }
 
   /** Compose keeps the old folder in the labels of an unchanged container, so the record speaks for those it knows. */

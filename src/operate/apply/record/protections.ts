@@ -19,17 +19,17 @@ import type { History } from "./history.ts";
 const notice = defineNotices({
   "dropped-protections": {
     effect: "none",
-    text: message`This run turns off ${"protections"}. ${"effects"}`,
+    text: message`This apply turns off ${"protections"}. ${"effects"}`,
   },
 });
 
 const managementPort = "the protection of port 9091";
 
 const consequences = {
-  authentication: "Clients need no login.",
+  authentication: "Clients can connect without a password.",
   TLS: "Passwords and data are sent unencrypted.",
-  "mutual TLS": "Clients need no certificate.",
-  [managementPort]: "That port accepts management requests without a password.",
+  "mutual TLS": "Clients can connect without a certificate.",
+  [managementPort]: "Port 9091 accepts management requests without a password.",
 } as const;
 
 export type Protection = keyof typeof consequences;
@@ -58,12 +58,12 @@ function losesManagementKey(last: Summary, wanted: Summary): boolean {
 
 function adviseOnManagementKey(version: string): string {
   const guard = lineOf(version).managementSwitch;
-  if (guard === undefined) return `Milvus ${version} cannot protect that port.`;
+  if (guard === undefined) return `Milvus ${version} can't protect that port.`;
 
   const statement = "`authorization on { management closed }`";
   return managementSwitchOf(version)
-    ? `Milvus ${version} has another key for it. Write ${statement} in place of the old key.`
-    : `Milvus ${version} cannot protect that port. Use ${guard.since} or later, with ${statement}.`;
+    ? `Milvus ${version} uses a different setting to protect that port. Replace the old setting with ${statement}.`
+    : `Milvus ${version} can't protect that port. Use Milvus ${guard.since} or later, with ${statement}.`;
 }
 
 function listProtections({ settings }: Summary): readonly Protection[] {
@@ -87,19 +87,21 @@ export function refuseDroppedProtections(
   const written = allowances.filter(({ code }) => code === "dropped-protection");
   if (written.some((allowance) => !isUsedUp(allowance, history))) return [];
 
-  const usedUp = written.length > 0 ? ", and the `allow` is used up: write a new reason" : "";
+  const usedUp =
+    written.length > 0 ? ". Your `allow` statement was already used, so it needs a new reason" : "";
   return [
     {
       code: "dropped-protection",
-      reason: `the program turns off ${listed(dropped)} in a production cluster${usedUp}`,
+      reason: `the cluster file turns off ${listed(dropped)} in a production cluster${usedUp}`,
       remedy: [
         ...(dropped.includes(managementPort)
           ? [
               adviseOnManagementKey(milvusVersion),
-              "To go on without the protection, write into the cluster:",
+              "To continue without that protection, add this to the cluster file:",
             ]
           : [
-              "If your checkout is out of date, pull the newest commit. If you mean it, write into the cluster:",
+              "If your checkout is out of date, pull the latest commit. If the change is intended, " +
+                "add this to the cluster file:",
             ]),
         '  allow dropped-protection "REASON"',
       ],

@@ -134,11 +134,13 @@ function isFormerProject(
 /** Returns the refusal for a cluster whose data is in the project `former`, or that may be a further checkout. */
 export function refuseOtherName(project: Project, former: string, mayBeNew = false): Refusal {
   const { name, built } = project;
-  const starter = built.view.includer ?? "the program";
-  const ofNewCheckout = `If this checkout is a new one that starts empty, set COMPOSE_PROJECT_NAME to ${name}.`;
+  const starter = built.view.includer ?? "the cluster file";
+  const ofNewCheckout =
+    "If this is a new checkout that should start with no data, " +
+    `set COMPOSE_PROJECT_NAME to ${name}.`;
   return {
     code: "other-project",
-    reason: `the data is in the project ${former}, and ${starter} would start the project ${name} without it`,
+    reason: `the data is in Compose project "${former}", but ${starter} would start project "${name}" without it`,
     remedy: [
       ...adviseOnName(project, former),
       ...(mayBeNew && isNamedByFolder(project) ? [ofNewCheckout] : []),
@@ -149,15 +151,16 @@ export function refuseOtherName(project: Project, former: string, mayBeNew = fal
 function adviseOnName(project: Project, former: string): readonly string[] {
   const { view } = project.built;
   if (isNamedByVariable(project))
-    return [`Set COMPOSE_PROJECT_NAME to ${former}, in your shell and in .env.`];
+    return [`Set COMPOSE_PROJECT_NAME to ${former}, both in your shell and in .env.`];
 
-  const inProgram = `\`project "${former}"\` in \`target compose\``;
-  if (view.includer === undefined) return [`Write ${inProgram}.`];
+  const inProgram = `\`project "${former}"\` to \`target compose\``;
+  if (view.includer === undefined) return [`To keep using that data, add ${inProgram}.`];
 
   const rest = overriddenProjectName(view) === former ? "" : `, and ${inProgram}`;
   return [
     `To use that data in this checkout, add COMPOSE_PROJECT_NAME=${former} to ${envFileOf(view.includer)}.`,
-    `Write \`name: ${former}\` at the top of ${view.includer}${rest} only if all checkouts use that name.`,
+    `Only if every checkout uses that name, you can instead add \`name: ${former}\` at the top of ` +
+      `${view.includer}${rest}.`,
     nameCaveat,
   ];
 }

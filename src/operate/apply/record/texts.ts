@@ -16,8 +16,10 @@ const mostNames = 4;
 
 /** Returns the heading in place of "new". Undefined if there is no sign of data. */
 export function describeStart({ source, existing }: History): string | undefined {
-  if (source === "record") return "starts again, with its data";
-  return existing.length > 0 ? "starts on existing data of an unknown version" : undefined;
+  if (source === "record") return "the cluster will start again with its existing data";
+  return existing.length > 0
+    ? "the cluster will start on existing data from an unknown Milvus version"
+    : undefined;
 }
 
 /** Returns the note that says what the program was compared with. */
@@ -26,20 +28,22 @@ export function describeHistory(history: History): readonly string[] {
   if (isOfOtherProject(history)) return [];
   if (doubt)
     return [
-      `Milvus ${doubt.newer[0].version} may have run on the data: ${nameSources(history, doubt)}.`,
+      `Milvus ${doubt.newer[0].version} may already have used this data: ${nameSources(history, doubt)}.`,
     ];
   if (source === "record")
     return [
-      `The cluster is stopped. Its record says that ${nameMilvus(last)} has run on the data.`,
+      `The cluster is stopped. According to its saved state, the data was last used by ${nameMilvus(last)}.`,
     ];
   if (source === "workloads" || existing.length === 0) return [];
 
   const hidden = existing.length - mostNames;
   const names = hidden > 1 ? [...existing.slice(0, mostNames), `${hidden} more`] : existing;
   const lines = [
-    `No record says which Milvus has run on ${listed(names)}.`,
-    ...(source === "output" ? ["Only the earlier output could be compared."] : []),
-    "Make sure that the program has the version and the stores that ran last.",
+    `There is no saved state, so milvusc doesn't know which Milvus version last used ${listed(names)}.`,
+    ...(source === "output"
+      ? ["It could only compare the cluster file with the previously generated files."]
+      : []),
+    "Make sure that the cluster file has the same Milvus version and data stores that were last running.",
   ];
   return [lines.join("\n")];
 }
@@ -71,8 +75,9 @@ export function explainRefusals(
 }
 
 const afterPlainCommands = [
-  "The program has the stores that `apply` installed last, and somebody has installed others by hand.",
-  "If that was a mistake, and nobody has written rows to those, write into the cluster:",
+  "The cluster file has the data stores that `milvusc apply` last installed, but someone has since " +
+    "installed different ones manually.",
+  "If that was a mistake, and no rows were written to those data stores, add this to the cluster file:",
 ];
 
 function undoesPlainCommands({ source, record, last, wanted }: History): boolean {
@@ -90,22 +95,26 @@ function hasRunOnOldData({ last, outdated }: History): boolean {
 export function refuseOutdatedSource(history: History | undefined): Refusal | undefined {
   if (history === undefined || !hasRunOnOldData(history)) return undefined;
 
-  const reason = "the cluster runs on the old location of a move";
+  const reason = "the cluster is running on old data that an earlier migration left behind";
   const remedy = [...returnToMovedData, "Then run `milvusc apply`."];
   return { code: "outdated-data", reason, remedy };
 }
 
 const returnToMovedData = [
-  "Somebody has started Milvus by hand on the old location of a move, so each location may have rows of its own.",
-  "To return to the moved data, and give up what was written to the old location since, write into the cluster:",
+  "Someone started Milvus manually on the old location after a migration, so each location may " +
+    "have rows that the other doesn't.",
+  "To return to the migrated data and discard anything written to the old location since, add this " +
+    "to the cluster file:",
   '  allow data-left-behind "REASON"',
 ];
 
 function refuseOutdated(changes: readonly Change[]): Refusal {
   return {
     code: "outdated-data",
-    reason: `the program names the old location of a move (${summarize(changes)})`,
-    remedy: ["Pull the commit that has the move, or write the new location into the program."],
+    reason: `the cluster file points to old data that a migration left behind: ${summarize(changes)}`,
+    remedy: [
+      "Pull the commit that has the new location, or set the new location in the cluster file.",
+    ],
   };
 }
 
@@ -121,26 +130,32 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
   if (doubt && (isUpgrade || code === "not-installed"))
     return refuseInDoubt(refusal, history, doubt);
 
-  const start = "The cluster is stopped. First start it: apply the program that ran last.";
+  const start =
+    "The cluster is stopped. Start it first, with the cluster file that was last applied.";
   const startNewer = [
-    `The cluster is stopped. To start Milvus ${wanted.milvus} without a copy of the data, ` +
-      "run `milvusc apply --upgrade in-place`.",
-    "For a copy, and only if no newer Milvus has run, " +
-      `first apply the program that ran last, with \`milvus ${last.milvus}\`.`,
+    `The cluster is stopped. To start Milvus ${wanted.milvus} without a rollback copy, run ` +
+      "`milvusc apply --upgrade in-place`.",
+    "To upgrade with a rollback copy, first apply the previous cluster file, with `milvus " +
+      `${last.milvus}\`. Only do that if no newer version has used the data.`,
   ];
-  const orForget = `Only if this program has run since, or the data is gone, ${describeDismissal(source, history)}`;
+  const orForget =
+    "Only if the current cluster file has already run on this data, or the data is gone, " +
+    `${describeDismissal(source, history)}`;
   if (code === "other-milvus-line" && source === "record")
     return { ...refusal, remedy: startNewer };
   if (code === "older-milvus")
     return {
       ...refusal,
-      remedy: [`Write \`milvus ${last.milvus}\`, which ${sourceTitles[source]} has.`, orForget],
+      remedy: [
+        `Set \`milvus ${last.milvus}\` in the cluster file, to match ${sourceTitles[source]}.`,
+        orForget,
+      ],
     };
   if (code === "first-start-setting") return { ...refusal, remedy: [start, ...remedy] };
 
   const needsStart = isUpgrade || remedy.some((line) => line.includes("--move"));
   return needsStart
-    ? { ...refusal, remedy: [start, "Then make the edit again.", orForget] }
+    ? { ...refusal, remedy: [start, "Then make your change again.", orForget] }
     : refusal;
 }
 
@@ -148,7 +163,7 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
 function refuseInDoubt({ code }: Refusal, history: History, doubt: Doubt): Refusal {
   const { last, wanted, survey, source: basis } = history;
   const [{ version, source }] = doubt.newer;
-  const edit = wanted.milvus === version ? "" : `write \`milvus ${version}\`, and `;
+  const edit = wanted.milvus === version ? "" : `set \`milvus ${version}\` and `;
   const option =
     lineName(version) === lineName(last.milvus ?? version) ? "" : " --upgrade in-place";
 
@@ -156,42 +171,42 @@ function refuseInDoubt({ code }: Refusal, history: History, doubt: Doubt): Refus
   const isLeap = code === "skipped-version" || code === "skipped-merge";
   const start =
     isLeap && edit === "" && basis === "record"
-      ? `If Milvus ${version} has run, delete the record: ${survey.holder?.deletion}`
-      : `If Milvus ${version} has run, or you are not sure, ${edit}run \`milvusc apply${option}\`.`;
-  const undo = wanted.milvus === doubt.assumed ? "" : `write \`milvus ${doubt.assumed}\`, `;
+      ? `If Milvus ${version} has used the data, delete the saved state: ${survey.holder?.deletion}`
+      : `If Milvus ${version} has used the data, or you aren't sure, ${edit}run \`milvusc apply${option}\`.`;
+  const undo = wanted.milvus === doubt.assumed ? "" : `set \`milvus ${doubt.assumed}\`, `;
   return {
     code,
     reason: describeDoubt(history, doubt),
     remedy: [
       start,
-      `Only if it has not run on this data, ${undo}${describeDismissal(source, history)}`,
+      `Only if you're sure that it hasn't, ${undo}${describeDismissal(source, history)}`,
     ],
   };
 }
 
 const sourceTitles = {
-  workloads: "what is installed",
-  record: "the record",
-  output: "the earlier output",
-  nothing: "the program",
+  workloads: "the installed cluster",
+  record: "the saved state",
+  output: "the previously generated output",
+  nothing: "the cluster file",
 };
 
 function describeDoubt(history: History, doubt: Doubt): string {
-  return `it is unknown which Milvus has run on the data: ${nameSources(history, doubt)}`;
+  return `milvusc can't tell which Milvus version last used the data: ${nameSources(history, doubt)}`;
 }
 
 function nameSources({ source }: History, { newer: [newest], assumed }: Doubt): string {
-  return `${newest.title} has ${newest.version}, and ${sourceTitles[source]} has ${assumed}`;
+  return `${newest.title} has ${newest.version}, but ${sourceTitles[source]} has ${assumed}`;
 }
 
 /** Returns how to remove a source that names a wrong version, as the end of a sentence. */
 function describeDismissal(source: NamedVersion["source"], { survey }: History): string {
-  if (source === "record") return `delete the record: ${survey.holder?.deletion}`;
+  if (source === "record") return `delete the saved state: ${survey.holder?.deletion}`;
   if (source === "output")
-    return "delete the generated files, and run `milvusc build --new-cluster`.";
+    return "delete the generated files and run `milvusc build --new-cluster`.";
 
-  const holders = source === "label" ? "objects with that label" : "containers of that version";
-  return `delete the ${holders}, and apply again.`;
+  const holders = source === "label" ? "objects with that label" : "containers with that version";
+  return `delete the ${holders} and apply again.`;
 }
 
 /** The containers of that project were not looked at, so it may be running. */
@@ -200,5 +215,5 @@ function isOfOtherProject({ last, wanted }: History): boolean {
 }
 
 function nameMilvus({ milvus }: History["last"]): string {
-  return milvus === undefined ? "a Milvus without a version" : `Milvus ${milvus}`;
+  return milvus === undefined ? "an unknown Milvus version" : `Milvus ${milvus}`;
 }

@@ -44,7 +44,7 @@ function listInstalledVersions({ survey, wanted }: History): readonly NamedVersi
     return version === undefined ? [] : { version, source, title };
   });
   const version = findValidRecord(survey)?.cluster.milvus;
-  return version ? [{ version, source: "record", title: "the record" }, ...tagged] : tagged;
+  return version ? [{ version, source: "record", title: "the saved state" }, ...tagged] : tagged;
 }
 
 /** Returns the newest version that may have run, if the program has an older one. */

@@ -15,7 +15,7 @@ const notice = defineNotices({
   "unreadable-secret": {
     effect: "none",
     text: message`${"title"}`,
-    why: message`you may not read it`,
+    why: message`you don't have permission to read it`,
   },
 });
 
@@ -41,7 +41,9 @@ export function checkCertificates(
     const fault = value === undefined ? undefined : findCertificateFault(value, key.value, now);
     if (fault === undefined) return [];
 
-    const remedy = ["Store a valid certificate as tls.crt, and its own key as tls.key."];
+    const remedy = [
+      "Store a valid certificate as tls.crt, and the matching private key as tls.key.",
+    ];
     return [{ code: "unusable-secret", reason: `the certificate in ${title} ${fault}`, remedy }];
   });
   const unreadable = pairs.flat().filter(({ isUnreadable }) => isUnreadable);
@@ -81,9 +83,17 @@ export function refusePublicLogins(deployment: Deployment, lookUp: Lookup): read
 
     const { title, value } = lookUp(key);
     if (!isPublicPassword(value)) return [];
-    const reason = `${title} already has the public password of ${store.name}, so none is generated`;
+    const reason =
+      `no password will be generated for ${store.name}, because ${title} already contains its ` +
+      "publicly known default password";
     return [
-      { code: "unusable-secret", reason, remedy: ["Remove that value, or store one of your own."] },
+      {
+        code: "unusable-secret",
+        reason,
+        remedy: [
+          "Remove that value so that milvusc can generate one, or replace it with your own password.",
+        ],
+      },
     ];
   });
 }
@@ -101,8 +111,8 @@ export function refuseRootPassword(
   const refuse = (fault: string): readonly Refusal[] => [
     {
       code: "unusable-secret",
-      reason: `the password of root in ${title} ${fault}`,
-      remedy: [`Store a password of ${least} to ${passwordBytes.most} bytes, on one line.`],
+      reason: `the root password in ${title} ${fault}`,
+      remedy: [`Use a password of ${least} to ${passwordBytes.most} bytes, on a single line.`],
     },
   ];
 
@@ -110,6 +120,6 @@ export function refuseRootPassword(
   if (bytes > passwordBytes.most) return refuse("is too long for Milvus");
   if (bytes < (isChange ? least : 1)) return refuse("is too short for Milvus");
   return isChange && /\p{Cc}/u.test(value)
-    ? refuse("has a line break or another control character")
+    ? refuse("contains a line break or another control character")
     : [];
 }

@@ -41,7 +41,7 @@ export class EnvFile implements SecretStore {
     this.#path = envFileOf(project.main.path, project.built.view.includer);
     this.#variables = nameSecretVariables(project.built.resolved.deployment);
     this.#text = project.files.loaded[".env"]?.text ?? "";
-    this.recovery = `Copy ${this.#path} from the checkout that installed the cluster.`;
+    this.recovery = `Copy ${this.#path} from the checkout that the cluster was installed from.`;
   }
 
   async read(): Promise<Lookup> {
@@ -56,9 +56,9 @@ export class EnvFile implements SecretStore {
     if (exposureOf(this.#host, this.#path) !== "tracked") return undefined;
     return {
       code: "tracked-secrets",
-      reason: `Git tracks ${this.#path}, so the passwords would be committed`,
+      reason: `Git tracks ${this.#path}, so the generated passwords would be committed`,
       remedy: [
-        "Take the file out of Git. It stays on this disk:",
+        "Stop tracking the file in Git. This command leaves it on your disk:",
         `  git rm --cached ${pathWord(this.#path)}`,
         untrackingCaveat,
       ],
@@ -95,7 +95,7 @@ export class EnvFile implements SecretStore {
     for (const [name, value] of values) {
       if (readValue(text, name).value !== undefined)
         throw new Failure(`${this.#path} already has a value for ${name}`, [
-          "Run this command again. If your shell sets the variable to nothing, remove that first.",
+          "Run this command again. If your shell sets that variable to an empty value, unset it first.",
         ]);
       text = withValue(text, name, value);
       this.#text = withValue(this.#text, name, value);
@@ -176,7 +176,7 @@ function readOrEmpty(host: Host, path: string): string {
 
   const reading = host.read(path);
   if (reading.kind === "text") return reading.text;
-  throw new Failure(`${path} cannot be read as text, so no line was added to it`);
+  throw new Failure(`couldn't read ${path} as text, so nothing was added to it`);
 }
 
 function replaceFile(host: Host, path: string, text: string, isPrivate: boolean): void {

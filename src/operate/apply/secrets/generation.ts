@@ -66,13 +66,13 @@ function refuseLost(
     : secrets.printReset?.(missing, includesKey(missing, root));
   const reset = commands
     ? [
-        "If the values are lost, set new ones. Rows and other users stay:",
+        "If the values are lost, set new ones with these commands. Your data and other users will be kept:",
         ...commands.map((command) => `  ${command}`),
       ]
-    : ["If the values are lost, `milvusc explain passwords` shows how to reset them."];
+    : ["If the values are lost, run `milvusc explain passwords` to see how to reset them."];
   return {
     code: "lost-secret",
-    reason: `the cluster already uses a secret that is missing here (${describeKeys(session, lost)})`,
+    reason: `the cluster already uses a generated secret that can't be found (${describeKeys(session, lost)})`,
     remedy: [secrets.recovery, ...reset],
   };
 }
@@ -87,15 +87,15 @@ function refuseInProcedure(session: Session, missing: readonly SecretKey[]): Ref
   if (missing.length === 0)
     return {
       code: "lost-secret",
-      reason: `${session.request.procedure} needs passwords that only the containers have`,
+      reason: `${session.request.procedure} needs passwords that now only exist in the containers`,
       remedy: [
-        "First run `milvusc apply` with the program that ran last. It copies them into .env.",
+        "First run `milvusc apply` with the cluster file that was last applied, which copies them into .env.",
       ],
     };
   return {
     code: "missing-secret",
-    reason: `${session.request.procedure} does not generate secrets (${describeKeys(session, missing)})`,
-    remedy: ["First add the secret in an edit of its own, and run `milvusc apply`."],
+    reason: `new secrets can't be generated during ${session.request.procedure} (${describeKeys(session, missing)})`,
+    remedy: ["Add the secret as a separate change and run `milvusc apply` first."],
   };
 }
 
@@ -121,7 +121,7 @@ export function printPasswordCommand({ built, installer, output, report }: Sessi
   const root = secretKeyOf(deployment.rootPassword);
   if (root === undefined || !includesKey(listGeneratedKeys(deployment), root)) return;
 
-  const note = `Clients log in as root. To read the password:\n  ${installer.secrets.printReading(root)}`;
+  const note = `Clients log in as user "root". To see the password, run:\n  ${installer.secrets.printReading(root)}`;
   if (report.plan) report.plan = { ...report.plan, notes: [...report.plan.notes, note] };
   output.print(`\n${note}\n`);
 }

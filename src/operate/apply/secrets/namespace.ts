@@ -19,7 +19,7 @@ const storeLogins: readonly (readonly string[])[] = [
 
 export class NamespaceSecrets implements SecretStore {
   readonly recovery =
-    "Create the Secret again with its former values, which a running pod has in its environment.";
+    "Recreate the Secret with its previous values. You can find them in the environment of a running pod.";
   readonly lastPassword: NonNullable<SecretStore["lastPassword"]>;
   readonly #built: Built;
   readonly #namespace: Namespace;
@@ -45,7 +45,7 @@ export class NamespaceSecrets implements SecretStore {
     return ({ secret, key }) => {
       const object = findSame([...this.#applied, ...objects], secretNamed(secret));
       return {
-        title: `the key ${key} of the Secret ${secret}`,
+        title: `key "${key}" of Secret "${secret}"`,
         value: this.#valueIn(object, key),
         isUnreadable: object === undefined && forbidden.length > 0,
       };
@@ -53,7 +53,7 @@ export class NamespaceSecrets implements SecretStore {
   }
 
   describe(secret: string, keys: readonly string[]): string {
-    return `${listed(keys)} in the Secret ${secret}`;
+    return `${listed(keys)} in Secret "${secret}"`;
   }
 
   async add(secret: string, values: Readonly<Record<string, string>>): Promise<void> {
@@ -122,7 +122,7 @@ export class NamespaceSecrets implements SecretStore {
 }
 
 function changedSincePlan(secret: string): Failure {
-  return new Failure(`the Secret ${secret} has changed since the plan was made`, [
+  return new Failure(`Secret "${secret}" changed after the plan was made`, [
     "Run this command again.",
   ]);
 }

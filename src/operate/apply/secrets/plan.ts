@@ -18,9 +18,9 @@ import { listGeneratedKeys } from "./store.ts";
 const newPassword: Change = {
   code: "changed-login",
   rank: "outage",
-  object: "password of root",
-  message: "is set",
-  why: "Clients need the new password.",
+  object: "root password",
+  message: "the root password will be changed",
+  why: "Clients will need the new password.",
   source: "milvusc explain passwords",
   causes: [],
 };

@@ -52,10 +52,11 @@ export function refuseUnproven(project: Project, replaced: readonly string[]): r
   if (names.length === 0) return [];
 
   const remedy = [
-    `Set ${names.join(", ")} in ${envFileOf(main.path, built.view.includer)}`,
-    "If that file is lost, apply the program that ran last. That copies the values from the containers.",
+    `Set ${names.join(", ")} in ${envFileOf(main.path, built.view.includer)}.`,
+    "If that file is lost, apply the cluster file that was last applied, which copies the values " +
+      "from the containers.",
   ];
-  return [{ code: "missing-secret", reason: "a secret is missing", remedy }];
+  return [{ code: "missing-secret", reason: "a required secret is missing", remedy }];
 }
 
 /** Returns the entries of `environment` in the emitted services that are this variable, and nothing else. */

@@ -33,13 +33,14 @@ export interface PasswordPlan {
 
 const alreadySet: PasswordPlan = {
   isSettled: true,
-  note: "Milvus already accepts the program's password of root.",
+  note: "Milvus already accepts the root password from the cluster file.",
 };
 
 const noPassword: Refusal = {
   code: "missing-secret",
-  reason: "--set-root-password finds no password of root that you may read",
-  remedy: ["Name it in the program: `authorization on { root secret NAME }`."],
+  reason:
+    "--set-root-password needs a root password, but the cluster file doesn't set one that you can read",
+  remedy: ["Set it in the cluster file with `authorization on { root secret NAME }`."],
 };
 
 /** Returns the password that the program names for root, also one that this run has generated. */
@@ -51,7 +52,7 @@ export function findRootPassword({ built }: Session, lookUp: Lookup): Stored {
   const [variable] = variableNamesOf(setting);
   const value = resolvedOf(setting);
   return {
-    title: variable ? `the variable ${variable}` : "the program",
+    title: variable ? `the variable ${variable}` : "the cluster file",
     value,
     isUnreadable: value === undefined,
   };
@@ -92,7 +93,7 @@ export async function planRootPassword(
 const afterStart =
   "replace the default root password once Milvus is ready, because this version cannot set it at startup";
 const afterRestore =
-  "try root's default password, which a restore can bring back, and replace it if it works";
+  "check whether a restore brought back the default root password, and replace it if so";
 
 /** Milvus before 2.4.7 always starts with the default password, so every run looks whether root still has it. */
 async function planUnreadPassword(session: Session, password: Stored): Promise<PasswordPlan> {
@@ -159,7 +160,7 @@ function refuseUnknownPassword({ installer }: Session): Refusal {
   if (commands === undefined) return unknownPassword;
 
   const reset = [
-    "If that password is lost, reset it. Rows and other users stay:",
+    "If the current password is lost, reset it with these commands. Your data and other users will be kept:",
     ...commands.map((command) => `  ${command}`),
   ];
   return { ...unknownPassword, remedy: [unknownPassword.remedy[0], ...reset] };
@@ -182,10 +183,11 @@ function passwordStep(session: Session, { title }: Stored, former: readonly stri
       request.setsRootPassword && lastPassword && (await catchFailure(lastPassword.write(value)));
     if (failure)
       output.error(
-        `warning: the next change of the password needs --token-env: ${failure.message}\n`,
+        "warning: couldn't save the root password, so you'll need --token-env the next time you " +
+          `change it: ${failure.message}\n`,
       );
   };
-  return { action: "secret", description: `set the password of root from ${title}`, run };
+  return { action: "secret", description: `set the root password from ${title}`, run };
 }
 
 /** Replaces the default password that a rollback or a restore has brought back. The doctor reports it if that fails. */
@@ -196,7 +198,7 @@ export async function replaceDefaultPassword(session: Session): Promise<void> {
   if (value === undefined || !(await acceptsDefaultPassword(session))) return;
 
   hidePasswords(session, [value]);
-  session.output.print(`+ set the password of root from ${title}\n`);
+  session.output.print(`+ set the root password from ${title}\n`);
   const failure = await catchFailure(setRootPassword(session, value, [defaultPassword]));
   if (failure) session.output.error(`warning: ${failure.message}\n`);
 }

@@ -17,10 +17,10 @@ export const defaultPassword = "Milvus";
 export const unknownPassword = {
   code: "unknown-root-password",
   reason:
-    "Milvus needs the present password of root to set a new one, and accepts none that milvusc knows",
+    "Milvus needs the current root password to set a new one, and it rejected every password that milvusc knows",
   remedy: [
-    "Export LOGIN='root:PRESENT-PASSWORD', and run `milvusc apply --set-root-password --token-env LOGIN`.",
-    "If that password is lost, `milvusc explain passwords` shows how to reset it.",
+    "Export LOGIN='root:CURRENT-PASSWORD', then run `milvusc apply --set-root-password --token-env LOGIN`.",
+    "If the current password is lost, run `milvusc explain passwords` to see how to reset it.",
   ],
 } as const;
 
@@ -73,8 +73,9 @@ export async function setRootPassword(
     if (result.kind === "done") return;
 
     if (!isLoginRejected(result))
-      throw new Failure(`Milvus did not confirm the new password of root: ${result.text}`, [
-        "Run this command again. If REST is off, change the password with a client: see `milvusc explain passwords`.",
+      throw new Failure(`Milvus didn't confirm the new root password: ${result.text}`, [
+        "Run this command again. If the REST API is turned off, change the password with a Milvus " +
+          "client (see `milvusc explain passwords`).",
       ]);
   }
   throw new Failure(unknownPassword.reason, unknownPassword.remedy);
@@ -85,7 +86,7 @@ async function requestChange(session: Session, present: string, wanted: string):
   const { running, exec } = await (await openReader(session)).openContainers();
   const servers = running.filter((container) => servesClients(identityOf(container)));
   const milvus = servers.find(({ health }) => health === "healthy") ?? servers[0];
-  if (milvus === undefined) return { kind: "unasked", text: "it is not running" };
+  if (milvus === undefined) return { kind: "unasked", text: "it isn't running" };
 
   const encode = (password: string): string => Buffer.from(password).toString("base64");
   const forClients = {
@@ -110,5 +111,5 @@ async function requestChange(session: Session, present: string, wanted: string):
     const [result] = await send([request], requestSeconds);
     if (result && !["absent", "closed", "foreign"].includes(result.kind)) return result;
   }
-  return { kind: "closed", text: "its REST API could not be asked" };
+  return { kind: "closed", text: "couldn't query its REST API" };
 }

@@ -33,7 +33,7 @@ export function refuseTwoValues(project: Project, host: Host): readonly Refusal[
       code: "conflicting-secret",
       reason: `${outer.path} and ${inner.path} have different values for ${listed(names)}`,
       remedy: [
-        `Compose uses ${outer.path}. Keep the value that you want there, and delete its line in ${inner.path}.`,
+        `Compose uses ${outer.path}. Put the value you want there, and delete the line from ${inner.path}.`,
       ],
     },
   ];
@@ -52,22 +52,25 @@ export function describeShadows(
     const file = isSetIn(outer.text, name) || !isSetIn(inner.text, name) ? outer : inner;
     const [ofShell, ofFile] = [host.variable(name), valueIn(file.text, name)];
     if (ofShell && ofFile && ofShell !== ofFile)
-      return `warning: your shell overrules ${name} in ${file.path}. To use the file's value, run: unset ${name}`;
+      return (
+        `warning: ${name} is set in your shell, which overrides the value in ${file.path}. To use ` +
+        `the file's value, run: unset ${name}`
+      );
 
     const readers = clients.filter((client) => listKeys(client, name).length > 0);
     if (file === inner && !ofShell && readers.length > 0)
       return readers.map(
         (reader) =>
-          `warning: the service ${reader.name} gets no value for ${name}. ` +
-          `Move that line from ${inner.path} to ${outer.path}.`,
+          `warning: service "${reader.name}" won't receive a value for ${name}. Move that line ` +
+          `from ${inner.path} to ${outer.path}.`,
       );
 
     return readers
       .filter((reader) => hasOtherValue(project, inventory, reader, name))
       .map(
         (reader) =>
-          `The service ${reader.name} runs with another ${name}. After this run, give it a new container:\n` +
-          `  ${printCompose(project)} up -d --no-deps ${shellWord(reader.name)}`,
+          `Service "${reader.name}" is running with a different value for ${name}. After this apply, recreate ` +
+          `its container:\n  ${printCompose(project)} up -d --no-deps ${shellWord(reader.name)}`,
       );
   });
 }

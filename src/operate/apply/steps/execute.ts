@@ -42,7 +42,7 @@ export async function executeStep(tools: Tools, step: Step, signal?: AbortSignal
       tools.stopIfInterrupted();
       return await step.run();
     default:
-      throw new Error(`only its script can run the step "${step.description}"`);
+      throw new Error(`the step "${step.description}" can only be run by its script`);
   }
 }
 

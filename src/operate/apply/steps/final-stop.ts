@@ -37,6 +37,8 @@ export class FinalStop {
     const ends = await Promise.all(attempts);
     this.#isForbidden = ends.some(({ errors }) => errors.includes('resource "pods/exec"'));
     if (this.#isForbidden)
-      onWarning("you may not create pods/exec, so Milvus may take its whole stop timeout to stop");
+      onWarning(
+        "you don't have permission to create pods/exec, so Milvus may use its whole grace period before it stops",
+      );
   }
 }

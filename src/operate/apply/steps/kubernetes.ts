@@ -33,9 +33,10 @@ export async function deleteObjects(
     const live = await findNamed(tools, stage);
     const namesake = live.find((object) => !isAmong(object, stage));
     if (namesake)
-      throw new Failure(`${titleOf(namesake)} was replaced after the plan was made, and stays`, [
-        "Run this command again.",
-      ]);
+      throw new Failure(
+        `${titleOf(namesake)} wasn't deleted, because it was replaced after the plan was made`,
+        ["Run this command again."],
+      );
 
     const present = stage.filter((id) => live.some((object) => isAmong(object, [id])));
     await requestDeletion(tools, present, orphansPods ? "orphan" : "background");
@@ -50,9 +51,10 @@ async function requireUnbound(tools: Tools, objects: readonly ObjectId[]): Promi
 
   const bound = (await findNamed(tools, claims)).find((claim) => !wasNeverBound(claim));
   if (bound)
-    throw new Failure(`${titleOf(bound)} got a volume after the plan was made, and stays`, [
-      "Run this command again.",
-    ]);
+    throw new Failure(
+      `${titleOf(bound)} wasn't deleted, because it was bound to a volume after the plan was made`,
+      ["Run this command again."],
+    );
 }
 
 /** `--raw` could have the UID as a precondition, but before 1.34 it drops the path of the server's address. */
@@ -77,7 +79,7 @@ export async function awaitDeletion(
 }
 
 function awaitAbsence(tools: Tools, objects: readonly ObjectId[]): Promise<void> {
-  return waitForNone(tools, "still there", () => findLive(tools, objects));
+  return waitForNone(tools, "waiting for deletion", () => findLive(tools, objects));
 }
 
 /** The successors of these workloads start only afterwards. */
@@ -121,7 +123,7 @@ export async function repairUnlessChanged(
 }
 
 export async function awaitOperator(tools: Tools, resource: ObjectId): Promise<"seen" | "gone"> {
-  await waitForNone(tools, "not yet seen by the operator", async () =>
+  await waitForNone(tools, "waiting for the operator to process the change", async () =>
     (await findLive(tools, [resource])).filter((live) => !isObserved(live)),
   );
   return (await findLive(tools, [resource])).length > 0 ? "seen" : "gone";
@@ -136,7 +138,7 @@ async function awaitPods(
 
   for (const namespace of new Set(workloads.map((workload) => workload.namespace))) {
     const command = ["kubectl", "--namespace", namespace, "get", "pods", "--output=json"];
-    await waitForNone(tools, "still running", async () => {
+    await waitForNone(tools, "waiting for pods to stop", async () => {
       const pods = parseObjects(command, await tools.read(command))
         .filter(({ status }) => status?.phase !== "Failed" && status?.phase !== "Succeeded")
         .filter((pod) => workloads.some((workload) => isPodOf(pod, workload)));
@@ -169,7 +171,7 @@ async function waitForNone(
     const titles = objects.map(describeWithFinalizers).join(", ");
     if (machine.now() >= deadline)
       throw new Failure(
-        `${state} after ${seconds} seconds: ${titles}`,
+        `timed out after ${seconds} seconds ${state}: ${titles}`,
         objects.some((object) => listFinalizers(object).length > 0) ? finalizerRemedy : [],
       );
 
@@ -180,7 +182,8 @@ async function waitForNone(
 }
 
 const finalizerRemedy = [
-  "A controller removes its finalizer when it has cleaned up. Check that this controller runs, and read its log.",
+  "A finalizer blocks deletion until its controller has cleaned up. Check that the controller is " +
+    "running, and read its log.",
   "Then run this command again.",
 ];
 
@@ -194,7 +197,7 @@ export function describeWithFinalizers(object: KubeObject): string {
   if (finalizers.length === 0) return titleOf(object);
 
   const noun = finalizers.length === 1 ? "finalizer" : "finalizers";
-  return `${titleOf(object)} (held by the ${noun} ${listed(finalizers)})`;
+  return `${titleOf(object)} (blocked by ${noun} ${listed(finalizers)})`;
 }
 
 async function findLive(tools: Tools, ids: readonly ObjectId[]): Promise<readonly KubeObject[]> {

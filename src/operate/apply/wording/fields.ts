@@ -32,7 +32,7 @@ const ownVariable = /^(?:DATA_CHECK_\w+|POD_(?:NAME|INDEX)|NO_PROXY|USER_YAML)$/
 
 const statementsByKey: ReadonlyMap<string | undefined, string> = new Map([
   ["common.security.authorizationEnabled", "authorization"],
-  [rootPasswordKey, "password of root"],
+  [rootPasswordKey, "root password"],
 ]);
 
 /** Returns the fields of one object. A value that the files have in several places stands once. */

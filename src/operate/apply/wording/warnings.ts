@@ -40,5 +40,5 @@ export function renderBriefly(
     const place = paint(style, "quiet", `(${printable(nameLine(primary), style.ascii)})`);
     return `${paint(style, severity, `${severity}[${code}]`)}: ${printable(message, style.ascii)}  ${place}\n`;
   });
-  return lines.length === 0 ? "" : `${lines.join("")}For the details, run \`${command}\`.\n\n`;
+  return lines.length === 0 ? "" : `${lines.join("")}For details, run \`${command}\`.\n\n`;
 }

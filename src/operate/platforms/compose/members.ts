@@ -44,7 +44,7 @@ function copyMetadata(from: Members, to: Members): Commands {
   const sides = [from, to].map((members) => `${servicesOf(members)} ${shellWord(members[0].path)}`);
 
   return [
-    "# etcd gets other members: take a snapshot, and restore it in each of them.",
+    "# The etcd members are changing, so take a snapshot and restore it in each new member.",
     `copy_etcd ${sides.join(" ")} ${shellWord(peers.join(","))}`,
   ];
 }

@@ -63,7 +63,7 @@ export function moveScript(comparison: Comparison, moves: Moves, rebuild: Rebuil
       ...assignments({ new_hash: hash, data_check: dataCheckOf(before) ?? "" }),
       // `--stage` has no guard, so an old script would apply whatever the program says by now.
       'has_hash "$staged/compose.yaml" "$new_hash" ||',
-      '  abort "The program or milvusc has changed since this script was written. Write it again."',
+      `  abort "The cluster file or milvusc has changed since this script was generated. Generate it again."`,
       before.folder === after.folder
         ? `edited=$(${findEdit(`${build} --check`, before.folder)}) || true`
         : `edited=${shellWord(knownEdit(before))}`,

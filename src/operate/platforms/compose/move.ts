@@ -23,13 +23,13 @@ import { type Members, memberCopies } from "./members.ts";
 import { type Moves, moveScript } from "./move-commands.ts";
 
 const title =
-  "These commands write a script that makes the change and keeps the data, and run it. Milvus is down meanwhile. " +
-  "The old data stays, and so does the old file, as compose.old.yaml:";
+  "To make this change and keep the data, generate a migration script and run it. Milvus will be down while " +
+  "it runs. The old data will be kept, and the old file will be saved as compose.old.yaml:";
 
 export function move(comparison: Comparison, rebuild: Rebuild): Step | ProcedureObstacle {
   const renames = findRenames(comparison.before, comparison.after);
   if (renames.some(({ old, now }) => [old, now].some(hasOwnName)))
-    return inSteps("A move cannot also rename a service.", [
+    return inSteps("A service can't be renamed during a migration.", [
       "Change only `service-name`.",
       "Make the other changes.",
     ]);
@@ -65,12 +65,12 @@ function summaryOf({ before, after }: Comparison, { files, members }: Moves): re
       .map(({ from, to }) => `${from.workload.name}: from ${from.place} to ${to.place}`),
   ];
   return [
-    `It stops Milvus, and copies the data${copies.length === 0 ? " to its new places." : ":"}`,
+    `It stops Milvus and copies the data${copies.length === 0 ? " to the new locations." : ":"}`,
     ...copies.map((line) => `  ${line}`),
-    "It compares the copy with the original. Then it replaces compose.yaml, and starts Milvus again.",
-    "The old data stays where it is, and the old file is kept as compose.old.yaml.",
-    `It stops and replaces no services but ${listed(ownServices(before, after))}.`,
-    "It deletes no data but an unfinished copy that it has made itself.",
+    "It checks the copy against the original, then replaces compose.yaml and starts Milvus again.",
+    "The old data stays where it is, and the old file is saved as compose.old.yaml.",
+    `It only stops and replaces these services: ${listed(ownServices(before, after))}.`,
+    "It doesn't delete any data, except for an unfinished copy from an earlier run of this script.",
   ];
 }
 
@@ -103,13 +103,13 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
   );
   if (rearranged)
     return {
-      reason: `${rearranged.before.product} would keep its files in another service or path`,
+      reason: `${rearranged.before.product} would store its files in a different service or path`,
     };
   const uncopied = changedStores.find(
     (store) => !members.some(({ product }) => product === store.before.product),
   );
   if (uncopied)
-    return { reason: `milvusc has no script for this change of ${uncopied.before.product}` };
+    return { reason: `it has no migration script for this change to ${uncopied.before.product}` };
   return { files, members };
 }
 
@@ -131,10 +131,10 @@ function refuseOnePlace({ after }: Comparison, { files }: Moves): Step | undefin
   return (
     renamed &&
     inSteps(
-      `The old and the new location of ${renamed.to.workload.name} are both ${renamed.to.place}.`,
+      `The old and new locations of ${renamed.to.workload.name} are both ${renamed.to.place}.`,
       [
-        `Move the other data, while ${renamed.to.workload.name} keeps ${renamed.from.source}.`,
-        "Make the remaining change, which moves no data.",
+        `Migrate the other data, and leave ${renamed.to.workload.name} on ${renamed.from.source}.`,
+        "Make the remaining change, which doesn't move any data.",
       ],
     )
   );
@@ -151,7 +151,7 @@ function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
     .filter(([, volumes]) => volumes.some(isRebound))
     .map(([component, volumes]) => {
       const ofData = volumes.filter((volume) => keyOf(volume)?.startsWith("log-files") === false);
-      return `# Write \`data ${component} key ${ofData.map(newKeyOf).join(" ")}\` in \`target compose\`.`;
+      return `# Add \`data ${component} key ${ofData.map(newKeyOf).join(" ")}\` to \`target compose\`.`;
     });
   const renames = rebound
     .filter(({ mount }) => mount.backing !== "local")
@@ -161,11 +161,13 @@ function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
     );
   const folders = rebound
     .filter(({ mount }) => mount.folder)
-    .map(({ place }) => `# Create the folder ${place}, which Docker does not do for a volume.`);
+    .map(
+      ({ place }) => `# Create the folder ${place}, because Docker won't create it for a volume.`,
+    );
 
   return {
     isEdit: true,
-    title: "A volume cannot be copied onto itself, so the new one needs another key:",
+    title: "A volume can't be copied onto itself, so give the new volume a different key:",
     commands: [...settings, ...renames, ...folders, "# Then run this command again."],
   };
 }
@@ -174,14 +176,15 @@ function adviseNewKeys(view: ClusterView, rebound: readonly Mounted[]): Step {
 function detour(comparison: Comparison, { files, members }: Moves): Step | undefined {
   const grown = members.find(({ from, to }) => from.length > 1 && to.length > 1);
   if (grown !== undefined)
-    return inSteps(`The old and the new replicas of ${grown.product} have the same names.`, [
-      `Go to one replica: \`storage ${grown.product}\`. Check your rows, then delete the volumes of the old replicas.`,
-      `Go to \`storage ${grown.product}(${grown.to.length})\`.`,
+    return inSteps(`The old and new ${grown.product} replicas would have the same names.`, [
+      `Migrate to one replica, with \`storage ${grown.product}\`. Check your rows, then delete the ` +
+        "old replicas' volumes.",
+      `Migrate to \`storage ${grown.product}(${grown.to.length})\`.`,
     ]);
   const networksOf = ([{ workload }]: Members) => workload.networks.map(({ name }) => name.text);
   const mirrored = members.find(({ product }) => product !== "etcd");
   if (mirrored && !networksOf(mirrored.from).some((one) => networksOf(mirrored.to).includes(one)))
-    return inSteps("The old and the new object store would have no network in common.", [
+    return inSteps("The old and new object stores wouldn't share a network.", [
       "Change only the object store.",
       "Make the other changes.",
     ]);
@@ -196,9 +199,9 @@ function detour(comparison: Comparison, { files, members }: Moves): Step | undef
   );
   return (
     taken &&
-    inSteps(`The new location of ${taken.workload.name} overlaps with one that is in use.`, [
-      "Move the data to locations that nothing uses. Check your rows, then empty the old ones.",
-      "Make the change that you want.",
+    inSteps(`The new location of ${taken.workload.name} overlaps with a location that is in use.`, [
+      "Migrate the data to unused locations. Check your rows, then empty the old locations.",
+      "Make the change that you originally wanted.",
     ])
   );
 }

@@ -80,9 +80,13 @@ function oldDataCheck(before: View, after: View): readonly Leftover[] {
   const old = started(before);
   if (old.length === 0 || started(after).length > 0) return [];
   const help =
-    "`--remove-orphans` does not remove it, and `down -v` cannot delete the volumes that it mounts.";
+    "`--remove-orphans` doesn't remove that container, and `down -v` can't delete the volumes that it mounts.";
   return [
-    { what: "the old container of the data check", command: removeCommand(after, old), help },
+    {
+      what: "the old container that ran milvusc's startup data check",
+      command: removeCommand(after, old),
+      help,
+    },
   ];
 }
 
@@ -95,7 +99,8 @@ function oldNames(before: View, after: View): readonly Leftover[] {
 
   const what = `the old container of ${listed(renamed.map(({ name }) => name))}`;
   const help =
-    "Do that before `docker compose up`, or two servers write to one disk. `milvusc apply` does it itself.";
+    "Do that before `docker compose up`, or two servers will write to the same disk. `milvusc " +
+    "apply` does it automatically.";
   return [{ what, command: removeCommand(after, renamed), help }];
 }
 

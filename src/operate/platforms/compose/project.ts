@@ -14,13 +14,13 @@ export const addTo: NonNullable<Platform["addTo"]> = (application, cluster, rebu
   const member = cluster.mode === "standalone" ? "standalone" : "proxy";
   const project = quoted(currentText(application.place.project));
   return {
-    title: `${file} belongs to an application. To add Milvus to it (\`milvusc explain application\`):`,
+    title: `${file} is an application's Compose file. To add Milvus to it (see \`milvusc explain application\`):`,
     commands: [
-      "# 1. In the program, keep the application's project, and join its network:",
+      "# 1. In the cluster file, use the application's project and join its network:",
       `#      target compose { project ${project}; network default { members ${member} } }`,
-      "# 2. Build into a subfolder. If the program has `out`, let it name that folder:",
+      "# 2. Build into a subfolder. If the cluster file has `out`, set it to that folder:",
       `#      ${buildCommand(rebuild.files, { ...rebuild.options, out: [folderIn(rebuild, "milvus/")] })}`,
-      `# 3. Write this line at the top of ${file}:`,
+      `# 3. Add this line at the top of ${file}:`,
       "#      include: [milvus/compose.yaml]",
     ],
   };

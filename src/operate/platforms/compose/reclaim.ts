@@ -50,7 +50,7 @@ function findServers(foreign: ForeignStore, project: string, docker: string): Co
       ? `${docker} ps -q --filter ${shellWord(`name=^/?${other.name}$`)}`
       : `running ${shellWord(other.project)} ${shellWord(other.name)}`;
   const owner = other.project ?? "the application";
-  const advice = `First start ${server.name} of the cluster, and ${other.name} of ${owner}.`;
+  const advice = `First start ${server.name} in this cluster, and ${other.name} in ${owner}.`;
 
   return [
     `${own}=$(running ${project} ${shellWord(server.name)} | head -n 1)`,
@@ -97,12 +97,12 @@ entries() {
     sed -nE "/\"lease\"/d; s/,\"(\w+_revision|version)\":\"[0-9]+\"//g; s/^(\"key\"[^}]*).*/{\1}/p" | sort
 }
 entries "$other" "$@" >other; entries "$own" "$@" >own
-[ -s other ] || { echo "The other etcd has no metadata of Milvus."; exit; }
+[ -s other ] || { echo "The other etcd contains no Milvus metadata."; exit; }
 [ -z "$(comm -13 other own)" ] ||
-  { echo "Both etcd have metadata, which cannot be merged. Nothing was copied." >&2; exit 1; }
+  { echo "Both etcd instances contain metadata, and it cannot be merged. Nothing was copied." >&2; exit 1; }
 comm -23 other own | while read -r entry; do echo "$entry" | ask "$own" put >/dev/null; done
 entries "$own" "$@" | cmp - other
-echo "The etcd of the cluster has all $(wc -l <other) keys of the other one."`;
+echo "All $(wc -l <other) keys from the other etcd are now in this cluster."`;
 
 function copyMetadata(foreign: ForeignStore, view: View, docker: string): Commands {
   const milvus = view.workloads.find(({ product }) => product === "milvus");
@@ -124,15 +124,15 @@ reach() { printf "%s\n" "$STORE_USER" "$STORE_PASSWORD" | mc alias set "$1" "htt
 reach other "$1"; reach own "$2"
 buckets=$(mc ls other)
 case $buckets in *" $bucket/"*) entries=$(mc ls "other/$path/") ;; esac
-[ -n "$entries" ] || { echo "The other store has nothing in $path."; exit; }
+[ -n "$entries" ] || { echo "The other object store has nothing in $path."; exit; }
 mc mb --ignore-existing "own/$bucket"
 mc mirror --quiet "other/$path" "own/$path" >/dev/null || true
 mc diff --no-color "other/$path" "own/$path" >/tmp/differences
 while read -r sign object; do
   [ "$sign" != "<" ] || { echo "$object was not copied. Run these commands again." >&2; exit 1; }
-  [ "$sign" != "!" ] || echo "The stores have different versions of $object. That of the cluster stays."
+  [ "$sign" != "!" ] || echo "Kept the version of $object in this cluster, which differs from the other one."
 done </tmp/differences
-echo "The store of the cluster has all objects of $path."`;
+echo "All objects in $path are now in this cluster."`;
 
 /** Milvus has one login, so the other store has accepted that of the own one. */
 function copyObjects(foreign: ForeignStore, docker: string): Commands {

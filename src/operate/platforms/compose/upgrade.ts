@@ -13,10 +13,10 @@ import { mountsOf, nameVariables, ownServices } from "./docker.ts";
 export const upgrade: Upgrading = {
   needs: "as much free disk space as the data uses",
   starting: "one or two minutes",
-  changesOwner: "A container that runs once",
+  changesOwner: "A one-off container",
   affected: ({ running, later }) => ({
-    byCopy: `It stops no services but ${listed(ownServices(running, ...later))}.`,
-    byRollback: "A rollback replaces no other services either.",
+    byCopy: `It only stops these services: ${listed(ownServices(running, ...later))}.`,
+    byRollback: "A rollback doesn't replace any other services either.",
   }),
   isDocumented: ({ coversComposeClusters }, { mode }) =>
     mode === "standalone" || coversComposeClusters === true,

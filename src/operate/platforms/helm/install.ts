@@ -76,7 +76,9 @@ function withOrWithoutRelease(withRelease: Commands, without: Commands): Command
 /** Only the owner knows where the parent chart is, and which other values it needs. */
 export function byOwner(view: View): string {
   const given = view.passwords ? ` and${passwordsFlag(view)}` : "";
-  const request = `Upgrade ${releaseOf(view)} with its own chart${given} in another terminal, then press Enter`;
+  const request =
+    `In another terminal, upgrade release ${releaseOf(view)} with its own chart${given}, ` +
+    "then press Enter here";
   return `echo ${shellWord(request)}; read -r _ </dev/tty`;
 }
 

@@ -44,7 +44,7 @@ export const platform: Platform = {
   name: "Helm",
   keepPlace: (view) => placeSettings(view, "release"),
   start: startRelease,
-  removalAdvice: () => "Nothing to do: it is removed with the update.",
+  removalAdvice: () => "You don't need to do anything, because the update removes it.",
   leftovers: leftObjects,
   droppedCounts,
   patches: changedPatches,
@@ -70,22 +70,23 @@ export const platform: Platform = {
       const current = writtenChartOf(before) ?? chartFor(before.milvusVersion);
       return {
         text: `chart ${compareVersions(current, tested) > 0 ? current : tested}`,
-        why: `Milvus tested this upgrade with chart ${tested}.`,
+        why: `The Milvus project tested this upgrade with chart ${tested}.`,
       };
     },
   },
   rolling: {
     note:
-      "The chart has one image for all roles. So the commands give each role the new image with kubectl, as Milvus' " +
-      "rollingUpdate.sh does, and upgrade the release last. Run no other `helm upgrade` in between. You must have " +
-      "run each `kubectl patch` at the top of values.yaml before. Otherwise nodes are killed before they have handed " +
-      "over their data, and some requests fail while a proxy stops.",
+      "The Helm chart uses one image for all roles. These commands therefore set each role's image " +
+      "with kubectl, like the rollingUpdate.sh script from Milvus, and upgrade the release last. " +
+      "Don't run any other `helm upgrade` in between. Before you start, make sure that you've run " +
+      "each `kubectl patch` listed at the top of values.yaml. Otherwise, nodes will be killed " +
+      "before they've handed off their data, and some requests will fail while a proxy stops.",
     obstacle: ({ chart: old }, { chart: now }) =>
       old?.text === now?.text
         ? undefined
         : {
             reason: `the chart would change from ${old?.text} to ${now?.text}, which replaces all roles at once`,
-            help: `To keep the chart, write \`target helm { chart ${old?.text} }\` first.`,
+            help: `To keep the current chart, first add \`target helm { chart ${old?.text} }\`.`,
           },
     ...rollingCommands,
     replace: replaceRoles,
@@ -116,5 +117,5 @@ function replaceRoles(before: View, after: View, roles: readonly RoleComponents[
 /** The release of a parent chart has other things than Milvus, which must go on running. */
 function uninstall(view: View): Commands {
   if (!view.hasParent) return uninstallRelease(view);
-  return [`echo 'First turn the dependency milvus off.'; ${byOwner(view)}`];
+  return [`echo 'First disable the milvus dependency in your chart.'; ${byOwner(view)}`];
 }

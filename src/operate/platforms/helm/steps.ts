@@ -20,7 +20,7 @@ export function droppedCounts(before: View, after: View): readonly DroppedCount[
     const count = workload.groups?.[0]?.count ?? workload.count;
     const deployments = chartDeployments(after, now.component).map(shellWord).join(" ");
     const scale = `${kubectl(after)} scale ${deployments} --replicas=${count}`;
-    const help = `Choose a quiet time. Right after \`helm upgrade\`, run \`${scale}\`.`;
+    const help = `Choose a time with little traffic. Right after \`helm upgrade\`, run \`${scale}\`.`;
     return [{ workload, help }];
   });
 }

@@ -109,9 +109,13 @@ async function readHistory(place: ReleasePlace): Promise<History | undefined> {
 
   const [, verb, resource] = forbiddenError.exec(ended.errors) ?? [];
   if (verb === undefined) throw failureOf(command, ended);
-  throw new Failure(`you may not ${verb} ${resource} in the namespace ${place.name}`, [
-    "Helm keeps its releases there, so even a plan needs that right. The role `edit` has it, and `view` does not.",
-  ]);
+  throw new Failure(
+    `you don't have permission to ${verb} ${resource} in namespace "${place.name}"`,
+    [
+      "Helm stores its releases there, so milvusc needs that permission even to make a plan. The " +
+        "`edit` role has it, but `view` doesn't.",
+    ],
+  );
 }
 
 /** Returns the objects of a revision, or of the latest if none is named. */
@@ -123,7 +127,7 @@ export async function readManifest(
   const objects = parseManifest(
     await place.tools.read([...helmCommand(place, "get", "manifest"), ...options]),
   );
-  if (objects.length === 0) throw new Failure(`the release ${place.instance} has no objects`);
+  if (objects.length === 0) throw new Failure(`Helm release "${place.instance}" has no objects`);
   return objects;
 }
 
@@ -156,6 +160,6 @@ function parseDocuments(text: string): readonly unknown[] {
   // Kubernetes reads `defaultMode: 0755` as an octal number.
   const file = parseYaml({ name: "manifest.yaml", text }, "1.1");
   if (file instanceof YamlProblem)
-    throw new Failure(`what the chart has rendered cannot be read: ${file.message}`);
+    throw new Failure(`couldn't parse the manifests that the Helm chart rendered: ${file.message}`);
   return file.documents.map(({ value }) => value);
 }

@@ -84,12 +84,17 @@ function parseError(text: string): DryRunError | undefined {
   const [, verb, resource] = forbiddenError.exec(text) ?? [];
   const permission = verb && `${verb} ${resource}`;
   if (permission)
-    return { cause: "forbidden", title, message: `you may not ${permission}`, permission };
+    return {
+      cause: "forbidden",
+      title,
+      message: `you don't have permission to ${permission}`,
+      permission,
+    };
   const [, unknownKind] = unknownKindError.exec(text) ?? [];
   if (unknownKind)
-    return { cause: "unknown-kind", title, message: `the server has no CRD for ${unknownKind}` };
+    return { cause: "unknown-kind", title, message: `the CRD for ${unknownKind} isn't installed` };
   if (/namespaces "[^"]+" not found/.test(text))
-    return { cause: "no-namespace", title, message: "the namespace does not exist yet" };
+    return { cause: "no-namespace", title, message: "the namespace doesn't exist yet" };
 
   const isRejection =
     /\((?:Invalid|Forbidden|BadRequest)\)| is invalid|denied (?:the )?request|ValidationError/.test(

@@ -22,14 +22,15 @@ erase_copy() {
 }
 
 delete_copy() {
-  [ "$copy_state" != restoring ] || abort "The rollback is unfinished. Nothing was deleted."
+  [ "$copy_state" != restoring ] ||
+    abort "Can't delete the rollback copy, because a rollback is unfinished. Nothing was deleted."
   state=$(state_of_roles)
   [ "$state" = running ] || [ -z "$copy_state$is_unfinished" ] ||
-    abort "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
+    abort "Milvus isn't running, so the rollback copy may be the only copy of your data. Nothing was deleted."
   finish_job
   empty_copy_volume
   docker volume rm "$copy_volume" >/dev/null
-  echo "The copy is deleted."
+  echo "Deleted the rollback copy."
 }
 
 # delete_copy_volume VERSION VOLUME
@@ -43,7 +44,8 @@ delete_copy_volume() {
 # DELETES the old data that record_old_location has noted, unless something has used it since.
 delete_moved_data() (
   state=$(state_of_roles)
-  [ "$state" = running ] || abort "Milvus is not running, so the old data may be all that you have. Nothing was deleted."
+  [ "$state" = running ] ||
+    abort "Milvus isn't running, so the old data may be the only copy you have. Nothing was deleted."
   records=$(docker volume ls --quiet --filter "label=milvusc.moved=$project")
   is_kept=
   for record in $records; do
@@ -57,13 +59,14 @@ delete_moved_data() (
       erase_location "$location"
       case $location in /*) ;; *) docker volume rm "$location" >/dev/null ;; esac
       docker volume rm "$record" >/dev/null
-      echo "The old data in $location is deleted."
+      echo "Deleted the old data in $location."
     else
-      echo "$location stays, because it has changed since the move, or a container mounts it."
+      echo "Kept $location, because it has changed since the migration or a container mounts it."
       is_kept=yes
     fi
   done
-  [ -z "$is_kept" ] || abort "Old data stays. If you need none of its rows, delete it yourself, and run this command again."
+  [ -z "$is_kept" ] ||
+    abort "Some old data was kept. If you don't need its rows, delete it yourself and run this command again."
 )
 
 # The new name comes first, so that a half-deleted copy does not pass for a complete one.
@@ -71,7 +74,7 @@ empty_copy_volume() {
   ask_helper '
     cd /to
     ! ls | grep -qvEx "complete|partial|outdated|listings|fingerprint|files.tar|state|next|lost.found" ||
-      fail "the volume of the copy has files that no upgrade has put there. Nothing was deleted."
+      fail "the volume for the rollback copy contains files that are not from an upgrade. Nothing was deleted."
     [ ! -e complete ] || mv complete outdated
     rm -rf ./*' -v "$copy_volume:/to"
 }
@@ -108,7 +111,7 @@ remove_project() (
   if [ -z "$others" ]; then
     old --project-name "$project" --file compose.yaml down
   else
-    printf '%s\n' "These containers stay in the project $project, which has no Milvus any more:" "$others"
+    printf '%s\n' "Milvus was removed from project $project, but these other containers remain:" "$others"
   fi
 )
 

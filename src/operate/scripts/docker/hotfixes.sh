@@ -28,9 +28,10 @@ find_hotfixes() (
 
 # refuse_hotfixes LINES
 refuse_hotfixes() {
-  [ -z "$1" ] || abort "The cluster differs from what milvusc has built, and the last step would undo this:" "$1" \
-    "If that is a hotfix, write it into the program, build, and write the script or the plan again." \
-    "If the files are newer than the containers, apply them first. To go on all the same, run: export OVERWRITE=1"
+  [ -z "$1" ] ||
+    abort "The running cluster differs from the generated files. The last step would undo these differences:" "$1" \
+    "If they are hotfixes, add them to the cluster file, build, and generate the script or plan again." \
+    "If the files are newer than the containers, apply them first. To continue anyway, run: export OVERWRITE=1"
 }
 
 # service_settings COMPOSE SERVICE: the container need not start, for example if its image has no `true`.
@@ -38,7 +39,7 @@ service_settings() (
   probe=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint true "$2" </dev/null 2>"$work/errors") ||
     probe=$(labelled helper)
   probe=$(id_in "$probe")
-  [ -n "$probe" ] || abort "$(cat "$work/errors")" "Docker cannot create a container of $2."
+  [ -n "$probe" ] || abort "$(cat "$work/errors")" "Docker couldn't create a container for service $2."
   container_settings "$probe"
   remove_helper "$probe"
 )
@@ -67,7 +68,8 @@ compare_settings() {
         now = values["running", name]
         if (now == values["old", name] || now == values["new", name]) continue
         if (name ~ /^variable /) print "  " service ": " name " differs"
-        else print "  " service ": " name " is " shown(name, now) ", but in the files " shown(name, values["new", name])
+        else print "  " service ": " name " is " shown(name, now) ",",
+          "but the files have " shown(name, values["new", name])
       }
     }' side=running "$work/running.settings" side=old "$work/old.settings" side=new "$work/new.settings" >"$work/hotfixes"
   sort "$work/hotfixes"

@@ -10,7 +10,7 @@ planned() { awk -F '\t' -v column="$1" -v service="$2" '$1 == service && $4 != "
 # shellcheck disable=SC2016 # The container expands it.
 check_snapshot_room() {
   ask_helper '(($(du -sk --exclude=wal /from | cut -f 1) < $(df -k --output=avail /from | tail -n 1))) ||
-    fail "the disk of etcd has no room for a snapshot."' -v "$(planned 2 "$1"):/from:ro"
+    fail "the etcd disk does not have enough free space for a snapshot."' -v "$(planned 2 "$1"):/from:ro"
 }
 
 # copy_etcd OLD OLD_PATH NEW NEW_PATH PEERS: takes a snapshot, and restores it in each new member.

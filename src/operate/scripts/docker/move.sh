@@ -30,8 +30,8 @@ copied_line() { printf '%s\n' "$job_note" | grep '^copied '; }
 
 need_old_file() {
   is_old_file "$old_folder/compose.yaml" ||
-    abort "compose.yaml is not the file from which this move starts." \
-      "Bring that file back, from compose.old.yaml or from Git, or write the script again."
+    abort "compose.yaml isn't the file that this migration starts from." \
+      "Restore that file from compose.old.yaml or from Git, or generate the script again."
 }
 
 # Takes the lock, and sets $is_copied if an earlier run has made a copy that is still valid.
@@ -42,17 +42,19 @@ open_compose_move() {
   if copied=$(copied_line); then
     case $copied in
       "copied $new_hash "*) ;;
-      *) abort "The data has been copied for another edit. Finish that move with its own script." "$(unlock_advice)" ;;
+      *) abort "The data was already copied for a different change. Finish that migration with its own script." \
+        "$(unlock_advice)" ;;
     esac
     now=$(fingerprints)
     case $copied in
       "copied $new_hash ${now% *} "*) is_copied=yes ;;
-      *" ${now#* }") echo "Milvus has run on the old data since the copy, so the data is copied again." ;;
-      *) abort "Milvus has run on both the old data and the copy. Keep the files of the one that has your rows." "$(unlock_advice)" ;;
+      *" ${now#* }") echo "Milvus has run on the old data since it was copied, so the data will be copied again." ;;
+      *) abort "Milvus has run on both the old data and the copy. Keep the files for whichever has your rows." \
+        "$(unlock_advice)" ;;
     esac
   elif [ -z "$is_unfinished" ] && has_hash compose.yaml "$new_hash"; then
     milvus_project=$(project_of current)
-    echo "compose.yaml is the new file already, and no move is unfinished."
+    echo "Nothing to do: compose.yaml is already the new file, and no migration is in progress."
     exit
   fi
   if [ -z "$is_copied" ] || ! has_hash compose.yaml "$new_hash"; then need_old_file; fi
@@ -62,13 +64,14 @@ open_compose_move() {
 
 prepare_new_file() {
   if [ "$old_folder" != . ] && ! has_hash compose.yaml "$new_hash"; then
-    [ ! -e compose.yaml ] || abort "The new folder has another compose.yaml."
+    [ ! -e compose.yaml ] || abort "The new output folder already contains a different compose.yaml."
     for file in "$old_folder/.env" "$old_folder/secrets" "$old_folder"/*compose.override.y*ml; do provide_file "$file"; done
   fi
   # The new containers need a script to mount, but the old file keeps its own until it is replaced.
   provide_file "$staged/data-check.sh"
   for file in data-check.sh data-check.yaml; do
-    [ ! -e "$staged/$file" ] || [ ! -e $file ] || has_hash $file '' || abort "$file is your own file. Rename it."
+    [ ! -e "$staged/$file" ] || [ ! -e $file ] || has_hash $file '' ||
+      abort "$file already exists, and milvusc didn't generate it. Rename it first."
   done
   for file in compose data-check; do
     [ -e "$staged/$file.yaml" ] || continue
@@ -104,7 +107,8 @@ new_location() (
   note_new_objects
   if [ -n "$is_copied" ] && [ -n "$job_note" ]; then
     cut -f 3 "$work/copies" | grep -qFx -- "$location" ||
-      abort "These files name $location, but the data was not copied there. Use the folder and the .env in which the move began."
+      abort "These files point to $location, but the data wasn't copied there." \
+        "Use the same folder and .env file as when the migration started."
   fi
   printf '%s\n' "$location"
 )
@@ -136,21 +140,24 @@ fingerprints() (
 
 check_not_mounted() (
   users=$(docker ps --all --filter "volume=$1" --filter label=com.docker.compose.oneoff=False --format '{{.Names}}')
-  [ -z "$users" ] || abort "These containers use the new location $1, so it may have the valid data:" "$users" \
-    "If the data has moved already, take the newer files from Git."
+  [ -z "$users" ] ||
+    abort "The new location $1 may already contain the current data, because these containers use it:" "$users" \
+    "If the data was already migrated, get the newer files from Git."
 )
 
 # Notes the command that would empty TO, if it has files that are not from an earlier run of this job.
 check_destination() {
   check_no_writers "$2" "$own_services"
   check_not_mounted "$3"
-  case $3/ in "$2"/*) abort "$3 is inside $2, from which the data comes." ;; esac
-  case $2/ in "$3"/*) abort "$2, from which the data comes, is inside $3." ;; esac
-  ! grep -qF -- "$tab$3/" "$work/copies" || abort "The folder of another store is inside $3. Give each store its own."
-  [ "$(cut -f 2,3 "$work/copies" | tr '\t' '\n' | grep -cFx -- "$3")" = 1 ] || abort "$3 is the location of two stores."
+  case $3/ in "$2"/*) abort "The new location $3 is inside the old location $2." ;; esac
+  case $2/ in "$3"/*) abort "The old location $2 is inside the new location $3." ;; esac
+  ! grep -qF -- "$tab$3/" "$work/copies" ||
+    abort "Another data store's folder is inside $3. Give each data store a separate folder."
+  [ "$(cut -f 2,3 "$work/copies" | tr '\t' '\n' | grep -cFx -- "$3")" = 1 ] ||
+    abort "Two data stores would use the same location, $3."
   case $3 in /*) delete="sudo rm -r" ;; *) delete="docker volume rm" job_volumes="$job_volumes $3" ;; esac
   ask_helper '
-    [ ! /from -ef /to ] || fail "the old and the new location are one folder."
+    [ ! /from -ef /to ] || fail "the old and new locations are the same folder."
     files /to -name .speed -prune -o ! -type d ! -name .trial -print -quit' -v "$2:/from:ro" -v "$3:/to:ro"
   case $job_note in *"$tab$2$tab$3$tab"*) return ;; esac
   [ -z "$answer" ] || printf '  %s\n' "$delete $(shell_word "$3")" >>"$work/filled"
@@ -164,16 +171,17 @@ check_compose_move() {
     ask_helper 'files /from ! -type d -print -quit' -v "$from:/from:ro"
   done 4<"$work/copies"
   # Under a wrong project name, Docker has just created them.
-  [ -n "$answer" ] || abort "The old locations are empty. Check .env and the name of the project."
+  [ -n "$answer" ] || abort "The old data locations are empty. Check the .env file and the project name."
   hotfixes=$(find_hotfixes old new)
   note_new_objects
   refuse_hotfixes "$hotfixes"
   each_copy check_destination
   [ -z "$data_check" ] || old run --rm -T --label "milvusc.helper=$project" "$data_check" </dev/null
   [ ! -e "$work/filled" ] ||
-    abort "Nothing was changed, because a new location has files. If they are left from an earlier move," \
-      "they lack the newer rows. To DELETE them, run this, and then the script again:" "$(cat "$work/filled")" \
-      "To start with these files instead, write allow data-left-behind and build again."
+    abort "Nothing was changed, because a new location already contains files. If they are from an earlier migration," \
+      "they are missing the newer rows. To DELETE them, run this command and then run the script again:" \
+      "$(cat "$work/filled")" \
+      "To start Milvus on those files instead, add allow data-left-behind to the cluster file and build again."
   : >"$work/amounts"
   each_copy check_disk
   list_own_services
@@ -197,7 +205,7 @@ note_complete_copy() {
 }
 
 start_on_copy() {
-  [ "$verb" != check ] || { echo "The data has been copied. To finish the move: $run_script" && exit; }
+  [ "$verb" != check ] || { echo "The data was already copied. To finish the migration, run: $run_script" && exit; }
   [ -z "$job_note" ] || enter_step "4 of 4: start Milvus on the copy"
   replace_compose_files
   milvus_project=$new_project
@@ -205,7 +213,7 @@ start_on_copy() {
   if is_run_by_apply; then install_on_copy; else start_project current; fi
   finish_job
   rm -f "$work/created"
-  is_run_by_apply || echo "The data has moved. Count your rows before you delete the old volumes or folders."
+  is_run_by_apply || echo "The data was migrated. Count your rows before you delete the old volumes or folders."
 }
 
 install_on_copy() {
@@ -228,8 +236,8 @@ finish_copied_move() {
   now=$(fingerprints)
   case $(copied_line) in
     "copied $1 ${now% *} "*) ;;
-    *) abort "The data is not yet copied for this program, and the copy needs the compose.yaml from which the move began." \
-      "Take that file from Git. Or undo the edit, run milvusc build, and edit again." ;;
+    *) abort "The data hasn't been copied yet, and copying needs the compose.yaml that the migration started from." \
+      "Restore that file from Git. Or revert your change, run milvusc build, and make the change again." ;;
   esac
   enter_step "4 of 4: start Milvus on the copy"
   install_on_copy
@@ -238,8 +246,9 @@ finish_copied_move() {
 
 give_up_compose_move() {
   lock_for_move
-  [ -n "$is_unfinished" ] || { echo "The project $project has no unfinished move." && exit; }
-  ! copied_line >/dev/null || abort "The data has been copied, and Milvus may have written to the copy."
+  [ -n "$is_unfinished" ] || { echo "Project $project has no unfinished migration." && exit; }
+  ! copied_line >/dev/null ||
+    abort "Can't go back: the data was already copied, and Milvus may have written to the copy."
   need_old_file
   check_milvus_image
   for mount; do old_location "${mount%%:*}" "${mount#*:}" >/dev/null; done
@@ -249,15 +258,15 @@ give_up_compose_move() {
   start_project old
   finish_job
   rm -f compose.next.yaml data-check.next.yaml
-  echo "The move has been given up. Undo the edit in the program."
+  echo "The migration was abandoned. Now revert your change to the cluster file."
 }
 
 advise_on_compose_move() {
   if [ -z "$is_unfinished" ]; then
-    echo "No move is unfinished. To try again: $again"
+    echo "No migration is in progress. To try again, run: $again"
   else
-    echo "The move is unfinished, and the old data is intact. To finish it: $run_script"
+    echo "The migration didn't finish, but the old data is intact. To finish it, run: $run_script"
     copied_line >/dev/null || ! is_old_file "$old_folder/compose.yaml" ||
-      echo "To give it up, and start Milvus as it was: $run_script back"
+      echo "To abandon it and start Milvus on the old data, run: $run_script back"
   fi
 }

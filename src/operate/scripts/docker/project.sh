@@ -72,7 +72,8 @@ project_of() (
 # services_in COMPOSE: prints those of $own_services that this file starts.
 services_in() (
   defined=$("$1" config --services) || exit
-  echo "$own_services" | tr ' ' '\n' | grep -Fx "$defined" || abort "Compose finds none of these services: $own_services"
+  echo "$own_services" | tr ' ' '\n' | grep -Fx "$defined" ||
+    abort "Compose couldn't find any of these services: $own_services"
 )
 
 # on_own_services COMPOSE ARGUMENT...
@@ -82,7 +83,7 @@ on_own_services() (
   "$@" $names
 )
 
-list_own_services() { echo "The script stops or deletes no services but these: $own_services"; }
+list_own_services() { echo "This script only stops or deletes these services: $own_services"; }
 
 # containers_of SERVICE [PROJECT]: an image that Compose has built has the other labels too, but not `oneoff`.
 containers_of() {
@@ -94,7 +95,7 @@ containers_of() {
 pull_missing() (
   for wanted in $1; do
     docker image inspect "$wanted" >/dev/null 2>&1 || docker pull "$wanted" ||
-      abort "Docker cannot get the image $wanted. Correct its name, or load it."
+      abort "Docker couldn't pull image $wanted. Fix its name, or load it manually."
   done
 )
 
@@ -138,8 +139,8 @@ check_milvus_image() (
   running=$(inspect_milvus '{{.Config.Image}}')
   for name in $running; do
     printf '%s\n' "$wanted" | grep -qFx "$name" ||
-      abort "Milvus in the project $project has the image $name, which these files do not name." \
-        "Use the files from which the cluster runs, or apply these first."
+      abort "Milvus in project $project is running image $name, which isn't in these files." \
+        "Use the files that the cluster was started from, or apply these files first."
   done
 )
 
@@ -181,7 +182,7 @@ start_project() {
   # A Milvus that was killed at its stop leaves its sessions in etcd. The next one can exit while it waits for them to
   # expire, and Docker then starts it again.
   on_own_services "$starter" up -d --wait --no-recreate && return
-  echo "Milvus has not started. Trying once more."
+  echo "Milvus didn't start. Trying once more."
   sleep 3
   require_lock
   on_own_services "$starter" up -d --wait --no-recreate
@@ -190,7 +191,7 @@ start_project() {
 check_not_started() (
   start=$(inspect_milvus '{{.State.StartedAt}}')
   state=$(project_state)
-  [ "$state $start" = "down $last_start" ] || abort "Something has started Milvus while its data was copied."
+  [ "$state $start" = "down $last_start" ] || abort "Something started Milvus while its data was being copied."
 )
 
 # ---- The start and the end of a run
@@ -220,7 +221,7 @@ note_created() { printf '%s\n' "$*" >>"$work/created"; }
 end_project_run() {
   set +e
   [ "$1" = 0 ] || exec >&2
-  [ -n "$project" ] || { echo "Nothing was changed, and Milvus was not stopped." && return; }
+  [ -n "$project" ] || { echo "Nothing was changed, and Milvus wasn't stopped." && return; }
   way_on=
   if [ -n "$project_lock" ] && (remove_helpers); then
     # Docker goes on with a stop that was interrupted, and ignores a start until that is over.
@@ -233,7 +234,7 @@ end_project_run() {
   if state=$(project_state); then
     echo "Milvus is $state."
   else
-    echo "Docker does not tell whether Milvus is running. When it answers again, run: $again"
+    echo "Couldn't find out from Docker whether Milvus is running. When Docker responds again, run: $again"
   fi
   [ -z "$way_on" ] || printf '%s\n' "$way_on"
 }

@@ -9,7 +9,7 @@ source_lock() {
   project=$(project_of old)
   job="move to Kubernetes" finish=$1
   lock_project
-  [ -z "$is_unfinished" ] || echo "An earlier run has stopped the Compose project $project."
+  [ -z "$is_unfinished" ] || echo "An earlier run already stopped Compose project $project."
   check_milvus_image
   [ "$verb" != back ] || return 0
 
@@ -61,7 +61,7 @@ source_state() (
 
 source_check_stopped() (
   running=$(on_own_services old ps -q)
-  [ -z "$running" ] || abort "error: the Compose project has been started again. Run the script again."
+  [ -z "$running" ] || abort "error: something started the Compose project again. Run this script again."
 )
 
 # Removes the containers, but not the volumes. Without compose.yaml, nothing starts a second Milvus on the old data.

@@ -3,6 +3,6 @@
 
 advise_on_switch() {
   [ -n "$is_unfinished" ] || return 0
-  echo "The switch is unfinished. To finish it: $run_script"
-  echo "To start Milvus from your old file: $run_script back"
+  echo "The switch didn't finish. To finish it, run: $run_script"
+  echo "To start Milvus from your old file instead, run: $run_script back"
 }

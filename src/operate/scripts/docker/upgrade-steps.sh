@@ -109,7 +109,8 @@ store_location() (
   ids=$(containers_of "$2")
   location=$(printf '%s\n' "$job_note" | sed -n "s/^$1 //p")
   for id in $ids; do location=$(mounted_at "$id" "$3"); done
-  [ -n "$location" ] || abort "No container of $2 has a volume or folder at $3, so the place of its data is unknown." \
-    "Create the containers from the files that ran last: docker compose up --no-start"
+  [ -n "$location" ] ||
+    abort "Couldn't find the data of service $2, because none of its containers has a volume or folder at $3." \
+    "Create the containers from the files that were last applied: docker compose up --no-start"
   printf '%s\n' "$location"
 )

@@ -4,7 +4,9 @@
 make_copy() {
   count_other_steps 0 3
   show_step "1 of 3: checks"
-  case $copy_state in changed* | restoring) abort "The upgrade has begun, so its copy is not replaced." ;; esac
+  case $copy_state in changed* | restoring)
+    abort "The upgrade has already begun, so its rollback copy can't be replaced." ;;
+  esac
   is_run_by_apply || check_old_files
   find_stores
   pull_missing "${IMAGES-$images}"
@@ -12,7 +14,7 @@ make_copy() {
   has_files=''
   each_store check_store
   # Under a wrong project name, Docker has just created them.
-  [ -z "$stores" ] || [ -n "$has_files" ] || abort "The volumes are empty. Check .env and the name of the project."
+  [ -z "$stores" ] || [ -n "$has_files" ] || abort "The volumes are empty. Check the .env file and the project name."
   list_own_services
   end_checks
 
@@ -24,7 +26,7 @@ make_copy() {
   : >"$work/listings"
   each_store save_store
   each_store fingerprint_store >"$work/fingerprint"
-  wait_for_user "Copy what Milvus has in"
+  wait_for_user "Copy the Milvus data in"
   check_not_started
   mkdir "$work/files"
   is_run_by_apply || copy_own_files "$saved" "$work/files"
@@ -32,16 +34,16 @@ make_copy() {
   for name in listings fingerprint files.tar; do ask_helper "cat >/to/$name" -i -v "$copy_volume:/to" <"$work/$name"; done
   ask_helper 'cd /to; mkdir -p partial; echo copied >state; sync -f .; mv partial complete; sync -f .' -v "$copy_volume:/to"
   copy_state=copied
-  is_run_by_apply || finish="go on with the plan, or cancel it with: $run_script cancel"
+  is_run_by_apply || finish="continue with the plan, or cancel it with: $run_script cancel"
   record_step "the copy is complete"
-  echo "The copy is complete."
-  is_run_by_apply || echo "Go on with the next step of the plan."
+  echo "The rollback copy is complete."
+  is_run_by_apply || echo "Continue with the next step of the plan."
 }
 
 check_old_files() {
-  is_file_of "$version" || abort "compose.yaml is not that of Milvus $version, from which this plan starts."
+  is_file_of "$version" || abort "This plan starts from Milvus $version, but compose.yaml is for a different version."
   [ "$copy_state" != copied ] || [ -n "$is_unfinished" ] || [ -n "$had_files" ] ||
-    abort "There is an earlier copy. The last step of the plan deletes it."
+    abort "An earlier rollback copy still exists. To delete it, run the last step of the plan."
   copy_own_files . "$saved"
   check_milvus_image
   hotfixes=$(find_hotfixes old)
@@ -49,8 +51,10 @@ check_old_files() {
 }
 
 cancel_upgrade() {
-  case $copy_state in changed* | restoring) abort "The upgrade has begun, so the old Milvus may not read the data." ;; esac
-  [ -n "$is_unfinished" ] || { echo "The project $project has no unfinished upgrade." && exit; }
+  case $copy_state in changed* | restoring)
+    abort "Can't cancel: the upgrade has already begun, so the old version may not be able to read the data." ;;
+  esac
+  [ -n "$is_unfinished" ] || { echo "Project $project has no unfinished upgrade." && exit; }
   if ! is_run_by_apply; then
     if is_file_of "$version"; then copy_own_files . "$saved"; fi
     check_milvus_image
@@ -85,17 +89,18 @@ verify_step() {
 check_next_step() {
   show_step "1 of 3: verify the copy"
   case $copy_state in
-    '' | restored) abort "Copy the data first." ;;
-    restoring) abort "The rollback is unfinished." ;;
-    copied) [ "$1" = "$version" ] || abort "The cluster has Milvus $version. Take the steps of the plan in their order." ;;
+    '' | restored) abort "There is no rollback copy yet. Run the copy step first." ;;
+    restoring) abort "A rollback is unfinished. Finish it first." ;;
+    copied) [ "$1" = "$version" ] || abort "The cluster is on Milvus $version. Run the plan's steps in order." ;;
     changed | "changed $1" | "changed $2") ;;
-    *) abort "The cluster has Milvus ${copy_state#* }. Take the steps of the plan in their order." ;;
+    *) abort "The cluster is on Milvus ${copy_state#* }. Run the plan's steps in order." ;;
   esac
   find_stores
   [ "$copy_state" = copied ] || return 0
   comparison=$(compare_fingerprints)
   [ "$comparison" = same ] ||
-    abort "Milvus has been started since the copy, so the copy may lack rows. Copy the data again: ${MILVUSC_APPLY:-$run_script copy}"
+    abort "Milvus was started after the rollback copy was made, so the copy may be missing rows." \
+      "To copy the data again, run: ${MILVUSC_APPLY:-$run_script copy}"
   each_store check_saved_listing
 }
 
@@ -109,7 +114,7 @@ compare_fingerprints() (
 # apply_version FROM TO [SERVICE...]
 apply_version() {
   check_next_step "$1" "$2"
-  is_file_of "$2" || abort "compose.yaml is not that of Milvus $2. Edit the program as the plan shows, and build."
+  is_file_of "$2" || abort "compose.yaml isn't for Milvus $2. Edit the cluster file as the plan shows, and build it."
   pull_own_images current
   enter_step "2 of 3: stop Milvus"
   set_state "changed $2"
@@ -124,7 +129,7 @@ apply_version() {
 
 roll_back() {
   show_step "1 of 4: checks"
-  [ -n "$copy_state" ] || abort "There is no complete copy. Nothing was changed."
+  [ -n "$copy_state" ] || abort "There is no complete rollback copy. Nothing was changed."
   [ -n "$is_unfinished" ] || refuse_outdated_volume
   is_run_by_apply || pull_own_images old
   find_stores
@@ -143,7 +148,7 @@ roll_back() {
     LC_ALL=C sort -k 2 -o "$work/stores" "$work/stores"
     each_store erase_store
     each_store restore_store
-    wait_for_user "Bring back your copy of"
+    wait_for_user "Restore your own copy of"
     check_not_started
     is_run_by_apply || remove_services "$milvus"
     use_up_later_volumes
@@ -156,20 +161,24 @@ roll_back() {
 
 # Milvus has run on the old data since these copies were made or used, so they lack rows that nobody has given up.
 refuse_outdated_volume() (
-  [ "$copy_state" != copied ] || abort "The upgrade was cancelled, so its copy is outdated. Nothing was changed."
+  [ "$copy_state" != copied ] ||
+    abort "The upgrade was cancelled, so its rollback copy is out of date. Nothing was changed."
   [ "$copy_state" = restored ] || return 0
   running=$(inspect_milvus '{{.Config.Image}}')
   echo "$running" | grep -qE ":v?$version(\$|[-@])" || echo "$running" | grep -qFx "$helper_image" ||
-    abort "An earlier rollback has used the copy up. Nothing was changed."
+    abort "An earlier rollback already used this copy. Nothing was changed."
 )
 
 advise_on_upgrade() {
   [ -n "$is_unfinished" ] || return 0
   read_state
   case $copy_state:$(container_label "$job_marker" finish) in
-    restoring:* | restored:*restore | restored:*rollback) echo "The rollback is unfinished. To finish it: $run_script rollback" ;;
-    changed*) printf '%s\n' "To go on, run the step that upgrades Milvus again." "To roll back: $run_script rollback" ;;
-    *) printf '%s\n' "The data is unchanged. To go on, run the step again." "To cancel, and start Milvus: $run_script cancel" ;;
+    restoring:* | restored:*restore | restored:*rollback)
+      echo "The rollback didn't finish. To finish it, run: $run_script rollback" ;;
+    changed*) printf '%s\n' "To continue, repeat the step that upgrades Milvus." \
+      "To roll back, run: $run_script rollback" ;;
+    *) printf '%s\n' "The data hasn't been changed. To continue, run the step again." \
+      "To cancel the upgrade and start Milvus, run: $run_script cancel" ;;
   esac
 }
 
@@ -227,8 +236,8 @@ refuse_ready_volumes() (
     copy_volume=$project-$earlier saved=.milvus-$earlier
     read_state
     case $copy_state in changed*)
-      abort "After a move, the copy of Milvus $earlier could not be brought back. Nothing was changed." \
-        "Delete it first, with the last step of its upgrade: sh upgrade.sh delete-copy" ;;
+      abort "Migrating now would prevent a rollback to Milvus $earlier. Nothing was changed." \
+        "First delete the rollback copy, with the last step of that upgrade: sh upgrade.sh delete-copy" ;;
     esac
   done
 )
@@ -275,7 +284,7 @@ save_store() {
 # shellcheck disable=SC2016 # The container expands it.
 check_saved_listing() {
   ask_helper '
-    [ -d "/from/complete/$NAME" ] || fail "the copy lacks $NAME."
+    [ -d "/from/complete/$NAME" ] || fail "the rollback copy is missing $NAME."
     [ ! -e /from/listings ] || grep -qFx "$NAME $(listing "/from/complete/$NAME")" /from/listings ||
       fail "the copy of $NAME has changed since it was made."' -e "NAME=$1" -v "$copy_volume:/from:ro"
 }

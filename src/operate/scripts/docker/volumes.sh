@@ -10,7 +10,7 @@ in_helper() (
 )
 
 # ask_helper TASK OPTION...: sets $answer to what the task prints, or fails with that.
-ask_helper() { answer=$(in_helper "$@") || abort "A helper container has failed${answer:+: }${answer:-.}"; }
+ask_helper() { answer=$(in_helper "$@") || abort "A helper container failed${answer:+: }${answer:-.}"; }
 
 # mounted_at CONTAINER PATH
 mounted_at() {
@@ -23,11 +23,11 @@ find_location() (
   # The image of etcd has no `true`.
   case $(component_of "$2") in etcd*) program=etcdctl ;; *) program=true ;; esac
   id=$("$1" run -d --no-deps --label "milvusc.helper=$project" --entrypoint "$program" "$2" </dev/null 2>"$work/errors") ||
-    abort "$(cat "$work/errors")" "Docker cannot start a container of $2."
+    abort "$(cat "$work/errors")" "Docker couldn't start a container for service $2."
   id=$(id_in "$id")
   location=$(mounted_at "$id" "$3")
   remove_helper "$id"
-  [ -n "$location" ] || abort "$2 has no volume or folder at $3."
+  [ -n "$location" ] || abort "Service $2 has no volume or folder at $3."
   printf '%s\n' "$location"
 )
 
@@ -38,8 +38,8 @@ old_location() (
   for id in $ids; do
     mounted=$(mounted_at "$id" "$2")
     [ "$mounted" = "$location" ] ||
-      abort "The container of $1 has its data in ${mounted:-no volume}, but these files name $location." \
-        "Use the folder, the files and the .env from which the cluster runs."
+      abort "The $1 container stores its data in ${mounted:-no volume}, but these files point to $location." \
+        "Use the folder, Compose files and .env file that the cluster was started from."
   done
   printf '%s\n' "$location"
 )
@@ -53,8 +53,8 @@ check_no_writers() (
   for user in $others; do
     writable=$(docker container inspect --format '{{range .Mounts}}{{if .RW}}{{println (or .Name .Source)}}{{end}}{{end}}' "$user")
     ! printf '%s\n' "$writable" | grep -qFx -- "$1" ||
-      abort "The container $user can write to $1, and the script does not touch it." \
-        "Stop it yourself, and start it again afterwards: docker stop $user"
+      abort "Container $user can write to $1, and this script won't stop it for you." \
+        "Stop it now, and start it again afterwards: docker stop $user"
   done
 )
 
@@ -79,7 +79,7 @@ check_disk() {
     while read -r other kib number _; do
       [ "$other" != "$disk" ] || all_size=$((all_size + kib)) all_count=$((all_count + number))
     done <<<"$EARLIER"
-    fits "the copy of $NAME, with the others on its disk," "$all_size" "$all_count" $((1 << 60))
+    fits "the copy of $NAME, together with the other copies on that disk," "$all_size" "$all_count" $((1 << 60))
     rm -rf /to/.speed
     [ -z "$ESTIMATES" ] || read -r per_mib per_file <<<"$(copy_speed)"
     echo "$disk $size $count $(((size * per_mib / 1024 + count * per_file) / 1000000))"' \
@@ -92,10 +92,11 @@ wants_estimate() { if [ "$verb" = check ] || is_run_by_apply; then echo yes; fi;
 # Prints the size of the copy, and the estimate if one is wanted. For `check`, it ends the run.
 end_checks() {
   awk -v estimates="$(wants_estimate)" '{ kib += $2; count += $3; seconds += $4 + 2 } END {
-    printf "The checks have passed. There are %d MiB to copy, in %d files.\n", (kib + 1023) / 1024, count
+    printf "All checks passed. There are %d MiB to copy, in %d files.\n", (kib + 1023) / 1024, count
     if (!estimates) exit
-    printf "Estimated downtime: %d:%02d minutes for the copy, and about one more for the stop and the start. ", seconds / 60, seconds % 60
-    print "Milvus then loads its collections."
+    printf "Estimated downtime: %d:%02d minutes to copy, plus about a minute to stop and start Milvus. ",
+      seconds / 60, seconds % 60
+    print "Loading the collections takes extra time."
   }' "$work/amounts"
   [ "$verb" != check ] || exit 0
   hand_over stop

@@ -98,9 +98,11 @@ delete_trial_snapshots() (
 )
 
 step_delete() {
-  ! grep -qs restoring "$folder/state" || fail "the rollback is unfinished. Nothing was deleted."
+  ! grep -qs restoring "$folder/state" ||
+    fail "can't delete the rollback copy, because a rollback is unfinished. Nothing was deleted."
   state=$(milvus_state)
-  [ "$state" = runs ] || fail "Milvus is not running, so the copy may be all that has your data. Nothing was deleted."
+  [ "$state" = runs ] ||
+    fail "Milvus isn't running, so the rollback copy may be the only copy of your data. Nothing was deleted."
   step_finish
   delete_pod
   delete_copies pvc
@@ -117,19 +119,20 @@ delete_copy_of() {
   read_record
   step_delete
   delete_old_files
-  echo "The copy is deleted."
+  echo "Deleted the rollback copy."
 }
 
 # delete_kept_spares NAME...: those that finished moves have left.
 delete_kept_spares() (
   state=$(milvus_state)
-  [ "$state" = runs ] || fail "Milvus is not running, so the spares may be all that has your data. Nothing was deleted."
+  [ "$state" = runs ] ||
+    fail "Milvus isn't running, so the spare PVCs may have the only copy of your data. Nothing was deleted."
   for spare; do
     found=$(field "pvc/$spare" '{.metadata.annotations.milvusc/state} {.metadata.uid}')
     pods=$(users_of "$spare")
-    [ "${found% *}$pods" = kept ] || fail "PVC $spare is in use again, and was left alone."
+    [ "${found% *}$pods" = kept ] || fail "PVC $spare is in use again, so it wasn't deleted."
     delete_object "pvc/$spare" "${found#* }"
-    echo "PVC $spare is deleted."
+    echo "Deleted PVC $spare."
   done
 )
 
@@ -261,7 +264,7 @@ delete_object() (
     left=$(field "$1" '{.metadata.uid}')
     [ "$left" = "$present" ] || return 0
     [ "$(date +%s)" -lt "$deadline" ] ||
-      fail "$1 is not gone after ${WAIT:-300} seconds. A pod or a finalizer holds it."
+      fail "$1 still exists after ${WAIT:-300} seconds. A pod or a finalizer is blocking its deletion."
     sleep 1
   done
 )

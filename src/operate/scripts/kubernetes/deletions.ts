@@ -12,6 +12,7 @@ import {
 import { resolvedOf } from "../../../compiler/read/value.ts";
 import type { View } from "../../../compiler/read/view.ts";
 import type { DeletingSetting } from "../../../review/changes/platform.ts";
+import { quoteObject } from "../../../review/changes/sentences.ts";
 
 export function deletions(view: View): readonly DeletingSetting[] {
   return [...purges(view), ...claimPolicies(view), ...operatorPolicies(view)];
@@ -32,7 +33,7 @@ function purges({ stores, workloads }: View): readonly DeletingSetting[] {
   return buckets.flatMap((one) => {
     const name = textAt(one, "name") ?? "bucket";
     if (!flagAt(one, "purge") || name !== (used ?? name)) return [];
-    const message = `\`purge\` empties the bucket ${name}`;
+    const message = `\`purge\` will delete everything in bucket "${name}"`;
     return {
       object: "objects",
       message,
@@ -54,7 +55,7 @@ function claimPolicies({ workloads }: View): readonly DeletingSetting[] {
     if (isInstalled && !flagAt(policy, "enabled")) return [];
     return Object.entries(occasions).flatMap(([key, occasion]) => {
       const value = get(policy, key);
-      const message = `\`${key}: Delete\` deletes its PVCs when it is ${occasion}`;
+      const message = `\`${key}: Delete\` will delete the PVCs of ${quoteObject(name)} when it is ${occasion}`;
       return value?.value === "Delete"
         ? { object: name, message, when: "later", at: value.at }
         : [];
@@ -73,7 +74,7 @@ function operatorPolicies({ root }: View): readonly DeletingSetting[] {
     (textAt(section, "deletionPolicy") === "Delete" || flagAt(section, "enabled"));
   return leavesOf(all).flatMap(([path, { at }]) => {
     if (path.at(-1) !== "pvcDeletion" || !deletesPvcs(get(all, ...path.slice(0, -1)))) return [];
-    const message = "`pvcDeletion` deletes its PVCs with the Milvus resource";
+    const message = `\`pvcDeletion\` will delete the ${path[0]} PVCs when the Milvus resource is deleted`;
     return { object: path[0] ?? "", message, when: "later", at };
   });
 }

@@ -41,7 +41,7 @@ export function protectData(view: View, { stop, erase }: Removal): Removal {
       erase: untilFailure(erase),
     };
 
-  const message = `Nothing was stopped: the data of ${listed([...new Set(names)])} has no PVC to stay in.`;
+  const message = `Nothing was stopped, because ${listed([...new Set(names)])} has no PVC and would lose its data.`;
   return {
     stop: [`echo ${shellWord(message)} >&2; false`],
     erase: untilFailure([...stop, ...erase]),
@@ -102,7 +102,7 @@ export function deleteOwnObjects(view: View, objects: readonly ObjectName[]): Co
     `  proof=$(${kubectl(view)} get "$one" --ignore-not-found -o jsonpath='${fields}')`,
     "  case $proof in",
     `    ${proofs.join(" | ")}) ${kubectl(view)} delete "$one" ;;`,
-    '    ?*) echo "$one is not of this cluster, and stays." ;;',
+    '    ?*) echo "Kept $one, because it does not belong to this cluster." ;;',
     "  esac",
     "done; }",
     ...kinds.map((names) => `delete_own ${names.map(resourceOf).join(" ")}`),
@@ -129,9 +129,9 @@ export function deleteOwnClaims(view: View): Commands {
     'delete_pvcs() { for one in $(echo "$claims" | grep -E "^($2),"); do',
     `  name=\${one%%,*}`,
     '  case "$one $mounted " in',
-    '    *" $name "*) echo "PVC $name is still mounted, and stays." ;;',
+    '    *" $name "*) echo "Kept PVC $name, because it is still mounted." ;;',
     `    "$name,$1,"* | "$name,,$1 "*) ${kubectl(view)} delete pvc "$name" ;;`,
-    '    *) echo "PVC $name lacks the label of this cluster, and stays." ;;',
+    '    *) echo "Kept PVC $name, because it does not have the label of this cluster." ;;',
     "  esac",
     "done; }",
     ...claims.map(
@@ -152,7 +152,7 @@ export function uninstallRelease(view: View): Commands {
     String.raw`  /Source: milvus\// { ours = 1 }`,
     "  /^kind: PersistentVolumeClaim/ { claim = 1 } /resource-policy.*keep/ { kept = 1 }",
     "  /^---/ { lost += claim > kept; claim = kept = 0 } END { exit ours == 0 || lost }' ||",
-    `  ${refuse("The release stays: it has another chart, or a PVC without helm.sh/resource-policy: keep.")}`,
+    `  ${refuse("Kept the release: it uses a different chart, or has a PVC without helm.sh/resource-policy: keep.")}`,
     `${helm} uninstall ${release} ${namespace} --no-hooks --wait --ignore-not-found`,
   ];
 }

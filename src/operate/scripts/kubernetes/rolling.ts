@@ -53,7 +53,10 @@ function refuseStarted(view: View): Commands {
     `pods=$(${kubectl(view)} get pods \\`,
     String.raw`  -o jsonpath='{range .items[*]}${fields}{"\n"}{end}')`,
     `! echo "$pods" | grep -F ${patterns} | grep -q :// ||`,
-    `  ${refuse("The new Milvus has started, and may have changed the data. Nothing was changed.")}`,
+    `  ${refuse(
+      "Cannot cancel: the new Milvus version has already started and may have changed the data. " +
+        "Nothing was changed.",
+    )}`,
   ];
 }
 

@@ -149,7 +149,9 @@ export function leftObjects(before: View, after: View): readonly Leftover[] {
   if (gone.length === 0) return [];
   const objects = gone.map(keyOf);
   const left = { what: objects.join(", "), objects, command: deleteNamed(after, gone) };
-  const help = `To keep the policies for all pods, write \`namespace ${after.place.namespace?.text} dedicated\`.`;
+  const help =
+    "To keep the policies that apply to all pods, " +
+    `use \`namespace ${after.place.namespace?.text} dedicated\`.`;
   return [objects.includes("NetworkPolicy default-deny") ? { ...left, help } : left];
 }
 

@@ -18,9 +18,9 @@ listing() { files "$1" -type f -printf '%p %s\0' -o -printf '%p %y %l\0' | sort 
 # so files may vanish meanwhile.
 measure() {
   local unreadable
-  [[ -r /from && -x /from ]] || fail "user $(id -u) cannot read $1."
+  [[ -r /from && -x /from ]] || fail "user $(id -u) can't read $1."
   unreadable=$(files /from ! -type l ! -readable -exec test -e {} ';' -print -quit 2>/dev/null)
-  [ -z "$unreadable" ] || fail "user $(id -u) cannot read ${unreadable#./} in $1. Correct its owner."
+  [ -z "$unreadable" ] || fail "user $(id -u) can't read ${unreadable#./} in $1. Fix the file's owner."
   echo "$(du -sk /from 2>/dev/null | cut -f 1) $(files /from -printf . 2>/dev/null | wc -c)"
 }
 
@@ -28,14 +28,14 @@ measure() {
 fits() {
   local room inodes free_inodes
   type cp diff sort sha256sum tar >/dev/null
-  touch /to/.trial || fail "user $(id -u) cannot write to the new volume."
+  touch /to/.trial || fail "user $(id -u) can't write to the new volume."
   rm /to/.trial
   read -r room inodes free_inodes < <(df -k --output=avail,itotal,iavail /to | tail -n 1)
   room=$((room < $4 ? room : $4))
   (($2 + $2 / 10 <= room)) ||
-    fail "$1 needs $((($2 + $2 / 10) / 1024 + 1)) MiB, but the new volume has room for $((room / 1024)) MiB."
+    fail "$1 needs $((($2 + $2 / 10) / 1024 + 1)) MiB, but the new volume only has $((room / 1024)) MiB free."
   [[ ! $inodes =~ ^[1-9] ]] || (($3 <= free_inodes)) ||
-    fail "$1 has $3 files, but the new volume has room for $free_inodes."
+    fail "$1 has $3 files, but the new volume only has $free_inodes free inodes."
 }
 
 # Prints the microseconds that `copy` takes on /to for one MiB, and for one file.
@@ -59,7 +59,7 @@ copy_speed() (
 copy() {
   [ -z "$(files /to -print -quit)" ] || fail "the new volume is not empty."
   if [ -z "${1:-}" ] && ((EUID != 0)) && [ -n "$(files /from ! -uid "$EUID" -print -quit)" ]; then
-    fail "user $EUID is not the owner of all files, and the store could not write to the copy."
+    fail "user $EUID doesn't own all of the files, so the data store wouldn't be able to write to the copy."
   fi
   copy_folder /from /to "${1:-}"
 }
@@ -68,15 +68,15 @@ copy() {
 copy_folder() {
   local syncing
   files "$1" -prune -exec cp -a -t "$2" {} + >&2 &
-  await_task $! copied "$@" || fail "the copy has failed."
+  await_task $! copied "$@" || fail "copying the files failed."
   sync -f "$2" &
   syncing=$!
   diff -rq --no-dereference -x lost+found "$1" "$2" >&2 &
   await_task $! compared "$@" || fail "the copy differs from its source."
   if [ -z "${3:-}" ] || ((EUID == 0)); then
-    [ "$(owners "$1")" = "$(owners "$2")" ] || fail "the copy has other owners than its source."
+    [ "$(owners "$1")" = "$(owners "$2")" ] || fail "the copied files have different owners from the originals."
   fi
-  wait "$syncing" || fail "the copy could not be written to its disk."
+  wait "$syncing" || fail "couldn't write the copy to its disk."
   listing "$2"
 }
 

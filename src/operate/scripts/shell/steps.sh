@@ -44,7 +44,8 @@ versions_after() {
 
 # announce_rollback TIME: the plan of `milvusc apply` has said this already.
 announce_rollback() {
-  is_run_by_apply || echo "All writes since $1 are lost. Users and passwords go back to that time too."
+  is_run_by_apply ||
+    echo "Everything written since $1 will be lost. Users and passwords will also go back to that time."
 }
 
 # with_recorded_version VERSION: edits the JSON in which `milvusc apply` records what has run on the data. It drops the

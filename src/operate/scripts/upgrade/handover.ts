@@ -62,9 +62,14 @@ export function handOver(
       }
 
     const reasons = [
-      ...(taken.length > 0 ? [`${heir} gets from ${obsolete.role}: ${listed(taken)}.`] : []),
+      ...(taken.length > 0
+        ? [`${heir} takes over these settings from ${obsolete.role}: ${listed(taken)}.`]
+        : []),
       ...(left.length > 0
-        ? [`${heir} does not get from ${obsolete.role}: ${listed(left)}. Give it what it needs.`]
+        ? [
+            `These ${obsolete.role} settings weren't carried over to ${heir}: ${listed(left)}. Add any ` +
+              "that it needs.",
+          ]
         : []),
     ];
     current = { ...current, reasons: [...current.reasons, ...reasons] };
@@ -136,7 +141,7 @@ function statements(
   // An autoscaler needs requests, and its range is a decision.
   const isFixed = obsolete.maxCount === undefined && heir.maxCount === undefined;
   const count: readonly Level[] = [[role, `x${obsolete.count}`]];
-  return [{ name: "the count", statement: isFixed ? count : undefined }, ...settings];
+  return [{ name: "the replica count", statement: isFixed ? count : undefined }, ...settings];
 }
 
 /** What says where the pods run and what they have. Other keys may name the role, or exist only for it. */
@@ -170,7 +175,7 @@ function ownValues(
 
   const given = (passwordsOf(after.resolved.deployment, target)?.paths ?? [])
     .filter((path) => keyText(path.slice(0, from.length)) === keyText(from))
-    .map((path) => ({ name: `${keyText(path)} in the file of passwords`, statement: undefined }));
+    .map((path) => ({ name: `${keyText(path)} in the passwords file`, statement: undefined }));
   return [...values, ...given];
 }
 

@@ -42,7 +42,7 @@ export function createCopyingJob(context: UpgradeContext): UpgradeJob {
     const before = later[index - 1] ?? running;
     return {
       name: nameUpgradeStep(after, later),
-      summary: `builds the edited program, and starts Milvus ${after.milvus.text}`,
+      summary: `builds the edited cluster file and starts Milvus ${after.milvus.text}`,
       commands: commands.upgrade(before, after, findFirstRoles(before, after)),
     };
   });
@@ -54,29 +54,30 @@ export function createCopyingJob(context: UpgradeContext): UpgradeJob {
     steps: [
       {
         name: "check",
-        summary: "tries all that the copy needs, estimates the downtime, and stops nothing",
+        summary:
+          "checks that the copy can be made and estimates the downtime, without stopping anything",
         commands: commands.copy(context, "check"),
       },
       {
         name: "copy",
         summary:
-          "stops Milvus, and copies its data. It DELETES the copy of a cancelled or undone upgrade",
+          "stops Milvus and copies its data. It DELETES the copy from a cancelled or rolled-back upgrade",
         commands: commands.copy(context, "copy"),
       },
       {
         name: "cancel",
-        summary: "starts the old Milvus again, unless the upgrade has begun",
+        summary: "starts the old Milvus version again, unless the upgrade has already begun",
         commands: commands.cancel,
       },
       ...upgrades,
       {
         name: "rollback",
-        summary: `DELETES the data, brings back the copy and the old files, and starts Milvus ${from}`,
+        summary: `DELETES the current data, restores the copy and the old files, and starts Milvus ${from}`,
         commands: commands.rollBack(context),
       },
       {
         name: "delete-copy",
-        summary: "DELETES the copy and the old files, if Milvus is running",
+        summary: "DELETES the rollback copy and the old files, if Milvus is running",
         commands: commands.clean,
       },
     ],
@@ -144,7 +145,8 @@ function writeHeader({ summary, steps }: UpgradeJob, { fileName }: ScriptPlace):
     `Run a step with: sh ${pathWord(fileName)} STEP`,
     ...steps.map((step) => `  ${step.name.padEnd(width)}  ${step.summary}`),
     "",
-    "Each step locks the cluster, and can be interrupted and run again. Manual: milvusc explain upgrades",
+    "Each step locks the cluster, and is safe to interrupt and run again. For help, run: milvusc " +
+      "explain upgrades",
   ];
 }
 

@@ -20,7 +20,8 @@ export function externalStores({ stores }: View): readonly string[] {
 export function externalNotes(view: View): readonly string[] {
   return externalStores(view).map(
     (store) =>
-      `Also copy what Milvus has in ${store} while it is stopped. A rollback needs it, so the script waits.`,
+      `While Milvus is stopped, you must also copy its data in ${store} yourself. A rollback needs ` +
+      "that copy, so the script will wait for you.",
   );
 }
 
@@ -31,8 +32,8 @@ export function ownImageNotes(versions: readonly ClusterVersion[]): readonly str
       .filter(({ name }) => origins.get(["components", name, "image"])?.kind === "written")
       .map(
         ({ image }) =>
-          `You need a new image with Milvus ${deployment.milvusVersion}. The steps call it ${image}: ` +
-          "make sure that it exists, or write its real name.",
+          `You need a new custom image with Milvus ${deployment.milvusVersion}. These steps assume ` +
+          `that it's called ${image}, so make sure that it exists, or use its real name.`,
       ),
   );
   return [...new Set(notes)];
@@ -60,8 +61,9 @@ export function changeNotes(
 function standbyNotes({ replication }: Deployment): readonly string[] {
   if (replication === undefined) return [];
   return [
-    "Of a pair, upgrade the current standby first: `python3 standby.py status` shows the direction. " +
-      "A cluster that goes back to a copy of its data no longer fits the other, and must be paired anew.",
+    "If this cluster is part of a replicated pair, upgrade the current standby first (`python3 " +
+      "standby.py status` shows which one that is). If you roll a cluster back to a copy of its " +
+      "data, it will no longer match the other one, and you'll have to pair them again.",
   ];
 }
 
@@ -79,8 +81,8 @@ function documentationNote(
     ...(platform.upgrade.isDocumented(upgrade, after)
       ? []
       : [
-          `The documentation of Milvus does not cover this upgrade for ${where}. Try it on a copy of the cluster ` +
-            "first.",
+          `The Milvus documentation doesn't cover this upgrade for ${where}. Try it on a copy of ` +
+            "the cluster first.",
         ]),
     ...[platform.upgrade.prerequisite?.(upgrade) ?? []].flat(),
   ];
@@ -96,9 +98,10 @@ function roleNotes(before: Deployment, after: Deployment): readonly string[] {
     const replaced = gone.filter((one) =>
       successors.some(([from, to]) => from === one && to === role),
     );
-    if (replaced.length === 0) return old?.includes(role) ? [] : [`${role} is new.`];
+    if (replaced.length === 0)
+      return old?.includes(role) ? [] : [`The upgrade adds the ${role} role.`];
     return [
-      `${role} now also does the work of ${listed(replaced)}: check that its CPU and memory are enough.`,
+      `${role} will also do the work of ${listed(replaced)}, so check that it has enough CPU and memory.`,
     ];
   });
 }
@@ -113,7 +116,9 @@ function imageNotes(before: View, after: View): readonly string[] {
     const isMoved = old && image && old.text !== image.text;
     return isMoved ? [`${component} ${releaseOf(image.text)}`] : [];
   });
-  return moved.length === 0 ? [] : [`Other images change, too: ${listed([...new Set(moved)])}.`];
+  return moved.length === 0
+    ? []
+    : [`These images will also change: ${listed([...new Set(moved)])}.`];
 }
 
 /** Explains how to pin each image again whose digest the upgrade removes. The old digest would override the tag. */
@@ -128,8 +133,8 @@ function digestNotes(before: Deployment, after: Deployment): readonly string[] {
     );
   return [...new Set(unpinned.map(({ image }) => image))].map(
     (image) =>
-      `The digest of the old image is removed. To pin ${image}, add the digest that ` +
-      `\`docker buildx imagetools inspect ${image}\` prints.`,
+      `The upgrade removes the old image's digest. To pin ${image}, add the digest shown by ` +
+      `\`docker buildx imagetools inspect ${image}\`.`,
   );
 }
 
@@ -143,7 +148,8 @@ function fileOwnerNotes(
   const isNew = milvusComponents(before).every((one) => one.user === undefined);
   if (user?.followsRoot !== true || !isNew) return [];
   return [
-    `Milvus no longer runs as root. ${platform.upgrade.changesOwner} gives its data to the user ${user.uid}.`,
+    `Milvus will no longer run as root. ${platform.upgrade.changesOwner} will change the owner of ` +
+      `its data to user ${user.uid}.`,
   ];
 }
 
@@ -166,7 +172,7 @@ function keyNotes(before: Deployment, after: Deployment): readonly string[] {
   return [
     ...replaced.map(
       (key) =>
-        `\`management closed\` still protects port 9091: milvusc replaces ${key} with ${newSwitch}.`,
+        `\`management closed\` will still protect port 9091, because milvusc replaces ${key} with ${newSwitch}.`,
     ),
     ...(removed.length === 0
       ? []
@@ -181,10 +187,10 @@ export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly strin
 
   const chart = last?.chart?.text;
   const needsChart = chart !== first.chart?.text && gitOpsToolIn(first.files) === undefined;
-  const copy = needsChart ? `write ${chart} into your \`targetRevision\` or HelmRelease, ` : "";
+  const copy = needsChart ? `set your \`targetRevision\` or HelmRelease to chart ${chart}, ` : "";
   return [
-    `With Argo CD or Flux, first suspend it, and run \`export SUSPENDED=1\`. Before the last step, ${copy}add the ` +
-      "`allow` that `milvusc diff` asks for, build, commit and push. Only then resume it. " +
-      "See `milvusc explain gitops`.",
+    "If you use Argo CD or Flux, suspend it first and run `export SUSPENDED=1`. Before the last " +
+      `step, ${copy}add the \`allow\` statement that \`milvusc diff\` asks for, then build, commit ` +
+      "and push. Only resume it after that. See `milvusc explain gitops`.",
   ];
 }

@@ -127,13 +127,13 @@ export function planUpgrade(request: UpgradeRequest, options: PlanOptions): Plan
 }
 
 const rollingHint =
-  "This plan stops Milvus, to copy its data for a quick rollback. With --rolling, you get a plan that replaces the " +
-  "roles while Milvus runs.";
+  "This plan stops Milvus and copies its data so that you can roll back quickly. To replace the " +
+  "roles while Milvus keeps running, add --rolling.";
 
 function notRolling({ reason, help }: ProcedureObstacle): Refusal {
-  const usual = "Without --rolling, you get a plan that stops Milvus.";
+  const usual = "For a plan that stops Milvus during the upgrade, leave out --rolling.";
   return {
-    reason: `no rolling upgrade: ${reason}`,
+    reason: `a rolling upgrade isn't possible: ${reason}`,
     help: help === undefined ? usual : `${help}\n${usual}`,
   };
 }
@@ -145,18 +145,18 @@ export function planVersions(request: UpgradeRequest): readonly ClusterVersion[]
   const prerelease = findPrerelease(cluster.deployment);
   if (prerelease !== undefined)
     return {
-      reason: `Milvus supports no upgrade from the pre-release ${prerelease}`,
+      reason: `Milvus doesn't support upgrading from the pre-release ${prerelease}`,
       help: "Copy the rows into a new cluster.",
     };
 
   const path = upgradePath(from, to);
   if (path === undefined)
     return {
-      reason: `cannot go from Milvus ${from} ${from === to ? "" : "back "}to ${to}`,
+      reason: `can't ${from === to ? "upgrade" : "downgrade"} from Milvus ${from} to ${to}`,
       help:
         from === to
-          ? "The file already has this version."
-          : "An older Milvus may not read the data of a newer one. Restore a backup instead.",
+          ? "The cluster file already has this version."
+          : "An older Milvus version may not be able to read data from a newer one. Restore a backup instead.",
     };
   const view = viewOf(cluster);
   // A rolling upgrade restarts no store, so one without a disk keeps its data.
@@ -194,15 +194,17 @@ export function upgradePath(from: string, to: string): readonly string[] | undef
 }
 
 const intoNewCluster =
-  "Back up the collections with milvus-backup, and restore them into a new cluster";
+  "Back up the collections with milvus-backup and restore them into a new cluster";
 
 /** Returns a refusal if a store loses its data when it stops. */
 export function findDiskOff({ stores }: View): Refusal | undefined {
   const store = stores.find(({ disks }) => disks.some(({ kind }) => kind === "none"));
   return (
     store && {
-      reason: `${store.product} has \`disk off\`, so the upgrade would lose its data and there would be no rollback`,
-      help: `${intoNewCluster} with disks. If you do not need the data, change the version and start afresh.`,
+      reason: `${store.product} has \`disk off\`, so the upgrade would lose its data and you couldn't roll back`,
+      help:
+        `${intoNewCluster} that has disks. If you don't need the data, change the version and start ` +
+        "with an empty cluster.",
     }
   );
 }
@@ -218,8 +220,8 @@ function findMovedData(old: View, now: View): Refusal | undefined {
     );
   return (
     moved && {
-      reason: `with Milvus ${now.milvus.text}, the data in ${moved.before.product} would be left behind`,
-      help: `${intoNewCluster} of that version.`,
+      reason: `Milvus ${now.milvus.text} would start without the data that is now in ${moved.before.product}`,
+      help: `${intoNewCluster} that runs that version.`,
     }
   );
 }
@@ -231,8 +233,8 @@ function findUnsupported({ deployment }: Resolved, path: readonly string[]): Ref
     for (const { product, members } of dependencies)
       if (productOf(product)?.supports({ version, mode, count: members }) === false)
         return {
-          reason: `Milvus ${lineName(version)} does not support ${product}, where the cluster has its data`,
-          help: `${intoNewCluster} of Milvus ${lineName(version)}.`,
+          reason: `the cluster stores data in ${product}, which Milvus ${lineName(version)} doesn't support`,
+          help: `${intoNewCluster} that runs Milvus ${lineName(version)}.`,
         };
   return undefined;
 }
@@ -263,8 +265,8 @@ function rewriteForVersion(
   const resolved = sameClusterIn(compile(sources).resolved, before.resolved);
   if (errors.length > 0 || resolved === undefined)
     return {
-      reason: `Milvus ${version} does not accept some statements of ${name}`,
-      help: "Change them first, as far as the current version accepts it.",
+      reason: `cluster "${name}" has statements that Milvus ${version} doesn't support`,
+      help: "Change those statements first, as far as the current version allows.",
       diagnostics: errors,
     };
 
@@ -278,10 +280,10 @@ function rewriteForVersion(
   );
   if (changed !== undefined)
     return {
-      reason: `the upgrade of ${name} to Milvus ${version} would also change ${changed.deployment.name}`,
+      reason: `upgrading cluster "${name}" to Milvus ${version} would also change cluster "${changed.deployment.name}"`,
       help:
-        "Both extend the same cluster. Move what Milvus no longer accepts from there into the clusters " +
-        "themselves.",
+        "Both clusters extend the same parent. Move the statements that the new version doesn't " +
+        "support from the parent into each cluster.",
     };
 
   const notes = resolved.deployment.ownValues

@@ -7,7 +7,7 @@ import type { Plan } from "./plan.ts";
 
 function titleOf({ cluster, versions, platform, rolling }: Plan): string {
   const start = rolling ? "Rolling upgrade of" : "Upgrade";
-  return `${start} ${cluster} from Milvus ${versions[0]} to ${versions.at(-1)} with ${platform}`;
+  return `${start} cluster "${cluster}" from Milvus ${versions[0]} to ${versions.at(-1)} with ${platform}`;
 }
 
 function introductionOf({ versions, notes }: Plan): readonly string[] {
@@ -15,9 +15,9 @@ function introductionOf({ versions, notes }: Plan): readonly string[] {
   return [
     ...(between.length === 0
       ? []
-      : [`Milvus supports this only in several steps: ${versions.join(", ")}.`]),
+      : [`Milvus only supports this upgrade in stages: ${versions.join(", ")}.`]),
     ...notes,
-    "If a step stops, run it again. Manual: `milvusc explain upgrades`",
+    "If a step fails or is interrupted, run it again. For help, run `milvusc explain upgrades`.",
   ];
 }
 

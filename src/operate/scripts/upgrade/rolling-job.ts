@@ -39,7 +39,7 @@ export function createRollingJob(context: RollingContext): UpgradeJob {
   const steps = [
     {
       name: "backup",
-      summary: "makes a backup, and keeps the old files",
+      summary: "makes a backup and saves the old files",
       commands: [
         ...checkPasswords(before.view),
         "begin_backup",
@@ -51,7 +51,7 @@ export function createRollingJob(context: RollingContext): UpgradeJob {
     },
     {
       name: "upgrade",
-      summary: `builds the edited program, and gives one role after the other Milvus ${to}`,
+      summary: `builds the edited cluster file and upgrades the roles to Milvus ${to} one at a time`,
       commands: [
         ...checkPasswords(after.view),
         `begin_rolling ${to}`,
@@ -61,7 +61,7 @@ export function createRollingJob(context: RollingContext): UpgradeJob {
     },
     {
       name: "cancel",
-      summary: "brings the old files back, unless a pod of the new version has started",
+      summary: "restores the old files, unless a pod has already started with the new version",
       commands: [
         ...checkPasswords(before.view),
         ...rolling.refuseStarted(after.view),
@@ -78,7 +78,7 @@ export function createRollingJob(context: RollingContext): UpgradeJob {
     },
     {
       name: "clean",
-      summary: "DELETES the old files, if the upgrade is over. The backup stays",
+      summary: "DELETES the old files once the upgrade is finished. The backup is kept",
       commands: [
         "check_over",
         ...(backup === undefined ? [] : [rolling.forgetBackup(before.view, backupJob)]),
@@ -91,7 +91,7 @@ export function createRollingJob(context: RollingContext): UpgradeJob {
   return {
     ...setUpJob(context, "rolling upgrade"),
     location: context,
-    summary: [`This script upgrades Milvus from ${from} to ${to} while it runs.`],
+    summary: [`This script upgrades Milvus from ${from} to ${to} while it keeps running.`],
     steps: steps.filter(({ commands }) => commands.length > 0),
   };
 }
@@ -135,7 +135,7 @@ function restoreCommands(context: RollingContext): Commands {
       ? []
       : [
           waitForUser(
-            `Create ${listed(view.required)} as the top of ${name}/${view.files[0]?.source.name} says`,
+            `Create ${listed(view.required)} as described at the top of ${name}/${view.files[0]?.source.name}`,
           ),
         ]),
     ...platform.start(view, view, []),

@@ -25,7 +25,7 @@ export function rollingSteps(
     replaceStep(context, job, options),
     {
       title: "Delete the old files",
-      notes: ["Do this when the upgrade is complete, or rolled back. The backup stays."],
+      notes: ["Do this after the upgrade has finished or been rolled back. The backup is kept."],
       commands: runStep("clean"),
     },
   ];
@@ -42,21 +42,25 @@ export function rollingNotes(
   const statements = pausing.map((role) => `\`${role} x2\``);
   return [
     pausing.length === 0
-      ? `No role pauses${hasCdc ? " but cdc" : ""}: each has a pod that is ready at all times. Requests can wait ` +
-        "for some seconds while a coordinator or a streaming node hands over."
-      : `These roles pause, because the old pod stops before the new one starts: ${listed(pausing)}. Requests that ` +
-        `need them fail until the new pod is ready. To prevent that, write ${listed(statements)}, build and apply ` +
-        "that change, and plan again. `build` says what the change itself restarts.",
+      ? `Every role${hasCdc ? " except cdc" : ""} will always have a ready pod. Requests may be ` +
+        "delayed by a few seconds while a coordinator or streaming node hands off its work."
+      : "These roles will be briefly unavailable, because their old pod stops before the new one " +
+        `starts: ${listed(pausing)}. Requests that need them will fail until the new pod is ready. ` +
+        `To avoid that, set ${listed(statements)}, build and apply that change, and then plan the ` +
+        "upgrade again. `milvusc build` shows what that change will restart.",
     ...(rolling?.whyOutOfOrder?.(before.view, after.view) === undefined
       ? []
       : [
-          "The roles do not keep the order that Milvus recommends, so more requests may wait or fail.",
+          "The roles won't be replaced in the order that Milvus recommends, so more requests may " +
+            "be delayed or fail.",
         ]),
     ...(hasCdc
-      ? ["Copying to a standby waits while cdc is replaced, because only one may run."]
+      ? [
+          "Replication to the standby will pause while cdc is replaced, because only one cdc pod may run at a time.",
+        ]
       : []),
-    `The only safe rollback to Milvus ${versionOf(before)} is to restore a backup into a new cluster. That loses all ` +
-      "that was written after the backup began.",
+    `The only safe way back to Milvus ${versionOf(before)} is to restore a backup into a new ` +
+      "cluster. You would lose everything written after the backup started.",
   ];
 }
 
@@ -65,9 +69,11 @@ function backupStep({ before }: RollingContext): Step {
     title: "Make a backup",
     notes: [
       findBackup(before) === undefined
-        ? "The program has no `backup`, so the script waits while you make one with your own tools. Better: add " +
-          "`backup { to s3 … }` as `milvusc explain backups` shows, apply it, and plan again."
-        : "Note the name of the backup, which the script prints. If `backup` has `keep`, later backups delete it.",
+        ? "The cluster file has no `backup` statement, so the script will wait while you make a " +
+          "backup with your own tools. To automate this, add `backup { to s3 … }` (see `milvusc " +
+          "explain backups`), apply it, and then plan the upgrade again."
+        : "Write down the backup's name, which the script prints. If `backup` has `keep`, later " +
+          "backups will eventually delete this one.",
       ...restoreNotes(versionOf(before)),
     ],
     commands: runStep("backup"),
@@ -83,8 +89,8 @@ export function restoreNotes(version: string): readonly string[] {
     .map(({ features }) => features.restore)
     .find((one) => one && isAtLeast(one, version));
   return [
-    `milvus-backup cannot restore into Milvus ${version}, only into ${first} or newer. So a backup saves your data, ` +
-      "but does not lead back to this version. An upgrade with a copy does.",
+    `milvus-backup can only restore into Milvus ${first} or later. A backup will protect your data, but won't ` +
+      `let you return to Milvus ${version}. If you need that, upgrade with a rollback copy instead.`,
   ];
 }
 
@@ -93,15 +99,17 @@ function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOpti
   // If the platform cannot replace the roles in the recommended order, this sentence says so.
   const whyOutOfOrder = rolling.whyOutOfOrder?.(before.view, after.view);
   const roles = rolesOf(after);
-  const order = whyOutOfOrder ?? `The order is ${roles.map(({ role }) => role).join(", ")}.`;
+  const order =
+    whyOutOfOrder ??
+    `The roles are replaced in this order: ${roles.map(({ role }) => role).join(", ")}.`;
   const pausing = pausingRoles(before, after);
   const { edits, notes } = editsOf(before, after, options);
   const files = listed(edits.map(({ file }) => file));
   return {
-    title: `Replace the roles with Milvus ${versionOf(after)}`,
+    title: `Upgrade the roles to Milvus ${versionOf(after)}`,
     notes: [
-      `${order} Kubernetes needs room for more pods, ` +
-        "because a role without GPUs starts new ones before it stops old ones.",
+      `${order} Kubernetes needs capacity for extra pods, because roles without GPUs start their ` +
+        "new pods before they stop the old ones.",
       ...(rolling.note === undefined ? [] : [rolling.note]),
       ...changeNotes(before, after, platform),
       ...notes,
@@ -109,24 +117,27 @@ function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOpti
     edits,
     commands: runStep("upgrade"),
     effect:
-      (pausing.length === 0 ? "Milvus keeps running." : `Milvus pauses for ${listed(pausing)}.`) +
-      " Both versions run side by side until the end.",
+      (pausing.length === 0
+        ? "Milvus keeps running."
+        : `Milvus is briefly unavailable while these roles restart: ${listed(pausing)}.`) +
+      " Both versions run at the same time until this step finishes.",
     check: {
-      title: `Everything is healthy and runs Milvus ${versionOf(after)}. No rows are missing, and a search finds them.`,
+      title: `Everything is healthy and runs Milvus ${versionOf(after)}. No rows are missing, and searches find them.`,
       commands: [doctorLine(options, options.context)],
     },
     back: {
       title:
-        "Do not give this cluster the old image again: an older Milvus may not read the data of a newer one. " +
-        `Undo all changes in ${files}, and restore the backup into a new cluster, ` +
-        `${copyName(before.resolved.deployment)}, which runs beside this one. What was written after the backup ` +
-        "began is lost. Count the rows, and then give your clients the new address. See `milvusc explain backups`.",
+        "Don't switch this cluster back to the old image, because an older Milvus version may not " +
+        `be able to read the new data. Instead, revert your changes to ${files} and restore the ` +
+        `backup into a new cluster, "${copyName(before.resolved.deployment)}", which will run next ` +
+        "to this one. Anything written after the backup started will be lost. Count the rows, and " +
+        "then point your clients to the new address. See `milvusc explain backups`.",
       commands: job.steps.some(({ name }) => name === "restore") ? runStep("restore") : [],
     },
     cancel: {
       title:
-        "If the image is missing, for example, nothing has touched the data. " +
-        `Undo all changes in ${files}, and bring the old files back. Then run the last step.`,
+        "The data is still untouched, for example if the new image couldn't be pulled. Revert your " +
+        `changes to ${files}, and restore the old files with this command. Then run the last step.`,
       commands: runStep("cancel"),
     },
   };

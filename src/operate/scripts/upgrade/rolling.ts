@@ -25,11 +25,16 @@ export function findBasicObstacle(
   platform: Platform,
 ): ProcedureObstacle | undefined {
   if (platform.rolling === undefined)
-    return { reason: `${platform.name} stops a container before it starts the new one` };
+    return { reason: `${platform.name} stops each container before it starts the replacement` };
   if (mode === "standalone")
-    return { reason: "a standalone is one process, which must stop before the new one starts" };
+    return {
+      reason:
+        "a standalone instance is a single process, which has to stop before the new one starts",
+    };
   if (!isAtLeast(from, firstRolling))
-    return { reason: `Milvus supports it from ${firstRolling} on, and the cluster runs ${from}` };
+    return {
+      reason: `Milvus only supports it in ${firstRolling} and later, and the cluster runs ${from}`,
+    };
   if (lineName(from) === lineName(to) || lineOf(to).upgrade?.isRolling) return undefined;
   const { name, newest } = lineOf(from);
   const added = lineOf(to).defaultRoles.distributed.filter(
@@ -38,10 +43,11 @@ export function findBasicObstacle(
   return {
     reason:
       added.length > 0
-        ? `Milvus ${lineName(to)} has other roles than ${name}, and milvusc cannot add ${listed(added)} while it runs`
-        : `Milvus documents none from the release series ${name} to ${lineName(to)}`,
+        ? `Milvus ${lineName(to)} has different roles from ${name}, and milvusc can't add ` +
+          `${listed(added)} while Milvus is running`
+        : `Milvus doesn't document one from ${name} to ${lineName(to)}`,
     ...(!isAtLeast(from, newest) && {
-      help: `There is one within ${name}, such as --to ${newest}.`,
+      help: `You can do a rolling upgrade within ${name}, for example with \`--to ${newest}\`.`,
     }),
   };
 }
@@ -84,7 +90,7 @@ function findRestartedStore(
   const image = components.find(({ product }) => product === store.product)?.image;
   return {
     reason: `the new version would also restart ${store.product}`,
-    help: `To keep its image, write \`image "${image}"\` in the block of ${store.product}.`,
+    help: `To keep its current image, add \`image "${image}"\` to the ${store.product} block.`,
   };
 }
 
@@ -103,8 +109,8 @@ function findBlockedConnection(
   );
   if (!hasPolicies || changed === undefined) return undefined;
   return {
-    reason: `the network policies of one version would block a connection of the other: ${changed}`,
-    help: "For the time of the upgrade, write `network-policies off` and delete the policies.",
+    reason: `the network policies for one version would block a connection that the other version needs (${changed})`,
+    help: "Set `network-policies off` and delete the policies until the upgrade is finished.",
   };
 }
 

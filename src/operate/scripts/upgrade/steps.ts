@@ -60,7 +60,9 @@ function withoutRepeatedRollback(
   const same = steps.findIndex(
     ({ back }, at) => at >= from && at < index && isSame(back, step.back),
   );
-  return same === -1 ? step : { ...step, back: { title: `As in step ${same + 1}.`, commands: [] } };
+  return same === -1
+    ? step
+    : { ...step, back: { title: `Same as in step ${same + 1}.`, commands: [] } };
 }
 
 interface PlanContext extends PlanOptions {
@@ -84,11 +86,12 @@ export function lookStep(
   checks: readonly string[],
 ): Step {
   return {
-    title: "Look at what runs",
+    title: "Generate the script and check the running cluster",
     notes,
     commands: [options.scriptCommand],
     check: {
-      title: "These pass, and stop nothing. Also count your rows.",
+      title:
+        "These commands should pass, and they don't stop anything. Also count your rows, to compare later.",
       commands: [`${buildLine(options)} --check`, ...checks],
     },
   };
@@ -102,8 +105,11 @@ function copyStep({ running, platform, hasData }: PlanContext): Step {
       ...externalNotes(running),
     ],
     commands: runStep("copy"),
-    effect: "Milvus is down from here to the end of the next step.",
-    back: { title: "Start Milvus again. Nothing has changed.", commands: runStep("cancel") },
+    effect: "Milvus will be down from now until the end of the next step.",
+    back: {
+      title: "Start Milvus again. The data hasn't been changed.",
+      commands: runStep("cancel"),
+    },
   };
 }
 
@@ -119,15 +125,18 @@ function upgradeStep(before: ClusterVersion, after: ClusterVersion, context: Pla
     notes: [...changeNotes(before, after, platform), ...notes],
     edits,
     commands: runStep(nameUpgradeStep(after.view, later)),
-    effect: `Milvus starts in ${platform.upgrade.starting}, and then loads its collections.`,
+    effect: `Milvus takes ${platform.upgrade.starting} to start, and then loads its collections.`,
     check: {
-      title: "Milvus is ready, and has all rows. If the step waits, this says why.",
+      title:
+        "Milvus should be ready and have all of its rows. If the step seems stuck, this command shows why.",
       commands: [doctorLine(context, context.context)],
     },
     back: {
       title:
-        `Undo all changes in ${files}, and lose all writes since the copy.` +
-        (hasOtherTargets ? " Take the old files of the other targets from version control." : ""),
+        `Revert your changes to ${files}, then run this command. Everything written since the copy will be lost.` +
+        (hasOtherTargets
+          ? " Restore the old files for the other targets from version control."
+          : ""),
       commands: runStep("rollback"),
     },
   };
@@ -145,7 +154,7 @@ export function editsOf(
   }));
   const notes = edits
     .filter(({ file }) => file !== before.sources[0]?.name)
-    .map(({ file }) => `This also changes other files that import ${file}.`);
+    .map(({ file }) => `This also affects other cluster files that import ${file}.`);
   return { edits, notes };
 }
 
@@ -161,10 +170,11 @@ function changedFiles(
 
 function cleanStep(context: PlanContext): Step {
   return {
-    title: context.hasData ? "Delete the copy" : "Delete the old files",
+    title: context.hasData ? "Delete the rollback copy" : "Delete the old files",
     commands: runStep("delete-copy"),
     back: {
-      title: "None. So wait with this step until you are sure, such as for a week.",
+      title:
+        "You can't roll back after this step, so wait until you're sure, for example for a week.",
       commands: [],
     },
   };

@@ -64,15 +64,20 @@ export function pinnedStores(before: Resolved, after: Resolved): readonly Pinned
     const now = componentsOf(after.deployment, dependency).find(({ name }) => name === part?.name);
     const moved = dependencyOf(after.deployment, kind).product;
     if (moved !== product)
-      return [{ statement, why: `Without \`${statement}\`, Milvus would change to ${moved}.` }];
+      return [
+        {
+          statement,
+          why: `The edit adds \`${statement}\`, because Milvus would otherwise switch to ${moved}.`,
+        },
+      ];
     if (part === undefined) return [];
     const [from, to] = [part.image, now?.image ?? ""];
     const risk = riskOfImageChange({ product, members: part.count, from, to });
     if (risk === undefined && majorOf(now) === majorOf(part)) return [];
-    const change = `Without \`image\`, ${product} would change to ${releaseOf(to)}`;
+    const change = `The edit sets \`image\`, because ${product} would otherwise be upgraded to ${releaseOf(to)}`;
     const why = risk
       ? `${change}. ${risk.why}`
-      : `${change}, which was not tested with existing data.`;
+      : `${change}, which hasn't been tested with existing data.`;
     return [{ statement, setting: `image "${from}"`, why, ...place }];
   });
 }
@@ -99,7 +104,7 @@ export function pinnedConsoles(
       {
         statement: name,
         setting: `image "${image}"`,
-        why: `The target does not support ${name} ${releaseOf(now?.image ?? "")}.`,
+        why: `The target doesn't support ${name} ${releaseOf(now?.image ?? "")}.`,
         ...writtenWords(after, ["components", name]),
       },
     ];

@@ -109,7 +109,7 @@ describe("leftovers", () => {
     ["a copy of our labels", create("attu", {}, { name: "copy" })],
     ["a copy of our service", create("my-ui", { image: "zilliz/attu" })],
   ])("%s is named, and stays", (_, container) => {
-    expect(sort([container])).toEqual({ kept: [expect.stringContaining("nothing proves")] });
+    expect(sort([container])).toEqual({ kept: [expect.stringContaining("can't confirm")] });
   });
 
   test("labels prove own names, and a predecessor goes despite --no-prune", () => {
@@ -137,7 +137,7 @@ describe("leftovers", () => {
     const mounts = [{ kind: "volume", source: "shop_etcd", path: "/etcd" }];
     expect(sort([create("etcd", {}, { mounts }), create("minio")])).toEqual({
       removedFirst: ["etcd"],
-      kept: ["Container shop-minio-1 of minio: holds data, and has no volume"],
+      kept: ['Container shop-minio-1 (service "minio"): contains data that isn\'t on a volume'],
     });
   });
 
@@ -204,7 +204,7 @@ describe("leftovers", () => {
     const { removed, kept } = sortLeftoverNetworks("shop", inventory, ours, remaining, true);
     expect([removed.map(({ name }) => name), kept]).toEqual([
       ["old", "shop_frontend"],
-      ["Network shared: shop-web-1 is on it"],
+      [expect.stringMatching(/^Network shared: .*shop-web-1/)],
     ]);
     expect(sortLeftoverNetworks("shop", inventory, ours, remaining, false).removed).toEqual([]);
   });

@@ -92,7 +92,7 @@ describe("a run", () => {
 
   test("ends at once on what cannot heal, and waits for the rest", async () => {
     await expect(createRun([stuck(true), done]).wait(true)).rejects.toThrow(
-      "etcd cannot start: invalid image name",
+      "etcd can't start: invalid image name",
     );
     await expect(createRun([stuck(false), done]).wait(true)).resolves.toBeUndefined();
   });
@@ -114,7 +114,7 @@ describe("a run", () => {
       action: "start-services",
       command: [],
     });
-    await expect(running).rejects.toThrow("etcd cannot start");
+    await expect(running).rejects.toThrow("etcd can't start");
   });
 });
 
@@ -146,11 +146,11 @@ test("the log of a crash is shown once, without secrets", async () => {
 
 test.each([
   ["failing", { request: "passed" }, "Milvus is serving."],
-  ["failing", { request: "passed", metadata: "failed" }, "not fully serving"],
-  ["failing", { health: "failed" }, "is not serving"],
-  ["stopped", {}, "is not serving"],
-  ["running", { health: "passed", request: "unknown" }, "could not see"],
-  ["unseen", {}, "could not see"],
+  ["failing", { request: "passed", metadata: "failed" }, "health checks fail"],
+  ["failing", { health: "failed" }, "isn't serving"],
+  ["stopped", {}, "isn't serving"],
+  ["running", { health: "passed", request: "unknown" }, "couldn't tell"],
+  ["unseen", {}, "couldn't tell"],
 ])("the last line for %s with %j", (status, outcomes, sentence) => {
   const checks = Object.entries(outcomes).map(([name, outcome]) => ({ name, outcome }));
   expect(describeService({ status, checks })).toContain(sentence);

@@ -34,7 +34,7 @@ test.each([
   [{ members: 6 }, []],
   [{ zones: "abca" }, []],
   [{ zones: "a" }, []],
-  [{ zones: "ab" }, [/of etcd.* start, provide 3 nodes/, /of minio.* start, provide 4 nodes/]],
+  [{ zones: "ab" }, [/of etcd.* 3 nodes\.$/, /of minio.* 4 nodes\.$/]],
 ])("a first start with %j", async (options, warnings) => {
   const { exit, said } = await createWorld(options).apply(["--dry-run"]);
   expect(exit, said).toBe(0);

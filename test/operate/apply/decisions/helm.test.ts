@@ -42,15 +42,15 @@ describe("`helm history`", () => {
     [
       1,
       'Error: secrets is forbidden: User "a" cannot list resource "secrets"',
-      "you may not list secrets",
+      "permission to list secrets",
     ],
-    ["late", "", "did not answer in time"],
+    ["late", "", "timed out"],
   ])("that ends with %s, %j says nothing about the release", async (status, errors, message) => {
     await expect(read(status, errors)).rejects.toThrow(message);
   });
 
   test.each(["[]", '[{"revision":"1"}]'])("that prints %s is a failure", async (output) => {
-    await expect(read(0, "", output)).rejects.toThrow("unknown form");
+    await expect(read(0, "", output)).rejects.toThrow("unexpected format");
   });
 });
 

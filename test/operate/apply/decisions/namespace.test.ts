@@ -158,8 +158,8 @@ describe("an overlay", () => {
   });
 
   test.each([
-    [{ name: "other" }, "another name"],
-    [{ namespace: "other" }, "another name or namespace"],
+    [{ name: "other" }, "name or namespace"],
+    [{ namespace: "other" }, "name or namespace"],
     [{ labels: {} }, "changes the label"],
   ])("may not set %j", async (metadata, why) => {
     const objects = await emit();

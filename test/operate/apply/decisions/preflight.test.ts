@@ -57,11 +57,16 @@ function situation(before, after, ...others) {
 
 test.each([
   [{}, { memory: "3Gi" }, "2Gi", undefined],
-  [{}, { memory: "4Gi" }, "2Gi", "the namespace then needs 5Gi"],
-  [{}, { replicas: 4 }, "2Gi", "the namespace then needs 5Gi"],
-  [{}, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", "with its further pod, needs 5Gi"],
+  [{}, { memory: "4Gi" }, "2Gi", "after this change, the namespace would need 5Gi"],
+  [{}, { replicas: 4 }, "2Gi", "after this change, the namespace would need 5Gi"],
+  [
+    {},
+    { memory: "3Gi", type: "RollingUpdate" },
+    "2Gi",
+    "an extra pod, the namespace would need 5Gi",
+  ],
   [{ ready: 0 }, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", undefined],
-  [{}, { image: "b" }, "6Gi", "the namespace then needs 6Gi"],
+  [{}, { image: "b" }, "6Gi", "after this change, the namespace would need 6Gi"],
   [{ replicas: 2 }, {}, "6Gi", undefined],
 ])("from %j to %j, with %s of 4Gi used", (before, after, used, problem) => {
   const quota = {
@@ -79,14 +84,17 @@ test.each([
 test.each([
   [{ memory: "8Gi" }, undefined],
   [{ memory: "4Gi", replicas: 2 }, undefined],
-  [{ memory: "4Gi", replicas: 3 }, "they request 12Gi of memory, and their only node has 8Gi"],
+  [
+    { memory: "4Gi", replicas: 3 },
+    "they request 12Gi of memory in total, but the only eligible node has 8Gi",
+  ],
   [{ memory: "5Gi", replicas: 13, tolerations: [{ operator: "Exists" }] }, undefined],
-  [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "have room for 13"],
+  [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "for only 13"],
   [{ cpu: "2", replicas: 2 }, "`cpu 1..2` requests 1"],
-  [{ memory: "9Gi" }, "requests 9Gi of memory, and the largest node has 8Gi", true],
+  [{ memory: "9Gi" }, "requests 9Gi of memory, but the largest node only has 8Gi", true],
   [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
-  [{ nodeSelector: { pool: "large" } }, "do not tolerate large", true],
-  [{ nodeSelector: { pool: "none" } }, "none is labelled pool=none", true],
+  [{ nodeSelector: { pool: "large" } }, "taint large", true],
+  [{ nodeSelector: { pool: "none" } }, "labelled pool=none", true],
 ])("a node for %j", (after, problem, isRefused = false) => {
   const node = (pool, memory, taints) => ({
     kind: "Node",

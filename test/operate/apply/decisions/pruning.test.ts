@@ -122,7 +122,7 @@ describe("what has left the program", async () => {
     const { removed, kept } = sort([...plain, ...marked], []);
     expect(removed.filter((title) => /etcd|minio|mine|data-check$/.test(title))).toEqual([]);
     expect(kept).toEqual(
-      expect.arrayContaining(["StatefulSet etcd: holds data", "Secret mine: holds data"]),
+      expect.arrayContaining(["StatefulSet etcd: contains data", "Secret mine: contains data"]),
     );
   });
 

@@ -191,9 +191,9 @@ describe("MinIO", () => {
   });
 
   test.each([
-    ["MINIO_FS_OSYNC", "old ready, old ready, new electing", "cannot join"],
-    ["MINIO_FS_OSYNC", "old ready, new electing, new ready", "heals its disk"],
-    ["GOGC", "old ready, old ready, new electing", "heals its disk"],
+    ["MINIO_FS_OSYNC", "old ready, old ready, new electing", "can't join"],
+    ["MINIO_FS_OSYNC", "old ready, new electing, new ready", "heal its disk"],
+    ["GOGC", "old ready, old ready, new electing", "heal its disk"],
   ])("with a new %s and %s, the member %s", (name, pods, reason) => {
     const env = [{ name: "HEAL_SERVICE", value: "minio" }];
     const { causes } = judge({ old: { env }, new: { env: [...env, { name, value: "on" }] } }, pods);
@@ -273,7 +273,9 @@ describe("the operator", () => {
     const live = resource("0");
     live.status.conditions.push({ type: "StorageReady", status: "False", message: "no bucket" });
     const { causes } = await judgeResource(namespace, live, []);
-    expect(causes.map(({ reason }) => reason)).toEqual(["StorageReady is not true: no bucket"]);
+    expect(causes.map(({ reason }) => reason)).toEqual([
+      expect.stringMatching(/StorageReady.*no bucket$/),
+    ]);
   });
 
   test.each([

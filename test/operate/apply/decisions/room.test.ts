@@ -52,8 +52,9 @@ test.each([
 ])("%s is an outage only if the data no longer fits", async (_, nodes) => {
   expect(await check(nodes, holding(5))).toEqual({
     ranks: ["outage too-little-room"],
-    refusal: "the plan reaches --fail-on outage",
-    lastLine: "Nothing was changed. These changes interrupt clients: too-little-room.",
+    refusal: "the plan's impact reaches the limit set by `--fail-on outage`",
+    lastLine:
+      "This was a dry run, so nothing was changed. Applying this plan would interrupt clients.",
   });
   expect(await check(nodes, holding(3))).toEqual(harmless);
 });
@@ -69,8 +70,11 @@ test("memory that no loaded collection holds does not count", async () => {
 test("a node that does not tell its memory is no all-clear", async () => {
   const room = [node(1), { role: "querynode" }];
   expect(await check("x1 { memory 8Gi }", { room })).toMatchObject({
-    refusal: expect.stringContaining("nothing shows that the loaded data still fits"),
-    lastLine: "Nothing was changed. Not checked: whether the loaded data still fits.",
+    refusal: expect.stringContaining(
+      "couldn't confirm that the loaded data will still fit in memory",
+    ),
+    lastLine:
+      "This was a dry run, so nothing was changed. Not checked: whether the loaded data will still fit in memory.",
   });
 });
 
@@ -103,6 +107,6 @@ test("the plan names what it could not measure, also from a checkout without out
   const { exit, output } = await world.apply(["--dry-run"]);
   expect([exit, output]).toEqual([
     0,
-    expect.stringContaining("whether the loaded data still fits"),
+    expect.stringContaining("whether the loaded data will still fit in memory"),
   ]);
 });

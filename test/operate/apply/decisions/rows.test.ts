@@ -110,7 +110,7 @@ test.each([
     "a missing collection",
     { rows: { books: 500 } },
     "failed",
-    /other.drafts is gone.*Roll back.$/s,
+    /other.drafts" no longer exists.*Roll back.$/s,
   ],
   ["a fault", { rows, conclusion: { outcome: "failed" } }, "failed", /Roll back.\nBefore/],
   [
@@ -125,19 +125,19 @@ test.each([
     "no answer",
     { rows, busyUntil: 9999 },
     "applied",
-    /After: {2}not counted.*\n.*were not compared.*$/,
+    /After: {2}couldn't count.*\n.*couldn't compare.*$/,
   ],
   [
     "no load",
     { rows, loadingUntil: 9999 },
     "applied",
-    /statistics were used\n.*were not compared.*$/,
+    /statistics were used instead\n.*couldn't compare.*$/,
   ],
   [
     "a missing login",
     { rows, password: "own" },
     "applied",
-    /--token-env NAME\n.*were not compared.*$/,
+    /--token-env NAME\)\n.*couldn't compare.*$/,
   ],
 ])("an upgrade that ends with %s", async (_, after, expected, pattern) => {
   const [outcome, said] = await verify({ rows }, after);
@@ -148,7 +148,11 @@ test.each([
 test.each([
   [{ named: "own" }, "failed", /data is missing/],
   [{ named: "outdated", token: "root:own" }, "failed", /data is missing/],
-  [{ named: "outdated" }, "applied", /rejects the password of root in the program\n.*not compared/],
+  [
+    { named: "outdated" },
+    "applied",
+    /rejected the root password from the cluster file\n.*couldn't compare/,
+  ],
 ])(
   "with the login %j, an upgrade that loses a collection has %s",
   async (login, outcome, pattern) => {
@@ -160,7 +164,7 @@ test.each([
 test("a rejected --token-env ends an upgrade before Milvus stops", async () => {
   const milvus = { rows, password: "own" };
   await expect(verify(milvus, milvus, {}, { named: "own", token: "root:wrong" })).rejects.toThrow(
-    "rejects the login of --token-env",
+    "--token-env",
   );
 });
 
@@ -173,15 +177,10 @@ test("a released collection is compared by its statistics", async () => {
 });
 
 test.each([
-  ["own", "Milvus", "failed", /default password `Milvus` again/],
-  [undefined, "Milvus", "failed", /default password `Milvus` again/],
-  ["Milvus", "Milvus", "applied", /warning: root still has/],
-  [
-    "own",
-    "earlier",
-    "applied",
-    /needs a valid login.*\nThe passwords are those from the time of the copy.*$/,
-  ],
+  ["own", "Milvus", "failed", /back to the default, `Milvus`/],
+  [undefined, "Milvus", "failed", /back to the default, `Milvus`/],
+  ["Milvus", "Milvus", "applied", /warning: .*still the default/],
+  ["own", "earlier", "applied", /--token-env.*\nAll passwords are back.*$/],
   [undefined, undefined, "applied", /After: {2}0 collections$/],
 ])("a rollback from the password %s to %s has %s", async (before, after, outcome, pattern) => {
   const result = await verify({ rows, password: before }, { password: after }, { restores: {} });

@@ -65,12 +65,16 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
 const delays = [
   ["a load", loading, "1 of 2 ready, waiting for the collection c (40%)"],
   ["a load with errors in the log", stuck, "unloaded-collection: it fails"],
-  ["a copy", incomplete, "waiting for a copy of the collection c"],
-  ["the only copy", withError(incomplete, "incomplete-copy"), "a copy of the collection c"],
-  ["a query", withError(unanswered, "unserved-request"), "waiting for an answer to a query"],
-  ["an old pod", stopping, "waiting for the stop of the old pod querynode-1"],
+  ["a copy", incomplete, 'waiting for an in-memory replica of collection "c"'],
+  [
+    "the only copy",
+    withError(incomplete, "incomplete-copy"),
+    'an in-memory replica of collection "c"',
+  ],
+  ["a query", withError(unanswered, "unserved-request"), "waiting for a test query"],
+  ["an old pod", stopping, 'waiting for old pod "querynode-1"'],
   ["an old pod behind a login", { ...blind, stopping: ["querynode-1"] }, "old pod querynode-1"],
-  ["a doctor without time", late, "waiting for a check that ends in time"],
+  ["a doctor without time", late, "waiting for the health checks"],
 ];
 
 test.each(delays)("%s is waited for, also by a run without changes", async (_, delay, progress) => {
@@ -93,7 +97,7 @@ test.each([
   ["a load of the only copy, which fails searches", withError(incomplete, "incomplete-copy")],
 ])("at the timeout of %s, the edit is to be kept", async (_, delay) => {
   const { said } = await finish(() => delay);
-  expect(said.trimEnd().split("\n").at(-1)).toContain("keep the edit");
+  expect(said.trimEnd().split("\n").at(-1)).toContain("don't need to revert");
 });
 
 test("a load that advances is waited for, although the log had its failures before the edit too", async () => {
@@ -139,12 +143,12 @@ test("a fault during a load gets one minute, and then the edit is suspect", asyn
     time <= 200 ? loading : withError(loading, "out-of-memory"),
   );
   expect(result).toMatchObject({ outcome: "failed", time: 261 });
-  expect(result.said).toContain("undo your change");
+  expect(result.said).toContain("revert your change to");
 });
 
 test.each([
-  ["out-of-memory", "this fault before the edit too"],
-  ["full-disk", "undo your change"],
+  ["out-of-memory", "this problem before your change"],
+  ["full-disk", "revert your change to"],
 ])("a lack of memory after the error %s leads to: %s", async (earlier, advice) => {
   const before = withError(ready, earlier);
   const { outcome, said } = await finish(() => withError(loading, "out-of-memory"), { before });
@@ -154,7 +158,7 @@ test.each([
 test("a load that failed before the edit is not blamed on it, and may be cured by it", async () => {
   const result = await finish(() => stuck, { before: stuck });
   expect(result).toMatchObject({ outcome: "failed", time: 60 });
-  expect(result.said).toContain("Not fully loaded before this edit either: c.");
+  expect(result.said).toContain("hadn't finished for c.");
   expect(result.said).not.toContain("undo");
 
   const cured = await finish((time) => (time < 600 ? loading : ready), { before: stuck });
@@ -162,13 +166,13 @@ test("a load that failed before the edit is not blamed on it, and may be cured b
 });
 
 test.each([
-  [true, ["no longer loaded: c."]],
+  [true, ["No longer loaded: c."]],
   [false, null],
 ])("a released collection is named, if the list is complete (%s)", async (isComplete, warning) => {
   const released = { ...ready, collections: { ...collections, loaded: ["a"], isComplete } };
   const result = await finish((time) => (time < 20 ? loading : released), { before: ready });
   expect(result.outcome).toBe("applied");
-  expect(result.said.match(/no longer loaded: \w+\./g)).toEqual(warning);
+  expect(result.said.match(/No longer loaded: \w+\./g)).toEqual(warning);
 });
 
 test.each([

@@ -100,7 +100,7 @@ test("without the right to exec, the long stop is named once", async () => {
   await expect(execute({ ...deletionOf([live[0]]), isFinal: true })).rejects.toThrow(
     "still running",
   );
-  expect(warnings).toEqual([expect.stringContaining("whole stop timeout")]);
+  expect(warnings).toEqual([expect.stringContaining("pods/exec")]);
 });
 
 test("a namesake stays, and an object that is gone is no error", async () => {
@@ -130,7 +130,7 @@ test("a step waits for the operator, and is skipped for a resource that was crea
   } = createNamespace(["Milvus", "shop"], ["Ingress", "shop"]);
   const afterOperator = identify(resource, "shop");
   const step = { ...deletionOf([ingress]), afterOperator };
-  await expect(execute(step)).rejects.toThrow("not yet seen by the operator");
+  await expect(execute(step)).rejects.toThrow("waiting for the operator");
 
   resource.status = { observedGeneration: 1 };
   await execute({ ...step, afterOperator: { ...afterOperator, uid: "earlier" } });

@@ -48,7 +48,7 @@ test.each([
   ["secret", "1.3.13", "code: missing-secret-key", login, {}],
   ["secret", "1.3.13", "Milvus runs", { ...login, ...copies }, {}],
   ["secret", "1.3.8", "Milvus runs", login, {}],
-  ["secret", "main", "whether the object store starts", login, {}],
+  ["secret", "main", "whether the object store will start", login, {}],
 ])(
   "a %s keeps its values under operator %s: %s",
   async (credentials, version, text, data, added) => {

@@ -16,7 +16,9 @@ async function install(folder: string): Promise<Project> {
 
 test("a cluster that runs under its folder's name keeps that project", async () => {
   const site = await install("shop-1");
-  expect((await site.milvusc("apply --dry-run")).said).toContain("starts again, with its data");
+  expect((await site.milvusc("apply --dry-run")).said).toContain(
+    "start again with its existing data",
+  );
 
   site.rename("shop-2");
   for (const name of [undefined, "shop"]) {

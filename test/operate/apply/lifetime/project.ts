@@ -197,7 +197,8 @@ export class Project extends Checkout implements Site {
     const from = /(?:from|to) Milvus ([\d.]+\d)/.exec(plan)?.[1];
     if (line === "apply --upgrade copy" && killAt !== 1)
       this.#copy(from, killAt === 2 ? "copied" : "changed");
-    if (plan.includes("DELETE its data")) this.#bringBack(from, killAt ? "restoring" : "restored");
+    if (plan.includes("DELETE its current data"))
+      this.#bringBack(from, killAt ? "restoring" : "restored");
     if (killAt) {
       const job = line === "apply --move" ? "move" : `upgrade from ${from}`;
       engine.add(marker, {

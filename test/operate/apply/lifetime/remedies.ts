@@ -29,7 +29,8 @@ export function readRemedies(
   target: string,
 ): readonly Remedy[] {
   // A script refuses these itself, before any change, and `apply` reports a failure.
-  const isDeclined = /because a new location has files|Milvus is not running, so the /.test(said);
+  const isDeclined =
+    /because a new location already contains files|Milvus isn't running, so the /.test(said);
   if (outcome === "failed" && !isDeclined) throw new Error(`\`${line}\` has failed`);
 
   const text = readAdvice(said);
@@ -40,7 +41,8 @@ export function readRemedies(
   const project = /`name: (.*?)`/.exec(text)?.[1];
   if (project) return [{ name: "name the project", steps: [{ line, project }] }];
 
-  const [, newest, start] = /If Milvus (\S+) has run.*`milvusc (apply.*?)`/.exec(text) ?? [];
+  const [, newest, start] =
+    /If Milvus (\S+) has used the data.*`milvusc (apply.*?)`/.exec(text) ?? [];
   if (newest) {
     offer("start the newest", { line: start, edit: { version: newest } });
     if (/--new-cluster/.test(text) && isOlder(ran.version, newest))
@@ -48,7 +50,11 @@ export function readRemedies(
     return remedies;
   }
 
-  if (/program that ran last|Undo the edit, and run `milvusc apply`/.test(text))
+  if (
+    /cluster file that was last applied|apply the previous cluster file|Revert your change and run `milvusc apply`/.test(
+      text,
+    )
+  )
     return [{ name: "apply what ran last", steps: [{ line: "apply", edit: ran }, { line }] }];
 
   if (/`service-name/.test(text))
@@ -70,10 +76,10 @@ export function readRemedies(
 
   for (const [, version] of text.matchAll(/`milvus ([\d.]+)`/g))
     offer("write the named version", { line, edit: { version } });
-  if (/Write the installed version/.test(text))
+  if (/Set the installed version/.test(text))
     offer("write the installed version", { line, edit: { version: ran.version } });
   if (
-    /explain data-left-behind|Undo the change|commit that has the move|Change only the version/.test(
+    /explain data-left-behind|Revert th(?:e|is) change(?:\.|, because)|commit that has the new location|Change only the version/.test(
       text,
     )
   )
@@ -87,7 +93,12 @@ export function readRemedies(
     offer("allow", { line: "apply", edit: { allow: `reason ${model.nextNumber()}` } });
 
   // A second cluster is beyond the model. The first one must still be usable.
-  if (/Restore a backup into a new cluster|Only a backup leads back/.test(text) || isDeclined)
+  if (
+    /Restore a backup into a new cluster|only return to an older Milvus version by restoring/.test(
+      text,
+    ) ||
+    isDeclined
+  )
     offer("give up", { line: "apply", edit: ran });
   return remedies;
 }

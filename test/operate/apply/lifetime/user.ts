@@ -152,7 +152,7 @@ export class User {
     const hazards = this.model.listHazards(program);
     const verdict = `the ${state} cluster gets the verdict "${[outcome, ...codes]}"`;
     if (hazards.length === 0) this.count("harmless apply");
-    if (outcome === "refused" && isInDoubt && /unknown which Milvus/.test(said)) {
+    if (outcome === "refused" && isInDoubt && /can't tell which Milvus/.test(said)) {
       if (hazards.length === 0) this.count(`false stop: ${codes}`);
     } else if (hazards.length === 0) assert(outcome === "done", `${verdict} on a harmless program`);
     else {

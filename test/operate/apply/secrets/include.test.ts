@@ -62,6 +62,6 @@ test("after a build, the password goes into the owner's .env, and comes back the
 test("a .env beside the emitted file keeps working, and the plan says who cannot read it", async () => {
   const { world, said } = await install({ "deploy/.env": "ROOT_PASSWORD=of-an-earlier-release\n" });
   expect(world.read(".", ".env")).toBeUndefined();
-  expect(said).toContain("the service app gets no value for ROOT_PASSWORD");
+  expect(said).toContain('service "app" won\'t receive a value for ROOT_PASSWORD');
   expect(said).toMatch(/sed .* deploy\/\.env\n/);
 });

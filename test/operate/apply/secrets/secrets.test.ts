@@ -41,7 +41,7 @@ describe.each(targets)("%s", (target) => {
     expect(milvus.stored).toBeUndefined();
 
     expect((await succeed(world)).output).toMatch(
-      /To read the password:\n {2}(?:sed|kubectl) .*\n(?:.*\n)*.*Milvus.*\n$/,
+      /To see the password, run:\n {2}(?:sed|kubectl) .*\n(?:.*\n)*.*Milvus.*\n$/,
     );
     const password = milvus.stored;
     expect(password).toMatch(/^m[\da-f]{32}$/);
@@ -257,7 +257,7 @@ test("an upgrade with a copy generates no secret", async () => {
   world.edit(program("compose", generatedStore));
 
   const said = await expectRefusal(world, "missing-secret", "--upgrade", "copy");
-  expect(said).toContain("does not generate secrets");
+  expect(said).toContain("code: missing-secret");
 });
 
 describe.each(["compose", "k8s"])("Milvus 2.3.5 on %s ignores the root password", (target) => {

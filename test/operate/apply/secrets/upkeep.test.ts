@@ -87,14 +87,16 @@ test("in production, each end of authentication needs its own `allow`, and the l
 
   world.edit(allowed);
   const { output } = await succeed(world);
-  expect(output).toMatch(/This run turns off authentication\. Clients need no login\..*\n$/);
+  expect(output).toMatch(
+    /turns off authentication\. Clients can connect without a password\..*\n$/,
+  );
   expect(output).not.toContain("No problems found");
 
   world.edit(closed);
   await succeed(world);
   await world.destroy(["--yes"]);
   world.edit(allowed);
-  expect((await planOf(world)).refusals[0].reason).toContain("used up");
+  expect((await planOf(world)).refusals[0].reason).toContain("already used");
 });
 
 describe("root's default password", () => {

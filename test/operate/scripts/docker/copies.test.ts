@@ -39,7 +39,7 @@ describe.each([
     host.succeed(`milvusc build; ${up}`);
     expect(host.run(run("rollback"))).toEqual({
       status: 1,
-      output: expect.stringContaining("used the copy up"),
+      output: expect.stringContaining("already used this copy"),
     });
     expect([host.read(rows), host.isRunning()]).toEqual(["5556\n", true]);
   });
@@ -62,11 +62,11 @@ test("a ready copy keeps a move out, and its rollback uses up later copies only"
     host.succeed(`mkdir -p $(dirname ../${state})/complete; echo changed >../${state}`);
   expect(host.run("sh move.sh")).toEqual({
     status: 1,
-    output: expect.stringContaining("could not be brought back"),
+    output: expect.stringContaining("would prevent a rollback"),
   });
 
   expect(host.succeed("sh upgrade.sh copy rollback")).toMatch(
-    /since 2\S+ are lost. Users and passwords/,
+    /since 2\S+ will be lost. Users and passwords/,
   );
   expect(states.map(host.read)).toEqual(["changed\n", "restored\n"]);
 });

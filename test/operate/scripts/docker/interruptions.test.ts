@@ -66,7 +66,7 @@ describe.each(Object.keys(jobs))("%s", (name) => {
 
       if (kind in faults && kind !== "kill") {
         const state = one.isRunning() ? "running" : "down";
-        expect(output).toMatch(new RegExp(`Milvus is ${state}|was not stopped|does not tell`));
+        expect(output).toMatch(new RegExp(`Milvus is ${state}|wasn't stopped|Couldn't find out`));
       }
       if (startsByHand && name !== "upgrade") one.run(up);
       const advice = kind in faults ? (output.match(/(?<=: )sh .*/g) ?? []) : [];

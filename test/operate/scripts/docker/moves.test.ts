@@ -21,7 +21,7 @@ test.each(["more members", "another name"])(
     expect(one.succeed(`rm move.sh; ${moved.pasted}`)).toMatch(
       /Step 3 of 4.*has moved.*Milvus is running.\n$/s,
     );
-    expect(one.succeed(moved.pasted)).toMatch(/no move is unfinished.\nMilvus is running/);
+    expect(one.succeed(moved.pasted)).toMatch(/no migration is in progress.\nMilvus is running/);
     expect(one.succeed(`${up} && ${isNew} && echo compose.*`)).toBe(
       "compose.old.yaml compose.yaml\n",
     );
@@ -61,21 +61,21 @@ test.each([
     'mkdir "$VOLUMES/new"; echo mine >"$VOLUMES/new/file"',
     /To DELETE them.*volume rm new\n/s,
   ],
-  ["both locations are one folder", 'ln -s a_etcd "$VOLUMES/new"', /are one folder/],
-  ["the old locations are empty", 'rm "$VOLUMES"/a_*/rows', /old locations are empty/],
-  ["the build fails", 'rm -r "$BUILT"', /Milvus was not stopped/],
+  ["both locations are one folder", 'ln -s a_etcd "$VOLUMES/new"', /are the same folder/],
+  ["the old locations are empty", 'rm "$VOLUMES"/a_*/rows', /locations are empty/],
+  ["the build fails", 'rm -r "$BUILT"', /Milvus wasn't stopped/],
   ["the program has changed", 'cp compose.yaml "$BUILT"', /has changed since this script/],
-  [
-    "compose.yaml is of another edit",
-    "sed -i 's/:hash /&0/' compose.yaml",
-    /not the file from which/,
-  ],
+  ["compose.yaml is of another edit", "sed -i 's/:hash /&0/' compose.yaml", /isn't the file that/],
   [
     "another version runs",
     `sed -i s/2.5.27/2.5.1/ "$SERVICES/a.standalone"`,
-    /which these files do not name/,
+    /which isn't in these files/,
   ],
-  ["etcd runs on other data", `sed -i s/a_etcd/third/ "$SERVICES/a.etcd"`, /has its data in third/],
+  [
+    "etcd runs on other data",
+    `sed -i s/a_etcd/third/ "$SERVICES/a.etcd"`,
+    /stores its data in third/,
+  ],
   [
     "another project uses the data",
     'cp "$SERVICES/a.etcd" "$SERVICES/z.etcd"',
@@ -89,20 +89,20 @@ test.each([
   [
     "a store has another image",
     `sed -i s/milvus:v2.5.27/hotfix/ "$SERVICES/a.etcd"`,
-    /undo this:\n {2}etcd: image is \S+hotfix, but in the files \S+2.5.27\nIf/,
+    /differences:\n {2}etcd: image is \S+hotfix, but the files have \S+2.5.27\nIf/,
   ],
   [
     "compose.yaml was edited",
     "echo '# by hand' >>compose.yaml",
-    /undo this:\n {2}compose.yaml: it was edited/,
+    /differences:\n {2}compose.yaml: it was edited/,
   ],
   [
     "a container mounts the new location",
     'echo new exited >"$SERVICES/z.etcd"',
-    /use the new location/,
+    /these containers use it/,
   ],
-  ["an image is missing", "export MISSING_IMAGE='*'", /cannot get the image/],
-  ["the disk is full", room(0), /has room for 0 MiB/],
+  ["an image is missing", "export MISSING_IMAGE='*'", /couldn't pull image/],
+  ["the disk is full", room(0), /only has 0 MiB/],
 ])("nothing stops if %s, also at a second attempt", (_, setup, said) => {
   const one = machine(simple);
   expect(one.run(`${setup}; ${move} >/dev/null 2>&1; ${move}`)).toEqual({
@@ -119,7 +119,7 @@ describe("a hotfix with `docker update`", () => {
   test("is given up on request, and the second run needs no request", () => {
     const one = machine(simple);
     expect(one.run(`${update}; ${move}`).output).toContain(
-      "  standalone: memory limit is 3072 MiB, but in the files not set\n",
+      "  standalone: memory limit is 3072 MiB, but the files have not set\n",
     );
 
     one.run(`OVERWRITE=1 ${move}`, { ON: whileCopying, FAULT: faults.kill });
@@ -192,7 +192,7 @@ test("copies on one disk must fit together", async () => {
 test.each([
   ["is short", ": >rows", /differs/],
   ["has another byte", "echo 9 >rows", /differs/],
-  ["fails", "exit 1", /copy has failed/],
+  ["fails", "exit 1", /copying the files failed/],
 ])("a copy that %s is not used, and `back` deletes it", (_, damage, said) => {
   const one = machine(simple);
   const { output } = one.run(`${damagingCopy(damage)}; ${move}`);
@@ -205,7 +205,7 @@ test.each([
 test("a copy is not used if Milvus has run meanwhile", () => {
   const FAULT = `${up}; docker compose stop`;
   expect(machine(simple).run(move, { ON: "*rm -f /data/is", FAULT }).output).toContain(
-    "Something has started Milvus",
+    "Something started Milvus",
   );
 });
 
@@ -236,7 +236,7 @@ describe("two runs", () => {
     const one = machine(simple);
     const FAULT = `(eval "$(${move} 2>&1 | grep TAKE_OVER)")`;
     expect(one.run(move, { ON: "run*-exec rm -rf*", FAULT }).output).toMatch(
-      /has moved.*has lost the lock/s,
+      /was migrated.*has lost the lock/s,
     );
     one.succeed(up);
   });
@@ -244,8 +244,8 @@ describe("two runs", () => {
   test("an old checkout changes nothing after the move", () => {
     const one = machine(simple);
     one.succeed(move);
-    expect(one.run(elsewhere).output).toContain("has its data in new");
-    expect(one.succeed(`${elsewhere} back`)).toContain("no unfinished move");
+    expect(one.run(elsewhere).output).toContain("stores its data in new");
+    expect(one.succeed(`${elsewhere} back`)).toContain("no unfinished migration");
     one.succeed(up);
   });
 });
@@ -298,7 +298,7 @@ test("data-check.sh is replaced with compose.yaml, and not before", async () => 
   one.succeed(move);
   expect(one.read("work/data-check.sh")).toBe(moved.now["data-check.sh"]);
   expect(machine(moved).run(`echo mine >data-check.sh; ${move}; cat data-check.sh`).output).toMatch(
-    /your own file.*\nmine\n$/s,
+    /didn't generate it.*\nmine\n$/s,
   );
 });
 

@@ -34,8 +34,8 @@ test("an upgrade and its rollback keep the record of `apply` true", () => {
 
 test.each([
   ["a rehearsal", "REHEARSE=1", /Estimated downtime/],
-  ["a missing image", "MISSING_IMAGE='*2.6.27'", /cannot get the image/],
-  ["a full disk", "IN_HELPER='df() { echo 0 0 0; }'", /has room for 0 MiB/],
+  ["a missing image", "MISSING_IMAGE='*2.6.27'", /couldn't pull image/],
+  ["a full disk", "IN_HELPER='df() { echo 0 0 0; }'", /only has 0 MiB/],
 ])("%s stops nothing, and leaves no volume", (_, variable, said) => {
   const one = after();
   expect(one.run(`export ${variable}; ${copy}`).output).toMatch(said);
@@ -61,19 +61,19 @@ test.each([
 
 test("a volume with other files is not taken for a copy", () => {
   const one = after('mkdir "$VOLUMES/a-2.5.27"; echo mine >"$VOLUMES/a-2.5.27/notes"');
-  expect(one.run(clean).output).toContain("files that no upgrade has put there");
+  expect(one.run(clean).output).toContain("files that are not from an upgrade");
   expect(one.read("volumes/a-2.5.27/notes")).toBe("mine\n");
 });
 
 test.each([
-  ["after the upgrade", [upgrade], "The upgrade has begun"],
+  ["after the upgrade", [upgrade], "upgrade has already begun"],
   [
     "from the old files after the upgrade",
     [upgrade, 'docker compose down; cp "$OTHER"/compose.yaml .'],
-    "The upgrade has begun",
+    "upgrade has already begun",
   ],
-  ["after an upgrade by hand", [`milvusc build; ${up}`], "not that of Milvus 2.5.27"],
-  ["in a fresh checkout", [cancel, "rm -r .milvus-2.5.27"], "There is an earlier copy"],
+  ["after an upgrade by hand", [`milvusc build; ${up}`], "starts from Milvus 2.5.27"],
+  ["in a fresh checkout", [cancel, "rm -r .milvus-2.5.27"], "earlier rollback copy"],
 ])("the copy is not replaced %s", (_, between, said) => {
   const one = after(copy, ...between);
   expect(one.run(copy).output).toContain(said);
@@ -81,10 +81,14 @@ test.each([
 });
 
 test.each([
-  ["before the copy", ":", "Copy the data first"],
-  ["after a copy that differs", `${damagingCopy("echo 9 >rows")}; ${copy}`, "Copy the data first"],
-  ["if the copy lacks rows", `${copy}; ${up}`, "may lack rows"],
-  ["if the program is not edited", `${copy}; cp compose.yaml "$BUILT"`, "Edit the program"],
+  ["before the copy", ":", "Run the copy step first"],
+  [
+    "after a copy that differs",
+    `${damagingCopy("echo 9 >rows")}; ${copy}`,
+    "Run the copy step first",
+  ],
+  ["if the copy lacks rows", `${copy}; ${up}`, "may be missing rows"],
+  ["if the program is not edited", `${copy}; cp compose.yaml "$BUILT"`, "Edit the cluster file"],
   ["if the build fails", `${copy}; rm -r "$BUILT"`, "built"],
 ])("nothing is upgraded %s", (_, before, said) => {
   const one = after();
@@ -96,7 +100,12 @@ test.each([
 test.each([
   ["a rollback without the copy", 'rm -r "$VOLUMES/a-2.5.27"', back, "no complete copy"],
   ["a rollback with a short copy", `: >../${copiedRows}`, back, "has changed since"],
-  ["the start of the old version", "docker compose down", cancel, "may not read the data"],
+  [
+    "the start of the old version",
+    "docker compose down",
+    cancel,
+    "may not be able to read the data",
+  ],
   ["the last step while Milvus is down", "docker compose stop", clean, "Nothing was deleted"],
 ])("%s is refused after the upgrade", (_, setup, block, said) => {
   const one = after(copy, upgrade, setup);
@@ -125,7 +134,7 @@ test("an upgrade and a move keep each other out", async () => {
   expect(output).toContain("locked by an unfinished move");
   one.succeed(/To finish it: (.*)/.exec(output)[1]);
   one.succeed('echo changed >"$VOLUMES/a-2.5.27/state"');
-  expect(one.run(back).output).toContain("has its data in new");
+  expect(one.run(back).output).toContain("stores its data in new");
 });
 
 test("the copy and the rollback wait for the user's copy of an external store", async () => {
@@ -133,10 +142,10 @@ test("the copy and the rollback wait for the user's copy of an external store", 
   const one = machine(external);
   expect(one.run(`${external.copy} </dev/null`).status).toBe(1);
   expect(one.succeed(`echo | ${external.copy}`)).toContain(
-    "Copy what Milvus has in etcd at etcd.infra, then press Enter.",
+    "Copy the Milvus data in etcd at etcd.infra, then press Enter.",
   );
   expect(one.succeed(`echo | ${external.back}`)).toContain(
-    "Bring back your copy of etcd at etcd.infra, then press Enter.",
+    "Restore your own copy of etcd at etcd.infra, then press Enter.",
   );
 });
 
@@ -146,7 +155,7 @@ test("an upgrade that 0.7 began keeps its copy, and is rolled back", () => {
     upgrade,
     'echo changed >.milvus-2.5.27/state; cd "$VOLUMES/a-2.5.27"; rm state listings fingerprint files.tar',
   );
-  expect(one.run(copy).output).toContain("The upgrade has begun");
+  expect(one.run(copy).output).toContain("upgrade has already begun");
   one.succeed(back);
   expect(one.read("volumes/a_etcd/rows")).toBe("55\n");
 });

@@ -28,11 +28,11 @@ test("a short copy into the new PVC: only this move can go on", long, async () =
     cluster.volumeOf(pod, "to") === cluster.pvc("data-etcd-0") ? { rows: "et" } : undefined;
   expect((await team.fail(folder, move, /have changed/)).output).not.toContain("move.sh back");
   cluster.podFault = () => undefined;
-  await team.fail(folder, `${move} back`, /has been replaced/);
+  await team.fail(folder, `${move} back`, /was already replaced/);
   await team.fail(
     await team.move(program("storage-class minio fast")),
     move,
-    /does not move it.*this edit: PVC data-etcd/s,
+    /doesn't migrate it.*this change: PVC data-etcd/s,
   );
   await team.fail(await team.upgrade(), "sh copy.sh", /locked by an unfinished move/);
   await team.succeed(await team.move(), move);
@@ -50,7 +50,7 @@ test("the server refuses to delete a PVC that has been replaced", long, async ()
   const replacement = at(deletingEtcd, () => {
     cluster.pvc("data-etcd-0").metadata.uid = "other";
   });
-  await team.fail(folder, move, /has been replaced since/, replacement);
+  await team.fail(folder, move, /was replaced after/, replacement);
   expect(cluster.pvc("data-etcd-0").rows).toBe("etcd rows");
 });
 
@@ -88,7 +88,7 @@ test.each([
   await team.fail(
     folder,
     move,
-    /Milvus is stopped\.\nTo finish the move, run: sh move.sh\n$/,
+    /Milvus is stopped\.\nTo finish the migration, run: sh move.sh\n$/,
     hanging,
   );
   expect(team.lock).toMatchObject({ run: "", unfinished: "yes" });
@@ -110,7 +110,7 @@ test("a move without a lock, as milvusc 0.7 leaves it, is refused", long, async 
   cluster.objects.delete("configmap/milvusc-lock-a");
   const objects = [...cluster.objects.keys()];
 
-  await team.fail(await team.upgrade(), "sh copy.sh", /a move has stopped Milvus/);
+  await team.fail(await team.upgrade(), "sh copy.sh", /migration has stopped Milvus/);
   for (const command of [move, `${move} back`])
     await team.fail(await team.move(), command, /milvusc 0\.18/);
   expect([...cluster.objects.keys()]).toEqual(objects);
@@ -119,7 +119,7 @@ test("a move without a lock, as milvusc 0.7 leaves it, is refused", long, async 
 test("a move goes on from another checkout while a StatefulSet is gone", long, async () => {
   const { team, folder } = await prepared();
   await team.fail(folder, move, /injected/, at(/^create -f - \S+ \{.*StatefulSet/s, "refused"));
-  await team.fail(await team.move(), `${move} back`, /has replaced workloads/);
+  await team.fail(await team.move(), `${move} back`, /already replaced workloads/);
   await team.succeed(await team.move(), move);
   team.expectRunning();
 });
@@ -146,7 +146,7 @@ test("Milvus is started during the copy", long, async () => {
   const start = at(verified, () =>
     cluster.patch("statefulset/standalone", { spec: { replicas: 1 } }),
   );
-  const { requests } = await team.fail(folder, move, /Milvus has been started again/, start);
+  const { requests } = await team.fail(folder, move, /started Milvus again/, start);
   expect(requests.filter((text) => deletingEtcd.test(text))).toEqual([]);
 });
 

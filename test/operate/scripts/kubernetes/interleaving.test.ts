@@ -90,7 +90,7 @@ async function followAdvice(team, names) {
   let { output } = await team.run(folder, command);
   const takeOver = /TAKE_OVER=\w+/.exec(output)?.[0];
   if (takeOver) ({ output } = await team.succeed(folder, `${takeOver} ${command}`));
-  if (output.includes("Go on with the step that upgrades"))
+  if (output.includes("Continue with the step that upgrades"))
     await team.succeed(folder, "sh next.sh");
 }
 

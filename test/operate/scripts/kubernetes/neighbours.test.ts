@@ -43,7 +43,7 @@ describe.each(Object.entries(installers))("%s", (installer, { block, install }) 
 
   property("a move", standalone(), async (team) => {
     const folder = await team.move(standalone("storage-class minio fast"), standalone());
-    expect((await team.succeed(folder, "sh move.sh")).output).toContain("The data has moved");
+    expect((await team.succeed(folder, "sh move.sh")).output).toContain("The data was migrated");
   });
 
   property("an upgrade and its rollback", standalone(), async (team) => {

@@ -7,7 +7,7 @@ async function expectRefusal(team, folder, message, intercept) {
   const before = [...team.cluster.objects.keys()].sort();
   team.cluster.stopped.clear();
   const { output } = await team.fail(folder, "sh move.sh", message, intercept);
-  expect(output).toMatch(/Milvus runs, and was not stopped\.\n$/);
+  expect(output).toMatch(/Milvus is running, and wasn't stopped\.\n$/);
   expect([[...team.cluster.objects.keys()].sort(), team.cluster.stopped.size]).toEqual([before, 0]);
 }
 
@@ -25,7 +25,7 @@ test("an earlier edit was built, but not applied", long, async () => {
   await expectRefusal(
     team,
     await team.move(both, fastEtcd),
-    /data-etcd has 10Gi of the default class/,
+    /data-etcd is 10Gi \(the default class\)/,
   );
 });
 
@@ -36,24 +36,24 @@ test(
     const team = await Team.with();
     await team.succeed(await team.move(fastEtcd, fastEtcd), "sh move.sh");
     const again = await team.succeed(await team.move(), "sh move.sh");
-    expect(again.output).toContain("There is nothing to move");
+    expect(again.output).toContain("Nothing to migrate");
     expect(again.requests.filter((text) => text.startsWith("apply"))).toEqual([]);
 
     const later = await team.move(program("storage-class etcd faster"), fastEtcd);
-    await expectRefusal(team, later, /has the copy of an earlier run/);
+    await expectRefusal(team, later, /a copy from an earlier run/);
     team.cluster.objects.delete("persistentvolumeclaim/data-etcd-0-spare");
     await team.succeed(later, "sh move.sh");
-    await expectRefusal(team, await team.move(fastEtcd, fastEtcd), /has had a later one/);
+    await expectRefusal(team, await team.move(fastEtcd, fastEtcd), /AGAIN=1/);
     // As after moves of milvusc 0.7.
     team.cluster.objects.delete("configmap/milvusc-moves-a");
-    await expectRefusal(team, await team.move(), /another state of the cluster/);
+    await expectRefusal(team, await team.move(), /isn't in the state/);
     team.expectRunning();
   },
 );
 
 test.each([
-  ["etcd", /etcd differs in fields that cannot change/],
-  ["minio", /would not accept the files/],
+  ["etcd", /etcd differs in fields that Kubernetes cannot change/],
+  ["minio", /would reject the generated files/],
 ])("a fixed field of %s that the move does not set", long, async (store, message) => {
   const team = await Team.with();
   team.cluster.get(`statefulset/${store}`).spec.serviceName = "other";
@@ -72,7 +72,7 @@ test("a quota without room for each new member", long, async () => {
 test("a policy that would refuse the next pod of Milvus", long, async () => {
   const team = await Team.with();
   const refusal = at(/^create.*"generateName": "standalone-"/s, "refused");
-  await expectRefusal(team, await team.move(), /could not start again/, refusal);
+  await expectRefusal(team, await team.move(), /couldn't start again/, refusal);
 });
 
 test("a running backup", long, async () => {
@@ -92,7 +92,7 @@ test.each([
   const team = await Team.with();
   team.cluster.create(workload("Deployment", "extra", labels, settings));
   team.cluster.settle();
-  await expectRefusal(team, await team.move(), /does not touch it.*scale deployment\/extra /s);
+  await expectRefusal(team, await team.move(), /won't stop it.*scale deployment\/extra /s);
 });
 
 test("a hotfix with kubectl, in other units than the files have", long, async () => {
@@ -107,7 +107,7 @@ test("a hotfix with kubectl, in other units than the files have", long, async ()
   container.env.unshift({ name: "ADDED", value: "kubectl apply keeps this" });
 
   const message =
-    /undo this:\n {2}\S+ \S+\[standalone\].resources.limits.memory is 9Gi, but in the files 4Gi\nIf/;
+    /differences:\n {2}\S+ \S+\[standalone\].resources.limits.memory is 9Gi, but the files have 4Gi\nIf/;
   await expectRefusal(team, folder, message);
   await team.succeed(folder, "OVERWRITE=1 sh move.sh check");
 });
@@ -123,6 +123,6 @@ test(
 
     const [container] = team.cluster.get("statefulset/standalone").spec.template.spec.containers;
     container.resources = { ...container.resources, limits: { memory: "9Gi" } };
-    await expectRefusal(team, folder, /limits.memory is 9Gi, but in the files 4Gi/);
+    await expectRefusal(team, folder, /limits.memory is 9Gi, but the files have 4Gi/);
   },
 );

@@ -43,7 +43,7 @@ test("a move waits until the program has the hotfix of the release", long, async
   const refused = await team.fail(
     await team.move(after, before),
     "sh move.sh",
-    /values minio.secretKey differs\n {2}values standalone.resources.limits.memory is 9Gi, but in the files 4Gi/,
+    /values minio.secretKey differs\n {2}values standalone.resources.limits.memory is 9Gi, but the files have 4Gi/,
   );
   expect(refused.output).not.toContain("a-new-password");
   expect(team.cluster.stopped.size).toBe(0);
@@ -61,12 +61,7 @@ test("a move waits until the program has the hotfix of the release", long, async
 test("a release that cannot be read is not a missing one", long, async () => {
   const team = await Team.withChart(program());
   const folder = await team.upgrade(program());
-  await team.fail(
-    folder,
-    "sh copy.sh",
-    /cannot read the release/,
-    at(/^helm get values/, "refused"),
-  );
+  await team.fail(folder, "sh copy.sh", /couldn't read release/, at(/^helm get values/, "refused"));
   expect(team.cluster.stopped.size).toBe(0);
 });
 

@@ -19,9 +19,11 @@ test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (
   expect([names(), cluster.stopped.size]).toEqual([before, 0]);
 
   const { output } = await team.succeed(await team.upgrade(), "sh copy.sh");
-  expect(output).toContain(method === "spares" ? "gets a spare PVC" : "gets a snapshot");
+  expect(output).toContain(
+    method === "spares" ? "copied to a spare PVC" : "with a volume snapshot",
+  );
   await team.fail(await team.move(), "sh move.sh back", /locked by an unfinished upgrade/);
-  await team.fail(await team.upgrade(), "sh clean.sh", /Milvus is not running/);
+  await team.fail(await team.upgrade(), "sh clean.sh", /Milvus isn't running/);
   const labels = {
     "app.kubernetes.io/name": "milvus",
     "app.kubernetes.io/instance": "a",
@@ -34,7 +36,7 @@ test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (
     spec: { volumes: [] },
     status,
   });
-  await team.fail(await team.upgrade(), "sh clean.sh", /Milvus is not running/);
+  await team.fail(await team.upgrade(), "sh clean.sh", /Milvus isn't running/);
   cluster.delete("pod/attu");
 
   await team.succeed(await team.upgrade(), "sh next.sh");
@@ -60,8 +62,8 @@ test("a copy that is outdated or damaged is not used", long, async () => {
   await team.succeed(folder, "sh copy.sh");
   await team.succeed(folder, "sh cancel.sh");
   team.insert(" new");
-  await team.fail(folder, "sh next.sh", /may lack rows/);
-  await team.fail(folder, "sh rollback.sh", /its copy is outdated/);
+  await team.fail(folder, "sh next.sh", /may be missing rows/);
+  await team.fail(folder, "sh rollback.sh", /copy is out of date/);
 
   await team.succeed(folder, "sh upgrade.sh copy upgrade");
   team.cluster.pvc("data-minio-0-2-6-26").rows = "damaged";
@@ -75,14 +77,14 @@ test("a copy keeps moves out, serves one rollback, and gives way to the next", l
   const asApply = `MILVUSC_APPLY=apply sh -c 'yes ok | sh upgrade.sh rollback'`;
   await team.succeed(folder, "sh upgrade.sh copy upgrade");
   const upgraded = [fastEtcd, program()].map((text) => text.replace("2.6.26", "2.6.27"));
-  await team.fail(await team.move(...upgraded), "sh move.sh", /could not be brought back/);
+  await team.fail(await team.move(...upgraded), "sh move.sh", /would prevent a rollback/);
 
   await team.succeed(folder, "sh rollback.sh");
   team.insert(" later");
   await team.succeed(folder, asApply);
   await team.succeed(folder, "kubectl apply -k upgraded/deploy");
   for (const command of ["sh rollback.sh", asApply])
-    await team.fail(folder, command, /used the copy up/);
+    await team.fail(folder, command, /already used this copy/);
   team.expectRunning();
 
   await team.succeed(folder, "kubectl apply -k deploy");
@@ -93,7 +95,7 @@ test("a copy keeps moves out, serves one rollback, and gives way to the next", l
 test("a rolling upgrade is over only when it has finished, and Milvus runs", long, async () => {
   const team = await Team.with();
   const folder = await team.upgrade();
-  await team.fail(folder, "sh next.sh", /Copy the data first/);
+  await team.fail(folder, "sh next.sh", /Run the copy step first/);
 
   // The step `check` now runs one function of the script, under the lock.
   const callFunction = `sed 's/check) run_check/check) $CALLED/' upgrade.sh >call.sh`;

@@ -13,14 +13,15 @@ import type { Situation } from "./situation.ts";
 const notice = defineNotices({
   "plan-only": {
     effect: "none",
-    text: message`You can plan this, but not apply it: you may not ${"rights"}.`,
+    text: message`you can preview this plan but not apply it, because you don't have permission to ${"rights"}.`,
   },
 });
 
 const remediesByGroup: Readonly<Record<string, string>> = {
-  "monitoring.coreos.com": "Install the Prometheus operator, or remove `monitor` from the program.",
+  "monitoring.coreos.com":
+    "Install the Prometheus Operator, or remove `monitor` from the cluster file.",
   "gateway.networking.k8s.io":
-    "Install a release of the Gateway API that has them, or remove `gateway` from the program.",
+    "Install a Gateway API release that includes it, or remove `gateway` from the cluster file.",
 };
 
 /** Returns a refusal for each API group that the server lacks. */
@@ -29,10 +30,12 @@ export function checkKinds({ objects, unknownKinds }: Situation): Partial<Findin
   const refusals = [...groupBy(unknown, ({ apiVersion }) => apiVersion)].map(
     ([apiVersion, same]) => ({
       code: "missing-crd" as const,
-      reason: `Kubernetes has no CRD for ${listed([...new Set(same.map(({ kind }) => kind))])} of ${apiVersion}`,
+      reason:
+        `the CRD for ${listed([...new Set(same.map(({ kind }) => kind))])} (${apiVersion}) isn't ` +
+        "installed in Kubernetes",
       remedy: [
         remediesByGroup[apiVersion.replace(/\/.*/, "")] ??
-          "Install the CRDs, or remove what needs them.",
+          "Install the missing CRDs, or remove whatever needs them from the cluster file.",
       ],
     }),
   );
@@ -71,9 +74,9 @@ function refuseRecord({ cause, message }: DryRunError): readonly Refusal[] {
   // A full quota has room again when the lock of a killed run is replaced.
   if (cause !== "rejected" || message.includes(" quota")) return [];
 
-  const reason = `the server rejects the lock or a record of this run: ${message}`;
+  const reason = `the API server rejects an object that milvusc needs for its lock or saved state: ${message}`;
   const remedy = [
-    "If it requires a label, write `label object all KEY VALUE` in the `target` block.",
+    "If a policy requires a label, add `label object all KEY VALUE` to the `target` block.",
   ];
   return [{ code: "rejected-object", reason, remedy }];
 }
@@ -88,14 +91,20 @@ export function judgeRights(errors: readonly DryRunError[]): Partial<Findings> {
     return { warnings: [notice("plan-only", { rights: rights.join(", ") })] };
 
   const ofNamespace =
-    "If the namespace is not yours to manage, write `namespace NAME existing` in `target k8s`.";
+    "If someone else manages the namespace, use `namespace NAME existing` in `target k8s`.";
   const remedy = [
     rights.some((right) => right.endsWith(" namespaces"))
       ? ofNamespace
-      : "Ask the cluster's administrator for these rights.",
+      : "Ask your Kubernetes administrator for these permissions.",
   ];
   return {
-    refusals: [{ code: "missing-right", reason: `you may not ${rights.join(", ")}`, remedy }],
+    refusals: [
+      {
+        code: "missing-right",
+        reason: `you don't have permission to ${rights.join(", ")}`,
+        remedy,
+      },
+    ],
   };
 }
 
@@ -104,5 +113,5 @@ function nameMissingRight({ permission, message }: DryRunError): string | undefi
   if (permission !== undefined) return permission;
 
   const [, role] = /"([^"]+)" is forbidden: .*attempting to grant RBAC/.exec(message) ?? [];
-  return role && `grant the rights of the Role ${role} (escalate roles)`;
+  return role && `grant the permissions in Role "${role}" (escalate roles)`;
 }

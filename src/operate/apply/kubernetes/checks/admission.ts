@@ -15,23 +15,24 @@ import type { Situation } from "./situation.ts";
 const notice = defineNotices({
   "admission-without-operator": {
     effect: "none",
-    text: message`whether the pods are admitted`,
-    why: message`without what the operator adds, ${"reason"}`,
+    text: message`whether admission policies will accept the pods`,
+    why: message`a test pod without the operator's additions was rejected (${"reason"})`,
   },
   "admission-with-other-scc": {
     effect: "none",
-    text: message`whether the pods are admitted`,
-    why: message`OpenShift has used the SCC ${"name"}, which their ServiceAccounts may lack`,
+    text: message`whether admission policies will accept the pods`,
+    why: message`OpenShift accepted the test pods with SCC "${"name"}", which the real pods' ServiceAccounts may
+      not be allowed to use`,
   },
   admission: {
     effect: "none",
-    text: message`whether the pods are admitted`,
+    text: message`whether admission policies will accept the pods`,
     why: message`${"reason"}`,
   },
   "capped-limit": {
     effect: "none",
-    text: message`A LimitRange or a policy caps ${"workloads"} at ${"cap"}. If that is too little, set a limit
-      in the program.`,
+    text: message`a LimitRange or policy will limit ${"workloads"} to ${"cap"}. If that isn't enough, set a limit
+      in the cluster file.`,
   },
 });
 
@@ -42,21 +43,22 @@ const aboutAccount = /service ?account/i;
 const aboutImageOrSize = /\bimages?\b|registr(?:y|ies)|usage per|limit to request ratio/i;
 
 const policyRemedy =
-  "Change the program as the policy asks, or ask the cluster's administrator for an exception.";
+  "Change the cluster file to satisfy the policy, or ask your Kubernetes administrator for an exception.";
 
 const remedies: readonly (readonly [pattern: RegExp, remedy: string])[] = [
   [
     /violates PodSecurity/,
-    "Correct the pods, or lower the label pod-security.kubernetes.io/enforce of the namespace.",
+    "Change the pods to meet that policy, or lower the level in the namespace's " +
+      "pod-security.kubernetes.io/enforce label.",
   ],
   [/failed quota/, "Set `cpu` and `memory` for each component, or add a LimitRange with defaults."],
   [
     /usage per (?:Container|Pod)|limit to request ratio|less than or equal to \S+ limit/,
-    "Change `cpu` or `memory` in the program, or the LimitRange of the namespace.",
+    "Change `cpu` or `memory` in the cluster file, or change the namespace's LimitRange.",
   ],
   [
     /no PriorityClass|RuntimeClass .* not found/,
-    "Create the class, or correct its name in `place`.",
+    "Create the class, or fix its name in the `place` statement.",
   ],
 ];
 
@@ -202,7 +204,7 @@ export function judgeAdmission(
     else
       refusals.push({
         code: "refused-pod",
-        reason: `Kubernetes would refuse ${pods}: ${reason}`,
+        reason: `Kubernetes would reject ${pods}: ${reason}`,
         remedy: [remedy],
       });
   }

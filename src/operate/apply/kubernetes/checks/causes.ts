@@ -86,7 +86,7 @@ function explainWorkload(namespace: Namespace, workload: KubeObject): readonly R
 
   const failed = conditionOf(workload, "Failed");
   if (failed?.status === "True")
-    return [{ reason: `the Job has failed with ${failed.reason}`, isPermanent: true }];
+    return [{ reason: `the Job failed (${failed.reason})`, isPermanent: true }];
 
   const refusal = conditionOf(workload, "ReplicaFailure");
   return refusal?.status === "True" ? [{ reason: shorten(refusal.message) }] : [];
@@ -100,9 +100,9 @@ function explainPod(
 ): readonly Reason[] {
   const scheduling = conditionOf(pod, "PodScheduled");
   if (/unbound immediate PersistentVolumeClaims/.test(String(scheduling?.message)))
-    return [{ reason: "waits for the volume of its PVC" }];
+    return [{ reason: "waiting for its PVC to be bound to a volume" }];
   if (scheduling?.status === "False")
-    return [{ reason: `cannot be scheduled: ${shorten(scheduling.message)}` }];
+    return [{ reason: `can't be scheduled: ${shorten(scheduling.message)}` }];
   if (pod.status?.reason)
     return [{ reason: `${pod.status.reason}: ${shorten(pod.status.message)}` }];
 
@@ -115,7 +115,7 @@ function explainPod(
         wantedImages.includes(image) && absentImage.test(`${waiting?.reason} ${waiting?.message}`);
       return [
         {
-          reason: `the image ${image} cannot be pulled: ${shorten(waiting?.message ?? waiting?.reason)}`,
+          reason: `can't pull image ${image}: ${shorten(waiting?.message ?? waiting?.reason)}`,
           isPermanent,
         },
       ];
@@ -132,7 +132,7 @@ function explainPod(
 
     const isInit = parsePodSpec(pod).initContainers.some(({ name }) => name === status.name);
     return [
-      { reason: isInit ? `runs the init container ${status.name}` : "runs, but is not ready yet" },
+      { reason: isInit ? `running init container "${status.name}"` : "running, but not ready yet" },
     ];
   });
 }
@@ -140,21 +140,22 @@ function explainPod(
 function explainHealing(pod: KubeObject, peers: readonly KubeObject[]): string {
   const [member, members] = [minioIn(pod), peers.flatMap((peer) => minioIn(peer) ?? [])];
   return member && lacksMatchingPeers(member, members)
-    ? "cannot join until more members have its image and variables. The rollout goes on by itself"
-    : "waits until all members reach each other, and then heals its disk";
+    ? "can't join until more MinIO servers have the same image and variables. The rollout will " +
+        "continue automatically"
+    : "is waiting until all MinIO servers can reach each other, and will then heal its disk";
 }
 
 function explainCrash(namespace: Namespace, pod: KubeObject, status: ContainerStatus): Reason {
   const { exitCode, reason, message } =
     status.state?.terminated ?? status.lastState?.terminated ?? {};
   if (reason === "StartError")
-    return { reason: `the container ${status.name} cannot start: ${shorten(message)}` };
+    return { reason: `container "${status.name}" can't start: ${shorten(message)}` };
 
   const event =
     reason === "OOMKilled" ? "ran out of memory (OOMKilled)" : `exited with code ${exitCode}`;
   const exits = status.restartCount + (status.state?.running ? 0 : 1);
   return {
-    reason: `the container ${status.name} ${event}`,
+    reason: `container "${status.name}" ${event}`,
     isFirstCrash: exits === 1 && pod.spec?.restartPolicy !== "Never",
     readLog: () => readCrashLog(namespace, pod, status),
   };
@@ -187,7 +188,7 @@ function explainEvents(
 function shorten(message: unknown): string {
   return String(message)
     .replace(/\s+/g, " ")
-    .replace(/^.*pods "[^"]+" is forbidden/, "its pod is refused")
+    .replace(/^.*pods "[^"]+" is forbidden/, "Kubernetes rejected its pod")
     .replace(/^Back-off pulling image "[^"]+": ErrImagePull: | "[\da-f]{64}"/, "")
     .replace(/\.? (?:no new claims to deallocate|preemption:).*/, "");
 }

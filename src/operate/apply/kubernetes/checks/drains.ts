@@ -16,13 +16,13 @@ const notice = defineNotices({
   drains: {
     effect: "none",
     text: message`whether each node can be drained`,
-    why: message`you may not list nodes`,
+    why: message`you don't have permission to list nodes`,
   },
   "undrainable-node": {
     effect: "none",
-    text: message`One of the ${"nodes"} usable nodes gets ${"members"} members of ${"store"}, whose disruption
-      budget lets only ${"allowed"} go. A drain of that node cannot finish, unless another node can mount their
-      volumes. Before the first start, ${"advice"}.`,
+    text: message`one of the ${"nodes"} usable nodes will run ${"members"} replicas of ${"store"}, but the
+      disruption budget only allows evicting ${"allowed"}. You won't be able to drain that node unless another node
+      can mount their volumes. Before you start the cluster for the first time, ${"advice"}.`,
   },
 });
 
@@ -78,13 +78,13 @@ function readAllowedEvictions({ objects }: Situation, { name }: Part): number | 
 }
 
 function adviseOnMembers({ product, count }: Part, allowed: number, nodes: number): string {
-  const moreNodes = `provide ${Math.ceil(count / allowed)} nodes`;
+  const moreNodes = `use at least ${Math.ceil(count / allowed)} nodes`;
   const members = safeMembers.objects;
   const hasBetterCount =
     productOf(product)?.kind === "objects" &&
     count < members &&
     fullestDomain(members, nodes) <= allowedEvictions(product, members);
   return hasBetterCount
-    ? `write \`${product}(${members}) { spread host }\`, or ${moreNodes}`
+    ? `use \`${product}(${members}) { spread host }\`, or ${moreNodes}`
     : moreNodes;
 }

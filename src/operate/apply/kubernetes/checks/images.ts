@@ -25,11 +25,15 @@ import type { Situation } from "./situation.ts";
 const notice = defineNotices({
   "images-without-nodes": {
     effect: "none",
-    text: message`the new images`,
-    why: message`Kubernetes has no nodes`,
+    text: message`whether the new images can be pulled`,
+    why: message`the Kubernetes cluster has no nodes`,
   },
   "unpullable-optional-image": { effect: "none", text: message`${"reason"}. ${"answer"}` },
-  "untried-image": { effect: "none", text: message`the image ${"image"}`, why: message`${"why"}` },
+  "untried-image": {
+    effect: "none",
+    text: message`whether image ${"image"} can be pulled`,
+    why: message`${"why"}`,
+  },
 });
 
 export interface Trial {
@@ -149,7 +153,7 @@ export async function tryImages(
   );
   try {
     const obstacle = await createPods(namespace, pods);
-    return await awaitTrials(namespace, trials, obstacle ?? "its trial pod was deleted");
+    return await awaitTrials(namespace, trials, obstacle ?? "its test pod was deleted");
   } finally {
     await deletePods(namespace, pods);
   }
@@ -197,7 +201,7 @@ async function awaitTrials(
 
       const failing = isLate ? retrySeconds : waited - failedAt;
       const result = pod ? judgeTrial(trial, pod, waited, failing) : skip(trial, obstacle);
-      return result ?? (isLate ? skip(trial, "it is still being pulled") : undefined);
+      return result ?? (isLate ? skip(trial, "it's still being pulled") : undefined);
     });
 
     const open = trials.filter((_, index) => results[index] === undefined);
@@ -219,9 +223,9 @@ export function judgeTrial(
 ): Partial<Findings> | undefined {
   const scheduled = conditionOf(pod, "PodScheduled")?.status;
   if (scheduled === "False" || (scheduled === undefined && waitedSeconds >= schedulingSeconds))
-    return skip(trial, "no node takes its trial pod");
+    return skip(trial, "its test pod couldn't be scheduled on any node");
   if (hasEnded(pod) && pod.status?.reason)
-    return skip(trial, `its trial pod has ended with ${pod.status.reason}`);
+    return skip(trial, `its test pod ended with ${pod.status.reason}`);
 
   const status = listStatuses(pod).find(({ name }) => name === "trial");
   if (status === undefined) return undefined;
@@ -234,11 +238,11 @@ export function judgeTrial(
   const mayPass = [passingFailure, bareBackOff].some((form) => form.test(String(waiting.message)));
   if (mayPass && failingSeconds < retrySeconds) return undefined;
 
-  const reason = `the image ${trial.image} cannot be pulled`;
-  const answer = `The node says: ${waiting.message ?? waiting.reason}`;
+  const reason = `couldn't pull image ${trial.image}`;
+  const answer = `The node reports: ${waiting.message ?? waiting.reason}`;
   const remedy = [
     answer,
-    "Correct the image, add a `pull-secret`, or copy the image to a registry that the nodes reach.",
+    "Fix the image name, add a `pull-secret`, or copy the image to a registry that the nodes can reach.",
   ];
   return trial.isRequired
     ? { refusals: [{ code: "unpullable-image", reason, remedy }] }

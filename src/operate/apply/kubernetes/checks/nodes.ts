@@ -16,20 +16,22 @@ import type { Situation } from "./situation.ts";
 const notice = defineNotices({
   "node-fit": {
     effect: "none",
-    text: message`whether the pods fit a node`,
-    why: message`you may not list nodes`,
+    text: message`whether the pods fit on the nodes`,
+    why: message`you don't have permission to list nodes`,
   },
   "no-fitting-node": {
     effect: "none",
-    text: message`No node can run ${"names"}: ${"reason"}. The new pods stay pending until such a node is added.`,
+    text: message`no node can run ${"names"}: ${"reason"}. The new pods will stay pending until a suitable node is
+      added.`,
   },
   "pods-do-not-fit": {
     effect: "none",
-    text: message`The pods do not fit together: ${"shortage"}. Some stay pending until you add a node, or ${"remedy"}.`,
+    text: message`the pods won't all fit on the nodes: ${"shortage"}. Some will stay pending until you add a node,
+      or ${"remedy"}.`,
   },
   "pods-may-not-fit": {
     effect: "none",
-    text: message`The pods may not fit: ${"rest"}. If one stays pending, add a node, or ${"remedy"}.`,
+    text: message`the pods may not fit on the nodes: ${"rest"}. If one stays pending, add a node, or ${"remedy"}.`,
   },
 });
 
@@ -62,7 +64,8 @@ export function checkNodes({ rollouts, live, forbidden, removed }: Situation): P
       code: "unschedulable-pod",
       reason: `no node can run ${names}: ${reason}`,
       remedy: [
-        "A running pod would stop, and the new one would stay pending. Correct the node labels, tolerations or",
+        "A running pod would be stopped, and its replacement would stay pending. Fix the node " +
+          "labels, tolerations or",
         "resource requests, unless an autoscaler will add a suitable node.",
       ],
     })),
@@ -119,15 +122,15 @@ function findSmallRest(
     formatResource(resource, amount),
   );
   return (
-    `they request ${requested} of ${resource} out of ${available}, ` +
-    `and Kubernetes' own pods often request about ${reserved}`
+    `they request ${requested} of ${resource} out of ${available} available, and Kubernetes system ` +
+    `pods often need about ${reserved} more`
   );
 }
 
 /** In production, a lower limit of CPU is a warning, but a lower request is not. */
 const remedies = {
-  memory: "lower sizes or replicas",
-  cpu: "lower replicas or requests: `cpu 1..2` requests 1 and may use 2",
+  memory: "reduce the memory sizes or the number of replicas",
+  cpu: "reduce the replicas or the CPU requests (`cpu 1..2` requests 1 core and allows 2)",
 };
 
 /** Sums of thousandths of a core are not exact. */
@@ -140,15 +143,19 @@ function findShortage(
 ): string | undefined {
   const capacities = pool.map((node) => readCapacity(node, resource) + tolerance);
   const format = (amount: number): string => formatResource(resource, amount);
-  const have = pool.length === 1 ? "their only node has" : `their ${pool.length} nodes have`;
+  const have =
+    pool.length === 1 ? "the only eligible node has" : `the ${pool.length} eligible nodes have`;
   if (sum(requests) > sum(capacities))
-    return `they request ${format(sum(requests))} of ${resource}, and ${have} ${format(sum(capacities))}`;
+    return `they request ${format(sum(requests))} of ${resource} in total, but ${have} ${format(sum(capacities))}`;
 
   for (const size of new Set(requests.filter((request) => request > 0))) {
     const pods = requests.filter((request) => request >= size).length;
     const places = sum(capacities.map((capacity) => Math.floor(capacity / size)));
     if (pods > places)
-      return `${pods} request at least ${format(size)} of ${resource} each, and ${have} room for ${places}`;
+      return (
+        `${pods} pods request at least ${format(size)} of ${resource} each, but ${have} space for ` +
+        `only ${places} of them`
+      );
   }
   return undefined;
 }
@@ -158,7 +165,7 @@ function readCapacity({ status }: Node, resource: string): number {
 }
 
 function findMisfit(workload: KubeObject, nodes: readonly Node[]): string | undefined {
-  if (nodes.length === 0) return "Kubernetes has no nodes";
+  if (nodes.length === 0) return "the Kubernetes cluster has no nodes";
 
   const pod = parsePodSpec(workload);
   const labels = Object.entries(pod.nodeSelector ?? {});
@@ -166,17 +173,17 @@ function findMisfit(workload: KubeObject, nodes: readonly Node[]): string | unde
     labels.every(([key, value]) => metadata.labels?.[key] === value),
   );
   if (labelled.length === 0)
-    return `none is labelled ${listed(labels.map((pair) => pair.join("=")))}`;
+    return `no node is labelled ${listed(labels.map((pair) => pair.join("=")))}`;
 
   const { nodeAffinity } = scheduling.safeParse(findTemplate(workload).spec).data?.affinity ?? {};
   const required = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const selected = labelled.filter((node) => matchesSelector(node, required));
-  if (selected.length === 0) return "none matches the required node affinity";
+  if (selected.length === 0) return "no node matches the required node affinity";
 
   let candidates = selected.filter((node) => listBlockingTaints(pod, node).length === 0);
   if (candidates.length === 0) {
     const taints = new Set(selected.flatMap((node) => listBlockingTaints(pod, node)));
-    return `the pods do not tolerate ${listed([...taints])}`;
+    return `the pods don't tolerate the taint ${listed([...taints])}`;
   }
 
   const requests = [...sumResources(pod)].filter(([key]) => key.startsWith("requests."));
@@ -186,7 +193,7 @@ function findMisfit(workload: KubeObject, nodes: readonly Node[]): string | unde
     const largest = formatResource(key, Math.max(...candidates.map(capacity)));
     candidates = candidates.filter((node) => capacity(node) >= amount);
     if (candidates.length === 0)
-      return `a pod requests ${formatResource(key, amount)} of ${resource}, and the largest node has ${largest}`;
+      return `one pod requests ${formatResource(key, amount)} of ${resource}, but the largest node only has ${largest}`;
   }
   return undefined;
 }

@@ -93,7 +93,9 @@ function removeOnePod(namespace: Namespace, { metadata, spec }: KubeObject): Com
 
 function advise(namespace: Namespace, deployment: KubeObject): Cause {
   const command = namespace.advice(removeOnePod(namespace, deployment));
-  const reason = `the operator replaces no pod that is not ready. If this one is outdated, run \`${command}\``;
+  const reason =
+    "the operator won't replace a pod that isn't ready. If this pod has an outdated configuration, " +
+    `run \`${command}\``;
   return { component: deployment.metadata.name, reason };
 }
 

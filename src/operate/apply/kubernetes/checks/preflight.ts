@@ -18,12 +18,12 @@ import { checkStorage } from "./storage.ts";
 const notice = defineNotices({
   "new-store-pods": {
     effect: "none",
-    text: message`Pod Security, and the pods of new stores`,
+    text: message`Pod Security, and whether the pods of new data stores can be created`,
     why: message`the operator has no dry run`,
   },
   "queue-pods": {
     effect: "none",
-    text: message`the pods of the message queue`,
+    text: message`whether the message queue's pods can be created`,
     why: message`the operator has no dry run`,
   },
 });

@@ -23,11 +23,15 @@ import {
 import type { Situation } from "./situation.ts";
 
 const notice = defineNotices({
-  quotas: { effect: "none", text: message`quotas`, why: message`you may not list resourcequotas` },
+  quotas: {
+    effect: "none",
+    text: message`resource quotas`,
+    why: message`you don't have permission to list resourcequotas`,
+  },
   "scoped-quota": {
     effect: "none",
     text: message`${"quota"}`,
-    why: message`it counts only some pods`,
+    why: message`it only applies to some pods`,
   },
 });
 
@@ -75,25 +79,28 @@ function checkLimit(quota: KubeObject, key: string, situation: Situation): reado
 
   const refuse = (subject: string, amount: number): readonly Refusal[] => {
     const [allowed, needed] = [hard, amount].map((value) => formatResource(key, value));
-    const reason = `${titleOf(quota)} allows ${allowed} of ${key}, but ${subject} needs ${needed}`;
+    const reason = `${subject} would need ${needed} of ${key}, but ${titleOf(quota)} only allows ${allowed}`;
     return [
       {
         code: "exceeded-quota",
         reason,
-        remedy: ["Raise the quota, or ask for less in the program."],
+        remedy: ["Raise the quota, or request less in the cluster file."],
       },
     ];
   };
 
   const lasting = used + sum(needs.map(({ change }) => change));
-  if (lasting > hard + tolerance) return refuse("the namespace then", lasting);
+  if (lasting > hard + tolerance) return refuse("after this change, the namespace", lasting);
 
   // An update surely hangs only if it does not fit even after all others have given back what they will.
   const lowest = used + sum(needs.map(({ change }) => Math.min(0, change)));
   const peak = ({ change, surge }: Need): number => lowest + Math.max(0, change) + surge;
   const hanging = needs.find((need) => peak(need) > hard + tolerance);
   return hanging
-    ? refuse(`the rolling update of ${hanging.name}, with its further pod,`, peak(hanging))
+    ? refuse(
+        `during the rolling update of ${hanging.name}, which starts an extra pod, the namespace`,
+        peak(hanging),
+      )
     : [];
 }
 

@@ -16,17 +16,19 @@ import type { Situation } from "./situation.ts";
 const notice = defineNotices({
   "unready-nodes": {
     effect: "none",
-    text: message`Some pods are down, because ${"cause"}. This run may not finish: see \`milvusc doctor\`.`,
+    text: message`some pods are down because ${"cause"}, so this apply may not finish. For details, run \`milvusc
+      doctor\`.`,
   },
   spread: {
     effect: "none",
-    text: message`whether \`spread\` has enough nodes and zones`,
-    why: message`you may not list nodes`,
+    text: message`whether there are enough nodes and zones for \`spread\``,
+    why: message`you don't have permission to list nodes`,
   },
   "too-few-domains": {
     effect: "none",
-    text: message`For ${"names"}, ${"supply"}, and \`${"purpose"}\` needs ${"needed"}. Add nodes before the
-      first start: a volume may stay where it is created.`,
+    text: message`\`${"purpose"}\` needs ${"needed"} separate nodes or zones for ${"names"}, but ${"supply"}. Add
+      nodes before you start the cluster for the first time, because a volume may be tied to where it was
+      created.`,
   },
 });
 
@@ -105,7 +107,7 @@ function countNeeded(part: Part, unit: "host" | "zone", { survival }: Deployment
 }
 
 function describeSupply(unit: "host" | "zone", present: number): string {
-  if (present === 0) return `there is no zone, as no node has the label ${topologyKeys.zone}`;
+  if (present === 0) return `no node has the zone label ${topologyKeys.zone}`;
 
   const noun = unit === "host" ? "usable node" : "usable zone";
   return `there ${present === 1 ? "is" : "are"} only ${counted(present, noun)}`;

@@ -14,18 +14,18 @@ import type { Situation, WantedDisk } from "./situation.ts";
 const notice = defineNotices({
   "storage-classes": {
     effect: "none",
-    text: message`whether the PVCs get volumes`,
-    why: message`you may not list storageclasses`,
+    text: message`whether the PVCs can be bound to volumes`,
+    why: message`you don't have permission to list storageclasses`,
   },
   "missing-storage-class": {
     effect: "none",
-    text: message`There is no ${"storageClass"} for ${"disks"}. The PVCs stay pending, unless you provide their
-      volumes. ${"remedy"}.`,
+    text: message`there is no ${"storageClass"} for ${"disks"}. The PVCs will stay pending unless you create their
+      volumes yourself. ${"remedy"}.`,
   },
   "missing-ebs-driver": {
     effect: "none",
-    text: message`The StorageClass ${"name"} provides no volumes, because no node has the EBS CSI driver. On
-      EKS, install the add-on aws-ebs-csi-driver.`,
+    text: message`StorageClass "${"name"}" can't create volumes, because no node has the EBS CSI driver. On EKS,
+      install the aws-ebs-csi-driver add-on.`,
   },
 });
 
@@ -44,12 +44,12 @@ export function checkStorage(situation: Situation): Partial<Findings> {
   );
   const remedy =
     names.length === 0
-      ? "Install a storage driver with a StorageClass"
-      : `Write \`storage-class NAME\` into the \`target\` block: Kubernetes has ${listed(names)}`;
+      ? "Install a storage driver that provides a StorageClass"
+      : `Add \`storage-class NAME\` to the \`target\` block, with one of the existing classes: ${listed(names)}`;
 
   const warnings = [...groupBy(unserved, ({ storageClass }) => storageClass)].map(([name, same]) =>
     notice("missing-storage-class", {
-      storageClass: name ? `StorageClass ${name}` : "default StorageClass",
+      storageClass: name ? `StorageClass "${name}"` : "default StorageClass",
       disks: listed(same.map((disk) => disk.name)),
       remedy,
     }),

@@ -17,12 +17,12 @@ import { isReady, isTerminating, parsePodSpec } from "./pods.ts";
 const notice = defineNotices({
   "changed-store-secret": {
     effect: "none",
-    text: message`${"reason"}. If Milvus or the store restarts, the store will reject Milvus.
-      To restart both together, see "Change a Secret" in \`milvusc explain passwords\`.`,
+    text: message`${"reason"}. If either Milvus or the data store restarts, the data store will reject the
+      credentials from Milvus. To restart both together, see "Change a Secret" in \`milvusc explain passwords\`.`,
   },
   "store-secret": {
     effect: "none",
-    text: message`whether the Secret of a store has changed since the store started`,
+    text: message`whether a data store's Secret has changed since the data store started`,
     why: message`you don't have permission to read Secrets`,
   },
 });
@@ -63,14 +63,15 @@ export async function checkStoreSecrets(
 
   const verb = isCertain ? "has changed" : "was updated";
   const doubt = isCertain ? "" : ", and milvusc couldn't compare its values with those in the pod";
-  const reason = `the Secret "${first.secret}" ${verb} since ${first.component} started${doubt}`;
+  const reason = `Secret "${first.secret}" ${verb} since ${first.component} started${doubt}`;
   // If Milvus is down already, the plan may be the repair.
   if (!restartsPods || !roles.some(isReady))
     return { warnings: [notice("changed-store-secret", { reason })] };
 
   const members = uses.filter(({ secret }) => secret === first.secret).map(({ pod }) => pod);
   const remedy = [
-    `This change restarts pods, and ${first.component} would then reject Milvus. Restore the old value in the Secret,`,
+    `This change restarts pods, and ${first.component} would then reject the credentials from ` +
+      "Milvus. Restore the Secret's old value,",
     `or restart ${listed([first.component, "Milvus"])} together before you apply, which causes a short outage:`,
     ...listRestartCommands(namespace, members, roles).map((command) => `  ${command}`),
   ];

@@ -16,8 +16,8 @@ import { planReplacement } from "./unbound.ts";
 const notice = defineNotices({
   "real-disks": {
     effect: "none",
-    text: message`the real disks`,
-    why: message`you may not list ${"resource"}`,
+    text: message`the current size and storage class of the disks`,
+    why: message`you don't have permission to list ${"resource"}`,
   },
 });
 
@@ -175,17 +175,23 @@ function isSettled(
 
 function describeGrowth({ claim, from, to }: Growth): Change {
   const { code, why } = grownClaim;
-  return { ...objectChange(titleOf(claim), `${from} becomes ${to}`), code, why };
+  return { ...objectChange(titleOf(claim), `will grow from ${from} to ${to}`), code, why };
 }
 
 function describeReplacement(claim: KubeObject): Change {
-  const why = "Such a PVC holds no data.";
-  return { ...objectChange(titleOf(claim), "never bound, and created again"), why };
+  const why = "A PVC that was never bound contains no data.";
+  return {
+    ...objectChange(titleOf(claim), "was never bound to a volume, and will be recreated"),
+    why,
+  };
 }
 
 function describeRecreation(statefulSet: KubeObject): Change {
-  const why = "Kubernetes cannot change its template of PVCs in place.";
-  return { ...objectChange(titleOf(statefulSet), "is created again, and keeps its pods"), why };
+  const why = "Kubernetes can't change the volumeClaimTemplates of an existing StatefulSet.";
+  return {
+    ...objectChange(titleOf(statefulSet), "will be recreated without restarting its pods"),
+    why,
+  };
 }
 
 /** Some drivers take hours, or wait for the next start of the pod. So no step waits for them. */
@@ -195,7 +201,7 @@ function describeUnfinished(claims: readonly KubeObject[]): readonly string[] {
 
   return [...groupBy(growing, (claim) => `${readCapacity(claim)} to ${readDisk(claim)?.size}`)].map(
     ([sizes, same]) =>
-      `The storage driver has not yet grown ${listed(same.map(titleOf))} from ${sizes}: ` +
-      "see `milvusc explain disks`.",
+      `The storage driver hasn't finished expanding ${listed(same.map(titleOf))} from ${sizes}. ` +
+      "See `milvusc explain disks`.",
   );
 }

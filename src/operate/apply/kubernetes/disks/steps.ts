@@ -52,14 +52,14 @@ export function creationSteps(namespace: Namespace, renewed: KubeObject): readon
     action: "run",
     command: [...patch, `--patch=${JSON.stringify({ metadata: { managedFields } })}`],
     shown: patch,
-    comment: "with its earlier managedFields",
+    comment: "restores its previous managedFields",
   };
 
   return [
     {
       action: "run",
       ...requestCreation(renewed),
-      comment: `${referTo(renewed)} as it was, with the new disks`,
+      comment: `recreates ${referTo(renewed)} with the new disk settings`,
     },
     ...(record ? [restoreRecord(record)] : []),
     ...(managedFields ? [handBack] : []),
@@ -68,7 +68,7 @@ export function creationSteps(namespace: Namespace, renewed: KubeObject): readon
 
 function restoreRecord(input: string): Step {
   const command = ["kubectl", "apply", "set-last-applied", "--create-annotation", "-f", "-"];
-  return { action: "run", command, input, comment: "as it was" };
+  return { action: "run", command, input, comment: "restores its last-applied configuration" };
 }
 
 function requestCreation({ apiVersion, kind, metadata, spec }: KubeObject) {
@@ -126,8 +126,8 @@ function refuseGrowths(errors: readonly (DryRunError & Growth)[]): readonly Refu
     const answer =
       claim.status?.phase === "Bound"
         ? message.replace(/^.* is forbidden: /, "")
-        : "it has no volume yet";
-    return `cannot grow from ${from} to ${to}: ${answer}`;
+        : "it isn't bound to a volume yet";
+    return `can't grow from ${from} to ${to}: ${answer}`;
   };
 
   return [...groupBy(errors, explain)].map(([explanation, same]): Refusal => {
@@ -136,11 +136,11 @@ function refuseGrowths(errors: readonly (DryRunError & Growth)[]): readonly Refu
       return {
         code: "exceeded-quota",
         reason,
-        remedy: ["Raise the limit, or ask for less in the program."],
+        remedy: ["Raise the limit, or request less in the cluster file."],
       };
 
     const remedy = [
-      "Ask the cluster's administrator for `allowVolumeExpansion: true` in the storage class.",
+      "Ask your Kubernetes administrator to set `allowVolumeExpansion: true` on the storage class.",
     ];
     return { code: "unexpandable-claim", reason, remedy };
   });
@@ -154,7 +154,7 @@ async function tryCreation({ tools }: Namespace, renewed: KubeObject): Promise<r
 
   return parseErrors(command, ended).map(({ cause, message }) => ({
     code: cause === "forbidden" ? "missing-right" : "rejected-object",
-    reason: `${titleOf(renewed)} could not be created again: ${message}`,
-    remedy: ["Remove the cause first, and change the disk in a later edit."],
+    reason: `${titleOf(renewed)} has to be recreated, but the API server would reject that: ${message}`,
+    remedy: ["Fix this error first, then change the disk."],
   }));
 }

@@ -70,9 +70,10 @@ async function selectReplaced(
 function refuse(namespace: Namespace, claims: readonly KubeObject[]): Refusal {
   return {
     code: "rejected-object",
-    reason: `the operator cannot change ${listed(claims.map(titleOf))}`,
+    reason: `the operator can't change ${listed(claims.map(titleOf))}`,
     remedy: [
-      "A PVC that was never bound holds no data. Run `milvusc destroy` and this command, and apply again:",
+      "A PVC that was never bound contains no data. Run `milvusc destroy`, then the command below, " +
+        "and then apply again:",
       `  ${namespace.advice(namespace.kubectl("delete", ...claims.map(referTo)))}`,
     ],
   };

@@ -44,7 +44,8 @@ async function readForeignAutoscalers(
       const target = own.find((object) => object.kind === kind && object.metadata.name === name);
       if (target === undefined) return [];
 
-      const advice = "Write a range of replicas in its place, or each apply resets the count";
-      return `${titleOf(autoscaler)}: is somebody else's, and scales ${titleOf(target)}. ${advice}`;
+      const advice =
+        "Replace it with a range of replicas in the cluster file, or every apply will reset the replica count";
+      return `${titleOf(autoscaler)}: scales ${titleOf(target)}, but wasn't created by milvusc. ${advice}`;
     });
 }

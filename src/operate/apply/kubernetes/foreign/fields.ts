@@ -37,7 +37,9 @@ export async function readAddedFields(
   const lines = live.map(async (object) => {
     const versions = written.filter((version) => findSame([version], object));
     const paths = await withoutDefaults(namespace, object, listAddedPaths(object, versions));
-    return paths.map((path) => `${titleOf(object)}, ${printPath(path)}: added by hand`);
+    return paths.map(
+      (path) => `${titleOf(object)}: the field ${printPath(path)} was added manually`,
+    );
   });
   return (await Promise.all(lines)).flat();
 }

@@ -27,12 +27,10 @@ export async function withoutForeignNamespace(
         !key.startsWith("app.kubernetes.io/") && live.metadata.labels?.[key] !== value,
     )
     .map((entry) => entry.join("="));
-  const omission = lacking.length > 0 ? `, and it does not get ${listed(lacking)}` : "";
+  const omission = lacking.length > 0 ? ` and ${listed(lacking)} won't be added` : "";
   return {
     wanted: objects.filter((object) => object !== written),
-    kept: [
-      `${titleOf(live)}: somebody else has set it up, so its labels stay as they are${omission}`,
-    ],
+    kept: [`${titleOf(live)}: someone else created it, so its labels won't be changed${omission}`],
   };
 }
 

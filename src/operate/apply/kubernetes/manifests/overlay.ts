@@ -37,9 +37,9 @@ export async function layOver(
   });
   if (another)
     return refuse(
-      `the output is also changed by ${listed(overlays.slice(1).map(({ file }) => file))}`,
+      `the generated files are also patched by ${listed(overlays.slice(1).map(({ file }) => file))}`,
     );
-  if (overlay.listsFiles) return refuse("it lists single files, not the output folder");
+  if (overlay.listsFiles) return refuse("it lists individual files instead of the output folder");
 
   try {
     const rendered = await render(tools, overlay);
@@ -47,7 +47,7 @@ export async function layOver(
     return obstacle ? refuse(obstacle) : { objects: selectOwn(emitted, rendered) };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return refuse("Kustomize fails on it with the new files", ...error.details);
+    return refuse("Kustomize fails to render it with the new files", ...error.details);
   }
 }
 
@@ -60,8 +60,11 @@ export function refuseOverlay(
   const command = commandText(["kubectl", "apply", "-k", folder]);
   return {
     code: "unusable-overlay",
-    reason: `the changes of ${file} would be lost: ${why}`,
-    remedy: [...details, `Correct that, or run \`milvusc build\` and then \`${command}\`.`],
+    reason: `the Kustomize patches in ${file} would be lost: ${why}`,
+    remedy: [
+      ...details,
+      `Fix the overlay, or apply it yourself: run \`milvusc build\` and then \`${command}\`.`,
+    ],
   };
 }
 
@@ -100,7 +103,7 @@ export function findObstacle(
     const { labels, annotations } = object.metadata;
     const patched = findCounterpart(rendered, object);
     if (patched === undefined && marks.some((mark) => mark === annotations?.[ownerKey]))
-      return `it gives ${titleOf(object)} another name or namespace`;
+      return `it changes the name or namespace of ${titleOf(object)}`;
     if (patched === undefined && readRole(object)) return `it removes ${titleOf(object)}`;
 
     const label = [managerLabel, instanceLabel].find(

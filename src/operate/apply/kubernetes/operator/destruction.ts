@@ -154,10 +154,10 @@ async function explainClaimLoss(
   const { objects } = await namespace.tryList("secrets", `--selector=owner=helm,name=${release}`);
   const manifest = await parseStoredManifest(objects);
   if (manifest === undefined)
-    return `Helm may delete ${titleOf(claim)} with its release, whose record cannot be read`;
+    return `Helm may delete ${titleOf(claim)} along with its release (milvusc couldn't read the release's manifest)`;
 
   const doomed = manifest.find((object) => isClaim(object) && !hasKeepPolicy(object));
-  return doomed && `Helm would delete ${titleOf(doomed)} with its release`;
+  return doomed && `Helm would delete ${titleOf(doomed)} along with its release`;
 }
 
 function isStoppedBy({ workloads }: Store, instance: string): boolean {
@@ -171,12 +171,16 @@ function isStoppedBy({ workloads }: Store, instance: string): boolean {
 }
 
 function describeStaying({ release, workloads, risk }: Store, isOurs: boolean): readonly string[] {
-  if (isOurs) return [`Helm release ${release}: only stopped${risk ? `, because ${risk}` : ""}`];
+  if (isOurs)
+    return [
+      `Helm release ${release}: will be stopped but not uninstalled${risk ? `, because ${risk}` : ""}`,
+    ];
 
-  const advice = risk ? `note that ${risk}` : "remove it with `helm uninstall`";
+  const advice = risk ? `be aware that ${risk}` : "remove it with `helm uninstall`";
   return workloads.map(
     (workload) =>
-      `${titleOf(workload)}: has no resource, and may be somebody else's. If it is yours, ${advice}`,
+      `${titleOf(workload)}: has no matching Milvus resource, so it may belong to someone else. If ` +
+      `it's yours, ${advice}`,
   );
 }
 
@@ -207,8 +211,10 @@ async function refuseForeign(
   const isAsWritten = manager === written.metadata.labels?.[managerLabel];
   if (isAsWritten && (await new NamespaceRecords(namespace).survey()).holder) return [];
 
-  const remedy = ["To take it over, run `milvusc apply` first."];
-  return [{ code: "foreign-object", reason: `milvusc has not installed ${titleOf(live)}`, remedy }];
+  const remedy = ["To let milvusc manage it, run `milvusc apply` first."];
+  return [
+    { code: "foreign-object", reason: `${titleOf(live)} wasn't installed by milvusc`, remedy },
+  ];
 }
 
 function refuseResource(live: KubeObject, stores: readonly Store[]): readonly Refusal[] {
@@ -217,12 +223,13 @@ function refuseResource(live: KubeObject, stores: readonly Store[]): readonly Re
       .filter((section) => fieldsOf(fieldsOf(store)[section]).pvcDeletion === true)
       .map((section) => ({
         code: "deleted-claim" as const,
-        reason: `the operator would delete the PVCs of ${field} together with ${titleOf(live)}`,
-        remedy: [`Set \`spec.dependencies.${field}.${section}.pvcDeletion\` to false first.`],
+        reason: `deleting ${titleOf(live)} would make the operator delete the ${field} PVCs too`,
+        remedy: [`First set \`spec.dependencies.${field}.${section}.pvcDeletion\` to false.`],
       })),
   );
   const remedy = [
-    "Add `helm.sh/resource-policy: keep` to `persistence.annotations` of that store, and apply that first.",
+    "First add `helm.sh/resource-policy: keep` to that data store's `persistence.annotations`, and " +
+      "apply that change.",
   ];
   const released = stores.flatMap(({ field, risk }): readonly Refusal[] =>
     risk && field !== "storage" ? [{ code: "deleted-claim", reason: risk, remedy }] : [],

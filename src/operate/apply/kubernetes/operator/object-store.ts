@@ -20,7 +20,7 @@ import { emptyStorePlan, planSiloKeys, type StoreChart, type StorePlan } from ".
 const notice = defineNotices({
   "object-store-start": {
     effect: "none",
-    text: message`whether the object store starts`,
+    text: message`whether the object store will start`,
     why: message`${"reason"}`,
   },
 });
@@ -65,10 +65,10 @@ export async function findInstallObstacle(
   const version = await readOperatorVersion(namespace);
   if (chartOfNewStore(version) === "minio") return undefined;
 
-  const fact = `installs a new object store with Silo's chart, which ${misfit.reason}`;
+  const fact = `new object stores with the Silo chart, which ${misfit.reason}`;
   const reason = version
-    ? `operator ${version} ${fact}`
-    : `from ${firstSiloOperator}, the operator ${fact}, and its version is unknown`;
+    ? `Milvus Operator ${version} installs ${fact}`
+    : `the operator's version is unknown, and Milvus Operator ${firstSiloOperator} and later install ${fact}`;
   return { reason, remedy: misfit.remedy, isCertain: version !== undefined };
 }
 
@@ -81,18 +81,20 @@ function findSiloMisfit({ image, global }: Fields): Omit<Obstacle, "isCertain"> 
   const { repository } = fieldsOf(image);
   if (typeof repository === "string" && !isSiloImage(repository))
     return {
-      reason: `cannot start the image ${repository}`,
+      reason: `can't start the image ${repository}`,
       remedy: [
-        "Give the store the image of Silo, a fork of MinIO that reads its disks:",
+        "Use the image of Silo, a fork of MinIO that can read MinIO's disks:",
         `  storage minio { image "${imageOf("silo", "all")}" }`,
-        "If the program has a `registry`, copy that image into it, and write its name there.",
+        "If the cluster file sets a `registry`, copy that image to your registry and use its name there.",
       ],
     };
 
   if (listOf(fieldsOf(global).imagePullSecrets).length <= 1) return undefined;
   return {
-    reason: "takes only one pull secret",
-    remedy: ["Put the logins for all registries into one Secret, and keep only its `pull-secret`."],
+    reason: "only accepts one pull secret",
+    remedy: [
+      "Put the credentials for all registries into one Secret, and keep only the `pull-secret` for that Secret.",
+    ],
   };
 }
 

@@ -14,8 +14,8 @@ import { deletionSteps } from "../removal.ts";
 const notice = defineNotices({
   "operator-remnants": {
     effect: "none",
-    text: message`what the operator has left`,
-    why: message`you may not list ${"resource"}`,
+    text: message`whether the operator has left old settings or objects behind`,
+    why: message`you don't have permission to list ${"resource"}`,
   },
 });
 
@@ -74,10 +74,10 @@ export async function planRemnants(
   const afterOperator = identify(live, namespace.name);
   return {
     fields: edits.flatMap(({ kind, names, what }) =>
-      names.map((name) => objectEffect(`${kind} ${name}`, `loses ${what}`)),
+      names.map((name) => objectEffect(`${kind} ${name}`, `${what} will be removed`)),
     ),
     removed: prunes ? ingresses.map(titleOf) : [],
-    kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: --no-prune`),
+    kept: prunes ? [] : ingresses.map((ingress) => `${titleOf(ingress)}: you passed --no-prune`),
     unchecked: forbidden.map((resource) => notice("operator-remnants", { resource })),
     steps: [...deletions, ...patches].map((step) => ({ ...step, afterOperator })),
     isSettled: ({ code, object }) =>

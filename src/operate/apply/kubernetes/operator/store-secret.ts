@@ -12,7 +12,7 @@ import type { Namespace } from "../namespace.ts";
 const notice = defineNotices({
   "object-store-login": {
     effect: "none",
-    text: message`whether the object store starts`,
+    text: message`whether the object store will start`,
     why: message`${"reason"}`,
   },
 });
@@ -48,21 +48,25 @@ export async function planSiloKeys(
     (pair) => !missing.includes(pair) && readKey(pair.key) !== readKey(pair.original),
   );
   if (unequal) {
-    const choice = isGenerated ? `, or remove ${unequal.key}, which \`apply\` then copies` : "";
+    const choice = isGenerated
+      ? `, or remove ${unequal.key} so that \`milvusc apply\` copies it for you`
+      : "";
     return refuseForSilo(chart, {
       code: "unusable-secret",
-      reason: `the keys ${unequal.key} and ${unequal.original} of the Secret ${secret} differ`,
-      remedy: [`Store the same value in both${choice}.`],
+      reason: `the keys ${unequal.key} and ${unequal.original} in Secret "${secret}" have different values`,
+      remedy: [`Store the same value in both keys${choice}.`],
     });
   }
   if (missing.length === 0) return emptyStorePlan;
 
   const keys = listed(missing.map(({ key }) => key));
-  const copying = `${listed(missing.map(({ original }) => original))} to ${keys} in the Secret ${secret}`;
+  const copying = `${listed(missing.map(({ original }) => original))} to ${keys} in Secret "${secret}"`;
   if (!isGenerated)
     return refuseForSilo(chart, {
       code: "missing-secret-key",
-      reason: `Secret ${secret} lacks ${keys}, which a store of operator ${firstSiloOperator} or later reads`,
+      reason:
+        `Secret "${secret}" is missing ${keys}, which object stores installed by Milvus Operator ` +
+        `${firstSiloOperator} or later need`,
       remedy: [`Copy ${copying}.`],
     });
 

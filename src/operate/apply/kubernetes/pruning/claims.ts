@@ -17,8 +17,8 @@ import { componentLabel, instanceLabel, isComponent, type Owner } from "./owners
 const notice = defineNotices({
   "claim-users": {
     effect: "none",
-    text: message`who else mounts the PVCs`,
-    why: message`you may not list ${"resources"}`,
+    text: message`whether other workloads mount the PVCs`,
+    why: message`you don't have permission to list ${"resources"}`,
   },
 });
 
@@ -73,10 +73,12 @@ export function sortClaims(objects: readonly KubeObject[], evidence: ClaimEviden
       if (stranger === undefined) claims.push(claim);
       if (stranger === undefined || !isWorkload(stranger)) owned.push(claim);
       kept.push(
-        `${titleOf(claim)}: holds data${stranger ? `, and ${titleOf(stranger)} mounts it too` : ""}`,
+        `${titleOf(claim)}: contains data${stranger ? `, and is also mounted by ${titleOf(stranger)}` : ""}`,
       );
     } else if (!stranger && !readInstance(claim) && listCreators(claim, evidence.views).length > 0)
-      kept.push(`${titleOf(claim)}: has a name of this cluster, but may be somebody else's`);
+      kept.push(
+        `${titleOf(claim)}: its name matches this cluster, but it may belong to someone else`,
+      );
   }
 
   const data = { claims: owned.map(({ metadata: { name, uid } }) => ({ name, uid })) };

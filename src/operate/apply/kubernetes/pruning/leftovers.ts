@@ -19,8 +19,8 @@ import { componentLabel, decideOwnership, managerLabel, type Owner } from "./own
 const notice = defineNotices({
   "leftover-objects": {
     effect: "none",
-    text: message`objects to remove`,
-    why: message`you may not list ${"resources"}`,
+    text: message`whether any old objects need to be removed`,
+    why: message`you don't have permission to list ${"resources"}`,
   },
 });
 
@@ -70,10 +70,10 @@ export function sortLeftovers(
 
   const stores = own.filter(isStore).map(readComponent);
   const explain = (object: KubeObject): string | undefined => {
-    if (isStore(object)) return "holds data";
+    if (isStore(object)) return "contains data";
     const servesStore = stores.includes(readComponent(object)) && !isWayIn(object);
-    if (servesStore) return "belongs to a store that stays";
-    return explainProtection(object) ?? (prunes ? undefined : "--no-prune");
+    if (servesStore) return "belongs to a data store that is being kept";
+    return explainProtection(object) ?? (prunes ? undefined : "you passed --no-prune");
   };
   const staying = own.filter(explain);
   const going = own.filter((object) => !staying.includes(object));
@@ -106,7 +106,8 @@ export function splitByOwnership(
   return {
     own: objects.filter((object) => decideOwnership(object, owner) === "own"),
     doubts: doubtful.map(
-      (object) => `${titleOf(object)}: has this cluster's labels, but may be somebody's copy`,
+      (object) =>
+        `${titleOf(object)}: has this cluster's labels, but may be a copy that someone else made`,
     ),
   };
 }
@@ -115,11 +116,11 @@ export function splitByOwnership(
 export function explainProtection(object: KubeObject): string | undefined {
   if (titleOf(object) === "ConfigMap data-check") return "records where the data is";
   if (object.kind === "PersistentVolumeClaim" || !Object.hasOwn(apiVersions, object.kind))
-    return "holds data";
-  if (deletesClaims(object)) return "Kubernetes would delete its PVCs with it";
+    return "contains data";
+  if (deletesClaims(object)) return "Kubernetes would delete its PVCs along with it";
 
   const manager = managerOf(object);
-  return manager && `${manager} owns it`;
+  return manager && `it's managed by ${manager}`;
 }
 
 /** Returns whether an object without data is being deleted. If the files have it, it must be created again. */

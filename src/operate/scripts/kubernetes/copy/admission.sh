@@ -25,9 +25,9 @@ try_objects() (
     errors=$(kubectl apply ${option:+"$option"} --dry-run=server --validate=false \
       -f "$work/applied.yaml" 2>&1 >/dev/null) ||
     # kubectl prints each refused patch before the reason.
-    fail "Kubernetes would not accept the files:" \
+    fail "Kubernetes would reject the generated files:" \
       "$(printf '%s\n' "$errors" | sed '/error when applying patch:$/,/^Name: /d; /^Warning:/d')" \
-      "If they are older than the cluster, update this checkout. If they have another edit, apply that one first."
+      "If they are older than the cluster, update this checkout. If they include another change, apply that first."
   [ ! -e "$work/replaced.yaml" ] || try_creation "the new objects" kube create --validate=false -f "$work/replaced.yaml"
 )
 
@@ -39,7 +39,7 @@ try_creation() (
   # The lines of a login helper come before kubectl's first error.
   answer=$(printf '%s\n' "$errors" | awk '/^(Error from server|error[: ]|The .* (invalid|refused)|Unable to connect)/, 0')
   others=$(printf '%s\n' "${answer:-${errors:-no answer}}" | sed '/^Warning:/d; /(AlreadyExists)/d; /: exceeded quota: /d')
-  [ -z "$others" ] || fail "Kubernetes would not accept $what:" "$others"
+  [ -z "$others" ] || fail "Kubernetes would reject $what:" "$others"
 )
 
 # try_restart WORKLOAD...: a LimitRange or a policy may be newer than their pods, and refuse the next ones.
@@ -60,7 +60,7 @@ metadata:
 spec: {.spec.template.spec}' >"$work/pod.yaml"
     volumes=$(field "$workload" '{range .spec.volumeClaimTemplates[*]}name: {.metadata.name}, {end}')
     pod=$(kubectl patch --local -f "$work/pod.yaml" -o json -p "spec: {${volumes:+volumes: [$volumes]}}")
-    try_creation "the next pod of $workload, so it could not start again" create_object "$pod" --validate=false
+    try_creation "the next pod of $workload, so it couldn't start again" create_object "$pod" --validate=false
   done
 )
 
@@ -93,9 +93,9 @@ check_quota() (
     more > 0 && more > quantity($4) - quantity($5) + 0.0001 {
       if (more > 1048576) more = sprintf("%.0fMi", more / 1048576)
       print "  ResourceQuota " $2 " allows " $4 " of " $3 ".",
-        "With the spares, " $5 " are used, and the move needs " more " more."
+        "Including the spare PVCs, " $5 " is in use, and this step needs " more " more."
     }')
-  [ -z "$lacking" ] || fail "a quota of namespace $namespace is too small. Raise it:" "$lacking"
+  [ -z "$lacking" ] || fail "a quota in namespace $namespace is too small. Raise it:" "$lacking"
 )
 
 # A function of awk, for quantities such as 10Gi and 500m.

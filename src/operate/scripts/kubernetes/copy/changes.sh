@@ -15,11 +15,11 @@ $found
 END
     update_lock changing "$object"
     [ "$uid" = "${expected:=$uid}" ] ||
-      fail "$object has been replaced since the script checked it, and was left alone."
+      fail "$object was replaced after this script checked it, so the script didn't change it."
     refusal=$("$@" 2>&1) && return 0
     case $refusal in *"(Conflict)"*) ;; *) break ;; esac
   done
-  fail "$object could not be changed:" "$refusal"
+  fail "couldn't change $object:" "$refusal"
 )
 
 # patch_object OBJECT ANNOTATIONS [FIELD]: both are YAML.

@@ -21,7 +21,7 @@ field() { kube get "$1" --ignore-not-found -o jsonpath="$2"; }
 list_if_allowed() {
   kube get "$@" 2>"$work/refusal" && return 0
   grep -q -e '(Forbidden)' -e "doesn't have a resource type" "$work/refusal" || fail "$(cat "$work/refusal")"
-  echo "Not checked, because you cannot list them: $1." >&2
+  echo "Not checked: $1 (you don't have permission to list them)." >&2
 }
 
 # check_access [PROGRAM...]: chooses the context, and checks programs and rights.
@@ -37,7 +37,8 @@ check_access() {
     read -r answer
     case $answer in y | Y | yes) ;; *) fail "nothing was changed. Choose the cluster with CONTEXT=NAME." ;; esac
   fi
-  kubectl version --request-timeout=30s >/dev/null || fail "the cluster of context $context does not answer."
+  kubectl version --request-timeout=30s >/dev/null ||
+    fail "the Kubernetes cluster in context $context isn't responding."
   need_rights list,watch,create,delete:pods get:pods/log list,watch,create,patch,delete:persistentvolumeclaims \
     list,watch,patch:deployments list,watch,create,patch,delete:statefulsets get,create,patch,delete:configmaps \
     ${operator:+get,patch:milvuses.milvus.io}
@@ -55,20 +56,21 @@ need_rights() (
       kube auth can-i --quiet "$verb" "${resource%/*}" --subresource="$part" || missing="$missing, $verb $resource"
     done
   done
-  [ -z "$missing" ] || fail "in namespace $namespace of context $context, you lack these rights: ${missing#, }."
+  [ -z "$missing" ] || fail "you need these permissions in namespace $namespace (context $context): ${missing#, }."
 )
 
 # Checks that Milvus is here, and that nothing would start it again. Sets $managers to what deploys it from Git.
 check_milvus() {
   names=$(milvus_workloads)
-  [ -n "$names" ] || fail "context $context has no Milvus named $instance in namespace $namespace." \
+  [ -n "$names" ] || fail "there is no Milvus cluster named $instance in namespace $namespace (context $context)." \
     "Choose the cluster with CONTEXT=NAME."
   check_workloads
   managers=$(managers_of_milvus)
   scalers=$(scalers_of_milvus)
   [ -z "$managers$scalers" ] || [ "${SUSPENDED:-}" = 1 ] ||
-    fail "something would start Milvus again during the copy. Suspend it:" ${managers:+"$managers"} ${scalers:+"$scalers"} \
-      "Then run the script again, with SUSPENDED=1 in front."
+    fail "something would restart Milvus while the data is being copied. Suspend it:" \
+      ${managers:+"$managers"} ${scalers:+"$scalers"} \
+      "Then run the script again with SUSPENDED=1 set."
 }
 
 # Checks that no backup is running, and with a dry run that Milvus could start again.
@@ -82,9 +84,9 @@ check_restart() (
     -o jsonpath='{range .items[*]}{.metadata.name} {.status.active[*].name}{"\n"}{end}')
   echo "$backups" | while read -r name jobs; do
     case " ${own_backups:-} " in *" $name "*) ;; *) continue ;; esac
-    [ -z "$jobs" ] || fail "a backup is running, and would fail. Wait for it, or end it:" \
+    [ -z "$jobs" ] || fail "a backup is running, and stopping Milvus would make it fail. Wait for it, or cancel it:" \
       "  kubectl --namespace $namespace delete job $jobs"
-    [ -z "$name" ] || echo "If CronJob $name starts a backup while Milvus is down, that backup fails."
+    [ -z "$name" ] || echo "If CronJob $name starts a backup while Milvus is down, that backup will fail."
   done
 )
 
@@ -92,7 +94,7 @@ check_restart() (
 check_release() (
   need_rights list,create,update:secrets
   lock=$(kube get secrets -o name -l "owner=helm,name=$instance,status in (pending-install,pending-upgrade,pending-rollback)")
-  [ -z "$lock" ] || fail "another helm is changing the release $instance. If none is running, remove its lock:" \
+  [ -z "$lock" ] || fail "another Helm command is changing release $instance. If none is running, remove its lock:" \
     "  kubectl --namespace $namespace delete $lock"
 )
 

@@ -7,9 +7,10 @@ check_drift() (
   release=none
   [ "$installer" != helm ] || release=$(find_release)
   drift=$([ "$release" = none ] || changed_values "$1" "$2"; changed_objects "$1" "$2" "$release")
-  [ -z "$drift" ] || fail "the cluster differs from the files, and applying them would undo this:" "$drift" \
-    "If that is a hotfix, write it into the program, build, and write the script or the plan again." \
-    "If the files are newer than the cluster, apply them first. To go on all the same, run: export OVERWRITE=1"
+  [ -z "$drift" ] ||
+    fail "the running cluster differs from the generated files. Applying them would undo these differences:" "$drift" \
+    "If they are hotfixes, add them to the cluster file, build, and generate the script or plan again." \
+    "If the files are newer than the cluster, apply them first. To continue anyway, run: export OVERWRITE=1"
 )
 
 # changed_values OLD NEW: finds `helm upgrade --set`, or a colleague's files.
@@ -148,7 +149,7 @@ compare_fields() {
         if (now == normal(field, old[field]) || now == normal(field, new[field])) continue
         isHarmless = field ~ /\.(cpu|memory|image|tag|replicas|m..Replicas|replicaCount|enabled|type|length)$/
         if (!isHarmless) print "  " field " differs"
-        else print "  " field " is " shown(installed[field]) ", but in the files " shown(new[field])
+        else print "  " field " is " shown(installed[field]) ", but the files have " shown(new[field])
       }
     }' side=installed "$work/installed.fields" side=applied "$1" \
     side=old "$work/old.fields" side=new "$work/new.fields" >"$work/drift"

@@ -67,8 +67,8 @@ milvus_pods() (
 check_workloads() (
   all=$(workloads)
   unnamed=$(echo "$all" | awk -F '|' '$2 == "unnamed" && $7 != 0 { printf " %s", tolower($1) }')
-  [ -z "$unnamed" ] || fail_foreign "has the labels and the image of Milvus" "$unnamed"
-  echo "The script stops or deletes no workloads but these:"
+  [ -z "$unnamed" ] || fail_foreign "has the Milvus labels and image" "$unnamed"
+  echo "This script only stops or deletes these workloads:"
   echo "$all" | awk -F '|' '$2 == "milvus" || $2 == "store" { print "  " tolower($1) }'
 )
 
@@ -81,6 +81,6 @@ check_unshared() (
 
 # fail_foreign FACT NAMES
 fail_foreign() {
-  fail "a workload that is not in the files of Milvus $1. The script does not touch it." \
-    "Stop it yourself, and start it again afterwards:" "  kubectl --namespace $namespace scale$2 --replicas=0"
+  fail "a workload that isn't in the generated files $1. This script won't stop it for you." \
+    "Stop it now, and start it again afterwards:" "  kubectl --namespace $namespace scale$2 --replicas=0"
 }

@@ -67,7 +67,7 @@ $(printf '%s\n' "$1" | sed 's/^/  /')
   terminationGracePeriodSeconds: 1" 2>&1) && return 0
   case $refusal in *cpu* | *memory*) refusal="$refusal
 To choose its requests and limits, run for example: export COPY_CPU=250m COPY_MEMORY=${pod_memory:-256Mi}" ;; esac
-  fail "the pod that copies could not be created:" "$refusal"
+  fail "couldn't create the pod that copies the data:" "$refusal"
 )
 
 # quoted_tasks FUNCTION TASK: the functions that FUNCTION prints and the call of one of them, as one string of YAML.
@@ -103,9 +103,9 @@ note_pod_progress() (
 fail_pending() {
   pending=$(kube get pvc | awk '$2 == "Pending"')
   events=$(kube events --types Warning | grep -E "(Pod|Set)/${1%-[0-9]*}[- ]|PersistentVolumeClaim/" | tail -n 5)
-  fail "$1 has not started within ${WAIT:-300} seconds." ${events:+"$events"} \
+  fail "$1 didn't start within ${WAIT:-300} seconds." ${events:+"$events"} \
     ${pending:+"Check the storage class of these PVCs:"} ${pending:+"$pending"} \
-    "To wait longer, run the script with WAIT=SECONDS in front."
+    "To wait longer, run the script with WAIT=SECONDS set."
 }
 
 # finish_pod [PVC...]: waits for the end of the task, and prints its result. Fails if the task has.
@@ -118,6 +118,7 @@ finish_pod() (
   note_amount ""
   result=$(printf '%s\n' "$log" | sed -n 's/^result: //p')
   others=$(printf '%s\n' "$log" | sed '/^result: /d; /^progress: /d')
-  [ "$reason" = Completed ] || fail "${result:-the pod that copies has ended: ${reason:-evicted}}" ${others:+"$others"}
+  [ "$reason" = Completed ] ||
+    fail "${result:-the pod that copies the data ended: ${reason:-evicted}}" ${others:+"$others"}
   printf '%s\n' "$result"
 )

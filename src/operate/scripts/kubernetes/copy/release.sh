@@ -12,7 +12,8 @@ fetch_chart() (
     { helm repo update && helm pull milvus/milvus --version "$1" --destination "$downloads"; } >/dev/null 2>&1 ||
       helm pull milvus --repo https://zilliztech.github.io/milvus-helm --version "$1" \
         --destination "$downloads" >/dev/null ||
-      fail "helm cannot get the chart $1. Add its repository as values.yaml says, or put $archive beside that file."
+      fail "Helm couldn't download chart version $1." \
+        "Add the chart repository as described in values.yaml, or put $archive next to that file."
   fi
   echo "$downloads/$archive"
 )
@@ -23,7 +24,7 @@ find_release() (
     echo helm
   else
     grep -q 'release: not found' "$work/refusal" ||
-      fail "helm cannot read the release $instance:" "$(cat "$work/refusal")"
+      fail "Helm couldn't read release $instance:" "$(cat "$work/refusal")"
     echo none
   fi
 )

@@ -25,7 +25,7 @@ pvcs_of() (
   for name; do
     numbered=$(owners_of "$name-0")
     echo "$all" | sed "s,.*/,,; s/-$suffix\$//" | sort -u | grep -Ex "$name${numbered:+-[0-9]+}" ||
-      fail "context $context has no PVC $name${numbered:+-0} in namespace $namespace."
+      fail "there is no PVC $name${numbered:+-0} in namespace $namespace (context $context)."
   done
 )
 
@@ -68,10 +68,10 @@ create_spare() (
 check_replaceable() (
   state=$(spare_state "$1")
   case $state in
-    only) fail "PVC $1-$suffix has the only copy of its data. Finish the script that made it." ;;
-    kept) fail "PVC $1-$suffix has the copy of an earlier run. Count your rows. To DELETE that copy, run:" \
+    only) fail "PVC $1-$suffix contains the only copy of its data. Finish the script that created it." ;;
+    kept) fail "PVC $1-$suffix contains a copy from an earlier run. Count your rows. Then, to DELETE that copy, run:" \
       "  kubectl --namespace $namespace delete pvc $1-$suffix" ;;
-    foreign) fail "the script needs the name $1-$suffix, but another PVC has it." ;;
+    foreign) fail "this script needs to create PVC $1-$suffix, but an unrelated PVC already has that name." ;;
   esac
 )
 
@@ -124,7 +124,7 @@ copy_pvc() (
 
 # check_listing NAME LISTING: compares it with the one of the first copy, which milvusc 0.7 noted with the whole log.
 check_listing() (
-  [ -n "$2" ] || fail "the log of the pod has no checksum, so the copy of $1 is not verified."
+  [ -n "$2" ] || fail "couldn't verify the copy of $1, because the pod's log has no checksum."
   expected=$(noted "$1" listing)
   printf '%s\n' "${expected:-$2}" | grep -qFx "$2" ||
     fail "the files in PVC $1-$suffix have changed since they were verified."
@@ -135,7 +135,7 @@ keep_spare() { note "$1" milvusc/state kept; }
 # check_complete NAME: fails unless its spare has a complete copy, and is not being deleted.
 check_complete() (
   state=$(field "pvc/$1-$suffix" '{.metadata.annotations.milvusc/state}{.metadata.deletionTimestamp}')
-  case $state in verified | kept) ;; *) fail "context $context has no complete copy of PVC $1." ;; esac
+  case $state in verified | kept) ;; *) fail "there is no complete copy of PVC $1 in context $context." ;; esac
 )
 
 # check_spare PVC: fails unless its spare is complete, and still has all files.

@@ -26,15 +26,15 @@ END
   amount=$(amount_in "$1" "$owner" "$pod" "$settings")
   if [ -z "$amount" ]; then
     size=$(field "pvc/$1" '{.spec.resources.requests.storage}')
-    why="PVC $1 cannot be measured: that needs a running pod with du, and the right to create pods/exec."
+    why="Couldn't measure PVC $1: that needs a running pod with du, and permission to create pods/exec."
     [ "$3" -ge "$(kibibytes "$size")" ] ||
-      fail "$why" "So the script does not know whether its data fits a smaller PVC."
-    echo "$why The estimate leaves it out."
+      fail "$why" "The script therefore can't tell whether the data fits in a smaller PVC."
+    echo "$why The estimate doesn't include it."
     amount="0 0"
   fi
   amount="$((${amount% *} * $4)) ${amount#* }"
   [ -z "$node" ] || settings=$(printf '%s\n' "$settings" | on_node "$node")
-  echo "Trying PVC $2-$suffix."
+  echo "Testing PVC $2-$suffix."
   started=$(date +%s)
   start_pod "$settings" "" "$2-$suffix" "fits 'PVC $1' $amount $3; copy_speed"
   speed=$(finish_pod)
@@ -45,7 +45,7 @@ END
 stoppable_owner() (
   check_unshared "$1"
   owner=$(owners_of "$1")
-  [ -n "$owner" ] || fail "no Deployment or StatefulSet of the files mounts PVC $1."
+  [ -n "$owner" ] || fail "no Deployment or StatefulSet in the generated files mounts PVC $1."
   owner=$(echo "$owner" | head -n 1)
   policy=$(field "$owner" '{.spec.persistentVolumeClaimRetentionPolicy}')
   case $policy in *Delete\"*) fail "$owner would delete its PVCs when it stops." \
@@ -93,7 +93,7 @@ amount_in() (
     read -r size _ count unreadable <<END
 $found
 END
-    [ -z "$unreadable" ] || fail "the user of $2 cannot read ${unreadable#./} in PVC $1. Correct its owner."
+    [ -z "$unreadable" ] || fail "the user that $2 runs as can't read ${unreadable#./} in PVC $1. Fix the file's owner."
     echo "$size $count"
   elif found=$(in_store "$3" etcdctl endpoint status -w fields); then
     # The image of etcd has no shell. Beside its database, etcd keeps up to five logs of 64 MiB.
@@ -109,7 +109,7 @@ show_estimate() {
     { seconds += $4 * ($5 + ($2 / 1024 * $6 + $3 * $7) / 1000000) }
     END {
       total = seconds < 240 ? sprintf("%.0f seconds", seconds + 60) : sprintf("%.0f minutes", seconds / 60 + 1)
-      print "Estimated downtime: " total ", with one minute for Milvus to stop and start.",
-        "Loading collections adds to that."
+      print "Estimated downtime: " total ", including one minute for Milvus to stop and start.",
+        "Loading the collections takes extra time."
     }' "$work/amounts"
 }

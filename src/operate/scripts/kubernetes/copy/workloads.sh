@@ -89,7 +89,7 @@ until_empty() (
     check_stopped
     pods=$("$@")
     [ -n "$pods" ] || return 0
-    [ "$(date +%s)" -lt "$deadline" ] || fail "these pods have not stopped within an hour:" "$pods"
+    [ "$(date +%s)" -lt "$deadline" ] || fail "these pods didn't stop within an hour:" "$pods"
     sleep 2
   done
 )
@@ -97,12 +97,12 @@ until_empty() (
 # check_stopped [PVC...]: fails if Milvus has been started since stop_milvus, or if a pod uses one of the PVCs.
 check_stopped() (
   [ -n "${stopped:-}" ] || return 0
-  advice="Suspend what has started it, such as Flux, Argo CD or an autoscaler, and run the script again."
+  advice="Suspend whatever started it, such as Flux, Argo CD or an autoscaler, and run the script again."
   now=$(milvus_generation)
-  [ "$now" = "$stopped" ] || { check_lock && fail "Milvus has been started again." "$advice"; } || exit
+  [ "$now" = "$stopped" ] || { check_lock && fail "something started Milvus again." "$advice"; } || exit
   for pvc; do
     pods=$(users_of "$pvc")
-    [ -z "$pods" ] || fail "pod ${pods%% *} has started, and uses PVC $pvc." "$advice"
+    [ -z "$pods" ] || fail "something started pod ${pods%% *}, which uses PVC $pvc." "$advice"
   done
 )
 
@@ -127,7 +127,7 @@ await_operator() (
   while :; do
     state=$(milvus_state)
     [ "$state" != runs ] || break
-    [ "$(date +%s)" -lt "$deadline" ] || fail "the operator has not started Milvus within an hour."
+    [ "$(date +%s)" -lt "$deadline" ] || fail "the operator didn't start Milvus within an hour."
     sleep 2
   done
   # The operator keeps a second Deployment without pods for some roles, which must not look stopped.

@@ -3,7 +3,8 @@
 
 need_namespace() (
   found=$(field "namespace/$namespace" '{.metadata.name}')
-  [ -n "$found" ] || fail "context $context has no namespace $namespace. If that is the right cluster, create it:" \
+  [ -n "$found" ] ||
+    fail "namespace $namespace doesn't exist in context $context. If that is the right cluster, create it:" \
     "  kubectl create namespace $namespace"
 )
 
@@ -20,7 +21,7 @@ begin_adoption() {
     update_lock final yes
   else
     # A script that has finished, or has lost the old files, must not start an empty Milvus.
-    fail_unsuited "there are no old files to move the data from, and context $context has no complete copy."
+    fail_unsuited "can't find the old Compose files to migrate from, and there is no complete copy in context $context."
   fi
 }
 
@@ -34,7 +35,8 @@ check_namespace() (
     check_receiver "statefulset/$name"
     found=$(field "statefulset/$name" '{.metadata.name}')
     pvcs=$(member_pvcs "statefulset/$name")
-    [ -n "$found" ] || [ -z "$pvcs" ] || fail "namespace $namespace of context $context has these PVCs already:" "$pvcs"
+    [ -n "$found" ] || [ -z "$pvcs" ] ||
+      fail "these PVCs already exist in namespace $namespace (context $context):" "$pvcs"
   done
 )
 
@@ -42,7 +44,7 @@ check_namespace() (
 check_receiver() (
   found=$(field "$1" '{.metadata.name}:{.metadata.annotations.milvusc/receiving}')
   case $found in "" | *:true) return 0 ;; esac
-  fail "namespace $namespace of context $context has $1 already." \
+  fail "$1 already exists in namespace $namespace (context $context)." \
     "Choose another namespace, or another cluster with CONTEXT=NAME."
 )
 
@@ -78,8 +80,8 @@ send_volumes() (
 
 # try_volume POD SIZE SERVICE PATH: checks that the data fits into the PVC of that pod.
 try_volume() (
-  amount=$(from_source "$3" "$4" "measure 'the volume of $3'") || fail "${amount:-the volume of $3 cannot be read.}"
-  [ "${amount#* }" != 0 ] || fail "the volume of $3 is empty. Check .env and the name of the project."
+  amount=$(from_source "$3" "$4" "measure 'the volume of $3'") || fail "${amount:-the volume of $3 could not be read.}"
+  [ "${amount#* }" != 0 ] || fail "the volume of $3 is empty. Check the .env file and the project name."
   speed=$(in_receiver "$1" "fits 'the volume of $3' $amount $(kibibytes "$2"); copy_speed") || fail "$speed"
   # The data goes through kubectl, so the line to the cluster counts too.
   started=$(date +%s)
@@ -103,13 +105,13 @@ retire_source() {
 
 finish_adoption() {
   close_move
-  echo "The data has moved. Count your rows before you delete the old volumes or folders."
+  echo "The data was migrated. Count your rows before you delete the old volumes or folders."
 }
 
 give_up_adoption() {
   begin_back
   begin_adoption
-  [ -n "$copying" ] || fail "the data has moved already."
+  [ -n "$copying" ] || fail "can't go back, because the data was already migrated."
   delete_receivers
   source_start
   close_move

@@ -57,8 +57,8 @@ export function adoptWith(
     ({ product, disks }) => disks.length > 0 && !portableProducts.includes(product),
   );
   if (unportable)
-    return { reason: `the files of ${unportable.product} may not work under other host names` };
-  if (before.folder !== after.folder) return { reason: "the files go to another folder" };
+    return { reason: `the files of ${unportable.product} may not work with different host names` };
+  if (before.folder !== after.folder) return { reason: "the output folder changes" };
   if (
     changedStores.length > 0 ||
     before.mode !== after.mode ||
@@ -79,13 +79,14 @@ export function adoptWith(
   );
   return {
     title:
-      "A script can move the data to Kubernetes. Milvus is down while it runs. Write it, read it, and run it:",
+      "To move the data to Kubernetes, generate a migration script, review it, and run it. Milvus " +
+      "will be down while it runs:",
     commands: scriptCommands(rebuild),
     summary: [
-      `It stops the old cluster, and copies the data into the namespace ${after.place.namespace?.text}:`,
+      `It stops the old cluster and copies the data into namespace "${after.place.namespace?.text}":`,
       ...copies,
-      "Then it replaces the files, and starts Milvus on Kubernetes. The old data stays where it is.",
-      "It DELETES the old containers, and the PVCs that an unfinished run of it has created.",
+      "Then it replaces the generated files and starts Milvus on Kubernetes. The old data stays where it is.",
+      "It DELETES the old containers, and any PVCs left by an unfinished run of this script.",
     ],
     script: {
       out: rebuild.out,
@@ -102,9 +103,11 @@ export function adoptWith(
 }
 
 const changeOnlyTargetFirst: Step = {
-  title: "A script can move the data to Kubernetes if only the target changes. Take two steps:",
+  title:
+    "milvusc can only migrate the data to Kubernetes if nothing but the target changes. Do this in two steps:",
   commands: [
-    "# 1. Keep the Milvus version, the mode, the stores and their replicas. Build with --script, and run it.",
+    "# 1. Keep the Milvus version, mode, data stores and their replicas. Build with --script, and " +
+      "run the script.",
     "# 2. Make the other changes on Kubernetes.",
   ],
 };
@@ -119,14 +122,14 @@ function transferOf(
   const keepsItsPath = ({ kind, path, below: subfolder }: Disk) =>
     kind !== "none" && now.disks.some((disk) => disk.path === path && disk.below === subfolder);
   if (!to || !old.disks.every(keepsItsPath))
-    return { reason: `${old.product} keeps its files elsewhere on Kubernetes` };
+    return { reason: `${old.product} stores its files in a different path on Kubernetes` };
   const services = [...new Set(old.disks.map(({ workload }) => workload))];
   const isMounted = (service: string) =>
     before.workloads
       .find(({ name }) => name === service)
       ?.mounts.some(({ path }) => path === to.mount.path);
   if (services.length !== to.workload.count || !services.every(isMounted))
-    return { reason: `the volumes of ${old.product} do not match its pods` };
+    return { reason: `the ${old.product} volumes don't match its pods` };
   return {
     from: services.map((service) => ({ service, path: to.mount.path })),
     to,

@@ -10,7 +10,7 @@ reach_store() { printenv "$2" "$3" | mc alias set store "$1" >/dev/null; }
 check_users() {
   reach_store "$@"
   users=$(mc admin user list store)
-  [ -z "$users" ] || { printf '%s\n' "MinIO has users of its own, which the move would lose:" "$users" && exit 1; }
+  [ -z "$users" ] || { printf '%s\n' "MinIO has additional users, which the migration would lose:" "$users" && exit 1; }
 }
 
 to_spare() {

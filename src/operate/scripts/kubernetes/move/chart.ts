@@ -19,8 +19,8 @@ export function chartMemberMove(
   const isResized =
     old.product === "minio" && now.product === "minio" && old.members !== now.members;
   if (!isResized || !contentCopyFor(change))
-    return { reason: "the script for the chart's stores can change only the replicas of MinIO" };
-  if (after.hasParent) return { reason: "a parent chart installs MinIO" };
+    return { reason: "with the Helm chart, it can only change the number of MinIO replicas" };
+  if (after.hasParent) return { reason: "MinIO is installed by a parent chart" };
   const [from, to] = [workloadOf(old), workloadOf(now)];
   const name = nameWithoutKind(to);
   const mount = after.workloads
@@ -28,7 +28,7 @@ export function chartMemberMove(
     ?.mounts.find(({ kind }) => kind === "claim");
   // Both names are derived from PVC names, so they differ if the values name an existing PVC.
   if (nameWithoutKind(from) !== name || !mount?.size)
-    return { reason: "the chart does not create the PVC of MinIO" };
+    return { reason: "the MinIO PVC isn't created by the Helm chart" };
   const server = `http://${name}:9000 MINIO_ACCESS_KEY MINIO_SECRET_KEY`;
   const { check, ...rest } = mirrorMove(change, {
     workloads: [from, to],

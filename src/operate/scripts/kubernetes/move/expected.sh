@@ -5,7 +5,7 @@
 check_files() {
   for hash; do
     grep -q "milvusc:hash $hash" "$new"/* ||
-      fail "the program or milvusc has changed since this script was written. Write it again."
+      fail "the cluster file or milvusc has changed since this script was generated. Generate it again."
   done
 }
 
@@ -24,10 +24,10 @@ fail_unsuited() {
 }
 
 fail_unexpected() {
-  fail_unsuited "this script was written for another state of the cluster: $1" \
-    "If this checkout is older than the cluster, update it, and write the script again." \
-    "If an earlier edit was built but not applied, undo the later edit, write the script again, and run it." \
-    "Then redo that edit."
+  fail_unsuited "the cluster isn't in the state that this script was generated for: $1" \
+    "If this checkout is older than the cluster, update it and generate the script again." \
+    "If an earlier change was built but never applied, revert the later change, then regenerate and run the script." \
+    "After that, make the later change again."
 }
 
 # The files may have been built, but not applied. A move must not be an upgrade too.
@@ -35,8 +35,8 @@ check_version() (
   names=$(milvus_workloads)
   images=$(for name in $names; do field "$name" '{..image} '; done)
   case " $images" in *"${image##*/}"[@\ ]*) return 0 ;; esac
-  fail_unsuited "in context $context, Milvus does not run ${image##*/}, as the files say. Its images: $images" \
-    "Choose the cluster with CONTEXT=NAME, or move the data with the version that runs."
+  fail_unsuited "the generated files have ${image##*/}, but Milvus in context $context runs these images: $images" \
+    "Choose the cluster with CONTEXT=NAME, or migrate the data with the version that is running."
 )
 
 # expect_pvcs NAME [SIZE CLASS]...: fails unless they, or their template, have one of these sizes with its class.
@@ -53,7 +53,7 @@ expect_pvcs() (
   read -r statefulset _ size class <<END
 $found
 END
-  difference="PVC $name has $size of ${class:-the default class}, not $1 of ${2:-the default class}."
+  difference="PVC $name is $size (${class:-the default class}), but $1 (${2:-the default class}) was expected."
   while [ $# -gt 0 ]; do
     # Kubernetes writes the default class into a PVC, but not into a template.
     if [ "$statefulset" = none ]; then wanted=${2:-$class}; else wanted=$2; fi
@@ -94,8 +94,8 @@ check_history() {
   latest=$(lock_field target)
   case ${latest:-${finished##* }} in "$target" | "$(files_id .)") return 0 ;; esac
   [ "${AGAIN:-}" = 1 ] ||
-    fail_unsuited "this move was made before, and the cluster has had a later one. Update this checkout." \
-    "If you do want to undo the later move, put AGAIN=1 in front of the command."
+    fail_unsuited "this migration was already done, and a later one followed it. Update this checkout." \
+    "If you do want to undo the later migration, run the command with AGAIN=1 set."
 }
 
 # An unfinished move may have begun with another edit. $handled has the names of what this script moves.
@@ -105,7 +105,7 @@ check_covered() (
     case " ${handled:-} " in *" $name "*) continue ;; esac
     state=$(spare_state "$name")
     [ "$state" != only ] ||
-      fail_unsuited "only PVC $name-$suffix has the data of $name, and this script does not move it."
+      fail_unsuited "PVC $name-$suffix has the only copy of the data from $name, and this script doesn't migrate it."
   done
 )
 
@@ -114,7 +114,8 @@ check_secrets() (
   kube auth can-i --quiet get secrets || return 0
   for name; do
     found=$(field "secret/$name" '{.metadata.name}')
-    [ -n "$found" ] || fail "the Secret $name is missing. The comments at the top of the files say how to create it."
+    [ -n "$found" ] ||
+      fail "Secret $name doesn't exist. The comments at the top of the generated files show how to create it."
   done
 )
 
@@ -130,9 +131,9 @@ check_unused() (
   used=$(echo "$all" | awk 'NF == 1 { printf " %s", $1 }')
   [ -n "$used" ] || return 0
   fail "Milvus was started while PVC $name was being replaced. PVC $name-$suffix has the earlier data." \
-    "If Milvus has all its rows, keep them:" \
+    "If Milvus has all of its rows, keep the current data:" \
     "  kubectl --namespace $namespace annotate --overwrite pvc $name-$suffix milvusc/state=kept" \
-    "If it does not, DELETE what was written since:" \
+    "If it doesn't, DELETE what was written since then:" \
     "  kubectl --namespace $namespace delete --wait=false pvc$used" \
     "Then run the script again."
 )

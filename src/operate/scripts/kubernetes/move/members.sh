@@ -16,15 +16,15 @@ check_members() {
     step=none
     [ "$state" != unfinished ] || delete_spare "$data"
     found=$(replicas_of "$2")
-    [ "$found" = "$3" ] || fail_unexpected "it has no $1."
+    [ "$found" = "$3" ] || fail_unexpected "$1 doesn't exist."
     return 0
   else
     step=copy
     # All PVCs of the new name are deleted, but only what the running store has is copied.
     expected=$([ "$1" != "$2" ] || pods_of "$data" "$replicas" | sort)
-    [ "$pvcs" = "$expected" ] || fail "$1 has $replicas replicas, but there are these PVCs:" $pvcs \
-      "Delete those that are left from earlier, once you have made sure that you do not need them."
-    echo "From ${1#*/}($replicas) to ${2#*/}($3)."
+    [ "$pvcs" = "$expected" ] || fail "$1 has $replicas replicas, which doesn't match these PVCs:" $pvcs \
+      "Make sure that you don't need the leftover PVCs, and then delete them."
+    echo "Migrating from ${1#*/} (replicas: $replicas) to ${2#*/} (replicas: $3)."
   fi
   need_rights create:pods/exec
   renewed="${renewed:-} $data $(pvc_name "$2")"
@@ -66,7 +66,7 @@ move_etcd() (
     # This read waits until the member has all that its cluster has.
     kube exec "$name-0" -c "$name" -- etcdctl endpoint health
     log=$(kube exec "$name-0" -c "$name" -- etcdctl snapshot save "$snapshot" 2>&1) ||
-      fail "etcd made no snapshot:" "$log"
+      fail "couldn't take an etcd snapshot:" "$log"
     kube exec "$name-0" -c "$name" -- etcdutl snapshot status "$snapshot"
     stop_stores "data-$name-0"
     copy_pvc "data-$name" "data-$name-0" "data-$name-$suffix"

@@ -3,6 +3,7 @@
  * store's files cannot be copied as they are, so etcd is restored from a snapshot, and buckets are copied over S3.
  */
 
+import { counted } from "../../../../base/text/lists.ts";
 import { shellWord } from "../../../../base/text/shell.ts";
 import { isLikeMinio, productOf } from "../../../../compiler/catalog/products.ts";
 import { fieldsOf } from "../../../../compiler/read/fields.ts";
@@ -51,19 +52,20 @@ export function memberMove(
     storeStatefulSetOf(workloads.find(({ name }) => store.workloads.includes(name)));
   const [from, to] = [find(before, old), find(after, now)];
   const way = contentCopyFor(change);
-  if (!way) return { reason: `no script makes this change of ${old.product}` };
-  if (!from || !to) return { reason: `${old.product} is not a StatefulSet of the manifests` };
+  if (!way) return { reason: `it has no migration script for this change to ${old.product}` };
+  if (!from || !to)
+    return { reason: `${old.product} isn't a StatefulSet in the generated manifests` };
   const { size, storageClass } = to;
   if (way === "snapshot")
     return {
-      summary: `${summaryOf(change)}, with a snapshot`,
+      summary: `${describeChange(change)}, by restoring a snapshot`,
       deletes: `statefulset/${from.name} with its PVCs`,
       check: [shellCall("check_etcd", to.name, now.members, size, storageClass)],
       move: withEtcdRestoreFlags(shellCall("move_etcd", to.name, now.members, from.mount.path), to),
     };
   const [source, target] = [serverOf(old, from), serverOf(now, to)];
   if (!isLikeMinio(old.product) || !source || !target)
-    return { reason: `the image of ${old.product} lacks MinIO's client` };
+    return { reason: `the ${old.product} image doesn't include the MinIO client` };
   return mirrorMove(change, {
     workloads: [`statefulset/${from.name}`, `statefulset/${to.name}`],
     servers: [source, target],
@@ -73,8 +75,11 @@ export function memberMove(
   });
 }
 
-function summaryOf({ before, after }: StoreChange): string {
-  return `${before.product}(${before.members}) to ${after.product}(${after.members})`;
+function describeChange({ before, after }: StoreChange): string {
+  const [from, to] = [before, after].map(
+    ({ product, members }) => `${product} with ${counted(members, "replica")}`,
+  );
+  return `from ${from} to ${to}`;
 }
 
 interface BucketMirror {
@@ -89,7 +94,7 @@ interface BucketMirror {
 export function mirrorMove(change: StoreChange, given: BucketMirror): MemberMove {
   const { workloads, servers, labels, size, storageClass } = given;
   return {
-    summary: `${summaryOf(change)}, with a mirror of all buckets`,
+    summary: `${describeChange(change)}, by copying all buckets`,
     deletes: `${workloads[0]}${workloads[0] === workloads[1] ? " with" : ", but not"} its PVCs`,
     check: [
       `old_store=${shellWord(servers[0])}`,

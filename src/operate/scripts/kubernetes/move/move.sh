@@ -8,11 +8,11 @@ begin_move() {
   check_access "$@"
   [ -z "${before_lock:-}" ] || "$before_lock"
   [ ! -e .move/context ] || [ "$(cat .move/context)" = "$context" ] || [ -n "${CONTEXT:-}" ] ||
-    fail "a move began in context $(cat .move/context). Choose the cluster with CONTEXT=NAME."
+    fail "a migration was started in context $(cat .move/context). Choose the cluster with CONTEXT=NAME."
   case $0 in *[!A-Za-z0-9_./-]*) script="'$0'" ;; *) script=$0 ;; esac
   script="${CONTEXT:+CONTEXT=$CONTEXT }${SUSPENDED:+SUSPENDED=1 }sh $script"
   again=${MILVUSC_APPLY:-$script${verb:+ $verb}}
-  take_lock "$job" "${MILVUSC_APPLY:-run \`sh ${0##*/}\`} in a checkout with this edit: $change"
+  take_lock "$job" "${MILVUSC_APPLY:-run \`sh ${0##*/}\`} in a checkout with this change: $change"
   remove_killed_release
   unfinished=$(lock_field unfinished)
   [ -n "$unfinished" ] || refuse_unlocked_move
@@ -32,7 +32,7 @@ refuse_unlocked_move() (
 leave_move() {
   set +e
   if [ -z "${run:-}" ]; then
-    echo "Milvus was not stopped by this run." >&2
+    echo "This run didn't stop Milvus." >&2
     return
   fi
   (set -e && check_lock && "$1") >"$work/cleanup" 2>&1
@@ -42,27 +42,30 @@ leave_move() {
   lock=$(read_lock '{.data.run}:{.data.unfinished}' 2>/dev/null) || lock=unknown
   release_lock 2>/dev/null || release_lock 2>/dev/null || lock=unknown
   case $cleaned:$lock in
-    [1-9]*:"$run":*) echo "The next run cleans up what this one could not: $(cat "$work/cleanup")" >&2 ;;
+    [1-9]*:"$run":*) echo "Cleanup failed, and the next run will retry it: $(cat "$work/cleanup")" >&2 ;;
   esac
 
   [ "$2" = 0 ] || exec >&2
-  state=$("${state_of_milvus:-milvus_state}" 2>/dev/null) || state="may be stopped: the cluster does not answer"
-  if [ "$state" = runs ] && [ "$lock" = "$run:" ] && [ -z "$unfinished" ]; then state="runs, and was not stopped"; fi
+  state=$("${state_of_milvus:-milvus_state}" 2>/dev/null) || state="may be stopped, but Kubernetes isn't responding"
+  if [ "$state" = runs ] && [ "$lock" = "$run:" ] && [ -z "$unfinished" ]; then
+    state="is running, and wasn't stopped"
+  fi
+  [ "$state" != runs ] || state="is running"
   echo "Milvus $state."
   case $lock in
-    unknown) echo "This run may still hold the lock. To go on, run: TAKE_OVER=$run $again" ;;
+    unknown) echo "This run may still hold the lock. To continue, run: TAKE_OVER=$run $again" ;;
     "$run:yes") is_run_by_apply || advise_unfinished ;;
   esac
 }
 
 advise_unfinished() {
   if [ -e "$work/unsuited" ]; then finish=$(lock_field finish); else finish="run: $script"; fi
-  echo "To finish the move, $finish"
+  echo "To finish the migration, $finish"
 
   # With `||` after it, `set -e` would not hold in this subshell.
   obstacle=$(set -e && obstacle_to_back 2>/dev/null)
   status=$?
-  if [ "$status" = 0 ] && [ -z "$obstacle" ]; then echo "To give up, run: $script back"; fi
+  if [ "$status" = 0 ] && [ -z "$obstacle" ]; then echo "To abandon it, run: $script back"; fi
 }
 
 end_move() { leave_move delete_trials "$1"; }
@@ -73,7 +76,7 @@ finish_checks() {
   show_estimate
   hand_over stop
   [ "$verb" = check ] || return 0
-  echo "All checks have passed. To make the move, run: $script"
+  echo "All checks passed. To migrate the data, run: $script"
   exit 0
 }
 
@@ -91,11 +94,11 @@ begin_downtime() {
 # shellcheck disable=SC2120
 end_if_moved() {
   [ -z "${handled:-}${replaced:-}$unfinished" ] || return 0
-  echo "There is nothing to move: the PVCs and the replicas are as the program wants them. Nothing was applied."
+  echo "Nothing to migrate: the PVCs and replicas already match the cluster file. Nothing was applied."
   if [ "$verb" != check ] && [ "$target" != "$(files_id .)" ]; then
     replace_files "$@"
     close_move
-    echo "This folder has the new files now. Apply them if they have other changes."
+    echo "This folder now has the new generated files. Apply them if they include other changes."
   fi
   exit 0
 }
@@ -105,12 +108,12 @@ finish_move() {
   hand_over install
   write_record "milvusc-moves-$instance" finished "$finished $target"
   close_move
-  [ -z "$managers" ] || echo "The new files are not applied yet. Push them, and only then resume Flux or Argo CD."
-  [ -z "$scalers" ] || echo "Resume KEDA: remove the annotation autoscaling.keda.sh/paused."
+  [ -z "$managers" ] || echo "The new files haven't been applied yet. Push them before you resume Flux or Argo CD."
+  [ -z "$scalers" ] || echo "To resume KEDA, remove the annotation autoscaling.keda.sh/paused."
   ! is_run_by_apply || return 0
   names=$(saved_pvcs)
-  [ -n "$names" ] || { echo "The move is finished. No data had to be copied." && return; }
-  echo "The data has moved. Count your rows. Then DELETE the spare copies:"
+  [ -n "$names" ] || { echo "The migration is finished. No data needed to be copied." && return; }
+  echo "The data was migrated. Count your rows, and then DELETE the spare copies:"
   spares=$(for name in $names; do printf ' %s' "$name-$suffix"; done)
   echo "  kubectl ${CONTEXT:+--context $CONTEXT }--namespace $namespace delete pvc$spares"
 }
@@ -118,11 +121,11 @@ finish_move() {
 # Prints why Milvus cannot start as it was, or nothing. $resized has the PVCs of stores that get other replicas.
 obstacle_to_back() (
   final=$(lock_field final)
-  [ -z "$final" ] || { echo "the move has replaced workloads already" && return; }
+  [ -z "$final" ] || { echo "the migration has already replaced workloads" && return; }
   names=$(saved_pvcs)
   for name in $names; do
     state=$(spare_state "$name")
-    case "$state: ${resized:-} " in only:* | kept:*" $name "*) echo "PVC $name has been replaced" && return ;; esac
+    case "$state: ${resized:-} " in only:* | kept:*" $name "*) echo "PVC $name was already replaced" && return ;; esac
   done
 )
 
@@ -131,13 +134,14 @@ begin_back() {
   begin_move "that of the unfinished move"
   if [ -z "$unfinished" ]; then
     rm -f .move/context .move/locked
-    echo "$instance has no unfinished move in context $context." \
-      "To take back a finished one, undo the edit, and move again."
+    echo "$instance has no unfinished migration in context $context." \
+      "To undo a finished one, revert your change and migrate again."
     exit 0
   fi
   obstacle=$(obstacle_to_back)
-  [ -z "$obstacle" ] || fail_unsuited "$obstacle. Finish the move, then undo the edit and move again."
-  begin_step "1 of 1: give up the move, and start Milvus"
+  [ -z "$obstacle" ] ||
+    fail_unsuited "can't go back, because $obstacle. Finish the migration, then revert your change and migrate again."
+  begin_step "1 of 1: abandon the migration and start Milvus"
 }
 
 give_up() {
@@ -146,5 +150,5 @@ give_up() {
   start_stores
   start_milvus
   close_move
-  echo "The move is given up. A PVC that had moved already keeps its new class and size."
+  echo "The migration was abandoned. PVCs that were already migrated keep their new class and size."
 }

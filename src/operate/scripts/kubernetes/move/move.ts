@@ -59,9 +59,10 @@ export function moveWith(
   rebuild: Rebuild,
 ): Step | ProcedureObstacle {
   const { before, after, changedStores, kept, isOtherInstallation } = comparison;
-  if (isOtherInstallation) return { reason: "the cluster gets another namespace or name" };
-  if (before.folder !== after.folder) return { reason: "the files go to another folder" };
-  if (kept.flatMap(unusedDisks).length > 0) return { reason: "a store gets other PVCs" };
+  if (isOtherInstallation) return { reason: "the cluster's namespace or name changes" };
+  if (before.folder !== after.folder) return { reason: "the output folder changes" };
+  if (kept.flatMap(unusedDisks).length > 0)
+    return { reason: "a data store would use different PVCs" };
   const changed = changedPvcs(comparison);
   const comparesWithCluster = changedStores.length + changed.length === 0;
   const moveOf = installer.memberMove ?? memberMove;
@@ -83,9 +84,9 @@ export function moveWith(
 function stepsBeforeMove(comparison: Comparison): Step | undefined {
   const { before, after, changedStores } = comparison;
   if (changedStores.length > 0 && before.mode !== after.mode)
-    return inSteps("The roles of Milvus change too.", [
-      `Move the data while the cluster is ${before.mode}.`,
-      `Make it ${after.mode}.`,
+    return inSteps("This change also switches the Milvus mode.", [
+      `Migrate the data while the cluster is still ${before.mode}.`,
+      `Change the cluster to ${after.mode}.`,
     ]);
   // Helm or the operator would remove the storage class from the PVC, which Kubernetes refuses.
   const unnamed = changedPvcs(comparison).find(
@@ -93,9 +94,9 @@ function stepsBeforeMove(comparison: Comparison): Step | undefined {
   );
   return (
     unnamed && {
-      title: `PVC ${unnamed.name} cannot go back to an unnamed storage class:`,
+      title: `PVC "${unnamed.name}" can't go back to having no explicit storage class:`,
       commands: [
-        "# 1. Write the name of the default class as `storage-class`. `kubectl get storageclass` shows it.",
+        "# 1. Set `storage-class` to the name of the default class, which `kubectl get storageclass` shows.",
         "# 2. Run this command again.",
       ],
     }
@@ -116,7 +117,8 @@ function scriptedMove(
   const copies = { ...planned, pvcs: planned.pvcs.filter(({ name }) => !resized.includes(name)) };
   return {
     title:
-      "A script can make this change, and keep the data. Milvus is down while it runs. Write it, read it, and run it:",
+      "To make this change and keep the data, generate a migration script, review it, and run it. " +
+      "Milvus will be down while it runs:",
     commands: scriptCommands(rebuild),
     summary: openingPlan(comparison, copies),
     script: {
@@ -138,18 +140,21 @@ function openingPlan({ before, after }: Comparison, copies: PlannedCopies): read
   const { members, pvcs, comparesWithCluster } = copies;
   const deleted = [
     ...members.map(({ deletes }) => deletes),
-    ...(members.length > 0 ? ["the ConfigMap data-check, which has the numbers of replicas"] : []),
+    ...(members.length > 0 ? ["the ConfigMap data-check, which records the replica counts"] : []),
     ...deletedPvcs(pvcs),
   ];
   return [
     ...(comparesWithCluster
-      ? ["It stops Milvus, and copies each store whose PVCs or replicas differ from the files."]
-      : ["It stops Milvus, and copies the data:", ...indented(describedCopies(copies))]),
-    "The data goes into spare PVCs and back. Once a spare is verified, the script DELETES and " +
-      `replaces${comparesWithCluster ? " those of these that differ" : ""}:`,
+      ? [
+          "It stops Milvus and copies each data store whose PVCs or replicas differ from the generated files.",
+        ]
+      : ["It stops Milvus and copies the data:", ...indented(describedCopies(copies))]),
+    "The data is copied to spare PVCs and back. After verifying a spare PVC, the script DELETES " +
+      `and recreates${comparesWithCluster ? " whichever of these differ" : ""}:`,
     ...indented(deleted),
-    "Then it replaces the files, applies them, and starts Milvus again. It leaves the spares to you.",
-    `It stops no workloads but ${shownWorkloads(ownNames(before, after))}.`,
+    "Then it replaces the generated files, applies them, and starts Milvus again. It keeps the " +
+      "spare PVCs for you to delete.",
+    `It only stops these workloads: ${shownWorkloads(ownNames(before, after))}.`,
   ];
 }
 
@@ -163,8 +168,8 @@ function deletedPvcs(pvcs: readonly Pvc[]): readonly string[] {
 }
 
 function describedCopies({ members, pvcs }: PlannedCopies): readonly string[] {
-  const disk = ({ size, storageClass }: Mount) =>
-    `${size?.text} of ${storageClass?.text ?? "the default class"}`;
+  const disk = ({ size, storageClass }: Mount): string =>
+    `${size?.text} (${storageClass ? `storage class ${storageClass.text}` : "default storage class"})`;
   return [
     ...members.map(({ summary }) => summary),
     ...pvcs.map(({ name, before, after }) => `PVC ${name}: from ${disk(before)} to ${disk(after)}`),

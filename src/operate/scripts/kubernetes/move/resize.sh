@@ -36,7 +36,7 @@ check_pvcs() {
       [ "$state" != unfinished ] || delete_spare "$pvc"
       continue
     fi
-    echo "PVC $pvc: from $size of class ${class:-none} to $2 of class ${wanted:-none}."
+    echo "PVC $pvc will change from $size (class ${class:-none}) to $2 (class ${wanted:-none})."
     prepare_spare "$pvc" 2 "$2" "$wanted"
     need_pvcs -1 "$size" "$class"
     need_pvcs 1 "$2" "$wanted"
@@ -68,7 +68,7 @@ move_pvcs() (
     case $state in
       only) note "$pvc" milvusc/milvus "$stopped" ;;
       unfinished) save_pvc "$pvc" ;;
-      *) fail "somebody has changed or deleted PVC $pvc-$suffix." ;;
+      *) fail "someone has changed or deleted PVC $pvc-$suffix." ;;
     esac
     restore_pvc "$pvc" "$2" ${3:+"$3"}
     keep_spare "$pvc"
@@ -97,8 +97,8 @@ check_fixed_fields() (
     running=$(field "$owner" "$fields")
     running=$(printf '%s\n' "$running" | without_defaults)
     wanted=$(printf '%s\n' "$all" | grep "^StatefulSet/${owner#*/} " | without_defaults)
-    [ "$running" = "${wanted:-$running}" ] || fail_unexpected "$owner differs in fields that cannot change.
-  it has: ${running#* }
+    [ "$running" = "${wanted:-$running}" ] || fail_unexpected "$owner differs in fields that Kubernetes cannot change.
+  the cluster has: ${running#* }
   the files have: ${wanted#* }"
   done
 )

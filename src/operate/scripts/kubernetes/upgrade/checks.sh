@@ -6,7 +6,7 @@ check_current_context() {
   (unset -f kubectl && command -v kubectl >/dev/null) || fail "this script needs kubectl on the PATH."
   context=$(command kubectl config current-context)
   [ "${CONTEXT:-$context}" = "$context" ] ||
-    fail "the plan's commands use the current context, which is $context. Change it first:" \
+    fail "the plan's commands use the current context, which is $context. Switch contexts first:" \
       "  kubectl config use-context $CONTEXT"
 }
 
@@ -35,7 +35,7 @@ check_plan() {
 # A rolling upgrade is over once its commands have finished, and Milvus runs.
 check_over() (
   [ "${GIVE_UP:-}" != 1 ] || return 0
-  advice="If you have restored the backup into a new cluster, and give this one up, run: export GIVE_UP=1"
+  advice="If you've restored the backup into a new cluster and are abandoning this one, run: export GIVE_UP=1"
   [ -z "$unfinished" ] || fail "the upgrade is unfinished. Nothing was deleted." "$advice"
   state=$(milvus_state)
   [ "$state" = runs ] || fail "Milvus $state, so a rollback may need the old files. Nothing was deleted." "$advice"
@@ -47,7 +47,8 @@ check_old_version() (
   running=$(for name in $names; do field "$name" '{range .spec.template.spec.containers[*]}{.image}{"\n"}{end}'; done)
   tag=$(echo "$image" | sed 's,.*/,,; s,@.*,,')
   echo "$running" | sed 's,.*/,,; s,@.*,,' | grep -qFx "$tag" ||
-    fail "the plan starts from $tag, but Milvus in context $context has another image:" "$(echo "$running" | sort -u)"
+    fail "this plan starts from $tag, but Milvus in context $context is running a different image:" \
+      "$(echo "$running" | sort -u)"
 )
 
 # check_source PVC: fails unless it has data, and an earlier copy of it may be replaced.
@@ -58,14 +59,14 @@ check_source() (
   [ "$state" = kept ] || ! has_snapshots ||
     state=$(field "volumesnapshot/$1-$suffix" '{.metadata.annotations.milvusc/state}')
   [ "$state" != kept ] ||
-    fail "PVC $1 has the copy of an earlier upgrade. Count your rows. Then delete that copy with the plan's last step," \
-      "or with: milvusc apply --delete-copy"
+    fail "PVC $1 has a rollback copy from an earlier upgrade. Count your rows, and then delete it" \
+      "with the plan's last step, or with: milvusc apply --delete-copy"
   check_replaceable "$1"
 )
 
 # try_image IMAGE: a node must be able to pull it, with the settings of Milvus' pods.
 try_image() (
-  echo "Trying the image $1."
+  echo "Checking that image $1 can be pulled."
   names=$(milvus_workloads)
   settings=$(pod_settings "$(echo "$names" | grep -Ev -e '-(attu|woodpecker)$' | head -n 1)")
   start_pod "${settings%image: *}image: $1" "" "" true
@@ -75,17 +76,18 @@ try_image() (
 # Another cluster may have copies of the same names, but not with the same UIDs.
 check_copies() (
   generation=$(recorded generation)
-  [ -n "$generation" ] || fail "context $context has no complete copy. Nothing was changed."
+  [ -n "$generation" ] || fail "there is no complete rollback copy in context $context. Nothing was changed."
   expected=$(recorded copies)
   uids=$(uids_of_copies)
-  [ "$uids" = "$expected" ] || fail "context $context lacks the copy that this upgrade has made. Nothing was changed."
+  [ "$uids" = "$expected" ] ||
+    fail "the rollback copy from this upgrade isn't in context $context. Nothing was changed."
 )
 
 # Milvus has run on the old data since these copies were made or used, so they lack rows that nobody has given up.
 refuse_outdated_copy() {
-  ! has_state copied || fail "the upgrade was cancelled, so its copy is outdated. Nothing was changed."
+  ! has_state copied || fail "the upgrade was cancelled, so its rollback copy is out of date. Nothing was changed."
   has_state restored || return 0
-  check_old_version 2>/dev/null || fail "an earlier rollback has used the copy up. Nothing was changed." \
+  check_old_version 2>/dev/null || fail "an earlier rollback already used this copy. Nothing was changed." \
     "If milvusc 0.7 started that rollback and didn't finish it, finish it with milvusc 0.18."
 }
 
@@ -94,7 +96,8 @@ check_same_pvcs() (
   # shellcheck disable=SC2086 # One word for each name.
   pvcs=$(pvcs_of $claims)
   for pvc in $pvcs; do
-    echo "$methods" | grep -q "^$pvc " || fail "PVC $pvc is newer than the copy. Undo the move that has added it first."
+    echo "$methods" | grep -q "^$pvc " ||
+      fail "PVC $pvc is newer than the rollback copy. First undo the migration that added it."
   done
 )
 
@@ -132,8 +135,8 @@ refuse_ready_copies() (
   ! is_run_by_apply && [ -z "$unfinished" ] || return 0
   versions=$(ready_versions)
   for earlier in $versions; do
-    fail "after a move, the copy of Milvus $earlier could not be brought back. Nothing was changed." \
-      "Delete it first, with the last step of its upgrade: sh upgrade.sh delete-copy"
+    fail "migrating now would prevent a rollback to Milvus $earlier. Nothing was changed." \
+      "First delete the rollback copy, with the last step of that upgrade: sh upgrade.sh delete-copy"
   done
 )
 
@@ -164,13 +167,13 @@ prepare_copy() (
   obstacle=$(snapshot_obstacle "$1")
   if [ -z "$obstacle" ]; then
     size=$(field "pvc/$1" '{.spec.resources.requests.storage}')
-    echo "PVC $1 gets a snapshot. It has $size."
+    echo "PVC $1 ($size) will be copied with a volume snapshot."
     echo "$1 0 0 1 $(($(date +%s) - started)) 0 0" >>"$work/amounts"
     stoppable_owner "$1" >/dev/null
     delete_spare "$1"
     echo "$1 volumesnapshot" >>"$work/methods"
   else
-    echo "PVC $1 gets a spare PVC, because $obstacle."
+    echo "PVC $1 will be copied to a spare PVC, because $obstacle."
     prepare_spare "$1" 1
     echo "$1 pvc" >>"$work/methods"
   fi

@@ -15,7 +15,7 @@ open_upgrade() {
   if [ -z "${CONTEXT:-}" ] && [ -e "$folder/context" ]; then choose_context; else check_access ${charts:+helm}; fi
   mkdir -p "$folder"
   on_end end_step
-  take_lock "$job" "${MILVUSC_APPLY:-follow the plan of \`milvusc upgrade\` for the program with ${image##*/}}"
+  take_lock "$job" "${MILVUSC_APPLY:-follow the plan from \`milvusc upgrade\` for the cluster file with ${image##*/}}"
   read_upgrade
   remove_killed_release
   hand_over check
@@ -28,7 +28,7 @@ read_upgrade() {
   moving=$(has_stopped_move)
   read_record
   [ -z "$moving" ] || [ -n "$unfinished" ] || [ -e "$folder/context" ] ||
-    fail "a move has stopped Milvus, and is unfinished. Run its script first."
+    fail "an unfinished migration has stopped Milvus. Run its script again first."
 }
 
 # has_state PATTERN
@@ -56,12 +56,12 @@ copy_pvcs() {
   step_copy
   end_trials
   save_old_files
-  [ -z "$external" ] || ask_user "Copy what Milvus has in $external"
+  [ -z "$external" ] || ask_user "Copy the Milvus data in $external"
   step_mark copied
 }
 
 need_current_copy() {
-  has_state 'copied|changed' || fail "Copy the data first."
+  has_state 'copied|changed' || fail "there is no rollback copy yet. Run the copy step first."
   step_keep
 }
 
@@ -88,7 +88,7 @@ cancel_copy() {
 
 # Brings back the data and the old files.
 bring_back_copy() {
-  [ -e "$folder/state" ] || fail "There is no complete copy. Nothing was changed."
+  [ -e "$folder/state" ] || fail "there is no complete rollback copy. Nothing was changed."
   rebuild_old_files
   step_verify
   end_trials
@@ -97,13 +97,13 @@ bring_back_copy() {
   if ! has_state restored; then
     hand_over stop
     step_mark restoring
-    show_step "2 of 4: remove Milvus and its stores"
+    show_step "2 of 4: remove Milvus and its data stores"
     # This line makes the main file invalid, so that nobody applies it to half-restored data.
     is_run_by_apply || echo 'The rollback is unfinished. Run it again.' >>"${old_files%% *}"
     delete_own_workloads
     step_restore
     end_trials
-    [ -z "$external" ] || ask_user "Bring back your copy of $external"
+    [ -z "$external" ] || ask_user "Restore your own copy of $external"
     step_mark restored
   fi
   put_back_old_files
@@ -115,7 +115,8 @@ bring_back_copy() {
 # write_new_files VERSION
 write_new_files() {
   if is_run_by_apply; then hand_over write; else build_files; fi
-  grep -qF "Milvus $1." "${old_files%% *}" || fail "the files are not those of Milvus $1. Edit the program as the plan shows."
+  grep -qF "Milvus $1." "${old_files%% *}" ||
+    fail "the generated files aren't for Milvus $1. Edit the cluster file as the plan shows."
   is_run_by_apply || record_cluster_version "$1"
 }
 
@@ -141,9 +142,10 @@ copy_restore_script() { ! grep -qs milvusc:hash "$1/restore-backup.sh" || cp "$1
 # Another checkout lacks the old files. They are staged, because `build` refuses a downgrade.
 rebuild_old_files() {
   [ ! -e "$folder/${old_files%% *}" ] || return 0
-  build_files --stage "$work/stage" >"$work/output" 2>&1 || fail "the program does not build:" "$(cat "$work/output")"
+  build_files --stage "$work/stage" >"$work/output" 2>&1 ||
+    fail "couldn't build the cluster file:" "$(cat "$work/output")"
   grep -qF "Milvus $(echo "$suffix" | tr - .)." "$work/stage/$subfolder${old_files%% *}" ||
-    fail "Undo the changes in the program first."
+    fail "revert your changes to the cluster file first."
   cp "$work/stage/$subfolder"* "$folder"
 }
 
@@ -153,7 +155,7 @@ has_begun_rolling() { [ -n "$unfinished" ] || grep -qs begun "$folder/rolling"; 
 
 begin_backup() {
   count_other_steps 0 1
-  ! has_begun_rolling || fail "The upgrade has begun. Go on with the next step."
+  ! has_begun_rolling || fail "the upgrade has already begun. Continue with the next step."
   is_run_by_apply || check_drift . .
   : >"$folder/rolling"
   save_old_files
@@ -166,7 +168,7 @@ note_backup() { echo saved >"$folder/rolling"; }
 begin_rolling() {
   count_other_steps 1 0
   if ! has_begun_rolling; then
-    [ -s "$folder/rolling" ] || fail "Make the backup first."
+    [ -s "$folder/rolling" ] || fail "run the backup step first."
     is_run_by_apply || check_drift "$folder" "$folder"
   fi
   echo begun >"$folder/rolling"
@@ -176,9 +178,9 @@ begin_rolling() {
 }
 
 begin_rolling_back() {
-  has_begun_rolling || fail "The upgrade has not begun. Nothing was changed."
+  has_begun_rolling || fail "the upgrade hasn't begun, so there is nothing to cancel. Nothing was changed."
   rebuild_old_files
   put_back_old_files
   step_roll
-  show_step "1 of 1: give the roles the old image"
+  show_step "1 of 1: return the roles to the old image"
 }

@@ -16,35 +16,35 @@ has_snapshots() {
 snapshot_obstacle() (
   decline() { echo "$1" && exit; }
   [ "${SNAPSHOTS:-}" != 0 ] || decline "SNAPSHOTS is 0"
-  has_snapshots || decline "the cluster offers you no volume snapshots"
+  has_snapshots || decline "volume snapshots aren't available to you"
   # It sets the whole spec of this PVC at each round, and Kubernetes refuses that once the PVC has a data source.
-  [ "$1" != "$operator-data" ] || decline "the operator cannot keep a PVC that comes from a snapshot"
+  [ "$1" != "$operator-data" ] || decline "the operator can't manage a PVC that was restored from a snapshot"
   for verb in create patch delete; do
     kube auth can-i --quiet "$verb" volumesnapshots.snapshot.storage.k8s.io ||
-      decline "you may not $verb volume snapshots"
+      decline "you don't have permission to $verb volume snapshots"
   done
   class=$(snapshot_class "$1")
-  [ "$class" != "<none>" ] || decline "its driver has no VolumeSnapshotClass, or several and no default"
+  [ "$class" != "<none>" ] || decline "its driver has no VolumeSnapshotClass, or has several but no default"
 
   # The trial stays until the real snapshot is ready, because most drivers then copy only what has changed.
   trial=$(create_snapshot "generateName: $1-trial-" "$1" "$class" trial) ||
-    decline "Kubernetes has refused a trial snapshot"
+    decline "Kubernetes rejected a test snapshot"
   deadline=$(($(date +%s) + ${WAIT:-300}))
   while :; do
     status=$(field "volumesnapshot/$trial" '{.status.creationTime}|{.status.error.message}')
     case $status in
       [0-9]*) break ;;
       *"the object has been modified"*) ;; # The controller tries that again.
-      "|"?*) decline "a trial snapshot has failed: ${status#|}" ;;
+      "|"?*) decline "a test snapshot failed: ${status#|}" ;;
     esac
-    [ "$(date +%s)" -lt "$deadline" ] || decline "a trial snapshot has not begun within ${WAIT:-300} seconds"
+    [ "$(date +%s)" -lt "$deadline" ] || decline "a test snapshot didn't start within ${WAIT:-300} seconds"
     sleep 1
   done
   until_ready "$trial" >&2
   needed=$(field "volumesnapshot/$trial" '{.status.restoreSize}')
   size=$(field "pvc/$1" '{.spec.resources.requests.storage}')
   [ "$(kibibytes "${needed:-0}")" -le "$(kibibytes "$size")" ] ||
-    decline "its snapshot needs $needed, and the PVC asks for $size"
+    decline "its snapshot needs $needed, but the PVC only requests $size"
 )
 
 # snapshot_class PVC: prints the default or only class of its driver, or <none>. Without the right to list the classes,
@@ -97,7 +97,7 @@ $spec
 # pvc_from_snapshot PVC: prints its manifest, which milvusc 0.7 kept in a file. Fails unless the snapshot is ready.
 pvc_from_snapshot() (
   ready=$(field "volumesnapshot/$1-$suffix" '{.status.readyToUse}{.metadata.deletionTimestamp}')
-  [ "$ready" = true ] || fail "the snapshot $1-$suffix is not ready."
+  [ "$ready" = true ] || fail "snapshot $1-$suffix isn't ready."
   manifest=$(field "volumesnapshot/$1-$suffix" '{.metadata.annotations.milvusc/pvc}')
   if [ -n "$manifest" ]; then printf '%s\n' "$manifest"; else cat "$folder/$1.pvc"; fi
 )

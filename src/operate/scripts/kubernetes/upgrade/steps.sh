@@ -26,17 +26,18 @@ step_unlock() {
   run=${run:-} context=${context:-$(command kubectl config current-context)}
   next=$(read_lock '{.data.run}:{.data.unfinished}:{.data.next}' 2>/dev/null)
   release_lock 2>/dev/null || release_lock 2>/dev/null ||
-    echo "This run may still hold the lock. Before the next one, run: export TAKE_OVER=$run"
-  state=$(milvus_state 2>/dev/null) || state="may be stopped: the cluster does not answer"
+    echo "This run may still hold the lock. Before you run another step, run: export TAKE_OVER=$run"
+  state=$(milvus_state 2>/dev/null) || state="may be stopped, but Kubernetes isn't responding"
+  [ "$state" != runs ] || state="is running"
   echo "In context $context, Milvus $state."
   is_run_by_apply || case $next in "$run:$suffix:"?*) echo "${next#*:*:}" ;; esac
 }
 
 step_check() {
-  [ -z "$unfinished" ] || fail "the upgrade has begun, so there is nothing to rehearse."
+  [ -z "$unfinished" ] || fail "the upgrade has already begun, so there is nothing to check."
   show_step "1 of 1: check"
   prepare_copies
-  echo "All checks have passed."
+  echo "All checks passed."
 }
 
 prepare_copies() {
@@ -60,7 +61,8 @@ prepare_copies() {
 }
 
 refuse_begun() {
-  ! grep -qs -e changed -e restoring "$folder/state" || fail "the upgrade has begun. Go on, or roll it back."
+  ! grep -qs -e changed -e restoring "$folder/state" ||
+    fail "the upgrade has already begun. Either continue it or roll it back."
 }
 
 # note_unfinished STEP ADVICE: the lock then stays until `finish` or `start`.
@@ -71,7 +73,7 @@ note_unfinished() {
 }
 
 note_stopped() {
-  note_unfinished "stop Milvus" "Run the step that copies the data again, or its rollback, which starts Milvus."
+  note_unfinished "stop Milvus" "Run the copy step again. To start Milvus without upgrading, run the cancel step."
 }
 
 step_copy() {
@@ -80,7 +82,7 @@ step_copy() {
   prepare_copies
   hand_over stop
   note_stopped
-  begin_step "2 of 3: stop Milvus and its stores"
+  begin_step "2 of 3: stop Milvus and its data stores"
   stop_milvus
   # shellcheck disable=SC2086 # One word for each PVC.
   stop_stores $pvcs
@@ -93,15 +95,15 @@ step_copy() {
   start_stores
   uids=$(uids_of_copies)
   write_record "$record" methods "$methods" copies "$uids" generation "$stopped"
-  note_unfinished "the data is copied" "Go on with the next step of the plan."
-  echo "The copy is complete."
+  note_unfinished "the data is copied" "Continue with the next step of the plan."
+  echo "The rollback copy is complete."
 }
 
 # step_mark copied|changed|restoring|restored
 step_mark() {
   case $1 in
-    copied) note_unfinished "the data is copied" "Go on with the step that upgrades Milvus." ;;
-    changed) note_unfinished "start the new Milvus" "Run the step that upgrades Milvus again, or its rollback." ;;
+    copied) note_unfinished "the data is copied" "Continue with the step that upgrades Milvus." ;;
+    changed) note_unfinished "start the new Milvus" "Repeat the step that upgrades Milvus, or roll back." ;;
     *) note_unfinished "roll back" "Run the rollback again." ;;
   esac
   write_record "$record" state "$1"
@@ -109,7 +111,7 @@ step_mark() {
 }
 
 step_roll() {
-  note_unfinished "replace the roles" "Run the step that replaces the roles again, or one of its rollbacks."
+  note_unfinished "replace the roles" "Repeat the step that upgrades the roles, or use one of its rollback options."
 }
 
 step_finish() {
@@ -121,7 +123,7 @@ step_finish() {
 
 step_start() {
   refuse_begun
-  ! grep -qs restored "$folder/state" || [ -z "$unfinished" ] || fail "the rollback is unfinished."
+  ! grep -qs restored "$folder/state" || [ -z "$unfinished" ] || fail "a rollback is unfinished. Finish it first."
   show_step "1 of 1: start Milvus"
   [ -z "$unfinished" ] || note_stopped
   delete_spares unfinished
@@ -138,7 +140,7 @@ step_keep() {
     now=$(milvus_generation)
     before=$(recorded generation)
     [ "$now" = "$before" ] ||
-      fail "Milvus has been started since the copy, so the copy may lack rows. Copy the data again."
+      fail "Milvus was started after the rollback copy was made, so the copy may be missing rows. Copy the data again."
   fi
   keep_copies
 }
@@ -166,7 +168,7 @@ step_restore() {
   note_pvcs
   check_copies
   note_unfinished "roll back" "Run the rollback again."
-  show_step "3 of 4: bring the copy back"
+  show_step "3 of 4: restore the rollback copy"
   has_trials=yes
   stop_milvus
   for pvc in $(pvcs_with pvc) $(pvcs_with volumesnapshot); do until_empty users_of "$pvc"; done
@@ -174,5 +176,5 @@ step_restore() {
   for pvc in $(pvcs_with pvc); do restore_pvc "$pvc"; done
   check_stopped
   use_up_later_copies
-  echo "The PVCs have the data of the copy again."
+  echo "Restored the PVCs from the rollback copy."
 }

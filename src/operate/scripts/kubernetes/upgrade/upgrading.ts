@@ -23,8 +23,8 @@ export function upgradeWith(
   removeWorkloads: RemoveWorkloads,
 ): Omit<Upgrading, "isDocumented"> {
   return {
-    needs: "volume snapshots, or room for a second PVC beside each PVC",
-    starting: "some minutes",
+    needs: "volume snapshots, or enough storage for a second copy of each PVC",
+    starting: "a few minutes",
     changesOwner: "Kubernetes",
     affected,
     commands: {
@@ -56,8 +56,8 @@ function affected({ running, later }: UpgradeContext): AffectedObjects {
   const claims = claimsOf(running);
   const pvcs = claims.length === 0 ? "" : ` It replaces the PVCs ${listed(claims)}.`;
   return {
-    byCopy: `It stops no workloads but ${shownWorkloads(ownNames(running, ...later))}.`,
-    byRollback: `A rollback DELETES ${deleted}, and creates the old workloads again.${pvcs}`,
+    byCopy: `It only stops these workloads: ${shownWorkloads(ownNames(running, ...later))}.`,
+    byRollback: `A rollback DELETES ${deleted}, and recreates the old workloads.${pvcs}`,
   };
 }
 
