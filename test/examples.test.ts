@@ -41,7 +41,7 @@ test("the examples have no finding, also beside each other", async () => {
 const notesOnCharts = [
   'note: the chart cannot delay a drain until minio has healed, and "survive" assumes that you wait',
   'note: the chart only prefers to spread minio, and "survive" assumes that the scheduler does',
-  "note: etcd 3.5.25-r1 can answer with outdated values after a member has paused, or the leader has changed",
+  "note: etcd 3.5.25-r1 can return stale values after a member pauses or the leader changes",
 ];
 
 /** The chart has no value for it either, so Helm alone needs a patch. */

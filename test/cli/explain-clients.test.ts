@@ -43,7 +43,7 @@ test.each([
 
 test("a line with many causes gets a test for each, and the place of the cause", () => {
   expect(explainLogLine("Fail connecting to server on milvus:19530")).toMatch(
-    /1\. The address.*getent.*healthz.*login.*TLS.*proxy.*older.*after `details =`/s,
+    /1\. .*getent.*healthz.*--token-env.*TLS.*no_proxy.*SDK.*`details =`/s,
   );
 });
 
@@ -55,15 +55,15 @@ test("the same words in Milvus' own log are about its stores", () => {
     expect.soft(explainLogLine(line)).toMatch(/^[^\n]*is a sign of:\n\nunreachable-store/);
 
   expect(explainLogLine("x509: certificate signed by unknown authority")).toMatch(
-    /From a client of Milvus.*does not trust.*From Milvus or a store.*wrong-store-address/s,
+    /server_pem_path.*wrong-store-address/s,
   );
 });
 
 test("an old checkpoint is a stuck flush, and a failed reservation may be the disk's", () => {
-  expect(explainLogLine("channel checkpoint exceed max lag[channel=a]")).toContain("not flushed");
+  expect(explainLogLine("channel checkpoint exceed max lag[channel=a]")).toContain("lagging-flush");
   expect(
     firstLine("failed to reserve loading resource from caching layer: [resourceType=memory/disk]"),
-  ).toMatch(/memory or on its local disk/);
+  ).toMatch(/^"resourceType=memory\/disk"/);
 });
 
 test("a traceback in a file is explained like the same text in an argument", async () => {

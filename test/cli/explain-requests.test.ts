@@ -27,15 +27,15 @@ test.each([
   // pymilvus, Java, Go, Node and REST.
   [
     "RPC error: [load_collection], <MilvusException: (code=605, message=show collection failed: segment request resource failed[resourceType=Memory])>, <Time:{}>",
-    "has no memory left",
+    '"resourceType=Memory"',
   ],
   [
     "io.milvus.v2.exception.MilvusClientException: failed to search: segment lacks[segment=4]: channel not available[channel=dml_0]\n\tat io.milvus.v2.utils.RpcUtils.handleResponse(RpcUtils.java:77)",
-    "no query node or streaming node holds",
+    '"channel not available"',
   ],
   [
     "rpc error: code = Unknown desc = collection on recovering: context deadline exceeded",
-    "has not ended",
+    '"collection on recovering"',
   ],
   [
     "io.grpc.StatusRuntimeException: DEADLINE_EXCEEDED: deadline exceeded after 9.9s",
@@ -55,8 +55,8 @@ test.each([
     "describe_index",
   ],
   ["collection not loaded[collection=4]: disk limit exceeded[predict=9][limit=8]", "local disk"],
-  ["failed to load segment: std::bad_alloc: out_of_memory: RMM failure", "memory of a GPU"],
-  ["mmap failed: segcore error[segcoreCode=2034]", "got no memory"],
+  ["failed to load segment: std::bad_alloc: out_of_memory: RMM failure", "gpu.maxMemSize"],
+  ["mmap failed: segcore error[segcoreCode=2034]", "vm.max_map_count"],
   ["no available shard delegator found: service unavailable", "no query node"],
   // Of two states, the inner one wins.
   ["channel not available[channel=dml_0]: node offline[node=7]", "has stopped or restarted"],
@@ -66,10 +66,10 @@ test.each([
   ["failed to load segment: IO failed[key=a]: The specified key does not exist", "missing-objects"],
   ["Failed to write to file: a, error: No space left on device", "full-disk"],
   ["quota exceeded[reason=memory quota exceeded, please allocate more", "exhausted-memory"],
-  ["load segment failed, GPU OOM if loaded", "memory of a GPU"],
+  ["load segment failed, GPU OOM if loaded", "gpu.maxMemSize"],
   [
     "failed to search/query delegator 5: dial tcp 10.0.0.7:21123: connect: connection refused",
-    "cannot reach a query",
+    '"21123: connect"',
   ],
   ["failed to search: dial tcp 10.0.0.7:9000: connect: connection refused", "unreachable-store"],
 ])("%s has one answer: %s", (line, words) => {
@@ -80,6 +80,6 @@ test.each([
 
 test("a collection that is not loaded may be the application's matter, or stuck", () => {
   expect(explainLogLine("failed to search: collection not loaded[collection=4]")).toMatch(
-    /Let the application load it.*unloaded-collection/s,
+    /^"collection not loaded".*unloaded-collection/s,
   );
 });

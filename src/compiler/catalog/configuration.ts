@@ -236,18 +236,18 @@ export interface ManagedKey {
 
 const coordinators = {
   statement: "the number of coordinators",
-  help: "Remove the key: milvusc turns standby on if a coordinator has several replicas.",
+  help: "Remove the key. milvusc enables standby mode automatically when a coordinator has several replicas.",
 };
 const disk = {
   statement: "disk",
-  help: "Remove the key: Milvus stores its files in this folder because the volume is mounted there.",
+  help: "Remove the key. Milvus has to store its files in this directory, because that's where the volume is mounted.",
 };
 const tls = {
   statement: "tls",
   help: 'Remove the key, and use a statement such as `tls server { certificate secret "NAME" }`.',
 };
 const stores =
-  "Remove the key. `storage` and `external` decide which services Milvus uses, and how it reaches them.";
+  "Remove the key. Use `storage` and `external` to choose the data stores and how Milvus connects to them.";
 
 const always: readonly ManagedKey[] = [
   ...["proxy.internalPort", ...portKeys].map((key) => ({
@@ -260,7 +260,7 @@ const always: readonly ManagedKey[] = [
   {
     key: "common.security.authorizationEnabled",
     statement: "authorization",
-    help: 'Remove the key, and write `authorization on { root secret "NAME" }` or `authorization off`.',
+    help: 'Remove the key, and use `authorization on { root secret "NAME" }` or `authorization off` instead.',
   },
   { key: "common.security.tlsMode", ...tls },
   { key: "tls.serverPemPath", ...tls },
@@ -292,19 +292,19 @@ export function managedKeysOf(
     conditional.push({
       key: rootPasswordKey,
       statement: "authorization on { root … }",
-      help: "Remove the key: `root` in `authorization` already sets this password.",
+      help: "Remove the key. The `root` setting in `authorization` already sets this password.",
     });
   if (context.metadata.external !== undefined)
     conditional.push({
       key: "etcd.ssl.enabled",
       statement: "external etcd",
-      help: "Remove the key, and write `tls` into the block of `external etcd`.",
+      help: "Remove the key, and add `tls` to the `external etcd` block.",
     });
   if (context.tls !== "off")
     conditional.push({
       key: "proxy.http.port",
       statement: "tls",
-      help: "Remove the key: with `tls`, milvusc selects the port for REST.",
+      help: "Remove the key. When you use `tls`, milvusc chooses the REST port.",
     });
   // Later entries replace earlier ones, so the most specific statement is last.
   return new Map([...always, ...conditional, ...chosen].map((one) => [normalizeKey(one.key), one]));

@@ -159,15 +159,15 @@ export const advisories = {
   "CVE-2025-64513": "authentication can be bypassed in the proxy",
   "CVE-2026-26190": "the metrics port accepts management requests without authentication",
   // osv.dev/vulnerability/CVE-2026-69111, milvus-io/milvus#50763.
-  "CVE-2026-69111": "anyone who reaches the metrics port can stop Milvus",
+  "CVE-2026-69111": "anyone who can reach the metrics port can stop Milvus",
   "GHSA-hr46-v5qw-wr2q": "streaming nodes accept requests without authentication",
   "GHSA-gg6q-4562-83ww": "every user has full access through the metrics port",
   // The patches with the fix are safe only with their `managementSwitch`.
-  "GHSA-v48h-wg8v-4qxq": "whoever reaches the metrics port can turn authentication off",
+  "GHSA-v48h-wg8v-4qxq": "anyone who can reach the metrics port can turn authentication off",
   "GHSA-jh4h-22hq-x74p": "an import can read the files of other collections",
-  "GHSA-9xrh-vcf6-jc93": "users can describe collections that they may not see",
+  "GHSA-9xrh-vcf6-jc93": "users can describe collections that they don't have access to",
   "GHSA-cp38-9g49-9wvw": "users can read statistics and replicas of other collections",
-  "GHSA-39xr-fgh7-mh3c": "every user can manage the telemetry of clients",
+  "GHSA-39xr-fgh7-mh3c": "every user can manage client telemetry",
   "GHSA-6hp9-pxpj-9f64": "users can see import jobs of other databases",
 } as const;
 

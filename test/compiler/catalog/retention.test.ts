@@ -81,7 +81,7 @@ describe("the retention", () => {
     "on %s with `%s`: destroy warns %s, the next apply %s",
     async (target, statements, before, after) => {
       const world = new World(program(target, statements));
-      expect((await world.apply()).said).not.toContain("stopped without a flush");
+      expect((await world.apply()).said).not.toContain("without a flush");
 
       const name = target === "helm" ? "data-shop-etcd-0" : "data-etcd-0";
       world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name }, spec: {} });
@@ -91,7 +91,7 @@ describe("the retention", () => {
       // The mock of Helm keeps its history.
       world.helm.history = [];
       const started = await world.apply();
-      expect(started.said.includes("stopped without a flush"), started.said).toBe(after);
+      expect(started.said.includes("without a flush"), started.said).toBe(after);
     },
   );
 });
@@ -125,7 +125,7 @@ test.each([
   ["HOURS", "1"],
 ])("KAFKA_LOG_RETENTION_%s of %s is an hour", async (unit, value) => {
   const text = cluster(`storage kafka { variables { KAFKA_LOG_RETENTION_${unit} "${value}" } }`);
-  expect((await run(["check"], text)).errors).toContain("kafka deletes rows after 1h,");
+  expect((await run(["check"], text)).errors).toMatch(/note\[expiring-queue\]: kafka .* 1h,/);
 });
 
 test.each(targets)(

@@ -16,14 +16,14 @@ const change = (product, from, to, members = 1) => ({
 const [files, erasure] = ["RELEASE.2022-03-17T06-34-49Z", "RELEASE.2024-12-18T13-15-44Z"];
 
 test.each([
-  ["etcd", "v3.5.25", "v3.7.1", /each minor release/],
-  ["etcd", "3.3.8-r1", "v3.5.25", /each minor release/],
-  ["etcd", "v3.6.5", "v3.5.25", /older release/],
-  ["minio", erasure, "RELEASE.2024-05-28T17-19-04Z", /older release/],
+  ["etcd", "v3.5.25", "v3.7.1", /minor version/],
+  ["etcd", "3.3.8-r1", "v3.5.25", /minor version/],
+  ["etcd", "v3.6.5", "v3.5.25", /older version/],
+  ["minio", erasure, "RELEASE.2024-05-28T17-19-04Z", /older version/],
   ["minio", files, erasure, /file system format/],
   ["minio", files, "latest", /file system format/],
   ["kafka", "3.1.0-debian-10-r52", "4.0.1", /ZooKeeper/],
-  ["pulsar", "3.0.7", "2.9.5", /older release/],
+  ["pulsar", "3.0.7", "2.9.5", /older version/],
 ])("%s %s cannot be followed by %s", (product, from, to, why) => {
   expect(riskOfImageChange(change(product, from, to))?.why).toMatch(why);
   expect(canFollow(change(product, from, to))).toBe(false);

@@ -139,15 +139,15 @@ describe("Woodpecker", () => {
     async (target) => {
       const output = (queue) =>
         built(`milvus 3.0.6; storage ${queue}, minio { ${keys} }`, target, "distributed");
-      expect(await output("woodpecker(3)")).toMatch(/password for minio.*for Woodpecker it must/);
-      expect(await output("woodpecker")).not.toContain("for Woodpecker");
+      expect(await output("woodpecker(3)")).toMatch(/password for minio.*Woodpecker requires/);
+      expect(await output("woodpecker")).not.toContain("Woodpecker requires");
     },
   );
 
   test("a password from the environment gets the same advice", async () => {
     const login = "credentials { access-key env U; secret-key env P }";
     const body = `milvus 3.0.6; storage woodpecker(3), minio { ${login} }`;
-    expect(await built(body, "compose", "distributed")).toContain("for Woodpecker it must");
+    expect(await built(body, "compose", "distributed")).toContain("Woodpecker requires");
   });
 });
 
@@ -195,16 +195,16 @@ describe("Attu 3", () => {
   test.each(["compose", "k8s"])(
     "--target %s says who becomes its administrator",
     async (target) => {
-      expect(await built("milvus 3.0.6; attu", target)).toContain("first visitor");
-      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain("first visitor");
-      expect(await built("milvus 2.6.27; attu", target)).not.toContain("first visitor");
+      expect(await built("milvus 3.0.6; attu", target)).toContain("becomes its administrator");
+      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain("becomes its administrator");
+      expect(await built("milvus 2.6.27; attu", target)).not.toContain("becomes its administrator");
     },
   );
 
   test("an open port says so too", () => {
     const { diagnostics } = standalone("attu; expose attu 3000", "3.0.6");
     expect(JSON.stringify(diagnostics.map(({ primary, ...rest }) => rest))).toContain(
-      "first visitor",
+      "becomes its administrator",
     );
   });
 });

@@ -231,7 +231,7 @@ test.each(["0.4/absent", "0.4/unpullable-image.kubernetes"])(
   async (name) => {
     const files = { "seen.json": savedText(name).replaceAll("milvusdb/milvus:v0.0.0", copied) };
     expect((await milvusc(["doctor", "--from", "seen.json"], { files })).output).toContain(
-      `Change to ${copy}`,
+      `Switch to ${copy}`,
     );
   },
 );

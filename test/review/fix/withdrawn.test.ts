@@ -57,7 +57,7 @@ test.each([
   ["uploads has no volume", uploads(copied, "volumes: [./uploads:/other]")],
   ["do not show that cache", { cache: "image: bitnami/redis:7.2" }],
   ["`mc alias set`", client("mc config host add s http://minio:9000 a b")],
-  ["cannot use ZooKeeper", kafka("latest", "KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181")],
+  ["use ZooKeeper", kafka("latest", "KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181")],
   ["is accepted", `# milvusc: allow unavailable-image "cached"\n${yamlOf(uploads(copied))}`],
 ])("the last lines say why an image is left: %s", async (reason, example) => {
   const files = { "milvus.yaml": yamlOf(example) };

@@ -121,7 +121,7 @@ export function describeUnknownChart(version: string): string {
   return [
     `Changes to the chart after ${chartNamed(version).keysOf} weren't checked, so it may ignore some values.`,
     "To check what the chart creates, pipe `helm template` into `milvusc check -`.",
-    ...(isNewer ? ["Update milvusc when it knows this chart."] : []),
+    ...(isNewer ? ["Update milvusc once a release supports this chart version."] : []),
   ].join(" ");
 }
 

@@ -22,11 +22,12 @@ export function findStartScriptObstacle(
 
 function findChartObstacle(deployment: Deployment): string | undefined {
   const chart = chartNamed(writtenChartOf(deployment) ?? chartFor(deployment.milvusVersion));
-  if (!chart.reads("volumes")) return `chart ${chart.version} cannot mount a start script`;
+  if (!chart.reads("volumes"))
+    return `version ${chart.version} of the Helm chart can't mount a start script`;
 
   // templates/woodpecker-statefulset.yaml indents the top-level `volumeMounts` as if they were containers.
   const { product, placement } = dependencyOf(deployment, "queue");
   return product === "woodpecker" && placement === "deployed"
-    ? "the chart cannot mount a start script if Woodpecker runs as a service"
+    ? "the Helm chart can't mount a start script when Woodpecker runs as a separate service"
     : undefined;
 }

@@ -2,18 +2,24 @@
 
 export const causes = {
   address:
-    "The address is wrong. In a container, localhost is that container. Run `getent hosts NAME` there: it must " +
-    "know Milvus' name. The port is 19530, and not 9091 or 9000.",
+    "The address is wrong. Inside a container, localhost is the container itself. Run `getent hosts NAME` in " +
+    "the client's container to check that the Milvus host name resolves. The port is 19530, not 9091 or 9000.",
   start:
-    "Milvus has not started yet, or restarts. Start the client again once `/healthz` on port 9091 answers.",
+    "Milvus hasn't started yet, or is restarting. Wait until `/healthz` on port 9091 responds, then start the " +
+    "client again.",
   login:
-    "The login is missing or wrong. Try it with `milvusc doctor --token-env NAME`, where NAME holds USER:PASSWORD.",
+    "The credentials are missing or wrong. To test them, put USER:PASSWORD in an environment variable and run " +
+    "`milvusc doctor --token-env NAME`.",
   tls:
-    "Only one side uses TLS, or the client rejects the certificate. `curl -v https://NAME:19530` shows whether " +
-    "Milvus has TLS, and for which names. The address needs https:// exactly then.",
+    "Only one side uses TLS, or the client rejects the certificate. Run `curl -v https://NAME:19530` to see " +
+    "whether Milvus uses TLS and which names its certificate covers. Use https:// if it does, and http:// if " +
+    "it doesn't.",
   proxy:
-    "An HTTP proxy is in the way. `env | grep -i _proxy` shows it. Milvus' name must then be in no_proxy.",
+    "The client connects through an HTTP proxy. To check, run `env | grep -i _proxy`. If a proxy is set, add " +
+    "the Milvus host name to no_proxy.",
   version:
-    "Milvus is older than the client. Compare the tag of its image with the release series of the SDK.",
-  port: "The port is not that of clients, which is 19530. Port 9091 has the metrics, and 9000 is MinIO's.",
+    "Milvus is older than the client. Compare the Milvus image tag with the SDK's minor version.",
+  port:
+    "The client uses the wrong port. Clients connect to port 19530. Port 9091 serves metrics, and 9000 is " +
+    "MinIO's port.",
 } as const;

@@ -24,40 +24,41 @@ export interface ClientError {
 const table = {
   "no-login": {
     stage: "request",
-    fact: "the client sends no login, and Milvus requires one",
-    help: "Give the client the token USER:PASSWORD: see `milvusc explain passwords`.",
+    fact: "Milvus requires authentication, but the client didn't send credentials",
+    help: "Set the client's token to USER:PASSWORD. See `milvusc explain passwords`.",
     ownTexts: ["missing authorization in header"],
   },
   "wrong-login": {
     stage: "request",
-    fact: "Milvus rejects the client's login",
+    fact: "Milvus rejected the client's credentials",
     help:
-      "Give the client the token USER:PASSWORD, with both parts. Milvus takes root's password from its settings " +
-      "only at its first start, and does not know MinIO's login: see `milvusc explain passwords`.",
+      "Set the client's token to USER:PASSWORD, including both parts. These are Milvus credentials, not " +
+      "MinIO's. Milvus only uses the configured root password the first time it starts, so a later change has " +
+      "no effect. See `milvusc explain passwords`.",
     ownTexts: ["auth check failure"],
     commonTexts: ["Unauthenticated…invalid token format"],
   },
   "no-rights": {
     stage: "request",
-    fact: "the client's user lacks a privilege",
-    help: "Let root grant the privilege to a role of that user: `milvusc explain passwords` has the calls.",
+    fact: "the client's Milvus user is missing a privilege",
+    help: "As root, grant the privilege to one of that user's roles. For the calls, see `milvusc explain passwords`.",
     ownTexts: ["Privilege…: permission deny", "permission deny to", "privilege not permitted"],
   },
   "no-database": {
     stage: "request",
-    fact: "the client names a database that Milvus does not have",
+    fact: "the client uses a database that doesn't exist in Milvus",
     help:
-      "If a restart has lost the database, see `milvusc explain missing-data` first. " +
-      "Otherwise correct the name, or let root create the database: PyMilvus has `create_database(NAME)`.",
+      "If the database disappeared after a restart, see `milvusc explain missing-data` first. Otherwise, fix " +
+      "the name, or create the database as root (in PyMilvus, with `create_database(NAME)`).",
     ownTexts: ["database not found[", "message=database:… not found"],
     commonTexts: ["database not found", "database:… not found"],
   },
   "too-large": {
     stage: "request",
-    fact: "a request or its answer is larger than gRPC allows",
+    fact: "a request or its response exceeds the gRPC message size limit",
     help:
-      "Send smaller batches, or ask for fewer rows and fields. Milvus takes 64 MiB by default: to raise that, " +
-      "see `milvusc explain connecting`.",
+      "Send smaller batches, or request fewer rows and fields. Milvus accepts up to 64 MiB by default. To " +
+      "raise that limit, see `milvusc explain connecting`.",
     commonTexts: [
       "message larger than max",
       "message exceeds maximum size",
@@ -66,18 +67,18 @@ const table = {
   },
   "old-server": {
     stage: "request",
-    fact: "Milvus is older than the client, and lacks a method that it calls",
+    fact: "Milvus is older than the client, and doesn't have a method that the client calls",
     help:
-      "Upgrade Milvus: see `milvusc explain upgrades`. Or use only what Milvus' release has, " +
-      "with an SDK of that series.",
+      "Upgrade Milvus (see `milvusc explain upgrades`). Alternatively, use an SDK for the same minor version " +
+      "as Milvus, and only the features of that version.",
     ownTexts: ["unknown method … for service milvus."],
   },
   "certificate-name": {
     stage: "connection",
-    fact: "Milvus' certificate is not valid for the host name that the client uses",
+    fact: "the Milvus TLS certificate isn't valid for the host name that the client uses",
     help:
-      "Connect to a name in the certificate, or give the client that name as its server name. " +
-      "`openssl x509 -noout -ext subjectAltName -in FILE` lists the names.",
+      "Connect to a host name that the certificate covers, or set that name as the client's TLS server name. " +
+      "To list the names, run `openssl x509 -noout -ext subjectAltName -in FILE`.",
     commonTexts: [
       "Hostname Verification Check failed",
       "is not in peer certificate",
@@ -97,8 +98,8 @@ const table = {
   },
   "expired-certificate": {
     stage: "connection",
-    fact: "by the client's clock, Milvus' certificate has expired or is not valid yet",
-    help: "Renew the certificate, or correct the clock: see `milvusc explain expired-certificate`.",
+    fact: "the Milvus TLS certificate has expired or isn't valid yet, according to the client's clock",
+    help: "Renew the certificate, or fix the client's clock. See `milvusc explain expired-certificate`.",
     commonTexts: [
       "certificate has expired",
       "certificate is not yet valid",
@@ -109,10 +110,10 @@ const table = {
   },
   "untrusted-certificate": {
     stage: "connection",
-    fact: "the client does not trust the CA that has signed Milvus' certificate",
+    fact: "the client doesn't trust the CA that signed the Milvus TLS certificate",
     help:
-      "Give the client the CA's certificate: `server_pem_path` in PyMilvus, `tls.rootCertPath` in Node, and " +
-      "`serverPemPath` with `serverName` in Java. See `milvusc explain connecting`.",
+      "Pass the CA certificate to the client: use `server_pem_path` in PyMilvus, `tls.rootCertPath` in Node, " +
+      "or `serverPemPath` with `serverName` in Java. See `milvusc explain connecting`.",
     commonTexts: [
       "unable to get local issuer certificate",
       "unable to verify the first certificate",
@@ -129,8 +130,8 @@ const table = {
   },
   "client-certificate": {
     stage: "connection",
-    fact: "Milvus requires a certificate of the client, and gets none that it trusts",
-    help: "Give the client a certificate and its key, signed by the CA that Milvus has for mutual TLS.",
+    fact: "Milvus requires a client certificate, and the client didn't send one that Milvus trusts",
+    help: "Configure the client with a certificate and key signed by the CA that Milvus uses for mutual TLS.",
     commonTexts: [
       "ALERT_CERTIFICATE_REQUIRED",
       "alert certificate required",
@@ -144,8 +145,8 @@ const table = {
   },
   "needless-tls": {
     stage: "connection",
-    fact: "the client uses TLS, but this port has no TLS",
-    help: "Write http:// in place of https://, and turn off the client's option `secure` or `ssl`.",
+    fact: "the client uses TLS, but the port it connects to doesn't",
+    help: "Use http:// instead of https://, and turn off the client's `secure` or `ssl` option.",
     commonTexts: [
       "WRONG_VERSION_NUMBER",
       "wrong version number",
@@ -160,13 +161,13 @@ const table = {
   "missing-tls": {
     stage: "connection",
     fact: "Milvus requires TLS, but the client connects without it",
-    help: "Write https:// in place of http://. For a private CA, see `milvusc explain connecting`.",
+    help: "Use https:// instead of http://. If you use a private CA, see `milvusc explain connecting`.",
     commonTexts: ["Client sent an HTTP request to an HTTPS server"],
   },
   proxy: {
     stage: "connection",
-    fact: "the client calls Milvus through an HTTP proxy, which does not lead there",
-    help: "Add Milvus' host name to the client's variables no_proxy and NO_PROXY.",
+    fact: "the client connects through an HTTP proxy that can't reach Milvus",
+    help: "Add the Milvus host name to the client's no_proxy and NO_PROXY environment variables.",
     commonTexts: [
       "HTTP proxy returned response code",
       "failed to do connect handshake",
@@ -181,8 +182,8 @@ const table = {
   },
   "malformed-address": {
     stage: "settings",
-    fact: "the client cannot read its address of Milvus",
-    help: "Write the address with its scheme and its port, as in http://milvus:19530, without quotes or spaces.",
+    fact: "the client can't parse the Milvus address that it was given",
+    help: "Include the scheme and port in the address, without quotes or spaces, as in http://milvus:19530.",
     ownTexts: [
       "is illegal, needs start with",
       "Illegal uri: [",
@@ -194,10 +195,10 @@ const table = {
   },
   "local-file": {
     stage: "settings",
-    fact: "the client opens a local file with Milvus Lite, and connects to no server",
+    fact: "the client is opening a local file with Milvus Lite instead of connecting to a server",
     help:
-      "Give it the server's address, such as http://milvus:19530. Without one, LangChain and " +
-      "LlamaIndex use a file.",
+      "Give the client the server's address, such as http://milvus:19530. Without an address, LangChain and " +
+      "LlamaIndex use a local file.",
     ownTexts: [
       "Open local milvus failed",
       "milvus-lite is required",
@@ -206,10 +207,11 @@ const table = {
   },
   starting: {
     stage: "connection",
-    fact: "Milvus listens, but has not finished its start",
+    fact: "Milvus accepts connections, but hasn't finished starting",
     help:
-      "Let the client wait until `/healthz` on port 9091 answers. If the message stays for minutes, Milvus waits " +
-      "for a coordinator, etcd, the queue or the object store, or it restarts again and again.",
+      "Make the client wait until `/healthz` on port 9091 responds. If the error lasts for several minutes, " +
+      "Milvus is either restarting repeatedly or waiting for a coordinator, etcd, the message queue or the " +
+      "object store.",
     ownTexts: [
       "Milvus Proxy is not ready yet",
       "Milvus is not ready yet",
@@ -219,10 +221,10 @@ const table = {
   },
   "wrong-port": {
     stage: "connection",
-    fact: "the server at the client's address speaks HTTP/1, and not gRPC",
+    fact: "the server that the client connects to speaks HTTP/1 instead of gRPC",
     help:
-      "Connect to port 19530: port 9091 has only Milvus' metrics. An Ingress or a proxy between " +
-      "them must pass gRPC.",
+      "Connect to port 19530, because port 9091 only serves metrics. If there's an Ingress or a proxy in " +
+      "between, it must support gRPC.",
     commonTexts: [
       "Trying to connect an http1.x server",
       "Expected SETTINGS frame",
@@ -236,8 +238,8 @@ const table = {
   },
   "rest-on-grpc": {
     stage: "connection",
-    fact: "a request for REST has reached a port that serves only gRPC",
-    help: "With TLS, Milvus serves REST on a port of its own, usually 8080: see `milvusc explain connecting`.",
+    fact: "a REST request was sent to a port that only serves gRPC",
+    help: "When TLS is enabled, Milvus serves REST on a separate port, usually 8080. See `milvusc explain connecting`.",
     commonTexts: [
       "Stream error in the HTTP/2 framing layer",
       "invalid gRPC request content-type",
@@ -246,11 +248,11 @@ const table = {
   },
   "unknown-host": {
     stage: "connection",
-    fact: "the client cannot resolve the host name that it has for Milvus",
+    fact: "the client can't resolve the Milvus host name",
     help:
-      "Use the name of Milvus' service, and put both containers on one network. Docker knows that name only while " +
-      "Milvus runs. From another namespace of Kubernetes, write SERVICE.NAMESPACE. " +
-      "An application on the host, outside any container, uses the published port, such as 127.0.0.1:19530.",
+      "Use the Milvus service's name as the host, and put both containers on the same network. Docker only " +
+      "resolves that name while Milvus is running. From another Kubernetes namespace, use SERVICE.NAMESPACE. " +
+      "From an application that runs directly on the host, use the published port, such as 127.0.0.1:19530.",
     commonTexts: [
       "errors resolving",
       "DNS resolution failed",
@@ -269,10 +271,10 @@ const table = {
   },
   login: {
     stage: "request",
-    fact: "the client's login is missing or wrong",
+    fact: "the client's credentials are missing or wrong",
     help:
-      "Give the client the token USER:PASSWORD: see `milvusc explain passwords`. " +
-      "For REST, the header is `Authorization: Bearer USER:PASSWORD`.",
+      "Set the client's token to USER:PASSWORD (see `milvusc explain passwords`). For REST, send the header " +
+      "`Authorization: Bearer USER:PASSWORD`.",
     ownTexts: ["user hasn't authenticated"],
     commonTexts: [
       "not authenticated",
@@ -283,8 +285,10 @@ const table = {
   },
   refused: {
     stage: "connection",
-    fact: "nothing listens at the address that the client has tried",
-    help: "If the message has another address than the one that you gave, that is a proxy's or the client's default.",
+    fact: "nothing is listening at the address that the client tried",
+    help:
+      "If the error shows a different address than the one you configured, it's either a proxy's address or " +
+      "the client's default.",
     commonTexts: [
       "Connection refused",
       "ECONNREFUSED",
@@ -297,10 +301,10 @@ const table = {
   },
   unreachable: {
     stage: "connection",
-    fact: "nothing answers at the client's address",
+    fact: "nothing responds at the address that the client tried",
     help:
-      "Check the address and that Milvus runs. A firewall, or on Kubernetes a network policy, " +
-      "must let the client reach port 19530.",
+      "Check that the address is correct and that Milvus is running. Make sure that firewalls (or " +
+      "NetworkPolicies, on Kubernetes) allow the client to reach port 19530.",
     commonTexts: [
       "No route to host",
       "Network is unreachable",
@@ -315,8 +319,8 @@ const table = {
   },
   closed: {
     stage: "connection",
-    fact: "the server has closed the connection without an answer",
-    help: "If the client has never worked, the first cause is the usual one.",
+    fact: "the server closed the connection without responding",
+    help: "If the client has never worked, the first cause is the most likely.",
     commonTexts: [
       "Socket closed",
       "error reading server preface",
@@ -336,8 +340,10 @@ const table = {
   },
   unimplemented: {
     stage: "request",
-    fact: "the server at the client's address does not know the request",
-    help: "For a newer Milvus, see `milvusc explain upgrades`. The paths /v2/vectordb of REST need Milvus 2.4.",
+    fact: "the server that the client connects to doesn't recognize the request",
+    help:
+      "To upgrade Milvus, see `milvusc explain upgrades`. The REST paths under /v2/vectordb need Milvus 2.4 or " +
+      "later.",
     ownTexts: ["sdk is incompatible with server", "SDK may be incompatible with the server"],
     // Node's SDK turns UNIMPLEMENTED into an empty answer, and then fails to read it.
     commonTexts: ["404 page not found", "of undefined (reading 'error_code')"],
@@ -345,10 +351,11 @@ const table = {
   },
   "no-connection": {
     stage: "connection",
-    fact: "the client gets no connection. This line does not say why",
+    fact: "the client couldn't connect. This line doesn't say why",
     help:
-      "Explain the whole traceback instead. PyMilvus has the cause further up, after `details =`. Node has it after " +
-      "`Last error:`, and C# after `--->`. Java may have it after `Caused by:`. Often, Java and Go print none.",
+      "Pass the full traceback to `milvusc explain` instead. PyMilvus prints the cause further up, after " +
+      "`details =`. Node prints it after `Last error:`, C# after `--->`, and Java sometimes after `Caused " +
+      "by:`. Java and Go often don't print a cause.",
     ownTexts: [
       "Fail connecting to server",
       "Failed to create new connection using",
@@ -377,10 +384,10 @@ const table = {
   // langchain-ai/langchain-milvus#130
   "unconnected-orm": {
     stage: "settings",
-    fact: "the code uses PyMilvus' ORM classes, such as Collection, without a connection for them",
+    fact: "the code uses PyMilvus ORM classes, such as Collection, without opening a connection for them",
     help:
-      "MilvusClient does not open that connection. Update langchain-milvus if it is 0.3.3 or older. " +
-      "In your own code, use only MilvusClient.",
+      "MilvusClient doesn't open a connection for the ORM classes. If you use langchain-milvus 0.3.3 or older, " +
+      "update it. In your own code, use only MilvusClient.",
     ownTexts: ["should create connection first", "should create connect first"],
   },
 } as const satisfies Record<string, ClientError>;

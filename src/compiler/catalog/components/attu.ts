@@ -58,8 +58,8 @@ const defaultSizes = (): DefaultSizes => ({
 /** Attu 3 has a login of its own, and an open form that creates the first account (zilliztech/attu README.md @3.0). */
 const firstVisitor = {
   text:
-    "The first visitor of Attu becomes its administrator. Open Attu right after the start, or give it the " +
-    "variables ATTU_ADMIN_USER and ATTU_ADMIN_PASSWORD.",
+    "The first person to open Attu becomes its administrator. Open Attu right after it starts, or set " +
+    "ATTU_ADMIN_USER and ATTU_ADMIN_PASSWORD in its environment.",
   unless: ["ATTU_ADMIN_PASSWORD", "ATTU_AUTH_MODE"],
 };
 

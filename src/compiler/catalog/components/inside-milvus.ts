@@ -18,7 +18,7 @@ export const embeddedEtcd: Product = {
   ...insideMilvus,
   name: "embedded-etcd",
   kind: "metadata",
-  summary: "etcd inside a standalone Milvus",
+  summary: "etcd embedded in a standalone instance",
   source:
     "milvus-io/milvus scripts/standalone_embed.sh, configs/advanced/etcd.yaml, " +
     "pkg/util/etcd/etcd_server.go",
@@ -37,7 +37,7 @@ export const local: Product = {
   ...insideMilvus,
   name: "local",
   kind: "objects",
-  summary: "objects on the local disk of a standalone Milvus",
+  summary: "files on the local disk of a standalone instance, instead of an object store",
   source: "milvus-io/milvus scripts/standalone_embed.sh",
   clientVariables: () => [variable("COMMON_STORAGETYPE", "local")],
   managedKeys: ["common.storageType"],
@@ -48,7 +48,7 @@ export const rocksmq: Product = {
   ...insideMilvus,
   name: "rocksmq",
   kind: "queue",
-  summary: "RocksMQ inside a standalone Milvus",
+  summary: "RocksMQ, a message queue embedded in a standalone instance",
   source: "milvus-io/milvus internal/util/dependency/factory.go: it panics in a cluster",
   clientVariables: (context) => [
     ...queueVariables(context, "rocksmq"),
@@ -62,7 +62,7 @@ export const natsmq: Product = {
   ...insideMilvus,
   name: "natsmq",
   kind: "queue",
-  summary: "NATS inside a standalone Milvus, removed in 2.6",
+  summary: "NATS, a message queue embedded in a standalone instance (removed in Milvus 2.6)",
   source: "milvus-io/milvus internal/util/dependency/factory.go @2.4.0; wal_selector.go @2.6.0",
   supports: ({ mode, version }) => mode === "standalone" && hasFeature(version, "natsmq"),
   clientVariables: (context) => [

@@ -238,7 +238,7 @@ export const kafka: Product = {
     "docker/resources/common-scripts",
   supports: () => true,
   members: { least: 1, most: 9 },
-  voters: "controllers of kafka",
+  voters: "Kafka controllers",
   // With 3 or more members, each message has 3 replicas and a write needs 2 of them, so one member can fail.
   // The port opens before the replicas of its partitions are in sync again.
   joinSeconds: 30,

@@ -138,7 +138,7 @@ export const pulsar: Product = {
     "apache/pulsar-site Docker Compose page; zilliztech/milvus-helm charts/milvus/values.yaml",
   supports: () => true,
   members: { least: 1, most: 7 },
-  voters: "ZooKeeper members of pulsar",
+  voters: "ZooKeeper servers for Pulsar",
   // Each write needs two bookies, so with three or more members, one can fail.
   survives: (members) => (members >= 3 ? 1 : 0),
   defaultSizes,

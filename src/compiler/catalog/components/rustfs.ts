@@ -41,7 +41,7 @@ function variables(context: ClusterContext, count: number): Variable[] {
 
 export const rustfs: Product = objectServer({
   name: "rustfs",
-  summary: "RustFS object store; cannot read MinIO's disks",
+  summary: "RustFS object store, which can't read MinIO's disks",
   source:
     "rustfs/rustfs entrypoint.sh, Dockerfile, .docker/compose/docker-compose.cluster.yaml " +
     "at 20d1266496ba",

@@ -111,7 +111,7 @@ else df -P ${dataPath} | grep -E ' (99|100)% '; fi`,
 
 export const seaweedfs: Product = objectServer({
   name: "seaweedfs",
-  summary: "SeaweedFS object store, as one server; cannot read MinIO's disks",
+  summary: "SeaweedFS object store, which runs as one server and can't read MinIO's disks",
   source: "seaweedfs/seaweedfs weed/command/server.go, docker/entrypoint.sh @4.44",
   supports: ({ count }) => count === 1,
   members: { least: 1, most: 1 },

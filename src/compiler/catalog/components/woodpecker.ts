@@ -48,10 +48,10 @@ const defaultSizes = (): DefaultSizes => ({
 export const plainPassword = {
   isBrokenBy: (password: string): boolean =>
     /^[^\p{L}\p{N}_/+=.$(^;<\\-]|^-(?: |$)| #|:(?: |$)|\s$/u.test(password),
-  advice: "start with a letter or digit, and have no spaces and no colon at the end",
+  advice: "start with a letter or digit, contain no spaces, and not end with a colon",
 } as const;
 
-const passwordLimit = `for Woodpecker it must ${plainPassword.advice}`;
+const passwordLimit = `Woodpecker requires it to ${plainPassword.advice}`;
 
 /**
  * Connects Woodpecker to the object store. Its variables differ from Milvus': the address has no port, and the
@@ -117,7 +117,10 @@ function plan(context: ClusterContext, count: number, sizes: Sizes): Plan {
     requirements: sizes.requirements,
     stopSeconds: 60,
     ...(isFromEnvironment(objectLogin(context).password) && {
-      notice: { text: `The password of the object store: ${passwordLimit}.`, unless: [] },
+      notice: {
+        text: `Choose the object store's password with care: ${passwordLimit}.`,
+        unless: [],
+      },
     }),
   });
   const why = "finds other members and repairs segments";
@@ -154,7 +157,8 @@ function clientVariables(context: ClusterContext, { count }: SelectedDependency)
 export const woodpecker: Product = {
   name,
   kind: "queue",
-  summary: "Woodpecker inside Milvus; from 3.0 on, (N) runs it as a separate service",
+  summary:
+    "Woodpecker, embedded in Milvus; in Milvus 3.0 and later, (N) runs it as a separate service",
   source:
     "milvus-io/milvus pkg/streaming/walimpls/impls/wp/builder.go; " +
     "zilliztech/woodpecker deployments/docker-compose.yaml; " +

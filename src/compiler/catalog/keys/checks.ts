@@ -25,8 +25,8 @@ interface Range extends Check {
 
 const count = { least: 1, most: Number.POSITIVE_INFINITY };
 const share = { least: 0, most: 1 };
-const replaced = { isTolerated: true, why: "Milvus does not use this number as it is." } as const;
-const panics = "Milvus panics at its start.";
+const replaced = { isTolerated: true, why: "Milvus won't use this value as written." } as const;
+const panics = "Milvus will crash at startup.";
 const session = "internal/util/sessionutil/session_util.go @2.6.11";
 
 export const ranges: readonly Range[] = [
@@ -34,7 +34,7 @@ export const ranges: readonly Range[] = [
     keys: ["common.session.ttl"],
     ...count,
     why:
-      "Milvus has no time to renew its lease in etcd. A process can exit as soon as it has registered, with " +
+      "Milvus won't have time to renew its lease in etcd, so a process can exit right after it registers, with " +
       '"session expired at client side".',
     source: session,
   },
@@ -42,46 +42,46 @@ export const ranges: readonly Range[] = [
     keys: ["common.session.retryTimes"],
     ...count,
     isTolerated: true,
-    why: "A process that cannot register in etcd does not exit after a number of tries.",
+    why: "A process that can't register in etcd will keep retrying instead of exiting.",
     source: session,
   },
   {
     keys: ["dataCoord.segment.maxSize"],
     ...count,
-    why: "No row fits into a segment.",
+    why: "Segments will be too small to store any rows.",
     source: "internal/datacoord/segment_allocation_policy.go @2.6.11",
   },
   {
     keys: ["proxy.grpc.serverMaxRecvSize", "proxy.grpc.serverMaxSendSize"],
     ...count,
-    why: "No request or answer fits into this limit.",
+    why: "Every request or response will exceed this limit.",
     source: yaml,
   },
   {
     keys: ["quotaAndLimits.limits.topK"],
     ...count,
-    why: "Milvus refuses each search.",
+    why: "Milvus will reject every search.",
     source: "internal/proxy/util.go @2.6.11",
   },
   {
     keys: ["rootCoord.maxPartitionNum"],
     ...count,
     isTolerated: true,
-    why: "Milvus refuses new partitions, and collections with a partition key.",
+    why: "Milvus will refuse to create partitions, or collections with a partition key.",
     source: "internal/rootcoord/ddl_callbacks_create_partition.go @2.6.11",
   },
   {
     keys: ["proxy.http.port"],
     least: 1,
     most: 65535,
-    why: "Clients cannot reach REST at such a port.",
+    why: "Clients won't be able to reach the REST API on this port.",
     source: yaml,
   },
   {
     keys: ["queryNode.maxDiskUsagePercentage"],
     least: 1,
     most: 100,
-    why: "With 0, query nodes load nothing onto their disks. With more than 100, they can fill the disks.",
+    why: "At 0, query nodes won't load anything onto their disks. Above 100, they can fill their disks completely.",
     source: yaml,
   },
   {
@@ -99,7 +99,7 @@ export const ranges: readonly Range[] = [
     keys: ["rootCoord.dmlChannelNum", "proxy.maxShardNum"],
     least: 1,
     most: 2 ** 31 - 1,
-    why: "Milvus refuses each new collection.",
+    why: "Milvus will refuse to create collections.",
     source: "internal/rootcoord/create_collection_task.go",
   },
   {
@@ -221,18 +221,18 @@ function watermarks(resource: "memory" | "disk", limit: string): Relation[] {
     `${tiered}.${resource}LowWatermarkRatio`,
     `${tiered}.${resource}HighWatermarkRatio`,
   ];
-  const common = { why: "Query nodes and the standalone fail at each start.", source: core };
+  const common = { why: "Query nodes and standalone instances will fail to start.", source: core };
   return [
     {
       keys: [low, high],
       holds: ascending,
-      demand: "the low watermark must not exceed the high one",
+      demand: "the low watermark can't be above the high watermark",
       ...common,
     },
     {
       keys: [limit, high],
       holds: (percent, ratio) => !(Number(percent) / 100 < Number(ratio) || Number(percent) >= 100),
-      demand: `the ${resource} limit must be at least the high watermark, and below 100 %`,
+      demand: `the ${resource} limit must be at least the high watermark and below 100%`,
       ...common,
     },
   ];
@@ -255,22 +255,24 @@ export const relations: readonly Relation[] = [
     keys: ["queryCoord.clusterLevelLoadResourceGroups", "queryCoord.clusterLevelLoadReplicaNumber"],
     holds: (groups, replicas) =>
       Number(replicas) <= 0 || [1, Number(replicas)].includes(groups.split(",").length),
-    demand: "there must be one resource group, or one for each replica",
-    why: "Milvus refuses to load collections with these defaults.",
+    demand: "there must be either one resource group, or one for each in-memory replica",
+    why: "Milvus will refuse to load collections that use these defaults.",
     source: "internal/querycoordv2/utils/meta.go",
   },
   {
     keys: ["msgChannel.chanNamePrefix.cluster"],
     holds: (prefix) => !`${prefix}-`.includes("-partition-"),
-    demand: 'channel names must not contain "-partition-"',
-    why: "Milvus panics at its start.",
+    demand: 'channel names can\'t contain "-partition-"',
+    why: "Milvus will crash at startup.",
     source: params,
   },
   {
     keys: ["common.ttMsgEnabled"],
     holds: (isEnabled) => !/^(?:false|f|0)$/i.test(isEnabled),
-    demand: "time ticks must be on, except in a target of Milvus-CDC",
-    why: "Up to 2.5, Milvus then refuses writes, and no collection loads. Later releases replicate without this key.",
+    demand: "time tick messages must be enabled, unless this cluster is a Milvus-CDC target",
+    why:
+      "Without them, Milvus 2.5 and earlier will reject writes and won't load any collection. Later versions " +
+      "don't need this key for replication.",
     isTolerated: true,
     source: "pkg/mq/msgstream/mq_msgstream.go; zilliztech/milvus-operator#129",
   },
@@ -278,8 +280,8 @@ export const relations: readonly Relation[] = [
     keys: ["kafka.saslUsername", "kafka.saslPassword"],
     when: [["mq.type", "kafka"]],
     holds: (user, password) => (user === "") === (password === ""),
-    demand: "Kafka's user and password must be set together",
-    why: "Milvus panics when it connects to Kafka.",
+    demand: "the Kafka user name and password must be set together",
+    why: "Milvus will crash when it connects to Kafka.",
     source: "pkg/mq/msgstream/mqwrapper/kafka/kafka_client.go @2.6.16",
   },
   {
@@ -287,16 +289,16 @@ export const relations: readonly Relation[] = [
     when: [["common.preCreatedTopic.enabled", "false"]],
     // Fewer channels with the default of 16 shards are a usual way to save topics.
     holds: (shards, channels) => Number(shards) <= 16 || ascending(shards, channels),
-    demand: "each shard needs a channel",
-    why: "Milvus refuses a collection with more shards than channels.",
+    demand: "there must be at least as many channels as shards",
+    why: "Milvus will refuse to create a collection that has more shards than there are channels.",
     isTolerated: true,
     source: "internal/rootcoord/create_collection_task.go",
   },
   {
     keys: ["queryNode.segcore.interimIndex.nprobe", "queryNode.segcore.interimIndex.nlist"],
     holds: ascending,
-    demand: "nprobe must not exceed nlist",
-    why: "Milvus uses nlist for both.",
+    demand: "nprobe can't be greater than nlist",
+    why: "Milvus will use the nlist value for both.",
     isTolerated: true,
     source: params,
   },
@@ -304,24 +306,24 @@ export const relations: readonly Relation[] = [
     keys: ["rocksmq.compressionTypes"],
     when: [["mq.type", "rocksmq"]],
     holds: (types) => types.split(",").every((type) => [0, 7].includes(Number(type))),
-    demand: "each level of RocksMQ must have the compression 0 or 7",
-    why: "Milvus fails at its start.",
+    demand: "the compression type for each RocksMQ level must be 0 or 7",
+    why: "Milvus will fail to start.",
     source: "pkg/mq/mqimpl/rocksmq/server/rocksmq_impl.go @2.6.16",
   },
   {
     keys: ["autoIndex.params.build"],
     // A group of keys in a configuration file is no JSON text.
     holds: (json) => !json.startsWith("{") || json.includes('"index_type"'),
-    demand: "the parameters of AUTOINDEX need an index_type",
-    why: "Milvus panics at its start.",
+    demand: "the AUTOINDEX parameters must include an index_type",
+    why: "Milvus will crash at startup.",
     source: "internal/util/indexparamcheck, CheckAutoIndexConfig",
   },
   ...rates.map(
     (rate): Relation => ({
       keys: [`${rate}.min`, `${rate}.max`],
       holds: (least, most) => Number(most) < 0 || ascending(least, most),
-      demand: "the lowest rate must not exceed the highest",
-      why: "Milvus ignores the lowest rate.",
+      demand: "the minimum rate can't be above the maximum rate",
+      why: "Milvus will ignore the minimum rate.",
       isTolerated: true,
       source: "pkg/util/paramtable/quota_param.go @2.6.16",
     }),
@@ -330,16 +332,16 @@ export const relations: readonly Relation[] = [
     ([name, key]): Relation => ({
       keys: [key, "trace.exporter"],
       holds: (address, exporter) => address === "" || exporter === name,
-      demand: `this address needs the exporter ${name}`,
-      why: "Milvus sends no traces there.",
+      demand: `this address is only used with the ${name} trace exporter`,
+      why: "Milvus won't send any traces to this address.",
       ...tracer,
     }),
   ),
   {
     keys: ["trace.exporter", "trace.sampleFraction"],
     holds: (exporter, fraction) => !["otlp", "jaeger"].includes(exporter) || Number(fraction) > 0,
-    demand: "an exporter needs a sample fraction above 0",
-    why: "Milvus starts no trace of its own.",
+    demand: "a trace exporter needs a sample fraction above 0",
+    why: "Milvus won't start any traces itself.",
     ...tracer,
   },
 ];

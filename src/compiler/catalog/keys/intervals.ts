@@ -44,7 +44,8 @@ const pauses = ["queryCoord.checkNodeInReplicaInterval", "queryCoord.checkResour
 
 /** Returns what happens if this key is 0 or less. Undefined for a key that is no such interval. */
 export function harmOfZeroInterval(key: string): string | undefined {
-  if (tickers.includes(key)) return "Milvus panics when it starts the timer for this interval.";
-  if (pauses.includes(key)) return "The coordinator repeats this check without a pause, or panics.";
+  if (tickers.includes(key)) return "Milvus will crash when it starts the timer for this interval.";
+  if (pauses.includes(key))
+    return "The coordinator will either repeat this check without pausing, or crash.";
   return undefined;
 }

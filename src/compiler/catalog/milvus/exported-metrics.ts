@@ -23,30 +23,35 @@ const collectors = "internal/util/metrics/milvus_registry.go";
 export const exportedMetrics = {
   // Memory
   process_resident_memory_bytes: {
-    means: "resident memory, with mapped files and without swap",
+    means: "resident memory, including mapped files but not swap",
     source: collectors,
   },
-  go_memstats_heap_inuse_bytes: { means: "Go's heap, also the part in swap", source: collectors },
+  go_memstats_heap_inuse_bytes: {
+    means: "the Go heap, including any part in swap",
+    source: collectors,
+  },
   milvus_jemalloc_active_bytes: {
-    means: "the heap of the C++ core, also the part in swap. Some columns are not on it",
+    means:
+      "the heap of the C++ core, including any part in swap. Some columns are stored outside it",
     from: "2.6.8",
     earlier: "resident memory alone counts",
     source: "internal/util/metrics/c_registry.go",
   },
   milvus_querynode_disk_used_size: {
-    means: "MiB below the local folder. Earlier releases delete a file once they have mapped it",
+    means:
+      "MiB used in the local data directory. Earlier versions delete a file once they've mapped it",
     from: "2.5.16",
     source: "internal/querynodev2/segments/disk_usage_fetcher.go, #43546",
   },
   internal_mmap_in_used_space_bytes: {
-    means: "bytes of mapped columns, without the indexes",
+    means: "bytes of memory-mapped columns, excluding indexes",
     from: "2.4.18",
     until: "2.5.16",
     earlier: "files that a client maps count as memory",
     source: "internal/core/src/monitor/prometheus_client.cpp, #38211",
   },
   milvus_querynode_entity_size: {
-    means: "bytes of all loaded rows. Later releases omit the vectors that an index holds",
+    means: "bytes of all loaded rows. Later versions leave out vectors that are stored in an index",
     from: "2.3.0",
     until: "2.4.0",
     source: "internal/core/src/segcore/SegmentSealedImpl.cpp",
@@ -54,7 +59,7 @@ export const exportedMetrics = {
 
   // Work that needs memory for a while
   milvus_datacoord_index_task_count: {
-    means: "index builds, by state. Later releases define it, but never set it",
+    means: "index builds, by state. Later versions define this metric but never set it",
     from: "2.3.0",
     until: "2.5.6",
     source: "internal/datacoord/index_meta.go, #40146",
@@ -65,7 +70,7 @@ export const exportedMetrics = {
     source: "internal/datacoord/index_meta.go, #40146",
   },
   milvus_datacoord_compaction_task_num: {
-    means: "compactions, by state. Only the sum over the nodes is right",
+    means: "compactions, by state. Only the sum across all nodes is accurate",
     from: "2.4.0",
     source: "internal/datacoord/compaction_inspector.go",
   },
@@ -77,11 +82,11 @@ export const exportedMetrics = {
 
   // Loaded collections
   milvus_querycoord_collection_num: {
-    means: "collections whose load has ended, even if their query nodes have gone since",
+    means: "collections that have finished loading, even if their query nodes have since stopped",
     source: "internal/querycoordv2/meta/collection_manager.go",
   },
   milvus_querynode_consume_tt_lag_ms: {
-    means: "exists for each collection of which this node leads a shard",
+    means: "exists for each collection in which this node leads a shard",
     source: "internal/querynodev2/pipeline/filter_node.go",
   },
   milvus_querycoord_release_req_count: {
@@ -93,11 +98,12 @@ export const exportedMetrics = {
     source: "internal/rootcoord/root_coord.go",
   },
   milvus_querynode_load_segment_latency_count: {
-    means: "segments that this node has loaded. A failed load does not count",
+    means: "segments that this node has loaded, excluding failed loads",
     source: "internal/querynodev2/segments/segment_loader.go",
   },
   milvus_querycoord_task_num: {
-    means: "open loads and moves. From 2.5 on, it can keep its value after the last task",
+    means:
+      "pending segment loads and moves. In 2.5 and later, it can keep its value after the last task",
     until: "2.5.0",
     source: "internal/querycoordv2/task/scheduler.go",
   },
@@ -107,7 +113,9 @@ export const exportedMetrics = {
     source: "internal/querycoordv2/task/scheduler.go",
   },
   milvus_querycoord_current_target_checkpoint_unix_seconds: {
-    means: "the newest list of segments that all copies hold, or from 2.6.8 on any one copy",
+    means:
+      "the newest list of segments that all in-memory replicas have loaded (in 2.6.8 and later, that any " +
+      "replica has)",
     from: "2.4.0",
     source: "internal/querycoordv2/observers/target_observer.go, #46291",
   },
@@ -116,23 +124,24 @@ export const exportedMetrics = {
     source: "internal/querycoordv2/session/node_manager.go",
   },
   milvus_querynode_entity_num: {
-    means: "loaded rows, once for each copy",
+    means: "loaded rows, counted once for each in-memory replica",
     source: "internal/querynodev2/metrics_info.go",
   },
 
   // Writes
   milvus_datacoord_channel_checkpoint_unix_seconds: {
-    means: "the time up to which the writes of a shard are in the object store",
+    means: "the time up to which a shard's writes have been flushed to the object store",
     from: "2.3.4",
-    earlier: "MilvusCheckpointOld never fires, and the doctor does not judge the flush",
+    earlier: "MilvusCheckpointOld never fires, and `milvusc doctor` doesn't check flush lag",
     source: "internal/datacoord/meta.go, #29337",
   },
   milvus_rootcoord_quota_states: {
-    means: "why Milvus denies requests. Up to 2.3, the other states are listed with 0",
+    means:
+      "why Milvus is rejecting requests. In 2.3 and earlier, the other states are listed with the value 0",
     source: "internal/rootcoord/quota_center.go",
   },
   milvus_rootcoord_collection_num: {
-    means: "collections, from 2.4 on for each database",
+    means: "the number of collections (per database in 2.4 and later)",
     source: "internal/rootcoord/meta_table.go",
   },
   milvus_wal_info: {
@@ -146,7 +155,7 @@ export const exportedMetrics = {
     source: "internal/streamingcoord/server/balancer/channel/metrics.go",
   },
   milvus_wal_last_confirmed_time_tick: {
-    means: "the time, in seconds, up to which the queue has confirmed the writes of a channel",
+    means: "the time, in seconds, up to which the message queue has confirmed a channel's writes",
     from: "2.6.0",
     source: "internal/streamingnode/server/wal/metricsutil/timetick.go",
   },
@@ -156,7 +165,7 @@ export const exportedMetrics = {
     source: "internal/streamingnode/server/flusher/flusherimpl/metrics.go",
   },
   milvus_cdc_last_replicated_time_tick: {
-    means: "the time, in seconds, up to which the standby has a channel",
+    means: "the time, in seconds, up to which a channel has been replicated to the standby",
     from: "2.6.8",
     source: "internal/cdc/replication/replicatestream/metrics.go, #46122",
   },
@@ -168,28 +177,32 @@ export const exportedMetrics = {
 
   // Requests
   milvus_proxy_req_count: {
-    means: "requests, by outcome. From 2.6.1 on, one that meets a rate limit is no failure",
+    means:
+      "requests, by outcome. In 2.6.1 and later, a rate-limited request doesn't count as a failure",
     source: "internal/distributed/proxy/request_interceptor.go, #43967",
   },
   milvus_proxy_sq_latency_bucket: {
-    means: "milliseconds of searches and queries",
+    means: "search and query latency, in milliseconds",
     source: "internal/proxy/impl.go",
   },
   milvus_proxy_mutation_latency_bucket: {
-    means: "milliseconds of writes",
+    means: "write latency, in milliseconds",
     source: "internal/proxy/impl.go",
   },
   milvus_proxy_mutation_send_latency_bucket: {
-    means: "milliseconds that the queue takes for a write. Later releases never set it",
+    means: "the message queue's write latency, in milliseconds. Later versions never set it",
     until: "2.6.0",
     source: "internal/proxy/task_insert.go, #43651",
   },
 
   // The process
   process_start_time_seconds: { means: "when the process started", source: collectors },
-  process_cpu_seconds_total: { means: "its CPU time since then", source: collectors },
+  process_cpu_seconds_total: {
+    means: "the CPU time that the process has used since it started",
+    source: collectors,
+  },
   milvus_build_info: {
-    means: "the release, as a label",
+    means: "the Milvus version, as a label",
     from: "2.3.8",
     source: "cmd/milvus/run.go",
   },

@@ -4,7 +4,7 @@ import { isAtLeast, lineName } from "../version.ts";
 /** milvus-io/web-content, release_notes.md, read up to 2.3.22, 2.4.24, 2.5.27, 2.6.22 and 3.0.0. */
 const formatChanges: Readonly<Record<string, string>> = {
   // milvus-io/milvus#41041
-  "2.5.10": "changed the format of indexes",
+  "2.5.10": "changed the index format",
   // milvus-io/milvus#47011
   "2.6.9": "added a compaction that upgrades the storage format",
 };

@@ -10,18 +10,18 @@ export const roles: readonly Role[] = [
   { name: "standalone", summary: "all roles in one process", kind: "standalone" },
   {
     name: "rootcoord",
-    summary: "manages collections, users and timestamps (up to 2.5)",
+    summary: "manages collections, users and timestamps (2.5 and earlier)",
     kind: "coordinator",
   },
   {
     name: "datacoord",
-    summary: "manages segments, flushing and compaction (up to 2.5)",
+    summary: "manages segments, flushing and compaction (2.5 and earlier)",
     kind: "coordinator",
     port: 13333,
   },
   {
     name: "querycoord",
-    summary: "assigns segments to query nodes (up to 2.5)",
+    summary: "assigns segments to query nodes (2.5 and earlier)",
     kind: "coordinator",
     port: 19531,
   },
@@ -35,7 +35,7 @@ export const roles: readonly Role[] = [
   { name: "proxy", summary: "accepts client connections", kind: "access", port: 19529 },
   {
     name: "streamingnode",
-    summary: "writes the log and searches newly inserted data (from 2.6)",
+    summary: "writes the write-ahead log and searches newly inserted data (2.6 and later)",
     kind: "worker",
     port: 22222,
   },
@@ -47,12 +47,16 @@ export const roles: readonly Role[] = [
   },
   {
     name: "datanode",
-    summary: "writes segments, and builds indexes from 2.6",
+    summary: "writes segments; also builds indexes in 2.6 and later",
     kind: "worker",
     port: 21124,
   },
-  { name: "indexnode", summary: "builds indexes (up to 2.5)", kind: "worker", port: 21121 },
-  { name: "cdc", summary: "copies the log to a standby (from 2.6)", kind: "worker" },
+  { name: "indexnode", summary: "builds indexes (2.5 and earlier)", kind: "worker", port: 21121 },
+  {
+    name: "cdc",
+    summary: "replicates writes to a standby cluster (2.6 and later)",
+    kind: "worker",
+  },
 ];
 
 /**

@@ -33,36 +33,37 @@ export interface Durability {
   readonly source: string;
 }
 
-const whenKernelWrites = "when the kernel writes it, up to 30 seconds later";
-const recentRows = "the rows of the last 30 seconds";
-const recentFiles = "the files of the last 30 seconds, and block their collections";
+const whenKernelWrites = "when the kernel flushes it, up to 30 seconds later";
+const recentRows = "the rows written in the last 30 seconds";
+const recentFiles =
+  "the files written in the last 30 seconds, which makes their collections unusable";
 
 const etcd: Durability = {
-  onDisk: "before it answers",
+  onDisk: "before it acknowledges the write",
   source: "etcd-io/etcd server/wal/wal.go",
 };
 
 /** Its image has no `chattr`, and on XFS no attribute syncs a renaming. */
 const minio: Durability = {
-  onDisk: "up to 30 seconds later: it syncs the file, but not its name",
-  loss: "the last object, and leave its collection unusable",
+  onDisk: "up to 30 seconds later, because it syncs the file but not its directory entry",
+  loss: "the most recently written object, which makes its collection unusable",
   switches: [{ names: ["MINIO_FS_OSYNC"], value: "on", harmless: /^on$/, neededBy: "all" }],
   hasSyncSetting: true,
   caveat:
-    "Each upload then syncs all disks of the host, which is slow if other programs write much there.",
+    "Every upload will then sync all of the host's disks, which is slow if other processes write a lot to them.",
   mountOption: "dirsync",
   source: "minio/minio cmd/xl-storage.go, RenameData @RELEASE.2024-12-18",
 };
 
 const cloudStore: Durability = {
-  onDisk: "as its provider promises",
+  onDisk: "as guaranteed by its provider",
   source: "not checked",
 };
 
 const insideMilvus = {
   onDisk: whenKernelWrites,
   hasSyncSetting: true,
-  caveat: "Writes then take longer.",
+  caveat: "This makes writes slower.",
   mountOption: "sync",
 } as const satisfies Partial<Durability>;
 
@@ -74,7 +75,7 @@ function pulsarSwitch(key: string, value: string, neededBy: SyncSwitch["neededBy
 export const durabilities: Readonly<Record<string, Durability>> = {
   etcd: {
     ...etcd,
-    loss: "the metadata of the last 30 seconds",
+    loss: "the metadata written in the last 30 seconds",
     switches: [
       {
         names: ["ETCD_UNSAFE_NO_FSYNC"],
@@ -106,7 +107,8 @@ export const durabilities: Readonly<Record<string, Durability>> = {
       { names: ["RUSTFS_DRIVE_SYNC_ENABLE"], value: "true", harmless: /^true$/i, neededBy: "none" },
     ],
     hasSyncSetting: true,
-    caveat: "A bucket that exists keeps its mode until you change it through RustFS' admin API.",
+    caveat:
+      "An existing bucket keeps its durability mode until you change it through the RustFS admin API.",
     source: "rustfs/rustfs docs/operations/durability-modes.md at 20d1266496ba",
   },
   seaweedfs: {
@@ -142,8 +144,9 @@ export const durabilities: Readonly<Record<string, Durability>> = {
     source: "the default `sync_interval` of NATS JetStream is two minutes",
   },
   pulsar: {
-    onDisk: "before a bookie answers, but in a single process only after the answer",
-    loss: "the last rows",
+    onDisk:
+      "before a bookie acknowledges it, or only afterwards if Pulsar runs as a single process",
+    loss: "the most recently written rows",
     switches: [
       pulsarSwitch("journalSyncData", "true", "standalone"),
       pulsarSwitch("journalWriteData", "true", "none"),
@@ -167,7 +170,7 @@ export const durabilities: Readonly<Record<string, Durability>> = {
     source: "Kafka's broker setting log.flush.interval.messages",
   },
   woodpecker: {
-    onDisk: "when the object store has it on disk",
+    onDisk: "once the object store has written it to disk",
     source: "zilliztech/woodpecker server/storage @2823159",
   },
 };

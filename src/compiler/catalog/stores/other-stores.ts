@@ -22,7 +22,7 @@ const otherStores: readonly OtherStore[] = [
     address: "HOST:3900",
     region: garageRegion,
     caveat:
-      "Garage ignores conditional writes, so Woodpecker needs Milvus 2.6.8 or newer and " +
+      "Garage ignores conditional writes, so to use it with Woodpecker, you need Milvus 2.6.8 or later and " +
       `\`config { ${conditionWriteKey} disable }\`.`,
   },
   { names: ["ceph", "rgw", "radosgw", "ceph-rgw", "rook", "rook-ceph"], address: "HOST:7480" },
@@ -53,5 +53,5 @@ export function helpForOtherStore(name: string): string | undefined {
   const store = otherStores.find(({ names }) => names.includes(name.toLowerCase()));
   if (store === undefined) return undefined;
   const caveat = store.caveat === undefined ? "" : ` ${store.caveat}`;
-  return `Write ${externalLine(store)}.${caveat} See \`milvusc explain object-stores\`.`;
+  return `Use ${externalLine(store)}.${caveat} See \`milvusc explain object-stores\`.`;
 }

@@ -120,7 +120,7 @@ export function describeLongStop(product: string): string {
   const age =
     product === "kafka" ? "KAFKA_LOG_RETENTION_MS" : "PULSAR_PREFIX_defaultRetentionTimeInMinutes";
   return (
-    `If the cluster was stopped without a flush over a week ago, write \`variables { ${age} "-1" }\` ` +
-    `in the block of \`storage ${product}\` before you start it. Remove that after a flush.`
+    `If the cluster was stopped more than a week ago without a flush, add \`variables { ${age} "-1" }\` to the ` +
+    `\`storage ${product}\` block before you start it. Remove that setting again after a flush.`
   );
 }

@@ -40,9 +40,9 @@ export function seaweedReleaseOf(image: string): string | undefined {
 
 /** The worst comes first. */
 const seaweedLosses = [
-  { fixedIn: "4.24", loss: "can delete its data files after one I/O error" },
-  { fixedIn: "4.34", loss: "can lose objects if it is killed while it frees disk space" },
-  { fixedIn: "4.43", loss: "can lose an object that is written while it removes empty folders" },
+  { fixedIn: "4.24", loss: "can delete its data files after a single I/O error" },
+  { fixedIn: "4.34", loss: "can lose objects if it's killed while freeing disk space" },
+  { fixedIn: "4.43", loss: "can lose an object that's written while it removes empty directories" },
 ] as const;
 
 /** How the SeaweedFS of an image loses data, as the rest of a sentence. Undefined if no way is known. */
@@ -71,17 +71,17 @@ export interface EtcdBug {
 const etcdBugs: readonly EtcdBug[] = [
   {
     fixedIn: ["3.5.23", "3.6.5"],
-    effect: "can corrupt a member that is defragmented while it catches up with the others",
+    effect: "can corrupt a member that's defragmented while it's catching up with the others",
     losesData: true,
   },
   {
     fixedIn: ["3.5.28", "3.6.9"],
-    effect: "can answer with outdated values after a member has paused, or the leader has changed",
+    effect: "can return stale values after a member pauses or the leader changes",
     losesData: false,
   },
   {
     fixedIn: ["3.5.35", "3.6.15", "3.7.2"],
-    effect: "can lose a member if the power fails while that member catches up with the others",
+    effect: "can lose a member if the power fails while that member is catching up with the others",
     losesData: false,
   },
 ];
@@ -127,8 +127,8 @@ const risks: readonly ((releases: Releases) => ReleaseRisk | undefined)[] = [
     // Patch releases keep the format, so only the first two numbers count.
     if (isReleaseAtLeast(next, seriesOf(old).join("."))) return undefined;
     return {
-      why: "An older release may refuse what the newer one has written.",
-      help: "Keep the image.",
+      why: "An older version may refuse to read data that the newer one wrote.",
+      help: "Keep the current image.",
     };
   },
   function minioFileSystem({ product, members, old, next }) {
@@ -136,24 +136,26 @@ const risks: readonly ((releases: Releases) => ReleaseRisk | undefined)[] = [
     if (isReleaseAtLeast(old, minioWithoutFiles)) return undefined;
     if (!isReleaseAtLeast(next, minioWithoutFiles)) return undefined;
     return {
-      why: `MinIO since ${minioWithoutFiles} refuses disks in its old file system format.`,
-      help: "Start the new release on an empty disk, and copy the bucket with `mc mirror`.",
+      why: `MinIO ${minioWithoutFiles} and later refuses disks that use its old file system format.`,
+      help: "Start the new version on an empty disk, and copy the bucket to it with `mc mirror`.",
     };
   },
   function seaweedOffsets({ product, old, next }) {
     if (product !== "seaweedfs" || old.includes("large_disk") === next.includes("large_disk"))
       return undefined;
     return {
-      why: "The `large_disk` images of SeaweedFS have another index format than the others.",
-      help: "Keep the variant of the image.",
+      why: "SeaweedFS's `large_disk` images use a different index format than its other images.",
+      help: "Keep using the same variant of the image.",
     };
   },
   function etcdMinor({ product, old, next }) {
     const [[major, minor = 0], [nextMajor, nextMinor = 0]] = [seriesOf(old), seriesOf(next)];
     if (product !== "etcd" || nextMajor !== major || nextMinor <= minor + 1) return undefined;
     return {
-      why: "etcd must run each minor release in turn, and does not support a step that skips one.",
-      help: `Run the newest patch of etcd ${major}.${minor} first, and then that of ${major}.${minor + 1}.`,
+      why: "etcd must be upgraded one minor version at a time, and doesn't support skipping one.",
+      help:
+        `Run the latest patch release of etcd ${major}.${minor} first, and then the latest of ` +
+        `${major}.${minor + 1}.`,
     };
   },
   function kafkaWithoutZookeeper({ product, old, next }) {
@@ -161,8 +163,8 @@ const risks: readonly ((releases: Releases) => ReleaseRisk | undefined)[] = [
     if (product !== "kafka" || seriesOf(next)[0] !== 4) return undefined;
     if (isReleaseAtLeast(old, "3.3")) return undefined;
     return {
-      why: "Kafka 4 reads only the metadata of Kafka 3.3 or newer, and cannot use ZooKeeper.",
-      help: "Run Kafka 3.9 first, and move its metadata to KRaft.",
+      why: "Kafka 4 can only read metadata from Kafka 3.3 or later, and can't use ZooKeeper.",
+      help: "Upgrade to Kafka 3.9 first, and migrate its metadata to KRaft.",
     };
   },
 ];

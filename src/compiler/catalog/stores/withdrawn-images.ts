@@ -82,14 +82,14 @@ export function adviseSuccessor(
 ): string {
   if (successor === undefined)
     return (
-      "On a host that still has the image, push it to a registry of your own. " +
-      "For a cluster without data, choose another store: see `milvusc explain object-stores`."
+      "Push the image to your own registry from a host that still has it. If the cluster has no data yet, you " +
+      "can choose a different object store instead (see `milvusc explain object-stores`)."
     );
-  if (isClientImage(image)) return `Change to ${successor}, and try your scripts with it.`;
+  if (isClientImage(image)) return `Switch to ${successor}, and test your scripts with it.`;
 
   return isSameRelease(image, successor)
-    ? `Change to ${successor}, a public copy of the same release.`
-    : `Copy the image into a registry of your own, or make a backup and change to ${successor}.`;
+    ? `Switch to ${successor}, which is a public copy of the same release.`
+    : `Copy the image to your own registry, or make a backup and switch to ${successor}.`;
 }
 
 export function hasOldFormat(minioRelease: string): boolean {
@@ -102,9 +102,9 @@ export function describeDataRisk(
   successor: string,
   possibleTags?: readonly string[],
 ): string {
-  const old = hasRelease(image) ? releaseOf(image) : "the release that you ran";
+  const old = hasRelease(image) ? releaseOf(image) : "your current release";
   const writer = successor === siloImage ? "Silo, a fork of MinIO," : "the newer release";
-  const backup = `Make a backup first: ${old} may not read what ${writer} writes.`;
+  const backup = `Make a backup first: ${old} may not be able to read what ${writer} writes.`;
 
   const mayHaveOldFormat =
     originOf(image) === "minio" && !hasRelease(image) && (possibleTags?.some(hasOldFormat) ?? true);
