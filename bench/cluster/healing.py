@@ -52,8 +52,8 @@ def ask_doctor(doctor: Doctor) -> dict:
     report = doctor.report()
     return {
         "seconds": round(time.monotonic() - start),
-        "seen": [line for finding in report["diagnostics"] for line in finding.get("seen", []) if " lacks " in line],
-        "not seen": [gap["why"] for gap in report["notLookedAt"] if "all objects" in gap["what"]],
+        "seen": [line for finding in report["diagnostics"] for line in finding.get("seen", []) if "missing its share" in line],
+        "not seen": [gap["why"] for gap in report["notLookedAt"] if gap["code"] == "object-parts"],
     }
 
 

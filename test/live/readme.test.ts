@@ -8,7 +8,7 @@ const { version } = cluster;
 
 async function applyAndSearch(options = "") {
   const output = await cluster.apply(options);
-  expect(output).toMatch(/^Milvus (?:is ready|runs, but)/m);
+  expect(output).toMatch(/^Milvus (?:is ready|is running, but)/m);
 
   const [, reading] = /To see the password, run:\n(.*)/.exec(output) ?? [];
   if (reading) cluster.login = ["--password", (await cluster.shell(reading)).trim()];

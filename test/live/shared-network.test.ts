@@ -35,7 +35,7 @@ test("the doctor's steps bring the data back, and Milvus then needs only its own
   expect((await cluster.attempt(up)).isGood).toBe(false);
 
   const { text } = await cluster.attempt("cd milvus; milvusc doctor");
-  expect(text).toContain("error[shadowed-store]: Milvus lacks data");
+  expect(text).toContain("error[shadowed-store]: Milvus is missing data");
   await cluster.shell(/^ *\(set -e$.*?^ *\)$/ms.exec(text.replace(/^ *\$ /gm, ""))[0]);
 
   await cluster.shell(`docker compose -f application.yaml up -d; ${up}`);

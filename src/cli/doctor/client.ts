@@ -19,10 +19,10 @@ export function tokenOf(call: Call): string | undefined {
   if (name === undefined) return undefined;
   const token = call.host.variable(name);
   const help =
-    "Put USER:PASSWORD into a variable, export it, and give its name: `--token-env MILVUS_TOKEN`.";
-  if (!token) throw new UsageError("the variable that --token-env names is not set", help);
+    "Export an environment variable that contains USER:PASSWORD, and pass its name, as in `--token-env MILVUS_TOKEN`.";
+  if (!token) throw new UsageError("the environment variable given to --token-env isn't set", help);
   if (/\p{Cc}/u.test(token))
-    throw new UsageError("the token has a line break or another control character", help);
+    throw new UsageError("the token contains a line break or another control character", help);
   return token;
 }
 
@@ -35,15 +35,15 @@ export async function writeIfSafe(
   const untried = { steps: [], dropped: [] };
   const obstacle = obstacleToWrite(await analyse({ ...seen, write: untried }));
   if (obstacle === undefined && client !== undefined) return await tryWrite(client, session);
-  return { ...untried, obstacle: obstacle ?? "Milvus has answered no request" };
+  return { ...untried, obstacle: obstacle ?? "Milvus didn't answer any request" };
 }
 
 function requireOneMilvus(seen: Observations, view: View | undefined): void {
   const releases = seen.objects?.releases ?? [];
   if (releases.length > 1)
     throw new UsageError(
-      `--write needs one deployment, and the namespace has ${listed(releases)}`,
-      "Name one with --release.",
+      `--write tests one deployment at a time, but the namespace has several: ${listed(releases)}`,
+      "Choose one with `--release NAME`.",
     );
   const standalones = (seen.containers ?? []).filter((container) => {
     const { role, component } = identityOf(container);
@@ -53,8 +53,8 @@ function requireOneMilvus(seen: Observations, view: View | undefined): void {
   const isInFiles = seen.objects === undefined && (view?.clusters ?? 1) > 1;
   if (services.size > 1 || isInFiles)
     throw new UsageError(
-      `--write needs one deployment, and ${seen.place} has several of Milvus`,
-      "Run the doctor without --write.",
+      `--write tests one deployment at a time, but "${seen.place}" has several Milvus deployments`,
+      "Run `milvusc doctor` without `--write`.",
     );
 }
 

@@ -47,8 +47,8 @@ export async function findDeployments(
   // Without files, the doctor would look at whatever runs in this folder.
   if (cluster !== undefined && deployments.length === 0)
     throw new UsageError(
-      `found no deployment of cluster "${cluster}"`,
-      "Name its program or its output folder.",
+      `couldn't find a deployment of cluster "${cluster}"`,
+      "Pass the path of its cluster file or its output directory.",
     );
   return deployments;
 }
@@ -64,7 +64,9 @@ async function ofOperands(call: Call, operands: readonly string[]): Promise<read
   const cluster = call.value("cluster");
   if (host.kindFollowingLinks(first) === "directory") {
     if (operands.length > 1)
-      throw new UsageError("doctor looks at one folder, or at the files of one deployment");
+      throw new UsageError(
+        "`milvusc doctor` accepts either one directory or the files of one deployment",
+      );
     const chosen = await choosePrograms(host, { folder: first, cluster, isLive: true });
     if (cluster !== undefined && chosen.programs.length > 0)
       return await ofPrograms(call, chosen.programs);
@@ -84,7 +86,7 @@ async function ofOperands(call: Call, operands: readonly string[]): Promise<read
     const deployment = await readDeployment(call, sources);
     if (deployment === undefined)
       throw new UsageError(
-        `${first} is not a Compose file, a manifest, Helm values or a Milvus resource`,
+        `${first} isn't a Compose file, a Kubernetes manifest, a Helm values file or a Milvus resource`,
       );
     return [deployment];
   }
@@ -322,6 +324,6 @@ export function ambiguity(all: readonly Deployment[]): UsageError {
   );
   return new UsageError(
     `found several deployments: ${listed(names)}`,
-    "Name one file or folder, or use --cluster, --project or --namespace.",
+    "Pass one file or directory, or choose a deployment with `--cluster`, `--project` or `--namespace`.",
   );
 }

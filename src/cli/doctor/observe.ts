@@ -103,7 +103,7 @@ async function collect(call: Call, machine: Machine, listener: Listener): Promis
   const isClusterNamed = call.has("namespace") || call.has("release");
   if (isEngineNamed && isClusterNamed)
     throw new UsageError(
-      "--engine and --project are for Docker and Podman, --namespace and --release for Kubernetes",
+      "can't combine --engine or --project (for Docker and Podman) with --namespace or --release (for Kubernetes)",
     );
   const isKubernetes =
     isClusterNamed ||
@@ -389,11 +389,12 @@ function nothingIn(call: Call, candidates: readonly Candidate[]): UsageError {
     ),
   ];
   const named = call.value("project");
+  const hint =
+    places.length > 0 ? ` You can also use \`--project\`: Milvus is in ${listed(places)}.` : "";
   return new UsageError(
     named === undefined
-      ? `found no deployment of Milvus in ${call.operands[0] ?? "this folder"}`
-      : `found no project or container named ${named}`,
-    "Name its file or folder, or use --namespace for " +
-      `Kubernetes.${places.length > 0 ? ` Or use --project: Milvus is in ${listed(places)}.` : ""}`,
+      ? `couldn't find a Milvus deployment in ${call.operands[0] ?? "this directory"}`
+      : `couldn't find a Compose project or container named "${named}"`,
+    `Pass the deployment's file or directory, or use \`--namespace\` for Kubernetes.${hint}`,
   );
 }

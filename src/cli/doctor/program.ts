@@ -79,7 +79,7 @@ export async function describeLeftOut(call: Call, files: Files | undefined): Pro
     "--cluster",
     others.length === 1 ? others[0] : "NAME",
   ];
-  return `The doctor did not look at ${listed(others)}. Run \`${command.join(" ")}\`.\n`;
+  return `Other clusters weren't checked: ${listed(others)}. To check one, run \`${command.join(" ")}\`.\n`;
 }
 
 /** A cluster needs the doctor also if its program cannot be read. */

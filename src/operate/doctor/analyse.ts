@@ -155,11 +155,11 @@ export function obstacleToWrite(diagnosis: Diagnosis): string | undefined {
       ? !harmlessToData.includes(code)
       : ["missing-data", "unfinished-procedure"].includes(code),
   );
-  if (finding) return `of the finding ${finding.code}`;
+  if (finding) return `of the ${finding.code} finding`;
   if (status === "starting") return "the cluster is still starting";
   const request = checks.find(({ name }) => name === "request");
-  if (request === undefined) return "no Milvus runs";
-  return request.outcome === "passed" ? undefined : "Milvus has not listed its collections";
+  if (request === undefined) return "Milvus isn't running";
+  return request.outcome === "passed" ? undefined : "Milvus couldn't list its collections";
 }
 
 /** Returns whether the containers are gone and the data is not, as after `milvusc stop` or `docker compose down`. */
@@ -204,9 +204,9 @@ export function subjectOf({
   const file = files?.builtFrom ?? files?.main[0]?.name;
   const more = (files?.main.length ?? 0) > 1 ? ", …" : "";
   const what = [
-    place && `${tool === "kubectl" ? "namespace" : "project"} ${place}`,
+    place && `${tool === "kubectl" ? "namespace" : "project"} "${place}"`,
     file && `(${file}${more})`,
   ];
-  const where = `${toolNames[tool]}${version ? ` ${version}` : ""}${context ? `, context ${context}` : ""}`;
+  const where = `${toolNames[tool]}${version ? ` ${version}` : ""}${context ? `, context "${context}"` : ""}`;
   return place ? `${what.filter(Boolean).join(" ")} on ${where}` : where;
 }

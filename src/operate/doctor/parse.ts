@@ -10,15 +10,17 @@ export function parseObservations(saved: string): Observations | string {
   try {
     value = JSON.parse(saved);
   } catch {
-    return "it is not JSON";
+    return "it isn't valid JSON";
   }
   const version = value?.observationsVersion;
-  if (typeof version !== "number") return "it was not written by `milvusc doctor --save`";
-  if (version > 2) return `it has format ${version}, which needs a newer milvusc`;
+  if (typeof version !== "number") return "it wasn't written by `milvusc doctor --save`";
+  if (version > 2)
+    return `it uses format version ${version}, which needs a newer version of milvusc`;
   const { data, error } = z.safeParse(
     z.discriminatedUnion("observationsVersion", [Observations, Format1]),
     value,
   );
-  if (data === undefined) return `${error.issues[0]?.path.join(".")} is missing or invalid`;
+  if (data === undefined)
+    return `the field ${error.issues[0]?.path.join(".")} is missing or invalid`;
   return data.observationsVersion === 1 ? migrateFormat1(data) : data;
 }

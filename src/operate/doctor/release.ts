@@ -157,12 +157,13 @@ function isSecretAt(path: KeyPath, value: unknown): boolean {
 /** A part of a password would not be recognized, so a long value is left out whole. */
 function shortText(value: unknown): string {
   const text = typeof value === "string" && /^\S+$/.test(value) ? value : flowText(value);
-  return text.length > 100 ? "a long text" : text;
+  return text.length > 100 ? "a long value (not shown)" : text;
 }
 
 export function describeDifference({ path, installed, written }: ValueDifference): string {
   const key =
     isWithin(path, userFilePath) && path.length > 2 ? `${path.at(-1)} in user.yaml` : keyText(path);
-  if (installed === written) return `${key} differs`;
-  return `${key} is ${installed ?? "not set"} in the release, and ${written ?? "not set"} in the files`;
+  if (installed === written)
+    return `${key} has a different value in the release than in your files`;
+  return `${key} is ${installed ?? "not set"} in the release, but ${written ?? "not set"} in your files`;
 }

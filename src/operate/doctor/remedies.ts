@@ -166,13 +166,13 @@ export function restart(system: System, all: readonly Container[]): readonly Rem
 export function edit(system: System, inProgram: string, inFile: string): string {
   const step = applyProgram(system);
   if (step === undefined) return editAndBuild(system, inProgram, inFile);
-  return `${inProgram} in ${findProgram(system)}, and run \`${step.command}\``;
+  return `${inProgram} in ${findProgram(system)}, then run \`${step.command}\``;
 }
 
 /** Returns the edit for a remedy whose own commands must follow it, so that `milvusc apply` would come too early. */
 export function editAndBuild(system: System, inProgram: string, inFile: string): string {
   const program = findProgram(system);
-  return program === undefined ? inFile : `${inProgram} in ${program}, and build again`;
+  return program === undefined ? inFile : `${inProgram} in ${program}, then rebuild`;
 }
 
 /** Returns the words for `edit` that give a container's component this setting. The program may have it already. */
@@ -181,7 +181,7 @@ export function writeSetting(system: System, member: Member, setting: string): s
     (inner, head) => `${head} { ${inner} }`,
     setting,
   );
-  return `write \`${statement}\` to replace any earlier value`;
+  return `set \`${statement}\` (replacing any existing value)`;
 }
 
 /** Returns `storage etcd(3)`. Without that number, a child cluster would get one member. */

@@ -20,7 +20,7 @@ const tones: Readonly<Record<Diagnosis["containers"][number]["condition"], Tone>
 };
 
 export function headline(subject: string, style: PrettyStyle): string {
-  return `Looking at ${printable(subject, style.ascii)}\n`;
+  return `Inspecting ${printable(subject, style.ascii)}\n`;
 }
 
 /** Everything after the headline. A `caveat` takes the place of "No problems found". */
@@ -51,7 +51,7 @@ export function renderReport(diagnosis: Diagnosis, style: PrettyStyle, caveat?: 
         ? `${renderLine(finding, style)}\n`
         : renderDiagnostic(finding, style),
     ),
-    gaps.length === 0 ? "" : `Not looked at:\n${gaps.join("")}`,
+    gaps.length === 0 ? "" : `Skipped checks:\n${gaps.join("")}`,
     `${writeHint(diagnosis)}${paint(style, "strong", plain(describeVerdict(diagnosis, caveat)))}\n`,
   ];
   return parts.map((part) => part && `\n${part}`).join("");
@@ -61,7 +61,7 @@ function describeRoom(name: string, { room }: Diagnosis): string {
   const { memory, disk } = room?.find((node) => node.name === name) ?? {};
   const parts = [
     memory && `memory ${describeFill({ used: memory.used, size: memory.limit ?? memory.host })}`,
-    memory?.swap && `with ${formatAmount(memory.swap)} in swap`,
+    memory?.swap && `including ${formatAmount(memory.swap)} in swap`,
     disk && `disk ${describeFill(disk)}`,
   ].filter(Boolean);
   return parts.length === 0 ? "" : `: ${parts.join(", ")}`;
@@ -74,7 +74,7 @@ function isBrief({ code }: Diagnostic, { environment = "production" }: Diagnosis
 
 function renderLine({ severity, code, message }: Diagnostic, style: PrettyStyle): string {
   const label = paint(style, severity, `${severity}[${code}]`);
-  return `${label}: ${printable(message, style.ascii)}. See \`milvusc explain ${code}\`.`;
+  return `${label}: ${printable(message, style.ascii)}. For details, run \`milvusc explain ${code}\`.`;
 }
 
 const mostGaps = 3;
@@ -82,7 +82,7 @@ const mostGaps = 3;
 /** One slow tool can leave dozens of questions open, and a list of them would bury that cause. */
 function describeGaps(why: string, subjects: readonly string[]): string {
   if (subjects.length <= mostGaps) return `${listed(subjects)}: ${why}`;
-  return `${why}: ${subjects.length} checks were not made, such as ${subjects[0]}`;
+  return `${subjects.length} checks, including ${subjects[0]}: ${why}`;
 }
 
 /** Whoever has changed a Secret expects a new password, and must learn at once how to set it. */
@@ -107,10 +107,10 @@ export function renderSummary(diagnosis: Diagnosis, style: PrettyStyle): string 
       isAboutCluster(finding) ? renderLine(finding, style) : renderDiagnostic(finding, style),
       ...(finding.help && passwordCodes.includes(finding.code) ? [`  ${plain(finding.help)}`] : []),
     ]),
-    ...(unknown ? [`unknown: ${plain(unknown.text)}`] : []),
-    ...unseenLoads.map(({ what }) => `not looked at: ${what}`),
+    ...(unknown ? [`Not confirmed: ${plain(unknown.text)}`] : []),
+    ...unseenLoads.map(({ what }) => `Not checked: ${what}`),
     ...(diagnosis.access ?? []),
-    `${where}\`milvusc doctor\` reads all logs, and shows each check.`,
+    `${where}Run \`milvusc doctor\` to see every check and scan all the logs.`,
     paint(style, "strong", plain(describeVerdict(diagnosis))),
   ];
   return `\n${lines.join("\n")}\n`;
@@ -143,12 +143,12 @@ function applicationsText({ applications = [] }: Diagnosis, style: PrettyStyle):
     const [mark, tone] = outcome === "passed" ? (["likely", "fix"] as const) : marks[outcome];
     return `  ${paint(style, tone, mark.padEnd(8))}  ${printable(text, style.ascii)}\n`;
   });
-  return rows.length === 0 ? "" : `Can the applications use Milvus?\n${rows.join("")}`;
+  return rows.length === 0 ? "" : `Can your applications use Milvus?\n${rows.join("")}`;
 }
 
 function writeHint({ checks }: Diagnosis): string {
   if (checks.length === 0 || checks.some(({ name }) => name === "write")) return "";
-  return "No write was tried. `milvusc doctor --write` tries one, in a scratch collection.\n";
+  return "Writes weren't tested. To test them in a temporary collection, run `milvusc doctor --write`.\n";
 }
 
 /** The JSON of `check` with further keys, and with causes first where `check` sorts by line. */

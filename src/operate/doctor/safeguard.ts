@@ -11,7 +11,7 @@ import { copyFolderOf } from "./evidence/copies.ts";
 import { isDataMissing, isStartUnguarded, uncomparedStoresOf } from "./evidence/missing.ts";
 import { unsafeLogMembersOf } from "./evidence/woodpecker.ts";
 import { type Effect, editAndBuild, onEach, plainStep, type RemedyStep, tool } from "./remedies.ts";
-import { isStore, type Member, nameOf, type System } from "./system.ts";
+import { isStore, type Member, quoteName, type System } from "./system.ts";
 
 interface Remedy {
   readonly help: string;
@@ -81,16 +81,16 @@ function hasDrifted(system: System): boolean {
 export function rescueOf(system: System): Remedy | undefined {
   const all = unkeptOf(system);
   if (all.length === 0) return undefined;
-  const who = listed([...new Set(all.map(({ member }) => nameOf(member)))]);
+  const who = listed([...new Set(all.map(({ member }) => quoteName(member)))]);
   if (all.some(({ isInMemory }) => isInMemory))
     return {
       help:
-        `First export the collections, for example with milvus-backup: no volume holds the data of ${who}, ` +
-        "so a restart deletes it.",
+        `First, export your collections, for example with milvus-backup. The data of ${who} isn't on a volume, ` +
+        "so a restart will delete it.",
       commands: [],
     };
   const folderOf = ({ member, path }: Unkept): string => copyFolderOf(member, path);
-  const mounts = all.map((one) => `${folderOf(one)} at ${one.path} of ${nameOf(one.member)}`);
+  const mounts = all.map((one) => `${folderOf(one)} at ${one.path} in ${quoteName(one.member)}`);
   const mount = `mount ${listed(mounts)}`;
   // Milvus stops before its stores, so that all copies are from one moment.
   const running = system.members
@@ -100,8 +100,8 @@ export function rescueOf(system: System): Remedy | undefined {
   const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
   return {
     help:
-      `First copy the data out with the commands below, and ${editAndBuild(system, mount, mount)}. ` +
-      "No volume holds it, so replacing a container deletes it.",
+      "First, save your data: it isn't on a volume, so replacing a container will delete it. Copy it out with " +
+      `the commands below, and ${editAndBuild(system, mount, mount)}.`,
     commands: [
       ...onEach(system, verb, running),
       ...all.map((one) => {
@@ -130,26 +130,37 @@ function replacementOf(help: string, effect: Effect, system: System): Remedy | u
   if (effect === "none") return undefined;
   if (isDataMissing(system))
     return {
-      help: "Start nothing yet: a store lacks its data. Bring that back first, then run the doctor again.",
+      help:
+        "Don't start anything yet, because a data store is missing its data. Restore that data first, then run " +
+        "`milvusc doctor` again.",
       commands: [],
     };
   const rescue = rescueOf(system);
   if (rescue && (effect === "replaces" || rescue.commands.length === 0))
-    return { help: `${rescue.help} Only then: ${help}`, commands: rescue.commands };
+    return {
+      help: `${rescue.help} After that, continue with this fix: ${help}`,
+      commands: rescue.commands,
+    };
   if (effect === "replaces" && hasDrifted(system))
     return {
-      help: `First make the files name the data that runs, as drifted-data says. Only then: ${help}`,
+      help:
+        "First, resolve the drifted-data error, so that your files point to the data that the running " +
+        `containers use. After that, continue with this fix: ${help}`,
       commands: [],
     };
   if (isStartUnguarded(system) && system.members.some(({ etcd }) => etcd?.isUnfinished))
     return {
-      help: `First run the doctor again: it had no time to compare etcd with the objects. Only then: ${help}`,
+      help:
+        "First, run `milvusc doctor` again, because it ran out of time before it could check that etcd matches " +
+        `the object store. After that, continue with this fix: ${help}`,
       commands: [],
     };
   const stores = uncomparedStoresOf(system);
   if (stores.length > 0 && effect !== "compares")
     return {
-      help: `First start only the stores, and run the doctor again: it can then compare them. Only then: ${help}`,
+      help:
+        "First, start only the data stores and run `milvusc doctor` again, so that it can check that they " +
+        `match. After that, continue with this fix: ${help}`,
       commands: onEach(system, "start", stores),
     };
   return undefined;
@@ -160,8 +171,8 @@ function withLogCaution(help: string | undefined, system: System): string | unde
   const member = unsafeLogMembersOf(system).find(({ condition }) => condition === "ready");
   if (help === undefined || member === undefined) return help;
   return (
-    `${help} If that restarts working members of ${member.component}, ` +
-    "stop Milvus first: see unsafe-woodpecker-store."
+    `${help} If this restarts healthy ${member.component} servers, stop Milvus first, or it can lose rows (see ` +
+    "the unsafe-woodpecker-store warning)."
   );
 }
 

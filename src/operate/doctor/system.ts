@@ -227,3 +227,8 @@ export function nameOf({ pod, name, service }: Container): string {
   if (pod === undefined) return service;
   return pod.isInit ? `${name} (${pod.container})` : name;
 }
+
+/** Returns the name for use in a sentence. A service's name is quoted, because it could be read as a word. */
+export function quoteName(container: Container): string {
+  return container.pod === undefined ? `"${container.service}"` : nameOf(container);
+}

@@ -15,9 +15,9 @@ import { findIrreplaceableNode } from "./evidence/room.ts";
 import { type Impact, impactOf, isAboutCluster } from "./impacts.ts";
 
 const notice = defineNotices({
-  errors: { effect: "blocks", text: message`the doctor found errors` },
-  "unlisted-containers": { effect: "blocks", text: message`the containers could not be listed` },
-  "untried-write": { effect: "blocks", text: message`the write could not be tried` },
+  errors: { effect: "blocks", text: message`\`milvusc doctor\` found errors` },
+  "unlisted-containers": { effect: "blocks", text: message`milvusc couldn't list the containers` },
+  "untried-write": { effect: "blocks", text: message`milvusc couldn't run the write test` },
   gap: { effect: "blocks", text: message`${"what"}`, why: message`${"why"}` },
 });
 
@@ -27,34 +27,34 @@ export type Gate = (typeof gates)[number];
 const openings: Readonly<Record<Diagnosis["status"], string>> = {
   failing: "",
   ready: "Milvus is ready.",
-  running: "Milvus runs, but the doctor could not confirm that it works.",
+  running: "Milvus is running, but milvusc couldn't confirm that it works.",
   starting: "The cluster is still starting.",
   stopped: "The cluster is stopped.",
-  absent: "The cluster has not been started.",
-  unseen: "The containers could not be looked at.",
+  absent: "The cluster hasn't been started.",
+  unseen: "milvusc couldn't list the containers, so the cluster's state is unknown.",
 };
 
 /** Why a gate fails although `milvusc doctor` alone would pass. Each text completes "--strict fails, because". */
 const objections = {
-  failing: { effect: "blocks", text: message`the cluster has a fault` },
-  running: { effect: "blocks", text: message`the doctor could not confirm that Milvus works` },
+  failing: { effect: "blocks", text: message`the cluster has a problem` },
+  running: { effect: "blocks", text: message`milvusc couldn't confirm that Milvus works` },
   starting: { effect: "blocks", text: message`the cluster is still starting` },
   stopped: { effect: "blocks", text: message`the cluster is stopped` },
-  absent: { effect: "blocks", text: message`the cluster has not been started` },
-  unseen: { effect: "blocks", text: message`the containers could not be looked at` },
+  absent: { effect: "blocks", text: message`the cluster hasn't been started` },
+  unseen: { effect: "blocks", text: message`milvusc couldn't list the containers` },
   unconfirmed: {
     effect: "blocks",
-    text: message`the doctor could not confirm that Milvus works`,
+    text: message`milvusc couldn't confirm that Milvus works`,
     why: message`${"why"}`,
   },
-  "out-of-time": { effect: "blocks", text: message`the doctor ran out of time` },
+  "out-of-time": { effect: "blocks", text: message`the checks ran out of time` },
   "incomplete-replicas": { effect: "blocks", text: message`${"result"}` },
   "stopping-pods": { effect: "blocks", text: message`${"pods"} ${"verb"} still stopping` },
-  warnings: { effect: "blocks", text: message`the doctor warns of ${"codes"}` },
-  "skipped-check": { effect: "blocks", text: message`the doctor could not see ${"what"}` },
+  warnings: { effect: "blocks", text: message`the report has warnings: ${"codes"}` },
+  "skipped-check": { effect: "blocks", text: message`milvusc couldn't check ${"what"}` },
   "no-spare-memory": {
     effect: "blocks",
-    text: message`the other query nodes have no room for the data of ${"node"}`,
+    text: message`the other query nodes don't have enough free memory to take over the data on ${"node"}`,
   },
   "missing-pods": { effect: "blocks", text: message`${"count"}` },
 } as const satisfies Record<string, NoticeKind>;
@@ -62,7 +62,7 @@ const objections = {
 const objection = defineNotices(objections);
 
 const lateText =
-  "The doctor ran out of time, and may have missed a fault. Give it more: `milvusc doctor --timeout 5m`.";
+  "The checks ran out of time and may have missed a problem. To allow more time, run `milvusc doctor --timeout 5m`.";
 
 const mostGaps = 3;
 
@@ -95,9 +95,11 @@ export function describeVerdict(diagnosis: Diagnosis, caveat?: string): string {
     diagnosis.checks.every(({ outcome, gap }) => outcome === "passed" || gap);
   const hasOnlyData = status === "stopped" && diagnosis.containers.length === 0;
   const state = hasOnlyData
-    ? "The cluster is stopped, and its data is still there."
+    ? "The cluster is stopped, and its data has been kept."
     : openings[status];
-  const opening = isSampled ? "Milvus works in a sample." : state;
+  const opening = isSampled
+    ? "Milvus works, but only a sample of the collections was tested."
+    : state;
   return [opening, count && `${count}.`, ...remarks].filter(Boolean).join(" ");
 }
 
@@ -106,7 +108,7 @@ function countFindings(diagnosis: Diagnosis, hasCaveat: boolean): string {
   if (status === "failing") return summaryText(diagnostics);
 
   const isPartial = notLookedAt.length > 0 || status === "running";
-  const scope = status === "starting" ? " so far" : isPartial ? " in what was looked at" : "";
+  const scope = status === "starting" ? " so far" : isPartial ? " in the checks that ran" : "";
   if (diagnostics.length > 0) return `${summaryText(diagnostics)}, no errors${scope}`;
   return hasCaveat || ranOutOfTime ? "" : `No problems found${scope}`;
 }
@@ -115,7 +117,7 @@ function pointTo(impact: Impact, fact: string, { diagnostics }: Diagnosis): stri
   const findings = diagnostics.filter(
     (finding) => finding.severity !== "note" && impactOf(finding) === impact,
   );
-  return findings.length > 0 ? `${fact}: see ${listCodes(findings)}.` : undefined;
+  return findings.length > 0 ? `${fact} (see ${listCodes(findings)} above).` : undefined;
 }
 
 function describeUnknownApplications({ applications = [] }: Diagnosis): string | undefined {
@@ -123,7 +125,7 @@ function describeUnknownApplications({ applications = [] }: Diagnosis): string |
   if (names.length === 0) return undefined;
 
   const subject = names.length > mostGaps ? `${names.length} applications` : listed(names);
-  return `It is unknown whether ${subject} can use Milvus.`;
+  return `milvusc couldn't tell whether ${subject} can use Milvus.`;
 }
 
 function describeGaps({ gaps = [] }: Diagnosis): string | undefined {

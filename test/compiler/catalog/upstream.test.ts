@@ -196,7 +196,9 @@ describe("Attu 3", () => {
     "--target %s says who becomes its administrator",
     async (target) => {
       expect(await built("milvus 3.0.6; attu", target)).toContain("becomes its administrator");
-      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain("becomes its administrator");
+      expect(await built(`milvus 3.0.6; attu { ${admin} }`, target)).not.toContain(
+        "becomes its administrator",
+      );
       expect(await built("milvus 2.6.27; attu", target)).not.toContain("becomes its administrator");
     },
   );

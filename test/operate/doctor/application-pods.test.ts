@@ -1,5 +1,6 @@
 /** The applications on Kubernetes: in Milvus' namespace, and in those that a network policy lets in. */
 import { expect, test } from "vitest";
+import { clientErrors } from "../../../src/compiler/catalog/clients/errors.ts";
 import { analyse } from "../../../src/operate/doctor/analyse.ts";
 import { printObservations } from "../../../src/operate/doctor/observations.ts";
 import { clock } from "./milvus.ts";
@@ -87,12 +88,14 @@ test("a pod of a client's namespace needs the namespace in its address", async (
 
 test("a namespace without rights is named, and is no gap in the verdict on the cluster", async () => {
   const { notLookedAt, gaps = [] } = await examine("shop");
-  expect(notLookedAt).toContainEqual({
-    code: "applications",
-    what: "the applications in shop",
-    why: "pods is forbidden",
-  });
-  expect(gaps.map(({ what }) => what)).not.toContain("the applications in shop");
+  expect(notLookedAt).toContainEqual(
+    expect.objectContaining({
+      code: "applications",
+      what: expect.stringContaining("shop"),
+      why: "pods is forbidden",
+    }),
+  );
+  expect(gaps.map(({ code }) => code)).not.toContain("applications");
 });
 
 test("a crashed pod that has started again since it was listed is judged by its former log", async () => {
@@ -107,5 +110,5 @@ test("a crashed pod that has started again since it was listed is judged by its 
     { "shop pods": [crashed] },
     `${finishedAt} auth check failure`,
   );
-  expect(applications[0].text).toContain("Milvus rejects the client's login");
+  expect(applications[0].text).toContain(clientErrors["wrong-login"].fact);
 });

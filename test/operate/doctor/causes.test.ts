@@ -50,7 +50,7 @@ describe("etcd and the objects", () => {
   ])("a segment %s withholds the start", async (_, segment, age) => {
     const found = await stopped(segment, age);
     expect([summary(found), commandsOf(found)]).toEqual(["failing missing-data", []]);
-    expect(found.diagnostics[0].message).toBe("etcd is older than the object store");
+    expect(found.diagnostics[0].message).toMatchSnapshot();
   });
 
   test.each([
@@ -64,7 +64,7 @@ describe("etcd and the objects", () => {
     const found = await stopped(known, 6000, { [`insert_log/${known}/7`]: { status: "late" } });
     expect([commandsOf(found), found.diagnostics[0].help]).toEqual([
       [],
-      expect.stringMatching(/^First run the doctor again/),
+      expect.stringMatching(/^First, run `milvusc doctor`/),
     ]);
   });
 
@@ -111,9 +111,7 @@ test.each([
     },
   });
   expect(summary(found)).toBe("failing unknown-failure");
-  expect(found.diagnostics[0].seen.join("\n")).toMatch(
-    /^etcd exited.*panic: freepages.*its last words/s,
-  );
+  expect(found.diagnostics[0].seen.join("\n")).toMatchSnapshot();
 });
 
 test("an error that etcd sends to a Milvus that starts is no lost connection", async () => {
@@ -148,14 +146,14 @@ describe("the address of etcd is blamed only with proof", () => {
     ["the probe is late", { answers: { "etcd:2379/health": { status: 28 } } }],
   ])("timeouts mean a slow etcd, if %s", async (_, situation) => {
     const [{ message, help, commands }] = (await examine(situation)).diagnostics;
-    expect(message).toBe("standalone gets no answer from etcd in time");
+    expect(message).toMatchSnapshot();
     expect([help, ...commands].join()).not.toMatch(/name|network|recreate/);
   });
 
   test("a refused connection is proof", async () => {
     const log = [retry("dial tcp 172.18.0.2:2379: connect: connection refused")];
     const { diagnostics } = await examine({ log, State: exited(1) });
-    expect(diagnostics[0].message).toBe("standalone cannot reach etcd");
+    expect(diagnostics[0].message).toMatchInlineSnapshot(`""standalone" can't reach etcd"`);
   });
 });
 
@@ -168,19 +166,17 @@ describe("disks", () => {
   const withLogin = { milvus: { token: "a:b" } };
 
   test.each([
-    ["no inodes", { answers: { ...roomy, ...df("i", 3000, 0) } }, "has no inodes left"],
+    ["no inodes", { answers: { ...roomy, ...df("i", 3000, 0) } }, "inodes"],
     ["no fixed number of inodes", { answers: { ...roomy, ...df("i", 0, 0) } }, undefined],
     ["space again", { answers: { ...roomy, ...logOfMilvus(full, 40) } }, undefined],
     [
       "space again, while no request can be sent",
       { answers: { ...roomy, ...logOfMilvus(full, 40) }, ...withLogin },
-      "was full, and has space again",
+      "freed",
     ],
-  ])("%s", async (_, change, end) => {
+  ])("%s", async (_, change, variant) => {
     const { diagnostics } = await examine(change);
-    expect(diagnostics.map(({ message }) => message)).toEqual(
-      end ? [`the disk of minio (/data) ${end}`] : [],
-    );
+    expect(diagnostics.map((finding) => finding.variant)).toEqual(variant ? [variant] : []);
   });
 
   test("a read-only disk is no refused login", async () => {
@@ -204,11 +200,11 @@ test("an error that keeps being logged counts only while no request refutes it",
 });
 
 test.each([
-  ["ETCD_ROOTPATH", "querynode", "querynode has another etcd.rootPath than the other roles"],
-  ["ETCD_ROOTPATH", "mixcoord", "mixcoord has another etcd.rootPath than the other roles"],
-  ["MINIO_BUCKETNAME", "datanode", "datanode has another minio.bucketName than the other roles"],
+  ["ETCD_ROOTPATH", "querynode", "etcd.rootPath"],
+  ["ETCD_ROOTPATH", "mixcoord", "etcd.rootPath"],
+  ["MINIO_BUCKETNAME", "datanode", "minio.bucketName"],
   ["MINIO_BUCKETNAME", "proxy", undefined],
-])("only %s of the %s differs", async (name, odd, expected) => {
+])("only %s of the %s differs", async (name, odd, key) => {
   const found = await examine({
     change(containers) {
       const template = containers.pop();
@@ -225,9 +221,9 @@ test.each([
       }
     },
   });
-  expect([summary(found), found.diagnostics[0]?.message]).toEqual([
-    expected ? "failing divergent-role" : "ready",
-    expected,
+  expect([summary(found), found.diagnostics[0]?.params]).toEqual([
+    key ? "failing divergent-role" : "ready",
+    key && { who: `"${odd}"`, key },
   ]);
 });
 

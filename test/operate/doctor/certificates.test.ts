@@ -23,15 +23,15 @@ test.each([
 
 test("the date is that of OpenSSL's curl, and the remedy restarts only Milvus", async () => {
   const { line, diagnostics } = await serving("*  expire date: Jan  1 00:00:00 2021 GMT\n");
-  expect(line("certificate")).toBe(
-    "failed: the certificate of standalone expired on 2021-01-01 00:00 UTC",
+  expect(line("certificate")).toMatchInlineSnapshot(
+    `"failed: the TLS certificate of "standalone" expired on 2021-01-01 00:00 UTC"`,
   );
   expect(diagnostics[0].commands).toEqual(["docker restart work-standalone-1"]);
 });
 
 test("a certificate that cannot be read is named as not looked at", async () => {
   const { notLookedAt } = await serving("");
-  expect(notLookedAt.map(({ what }) => what)).toContain("the certificate of standalone");
+  expect(notLookedAt.map(({ code }) => code)).toContain("certificate");
 });
 
 test.each([

@@ -271,9 +271,7 @@ describe("logs", () => {
       [],
       { files },
     );
-    expect(await reportOf(seen)).toContain(
-      "error[misdirected-client]: app looks for Milvus at 127.0.0.1",
-    );
+    expect(await reportOf(seen)).toMatch(/error\[misdirected-client\]: .*127\.0\.0\.1/);
   });
 });
 
@@ -293,7 +291,7 @@ describe("what cannot be looked at", () => {
       { files },
     );
     expect(await reportOf(seen)).toMatch(
-      /log of standalone: configured logging driver.*in what was looked at/s,
+      /standalone: configured logging driver.*in the checks that ran/s,
     );
   });
 

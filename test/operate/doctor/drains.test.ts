@@ -28,8 +28,7 @@ describe("a drain of node1 that has left minio-3 there", () => {
       const { diagnostics } = await (await drain()).examine({ forbidden });
       expect(diagnostics[0]).toMatchObject({
         code: "blocked-drain",
-        message:
-          "a drain of node1 cannot finish: the disruption budget objects keeps minio-3 there",
+        params: { nodes: "node1", budget: "objects", who: "minio-3" },
         help: expect.stringContaining("outage"),
         commands: ["kubectl -n shop delete pod minio-3"],
       });
@@ -58,7 +57,7 @@ describe("a drain of node1 that has left minio-3 there", () => {
 
   test("is a gap if the budgets cannot be read", async () => {
     const { notLookedAt } = await (await drain()).examine({ forbidden: ["poddisruptionbudgets"] });
-    expect(notLookedAt.map(({ what }) => what)).toContain("whether a budget blocks a drain");
+    expect(notLookedAt.map(({ code }) => code)).toContain("disruption-budgets");
   });
 });
 
@@ -85,7 +84,7 @@ describe("the pods of node2 have restarted 20 minutes ago", () => {
   ])("after %s, the node is named, and memory is not", async (_, end, readyAge, forbidden) => {
     const diagnostics = await examine(end, readyAge, forbidden);
     expect(diagnostics).toMatchObject([
-      { severity: "note", message: expect.stringContaining("because node2 rebooted") },
+      { severity: "note", variant: "node", params: { nodes: "node2" } },
     ]);
     expect(JSON.stringify(diagnostics)).not.toContain("memory");
   });

@@ -19,7 +19,7 @@ test.each([
   });
   expect(diagnostics.filter(({ severity }) => severity === "error")).toMatchObject([
     {
-      message: `standalone may not read ${path}`,
+      params: { who: '"standalone"', path },
       seen: expect.arrayContaining([line]),
       commands: [
         "sudo chgrp -RH 999 '/my files' && sudo chmod -R g+rX '/my files'",

@@ -1,7 +1,6 @@
 /** `doctor --strict`, `--before-drain` and `--timeout`. */
 
 import { expect, test } from "vitest";
-import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
 import { describeService } from "../../../src/operate/apply/flow/finding.ts";
 import { createSessions } from "../../../src/operate/doctor/collect/session.ts";
 import { codesByImpact } from "../../../src/operate/doctor/impacts.ts";
@@ -27,11 +26,11 @@ test.each([
     },
     0,
     1,
-    /has all objects/,
+    /every object/,
   ],
-  ["running.login", {}, 0, 1, /could not confirm/],
+  ["running.login", {}, 0, 1, /--token-env/],
   ["stopped", {}, 0, 1, /is stopped/],
-  ["0.4/absent", {}, 0, 1, /has not been started/],
+  ["0.4/absent", {}, 0, 1, /been started/],
   ["denied-writes", {}, 1, 1, /^$/],
 ])(
   "%s with %j exits with %i, and under --strict with %i",
@@ -99,14 +98,14 @@ test("a Milvus that works does not pass without a pod that its workload still co
 
 test.each([
   [["unenforced-policies", "expired-certificate"], undefined],
-  [["unenforced-policies", "healing-member"], "the doctor warns of healing-member"],
-  [["incomplete-objects"], "the doctor warns of incomplete-objects"],
-  [["of-a-later-release"], "the doctor warns of of-a-later-release"],
-])("a drain after the warnings %j", (codes, objection) => {
+  [["unenforced-policies", "healing-member"], "healing-member"],
+  [["incomplete-objects"], "incomplete-objects"],
+  [["of-a-later-release"], "of-a-later-release"],
+])("a drain after the warnings %j", (codes, blocking) => {
   const diagnostics = codes.map((code) => ({ code, severity: "warning" }));
   const diagnosis = { status: "ready", diagnostics, checks: [] };
   const reason = findObjection(diagnosis, "before-drain");
-  expect(reason && renderNotice(reason)).toBe(objection);
+  expect(reason?.params.codes).toBe(blocking);
 });
 
 test("each rule declares its impact, once", () => {

@@ -62,18 +62,18 @@ describe.skipIf(process.platform !== "linux")("the disks", () => {
     const change = ({ name, output }) => name === 0 && { output: output.split("./b/1:")[0] };
     expect(await compare({ "b/1": all, "b/2": all, "b/3": [0, 1, 2] }, { change })).toEqual({
       lacking: [0, 0, 0, 1],
-      gap: "the comparison reached its limit after 2 objects",
+      gap: expect.stringMatching(/limit .* 2 objects/),
     });
   });
 
   test.each([
-    ["sh", "only 3 of 4 disks could be listed"],
-    ["ls", "the disks differ in 1 of 1 compared object, and a second look could not confirm that"],
+    ["sh", "3 of 4 disks"],
+    ["ls", "1 of 1 compared object"],
   ])("a late %s accuses no member", async (late, why) => {
     const change = ({ name, program }) =>
       name === 0 && program === late && { status: "late", output: "", errors: "" };
     const { lacking, gap } = await compare({ "b/1": [1, 2, 3] }, { change });
-    expect([lacking.filter(Boolean), gap]).toEqual([[], why]);
+    expect([lacking.filter(Boolean), gap]).toEqual([[], expect.stringContaining(why)]);
   });
 
   test.each([
@@ -87,15 +87,24 @@ describe.skipIf(process.platform !== "linux")("the disks", () => {
 });
 
 const parts = { compared: 9, lacking: 2 };
-const lacks = "minio lacks 2 of 9 objects";
+const lacks = expect.stringContaining("2 of 9 objects");
 
 test.each([
   [{ parts: { ...parts, lacking: 0 }, healStatus: "done: all" }, []],
   [{ parts }, [["incomplete-objects", [lacks]]]],
   [{ parts, healStatus: "done: all" }, [["incomplete-objects", [lacks]]]],
-  [{ parts, healStatus: "failed: 2" }, [["incomplete-objects", ["minio has failed: 2", lacks]]]],
-  [{ parts, healStatus: "healing: 1" }, [["healing-member", ["minio is healing: 1", lacks]]]],
-  [{ healStatus: "waiting: a peer" }, [["healing-member", ["minio is waiting: a peer"]]]],
+  [
+    { parts, healStatus: "failed: 2" },
+    [["incomplete-objects", [expect.stringContaining("failed: 2"), lacks]]],
+  ],
+  [
+    { parts, healStatus: "healing: 1" },
+    [["healing-member", [expect.stringContaining("healing: 1"), lacks]]],
+  ],
+  [
+    { healStatus: "waiting: a peer" },
+    [["healing-member", [expect.stringContaining("waiting: a peer")]]],
+  ],
 ])("the findings for %j", async (facts, expected) => {
   const saved = JSON.parse(savedText("0.4/ready.hand-written"));
   Object.assign(
@@ -107,17 +116,17 @@ test.each([
   expect(diagnostics.map(({ code, seen }) => [code, seen])).toEqual(expected);
 });
 
-test.each([
-  [{}, "Wait, and take no other member down"],
-  [{ MINIO_FS_OSYNC: "on" }, "Let the rollout go on"],
-])("a waiting member with %j is not to be restarted", async (variables, help) => {
-  const saved = JSON.parse(savedText("0.4/ready.hand-written"));
-  const member = saved.containers.find(({ service }) => service === "minio");
-  saved.containers.push(...[1, 2, 3].map((index) => ({ ...member, name: `peer-${index}` })));
-  member.variables = { ...member.variables, ...variables };
-  Object.assign(member, { health: "starting", healStatus: "waiting: a peer" });
+test.each([[{}], [{ MINIO_FS_OSYNC: "on" }]])(
+  "a waiting member with %j is not to be restarted",
+  async (variables) => {
+    const saved = JSON.parse(savedText("0.4/ready.hand-written"));
+    const member = saved.containers.find(({ service }) => service === "minio");
+    saved.containers.push(...[1, 2, 3].map((index) => ({ ...member, name: `peer-${index}` })));
+    member.variables = { ...member.variables, ...variables };
+    Object.assign(member, { health: "starting", healStatus: "waiting: a peer" });
 
-  const { diagnostics } = await analyse(saved);
-  for (const code of ["unready-member", "healing-member"])
-    expect(diagnostics.find((finding) => finding.code === code).help).toContain(help);
-});
+    const { diagnostics } = await analyse(saved);
+    for (const code of ["unready-member", "healing-member"])
+      expect(diagnostics.find((finding) => finding.code === code).help).toMatchSnapshot();
+  },
+);

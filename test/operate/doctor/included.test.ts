@@ -128,6 +128,6 @@ test("observations of 0.13 that lack the override file show no unapplied change"
     why: "the application has an override file, which `milvusc apply --dry-run` reads",
   };
   const said = await examine({ ...seen, hasUnreadOverride: true, notLookedAt: [gap] });
-  expect(said).toContain(gap.what);
+  expect(said).toContain(gap.why);
   expect(said).not.toContain("[unapplied-change]");
 });

@@ -119,7 +119,7 @@ test.each([
     foreign,
   });
   expect(diagnostics.flatMap(({ seen }) => seen)).toEqual(
-    expected.map((text) => `company admits ${text}`),
+    expected.map((text) => `"company" allows ${text.replace(" to ", " to connect to ")}`),
   );
 });
 
@@ -128,5 +128,5 @@ test("outside production, the warning takes one line", async () => {
   const report = (environment) =>
     renderReport({ ...diagnosis, environment }, { colour: false, ascii: false });
   expect(report("development")).toMatch(/\n\nwarning\[unenforced-policies\].*\n\n/);
-  expect(report("production")).toContain("minio got an answer from port 2379 of etcd");
+  expect(report("production")).toMatch(/seen: minio .* 2379 .* etcd/);
 });

@@ -68,12 +68,16 @@ describe("a Helm release", () => {
       log: { level: "debug" },
       extraConfigFiles: { "user.yaml": "log: { level: warn }\nproxy: { maxTaskNum: 9 }" },
     };
-    expect(await drift(hotfix, { history: [{ ...deployed, chart: "milvus-5.0.20" }] })).toEqual([
-      "the chart is milvus-5.0.20 in the release, and milvus-5.0.19 in the files",
-      "standalone.resources.limits.memory is 9Gi in the release, and 4Gi in the files",
-      "proxy.maxTaskNum in user.yaml is 9 in the release, and not set in the files",
-      "log.level is debug in the release, and not set in the files",
-    ]);
+    expect(
+      await drift(hotfix, { history: [{ ...deployed, chart: "milvus-5.0.20" }] }),
+    ).toMatchInlineSnapshot(`
+      [
+        "the release uses chart milvus-5.0.20, but your files specify milvus-5.0.19",
+        "standalone.resources.limits.memory is 9Gi in the release, but 4Gi in your files",
+        "proxy.maxTaskNum in user.yaml is 9 in the release, but not set in your files",
+        "log.level is debug in the release, but not set in your files",
+      ]
+    `);
   });
 
   test.each([
@@ -124,7 +128,8 @@ describe("a Helm release", () => {
     };
     const { finding, calls } = await examine({ history: [deployed, failed] });
     expect(finding("failed-release")).toMatchObject({
-      message: "revision 2 of the release shop has failed",
+      variant: "failed",
+      params: { revision: "2", name: "shop" },
       commands: ["helm -n shop history shop"],
     });
     expect(finding("failed-release").seen).toContain("conflict with kubectl");
@@ -135,27 +140,20 @@ describe("a Helm release", () => {
 
   test.each([
     [60, undefined],
-    [7200, "revision 2 of the release shop was never finished"],
-  ])("an upgrade that has been pending for %i seconds", async (age, message) => {
+    [7200, "pending"],
+  ])("an upgrade that has been pending for %i seconds", async (age, variant) => {
     const updated = new Date((clock - age) * 1000).toISOString();
     const history = [deployed, { ...deployed, revision: 2, status: "pending-upgrade", updated }];
-    expect((await examine({ history })).finding("failed-release")?.message).toBe(message);
+    expect((await examine({ history })).finding("failed-release")?.variant).toBe(variant);
   });
 
   test.each([
     [{ status: "missing" }, "helm is not installed"],
-    [{ status: 1, errors: "Error: release: not found" }, "Helm has no such release"],
+    [{ status: 1, errors: "Error: release: not found" }, "Helm has no release with that name"],
   ])("without an answer of Helm, the pods are still compared", async (history, why) => {
     const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
-    expect(notLookedAt).toContainEqual({
-      code: "helm-release",
-      what: "the Helm release shop",
-      why,
-    });
-    expect(finding("drifted-pod").seen).toEqual([
-      "milvus runs v2.6.28, and the files say v2.6.27",
-      "milvus has a memory limit of 8Gi, and the files say 4Gi",
-    ]);
+    expect(notLookedAt).toContainEqual(expect.objectContaining({ code: "helm-release", why }));
+    expect(finding("drifted-pod").seen).toMatchSnapshot();
   });
 });
 
@@ -182,38 +180,36 @@ describe("an empty etcd beside minio(4)", () => {
 
   test("the finding says how long the objects last", async () => {
     const { finding } = await withDrives([[], [id], [id], undefined]);
-    expect(finding("missing-data").seen.at(-1)).toBe(
-      "Milvus deletes these objects 168 hours after its start, which is in 167 hours",
+    expect(finding("missing-data").seen.at(-1)).toMatchInlineSnapshot(
+      `"Milvus will start deleting these files 168 hours after it starts, which is 167 hours from now"`,
     );
   });
 
   test("a setting changes that time", async () => {
     const extraConfigFiles = { "user.yaml": "dataCoord: { gc: { scanInterval: 1 } }" };
     const { finding } = await withDrives([[id], [id], [id], [id]], { ...values, extraConfigFiles });
-    expect(finding("missing-data").seen.at(-1)).toMatch(
-      /60 minutes after its start, so it may have begun$/,
+    expect(finding("missing-data").seen.at(-1)).toMatchInlineSnapshot(
+      `"Milvus will start deleting these files 60 minutes after it starts, so it may already have begun"`,
     );
   });
 
   test("what one drive still has of a dropped collection does not count", async () => {
     const { finding, notLookedAt } = await withDrives([[id], [], [], []]);
     expect(finding("missing-data")).toBeUndefined();
-    expect(notLookedAt.map(({ what }) => what).join()).not.toContain("belong together");
+    expect(notLookedAt.map(({ code }) => code)).not.toContain("matching-stores");
   });
 
   test("with too few drives, or without the files, the report says that it has not compared", async () => {
     const { notLookedAt, seen } = await withDrives([[id], [id], undefined, undefined]);
-    const what = "whether etcd and the objects belong together";
-    expect(notLookedAt).toContainEqual({
-      code: "matching-stores",
-      what,
-      why: expect.stringContaining("could not read both"),
-    });
-    expect((await analyse({ ...seen, files: undefined })).notLookedAt).toContainEqual({
-      code: "matching-stores",
-      what,
-      why: "the doctor needs the files to compare them",
-    });
+    expect(notLookedAt).toContainEqual(
+      expect.objectContaining({
+        code: "matching-stores",
+        why: expect.stringContaining("read both"),
+      }),
+    );
+    expect((await analyse({ ...seen, files: undefined })).notLookedAt).toContainEqual(
+      expect.objectContaining({ code: "matching-stores", why: expect.stringContaining("files") }),
+    );
   });
 });
 
@@ -247,16 +243,16 @@ describe("the network policies of the files", () => {
 
   test.each([
     ["the server's defaults", [policy({ ingress: [stored], policyTypes: ["Ingress"] })], []],
-    ["a deleted one", [], [{ message: "the namespace lacks network policies of the files: etcd" }]],
+    ["a deleted one", [], [{ variant: "missing", params: { names: "etcd" } }]],
     [
       "an added rule",
       [policy({ ingress: [stored, {}] })],
-      [{ seen: ["etcd has the added ingress rule {}, which allows everything"] }],
+      [{ seen: [expect.stringMatching(/extra ingress rule .*: \{\}/)] }],
     ],
     [
       "an added selector",
       [policy({ ingress: [{ ...stored, from: [{ podSelector: {}, namespaceSelector: {} }] }] })],
-      [{ message: "the network policy etcd differs from the files" }],
+      [{ variant: "differs", params: { name: "etcd" } }],
     ],
   ])("%s", async (_, items, expected) => {
     expect((await examinePolicies({ items })).findings).toMatchObject(expected);

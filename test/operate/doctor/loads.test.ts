@@ -10,7 +10,7 @@ const lastTwoMinutes = Array.from({ length: 25 }, (_, step) => 120 - 5 * step);
 const loadWith = (line, books = collection("Loading", { percent: 40 })) =>
   examine({ milvus: { collections: { books } }, answers: logOfMilvus(line, ...lastTwoMinutes) });
 const helpOf = ({ diagnostics }) => diagnostics.map(({ help }) => help).join(" ");
-const destructive = /drop the index|restore a backup/;
+const destructive = /recreate the index|restore a backup/;
 
 test.each([
   '[WARN] ["delegator failed to search, current distribution is not serviceable"] [error="channel not available"]',
@@ -22,14 +22,14 @@ test.each([
 ])("a load is only slow beside %s", async (line) => {
   const found = await loadWith(line);
   expect(summary(found)).toBe("starting unloaded-collection");
-  expect(found.diagnostics[0].seen).toEqual(["Milvus reports the state Loading for books (40%)"]);
+  expect(found.diagnostics[0].seen).toMatchSnapshot();
   expect(helpOf(found)).not.toMatch(destructive);
 });
 
 const failure = (cause) => `[WARN] ["failed to load some segments"] [error="${cause}"]`;
 
 test.each([
-  ["unreadable, object=files/index_files/4/1/HNSW", "drop the index"],
+  ["unreadable, object=files/index_files/4/1/HNSW", "recreate the index"],
   ["checksum mismatch in files/insert_log/4/1/7", "restore a backup"],
   ["access denied, object=files/index_files/4/1/HNSW", undefined],
   ["the index type is not supported", undefined],

@@ -46,7 +46,7 @@ test.each([
     { accepted: "changed" },
     {
       outcome: "login",
-      loginProblem: "Milvus rejects the password of root in the variable ROOT_PW",
+      loginProblem: expect.stringMatching(/rejects .*ROOT_PW/),
     },
   ],
   [{ accepted: "Milvus" }, { outcome: "login", takesDefaultLogin: true }],

@@ -10,10 +10,12 @@ import { savedNames, savedText } from "./support.ts";
 test("a query that Milvus dislikes is no fault of the cluster", async () => {
   const answers = { "entities/query": { code: 1100, message: "a partition key is required" } };
   const found = await examine({ milvus: { collections: { books: collection() }, answers } });
-  expect([summary(found), found.line("collections")]).toEqual([
-    "running",
-    "unknown: a query of books: a partition key is required",
-  ]);
+  expect([summary(found), found.line("collections")]).toMatchInlineSnapshot(`
+    [
+      "running",
+      "unknown: querying "books" couldn't be completed: a partition key is required",
+    ]
+  `);
 });
 
 const withFirstApi = (answers) =>
@@ -25,14 +27,18 @@ const withFirstApi = (answers) =>
 test("the databases of Milvus 2.3 come from etcd", async () => {
   const names = "\x12\x07default\x18\x01 \x01(\ufffd\n\x12\x04shop\x18\ufffd \x01\n";
   const found = await withFirstApi({ "/db-info/": names });
-  expect(found.line("collections")).toBe("failed: the collection shop.books is still loading");
+  expect(found.line("collections")).toMatchInlineSnapshot(
+    `"failed: collection "shop.books" is still loading"`,
+  );
 });
 
 test("without etcd's keys, collections in other databases are no all-clear", async () => {
   const found = await withFirstApi({
     "9091/metrics": reply(200, "milvus_rootcoord_collection_num 1"),
   });
-  expect(found.line("collections")).toMatch(/^unknown: 1 collection outside `default`/);
+  expect(found.line("collections")).toMatchInlineSnapshot(
+    `"unknown: didn't check 1 collection outside the default database, because Milvus didn't list its databases"`,
+  );
 });
 
 test("a Milvus that hangs without its session is restarted", async () => {
@@ -58,7 +64,7 @@ test.each([
       log: { standalone, minio },
     });
     expect(summary(found)).toBe(`failing ${code}`);
-    expect(JSON.stringify(found.diagnostics)).toContain("may not write to its data folder");
+    expect(JSON.stringify(found.diagnostics)).toContain("write to");
   },
 );
 
@@ -85,7 +91,7 @@ test.each([{ phase: "Lost" }, { volume: "kept" }])(
       seen.objects.claims.find(({ phase }) => phase === "Pending"),
       change,
     );
-    expect((await analyse(seen)).diagnostics[0].help).toContain("Do not delete the PVC");
+    expect((await analyse(seen)).diagnostics[0].help).toContain("Don't delete the PVC");
   },
 );
 

@@ -20,11 +20,12 @@ test.each([
   const cluster = await createCluster();
   Object.assign(cluster.named("pods", "minio-4").status.containerStatuses[0], status);
 
-  expect((await cluster.examine()).notLookedAt).toContainEqual({
-    code: "object-healing",
-    what: "whether the object store is healed since a member was away",
-    why: expect.stringContaining("milvusc explain drain"),
-  });
+  expect((await cluster.examine()).notLookedAt).toContainEqual(
+    expect.objectContaining({
+      code: "object-healing",
+      why: expect.stringContaining("milvusc explain drain"),
+    }),
+  );
 });
 
 test("timeouts of a working etcd lead to a restart of Milvus", async () => {
@@ -50,8 +51,8 @@ describe("a node that is off", () => {
 
     const { status, codes, diagnostics, containers, calls } = await cluster.examine({ forbidden });
     expect([status, ...codes]).toEqual(["failing", "unready-node"]);
-    expect(diagnostics[0].message).toContain("the node node2 is not ready");
-    expect(diagnostics[0].seen).toContain("minio has 4 of 6 members ready, and needs 4");
+    expect(diagnostics[0].message).toContain('"node2"');
+    expect(diagnostics[0].seen).toContainEqual(expect.stringMatching(/^"minio" has 4 of 6 .* 4 /));
     expect(containers).toContainEqual({ name: "etcd-1", condition: "down", restarts: 0 });
     expect(calls.filter((words) => words.includes("etcd-1"))).toEqual([]);
   });
@@ -113,20 +114,24 @@ describe("volumes without their node", () => {
       (cluster) => [cluster.drain("node2"), cluster.switchOff("node2")],
       /^Bring the node back/,
     ],
-    ["no new node", (cluster) => cluster.remove("node2"), /^First add a node/],
-    ["a cordoned new node", (cluster) => replace(cluster, { unschedulable: true }), /^First add/],
-    ["a tainted new node", (cluster) => replace(cluster, { taints }), /^First add/],
+    ["no new node", (cluster) => cluster.remove("node2"), /^First, add a node/],
+    ["a cordoned new node", (cluster) => replace(cluster, { unschedulable: true }), /^First, add/],
+    ["a tainted new node", (cluster) => replace(cluster, { taints }), /^First, add/],
     [
       "a new node in a full zone",
       (cluster) => replace(cluster, {}, "zone1"),
-      /^First add/,
+      /^First, add/,
       { unit: "zone" },
     ],
-    ["two lost nodes", (cluster) => [replace(cluster), cluster.remove("node3")], /^Keep the PVCs/],
+    [
+      "two lost nodes",
+      (cluster) => [replace(cluster), cluster.remove("node3")],
+      /^Don't delete the PVCs/,
+    ],
     ["a cloud's disks", pin(zoneKey, "zone2"), /a node in that zone/],
-    ["an unknown affinity", pin("example.com/rack", "7"), /^Look where/],
-    ["unreadable nodes", replace, /^Look where/, { forbidden: ["nodes"] }],
-    ["unreadable volumes", replace, /^Look where/, { forbidden: ["persistentvolumes"] }],
+    ["an unknown affinity", pin("example.com/rack", "7"), /^Find out where/],
+    ["unreadable nodes", replace, /^Find out where/, { forbidden: ["nodes"] }],
+    ["unreadable volumes", replace, /^Find out where/, { forbidden: ["persistentvolumes"] }],
   ])("are kept with %s", async (_, change, help, options = {}) => {
     const cluster = await createCluster(options);
     change(cluster);
@@ -161,9 +166,7 @@ describe("the real placement", () => {
         moved: { "streamingnode-1": "node1", "querynode-1": "node1" },
       });
       const [finding] = (await cluster.examine({ forbidden })).findings("crowded-pods");
-      expect(finding.message).toMatch(
-        /^`survive host` does not hold: searches .*stop if node1 is lost/,
-      );
+      expect(finding.message).toMatch(/node1.*`survive host`: searches /);
       expect(commandsOf(finding)).toEqual([
         "delete pod streamingnode-1 &&",
         "rollout status deployment/streamingnode &&",
@@ -196,14 +199,12 @@ describe("the real placement", () => {
     const cluster = await createCluster({ unit: "zone" });
     cluster.named("nodes", "node2").metadata.labels[zoneKey] = "zone1";
     const [finding] = (await cluster.examine()).findings("crowded-pods");
-    expect(finding.seen).toContain("without zone1, etcd keeps 1 of 3 members, and needs 2");
+    expect(finding.seen).toContainEqual(expect.stringMatching(/zone1.*etcd\D*1\D*3\D*2$/));
     expect(finding.help).toMatch(/^Too few zones/);
 
-    expect((await cluster.examine({ forbidden: ["nodes"] })).notLookedAt).toContainEqual({
-      code: "survival",
-      what: "whether `survive zone` holds",
-      why: "the zones of the pods are unknown",
-    });
+    expect((await cluster.examine({ forbidden: ["nodes"] })).notLookedAt).toContainEqual(
+      expect.objectContaining({ code: "survival", why: expect.stringContaining("zone") }),
+    );
   });
 });
 

@@ -37,7 +37,7 @@ test("the advice of one run compiles in the starter, whose files are in a subfol
   const statements = helps.flatMap((help) => statementsOf(help));
   expect(statements.join()).toContain("ETCD_QUOTA_BACKEND_BYTES");
   expect(statements).toContain("storage etcd { memory 4Gi }");
-  for (const help of helps) expect(help).toMatch(/ to replace any earlier \w+ in cluster\.mvs,/);
+  for (const help of helps) expect(help).toMatch(/\(replacing any existing \w+\) in cluster\.mvs,/);
   expect(described(compileText(withStatements(starter, statements)))).not.toMatch(/^error/m);
 });
 

@@ -39,7 +39,7 @@ describe("on Docker", () => {
       {
         code,
         severity: "error",
-        seen: ["step: 10 of 12", "run by ann@vm, since noon"],
+        seen: [expect.stringContaining("10 of 12"), expect.stringMatching(/ann@vm.*noon/)],
         commands: ["sh /srv/move.sh"],
       },
     ]);
@@ -51,7 +51,7 @@ describe("on Docker", () => {
     const closedKey = { code: "unreadable-file", help: "Run chgrp." };
 
     expect(withProcedureFirst([closedKey, ...diagnostics])).toMatchObject([
-      { help: expect.stringContaining(`To finish it, run \`${finish}\`.`) },
+      { help: expect.stringContaining(`\`${finish}\``) },
       closedKey,
     ]);
   });
@@ -120,7 +120,7 @@ describe("on Kubernetes", () => {
     [
       "an upgrade of 0.7",
       { statefulsets: stopped, persistentvolumeclaims: spare("2-6-22") },
-      { message: "the upgrade is unfinished" },
+      { variant: "unfinished", params: { job: "upgrade" } },
     ],
     ["a stop by 0.7 without a spare", { statefulsets: stopped }, { code, commands: [] }],
     [

@@ -63,7 +63,7 @@ test.each([
 });
 
 test.each([
-  [240, "4 minutes", "begins to delete them in 7 days", stopObjects],
+  [240, "4 minutes", "in 7 days", stopObjects],
   [
     240,
     "4 minutes",
@@ -71,13 +71,13 @@ test.each([
     ({ milvus }) => Object.assign(milvus.channels, { unreadSeconds: 200 }),
   ],
   [6 * day, "6 days", "in 24 hours", undefined],
-  [8 * day, "8 days", "may have deleted some", undefined],
+  [8 * day, "8 days", "already have deleted", undefined],
   [1200, "20 minutes", "in 40 minutes", setPulsar("defaultRetentionTimeInMinutes", "60")],
-  [1200, "20 minutes", "does not delete", setPulsar("defaultRetentionTimeInMinutes", "-1")],
+  [1200, "20 minutes", "doesn't delete", setPulsar("defaultRetentionTimeInMinutes", "-1")],
   [1200, "20 minutes", "at any time", setPulsar("defaultRetentionSizeInMB", "4096")],
 ])("a lag of %s seconds is %s: %s", async (seconds, period, deletion, change) => {
   expect(await findLag(seconds, change)).toMatchObject({
-    message: `the flush is ${period} behind`,
+    params: { period },
     seen: [expect.stringContaining("ID 7"), expect.stringContaining(deletion)],
   });
 });
@@ -86,7 +86,7 @@ test("metrics without a checkpoint are no all-clear", async () => {
   const { notLookedAt } = await diagnose(({ milvus }) =>
     Object.assign(milvus.channels, { checkpoints: {} }),
   );
-  expect(notLookedAt.map(({ what }) => what)).toContain("whether the flush lags");
+  expect(notLookedAt.map(({ code }) => code)).toContain("flush-lag");
 });
 
 test("a collection is as far as its slowest shard", () => {

@@ -19,7 +19,7 @@ const hazards = {
     },
     loses: / (?:up|down|rm) /,
     effects: ["replaces"],
-    first: /^First (?:copy the data out|export the collections)/,
+    first: /^First, (?:save your data|export your collections)/,
   },
   "a missing folder of etcd": {
     cause(seen) {
@@ -27,7 +27,7 @@ const hazards = {
     },
     loses: / (?:up|start|restart|unpause) /,
     effects: ["starts", "replaces"],
-    first: /^Start nothing yet/,
+    first: /^Don't start anything yet/,
   },
 };
 
@@ -69,11 +69,25 @@ test("a stopped cluster without the data check starts its stores first, because 
 });
 
 test("a rule whose help starts or changes a container declares that", () => {
-  const words = /(?<!not |the )\b(?:start|restart|recreate|apply|raise|set|add|upgrade|correct)\b/i;
+  const words =
+    /(?<!not |the )\b(?:start|restart|recreate|apply|raise|set|add|upgrade|correct|fix(?! the problem| its))\b/i;
   const harmless = systemRules.filter(({ effect, help }) => effect === "none" && words.test(help));
-  // The first sets a field of the volumes, and warns of a later start. The second says how to start with empty stores,
-  // after their data has been moved aside.
-  expect(harmless.map(({ code }) => code)).toEqual(["deleted-namespace", "missing-data"]);
+  expect(harmless.map(({ code }) => code).sort()).toEqual(
+    [
+      // These only mention a later start, or a start with other data.
+      ...[
+        "refused-start",
+        "missing-data",
+        "disagreeing-stores",
+        "shared-metadata",
+        "missing-linger",
+      ],
+      // These change volumes, a client or the shell.
+      ...["deleted-namespace", "misdirected-client", "rejected-login"],
+      // These print no step that replaces a container.
+      ...["failed-release", "unenforced-policies", "unsynced-folder", "incomplete-objects"],
+    ].sort(),
+  );
 });
 
 describe("one container without a volume runs out of memory", () => {
@@ -93,7 +107,7 @@ describe("one container without a volume runs out of memory", () => {
     const { code, help, commands } = await remedy({});
     expect([code, help]).toEqual([
       "out-of-memory",
-      expect.stringMatching(/^First copy.*Only then: Raise/),
+      expect.stringMatching(/^First, save.*memory limit/),
     ]);
     expect(commands).toEqual([
       "docker stop doctor-embedded",
@@ -108,7 +122,7 @@ describe("one container without a volume runs out of memory", () => {
     );
     const mounts = [{ path: "/var/lib/milvus", kind: "none", source: "", isInMemory: true }];
     expect(await remedy({ mounts })).toMatchObject({
-      help: expect.stringMatching(/^First export/),
+      help: expect.stringMatching(/^First, export/),
       commands: [],
     });
   });
@@ -152,5 +166,5 @@ test("a pod without the data check is not restarted before data without a claim 
   milvus.lacksDataCheck = true;
   expect(await readHelp()).toMatch(/^Run /);
   milvus.mounts = [];
-  expect(await readHelp()).toMatch(/^First export/);
+  expect(await readHelp()).toMatch(/^First, export/);
 });

@@ -1,7 +1,6 @@
 /** How full a node is, and what the doctor says before, between and after the kills. */
 
 import { expect, test } from "vitest";
-import { renderNotice } from "../../../src/base/diagnostics/notice.ts";
 import { containersOf } from "../../../src/operate/doctor/collect/pods.ts";
 import { renderReport } from "../../../src/operate/doctor/report.ts";
 import { findObjection } from "../../../src/operate/doctor/verdict.ts";
@@ -78,7 +77,7 @@ test.each([
   ["a small part, which fills its limit", { own: 3.1, swap: 0.2 }, "ready low-room", /to 8G/],
   ["more than its limit allows", { own: 2, swap: 3 }, "ready swapped-memory", /to 8G/],
   ["what its host lacks", { own: 1, swap: 1, available: 0.1 }, "ready swapped-memory", /^The host/],
-  ["the remains of a peak", { own: 1, swap: 1 }, "ready swapped-memory", /^It has room now/],
+  ["the remains of a peak", { own: 1, swap: 1 }, "ready swapped-memory", /^There's free memory/],
 ])("a standalone whose swap holds %s", async (_, amounts, expected, help) => {
   for (const version of [1, 2]) {
     const found = await withMemory({ ...amounts, version });
@@ -90,13 +89,13 @@ test.each([
 test("swap counts as memory, but a page that is also resident counts once", async () => {
   const found = await withMemory({ own: 2, swap: 3, swapCached: 0.5 });
   expect(found.room[0].memory).toMatchObject({ used: 5 * gibibyte, swap: 3 * gibibyte });
-  expect(renderReport(found, {})).toContain("memory 5Gi of 4Gi (125 %), with 3Gi in swap, disk");
+  expect(renderReport(found, {})).toMatch(/memory 5Gi of 4Gi \(125%\), .*3Gi in swap, disk/);
 });
 
 test("the report shows the room, and the warning names the edit", async () => {
   const found = await withMemory({ own: 3.5 });
   expect(renderReport(found, {})).toContain(
-    "work-standalone-1: memory 3.5Gi of 4Gi (87 %), disk 10Gi of 100Gi (10 %)",
+    "work-standalone-1: memory 3.5Gi of 4Gi (87%), disk 10Gi of 100Gi (10%)",
   );
   expect(found.room[0].memory).toEqual({
     used: 3.5 * gibibyte,
@@ -109,7 +108,7 @@ test("the report shows the room, and the warning names the edit", async () => {
 test.each([
   [{ own: 12, available: 10 }, {}, undefined],
   [{ own: 0.5, available: 1 }, {}, undefined],
-  [{ own: 26, available: 4 }, {}, expect.stringMatching(/^The container has no limit/)],
+  [{ own: 26, available: 4 }, {}, expect.stringMatching(/^The container has no memory limit/)],
   [{ own: 2, available: 0.25 }, { HostConfig }, expect.stringMatching(/^The host has less/)],
 ])("the host decides for %j with %j", async (amounts, standalone, help) => {
   expect((await withMemory(amounts, { standalone })).diagnostics[0]?.help).toEqual(help);
@@ -129,16 +128,16 @@ test("the host's own cgroup is not taken for the container's", async () => {
   const found = await examine({ answers: { "memory.max": output }, standalone: { HostConfig } });
   expect(summary(found)).toBe("ready");
   expect(found.notLookedAt).toContainEqual(
-    expect.objectContaining({ what: "the memory of standalone" }),
+    expect.objectContaining({ code: "memory", what: expect.stringContaining("standalone") }),
   );
 });
 
 test.each([
   [["LOCAL_STORAGE_SIZE=20"], 10, diskSpace(), undefined],
   [["LOCAL_STORAGE_SIZE=20"], 18, diskSpace(), expect.stringContaining("to 40Gi")],
-  [["LOCAL_STORAGE_SIZE=200"], 18, diskSpace(99, 1), expect.stringMatching(/^Free space/)],
+  [["LOCAL_STORAGE_SIZE=200"], 18, diskSpace(99, 1), expect.stringMatching(/^Free up space/)],
   [[], 0, diskSpace(900, 100), undefined],
-  [[], 0, diskSpace(98, 2), expect.stringMatching(/^Free space/)],
+  [[], 0, diskSpace(98, 2), expect.stringMatching(/^Free up space/)],
 ])("with %j and a folder of %iGi, on one disk or another", async (env, size, space, help) => {
   const answers = {
     "du -sk -- /var/lib/milvus/data": `${size * 2 ** 20}\t/var/lib/milvus/data\n`,
@@ -183,12 +182,12 @@ test.each([
   [[3.4, 1, 1], undefined],
   [[3.4], undefined],
   [[2.3, 2.3], undefined],
-  [[3, 3], "the other query nodes have no room for the data of work-querynode-1"],
-  [[3.4, 2, 2], "the other query nodes have no room for the data of work-querynode-1"],
-])("query nodes with %j of 4Gi hold a drain: %s", async (amounts, objection) => {
+  [[3, 3], "work-querynode-1"],
+  [[3.4, 2, 2], "work-querynode-1"],
+])("query nodes with %j of 4Gi hold a drain: %s", async (amounts, node) => {
   const found = await withQueryNodes(amounts);
   const reason = findObjection(found, "before-drain");
-  expect(reason && renderNotice(reason)).toBe(objection);
+  expect(reason && [reason.code, reason.params.node]).toEqual(node && ["no-spare-memory", node]);
 });
 
 test("a query node that swaps holds a drain if the other has no room for its data", async () => {
@@ -207,14 +206,12 @@ test("a query node that swaps holds a drain if the other has no room for its dat
 const refusal = '[WARN] ["load failed"] [error="load segment failed, OOM if load"]';
 
 test.each([
-  [{ mixcoord: [refusal], querynode: [refusal] }, [2], "querynode"],
-  [{ mixcoord: [refusal] }, [3.5], "querynode"],
-  [{ mixcoord: [refusal] }, [2], "a node of Milvus"],
+  [{ mixcoord: [refusal], querynode: [refusal] }, [2], '"querynode"'],
+  [{ mixcoord: [refusal] }, [3.5], '"querynode"'],
+  [{ mixcoord: [refusal] }, [2], "a Milvus node"],
 ])("a refusal in the logs %j, with %j of 4Gi, is about %s", async (log, amounts, who) => {
   const { diagnostics } = await withQueryNodes(amounts, { log });
-  expect(diagnostics.map(({ message }) => message)).toEqual([
-    `${who} has no memory left for loading or writing`,
-  ]);
+  expect(diagnostics.map(({ params }) => params.who)).toEqual([who]);
 });
 
 const ago = (seconds) => new Date((clock - seconds) * 1000).toISOString();

@@ -318,9 +318,14 @@ test("an unknown crash shows the lines before its signal, and the errors of a st
     );
     minio.log = digested(at - 6, "Error: drive is faulty");
   });
-  expect(diagnostics[0].seen.join("\n")).toMatch(
-    /error:\nruntime.*try again\nSIGABRT.*\nminio logged 20 .*\nError: drive/,
-  );
+  expect(diagnostics[0].seen.join("\n")).toMatchInlineSnapshot(`
+    ""standalone" exited 5 seconds ago with code 134
+    the first error in its log is:
+    runtime/cgo: pthread_create failed: try again
+    SIGABRT: abort
+    "minio" logged this 20 times, most recently 6 seconds ago:
+    Error: drive is faulty"
+  `);
 });
 
 test("an image for another processor is named, although its line is older than its start", async () => {
@@ -330,9 +335,11 @@ test("an image for another processor is named, although its line is older than i
     const log = digested(at - 6.002, "exec /tini: exec format error");
     Object.assign(milvus, { architecture: "arm64", startedAt: at - 6, log });
   });
-  expect(diagnostics.map(({ message }) => message)).toEqual([
-    "the image of standalone is built for arm64, and the host is amd64",
-  ]);
+  expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
+    [
+      "the image for "standalone" is built for arm64, but the host is amd64",
+    ]
+  `);
 });
 
 test("a user.yaml that was broken after the start is an error", async () => {
@@ -442,7 +449,7 @@ test("a doctor that ran out of time gives no all-clear, also for a file of an ea
   for (const saved of [seen, format1]) {
     const files = { "seen.json": JSON.stringify(saved) };
     const { output } = await milvusc(["doctor", "--from", "seen.json"], { files });
-    expect(output).toContain("The doctor ran out of time");
+    expect(output).toContain("milvusc doctor --timeout");
     expect(output).not.toContain("No problems");
   }
 });

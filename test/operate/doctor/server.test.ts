@@ -138,11 +138,11 @@ describe("a logout and a reboot", () => {
   test.each([
     ["error", "has logged out", loggedOut],
     ["error", "has rebooted", rebooted],
-    ["note", "Somebody stopped it", { ...loggedOut, state: stopped({ StoppedByUser: true }) }],
-    ["note", "Somebody stopped it", { ...loggedOut, loginctl: "Linger=no\nTimestampMonotonic=1" }],
+    ["note", "someone stopped it", { ...loggedOut, state: stopped({ StoppedByUser: true }) }],
+    ["note", "someone stopped it", { ...loggedOut, loginctl: "Linger=no\nTimestampMonotonic=1" }],
     [
       "note",
-      "Somebody stopped it",
+      "someone stopped it",
       { systemctl: disabled, bootedAt: clock - 100, state: stopped() },
     ],
   ])("a stopped cluster gets the %s %j", async (severity, cause, host) => {
@@ -168,12 +168,12 @@ test.each([
   ["Docker 26", { info: oldDocker }, ["LAN"]],
   ["Docker 28", {}, []],
   ["rootless Docker 26", { info: { ...rootlessDocker, ServerVersion: "26.1.5" } }, []],
-  ["an open port", { address: "" }, ["ufw does not"]],
+  ["an open port", { address: "" }, ["ufw"]],
   ["a login", { address: "", env: ["COMMON_SECURITY_AUTHORIZATIONENABLED=true"] }, []],
   ["an open port of Podman", { info: podman(), address: "" }, []],
 ])("who can connect, with %s", async (_, host, expected) => {
   const { report } = await diagnose(host);
-  expect(report.match(/LAN|ufw does not/g) ?? []).toEqual(expected);
+  expect(report.match(/LAN|ufw/g) ?? []).toEqual(expected);
 });
 
 describe("a log with zero bytes", () => {

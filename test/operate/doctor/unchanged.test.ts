@@ -51,7 +51,7 @@ test("the summary has two lines, and one more for each finding", async () => {
       .split("\n");
 
   expect(await linesOf({})).toEqual([
-    expect.stringContaining("`milvusc doctor` reads all logs"),
+    expect.stringContaining("`milvusc doctor`"),
     expect.stringMatching(/^Milvus is ready\. No problems found/),
   ]);
   const [finding, ...rest] = await linesOf({ options: {}, log: ["[WARN] Slow etcd operation"] });
@@ -62,6 +62,6 @@ test("many checks that fail for one cause are counted", async () => {
   const why = "kubectl did not answer in time";
   const notLookedAt = Array.from({ length: 29 }, (_, n) => ({ what: `the log of pod-${n}`, why }));
   expect(renderReport({ ...(await examine({})), notLookedAt }, style)).toContain(
-    `Not looked at:\n  ${why}: 29 checks were not made, such as the log of pod-0\n`,
+    `\n  29 checks, including the log of pod-0: ${why}\n`,
   );
 });

@@ -116,7 +116,7 @@ test.each(cases)("%s", async (_, text, truth) => {
   const { exit, output } = await runDoctor(text, "--strict");
   const hasGap = truth.hasGap || /^ {2}unknown /m.test(output);
   const hasFailure = truth.hasFailure || /^ {2}no {2}|^error\[/m.test(output);
-  expect(output).not.toMatch(/^ {2}yes .*(?:\b(\d+) of (?!\1 )\d+ (?:loaded )?coll|not asked)/m);
+  expect(output).not.toMatch(/^ {2}yes .*(?:\b(\d+) of (?!\1 )\d+ (?:loaded )?coll|not checked)/m);
   if (!hasGap && !hasFailure) return;
 
   const lastLines = [lastLineOf(output)];

@@ -201,23 +201,25 @@ function judgeFailure(
   const when = ago(entry.last, system);
   if (standing === "overcome") return undefined;
   if (stage === "connection" && !isServing(system))
-    return unknown(`${name} failed to connect ${when}, and Milvus is not ready`);
+    return unknown(`${name} failed to connect ${when}, but Milvus isn't ready either`);
 
   const guess = guessCause(client);
-  const cause = guess ? `probably, ${clientErrors[guess].fact}` : fact.replace(/\. .*/, "");
+  const cause = guess
+    ? `the likely cause is that ${clientErrors[guess].fact}`
+    : fact.replace(/\. .*/, "");
   const isLoginConfirmed =
     rejections.includes(kind) && faults.some((fault) => loginFaults.includes(fault.kind));
   const isFailing = (standing !== "undecided" || isLoginConfirmed) && !dialsOtherServer(client);
   if (isFailing) {
     const text = isEarly
-      ? `${name} gave up before Milvus was ready`
-      : `${name} cannot use Milvus: ${cause}`;
+      ? `${name} gave up connecting before Milvus was ready`
+      : `${name} can't use Milvus: ${cause}`;
     return { ...failed(text), severity: "error" };
   }
 
   if (isEarly && system.at < findTimeOfReadiness(system))
     return unknown(`${name} failed to connect ${when}, perhaps because Milvus was still starting`);
-  return { ...unknown(`${name} failed ${when}: ${cause}`), severity: "warning" };
+  return { ...unknown(`${name} logged a Milvus error ${when}: ${cause}`), severity: "warning" };
 }
 
 /** Returns what is left of the causes of an error that has several, once the variables have shown no fault. */
@@ -245,20 +247,22 @@ function judgeSilence(client: Client, faults: readonly Fault[], system: System):
   const { container, application, dials, failure } = client;
   const { name } = application;
   const [doubt] = faults;
-  if (doubt) return unknown(`${describeFault(doubt)}. Its log does not confirm a fault`);
+  if (doubt) return unknown(`${describeFault(doubt)}. However, its logs don't confirm a problem`);
   if (dialsOtherServer(client))
-    return unknown(`${name} connects to ${dials[0]?.host}, which may be another Milvus`);
-
-  if (container.log === undefined) return unknown(`the log of ${name} was not read`);
-  if (hasCrashed(container))
     return unknown(
-      `${name} exited ${ago(container.endedAt, system)} with code ${container.exitCode}, ` +
-        "but not after a known error about Milvus",
+      `${name} connects to ${dials[0]?.host}, which may be a different Milvus instance`,
     );
 
-  const remark = failure ? ". It failed only while Milvus was starting" : "";
-  const evidence = dials.length > 0 ? "its variables, its networks or its log" : "its log";
-  return passed(`${name}: nothing in ${evidence} speaks against it${remark}`);
+  if (container.log === undefined) return unknown(`milvusc didn't read the logs of ${name}`);
+  if (hasCrashed(container))
+    return unknown(
+      `${name} exited ${ago(container.endedAt, system)} with code ${container.exitCode}, but its logs show no ` +
+        "Milvus error that milvusc recognizes",
+    );
+
+  const remark = failure ? ". It only failed while Milvus was starting" : "";
+  const evidence = dials.length > 0 ? "its environment variables, networks or logs" : "its logs";
+  return passed(`${name}: no sign of a problem in ${evidence}${remark}`);
 }
 
 /** Returns the lines of the report. */

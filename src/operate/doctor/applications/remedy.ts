@@ -18,14 +18,16 @@ export function describeEvidence({ container, dials, failure }: Client, system: 
     .map(([variable, value]) => `${variable}=${value}`);
 
   return [
-    ...(settings.length > 0 ? [`${name} has ${settings.join(" and ")}`] : []),
+    ...(settings.length > 0 ? [`${name} runs with ${settings.join(" and ")}`] : []),
     ...(failure
       ? [
           `${name} logged ${ago(failure.entry.last, system)}:`,
           describeError(failure.phrase, failure.dial),
         ]
       : []),
-    ...(hasCrashed(container) ? [`it exited ${ago(endedAt, system)} with code ${exitCode}`] : []),
+    ...(hasCrashed(container)
+      ? [`${name} exited ${ago(endedAt, system)} with code ${exitCode}`]
+      : []),
   ];
 }
 
@@ -66,10 +68,12 @@ export function restartApplication({ container }: Client, system: System): reado
 
 /** Returns the sentence that follows an edit. */
 export function describeReplacement({ container, workload }: Client, { files }: System): string {
-  if (container.pod) return "Apply that, and restart its pods.";
-  if (container.project === undefined) return "Then create its container again.";
+  if (container.pod) return "Then apply the change and restart the application's pods.";
+  if (container.project === undefined) return "Then recreate the application's container.";
 
-  const remark = files?.applyArguments ? ", which `milvusc apply` does not do" : "";
-  const build = get(workload?.node, "build") ? " If you have changed its code, add `--build`." : "";
-  return `Then replace its container${remark}.${build}`;
+  const remark = files?.applyArguments ? " (`milvusc apply` doesn't do this for you)" : "";
+  const build = get(workload?.node, "build")
+    ? " If you changed the application's code, add `--build`."
+    : "";
+  return `Then recreate the application's container${remark}.${build}`;
 }

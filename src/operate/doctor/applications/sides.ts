@@ -113,16 +113,16 @@ export function withJoinSteps(milvus: Milvus, container: Container, system: Syst
   const listsNone = networks.every(({ name }) => name === `${project}_default`);
 
   const joinStepOf = (network: DockerNetwork): string => {
-    if (project === undefined) return `Start it with \`--network ${network.name}\`.`;
+    if (project === undefined) return `Start the container with \`--network ${network.name}\`.`;
 
     const key = isBeside ? network.key : "milvus";
     const step = listsNone
-      ? `Give ${service} \`networks: [default, ${key}]\`.`
-      : `Add \`${key}\` to the \`networks\` of ${service}.`;
+      ? `Add \`networks: [default, ${key}]\` to service "${service}".`
+      : `Add \`${key}\` to the \`networks\` of service "${service}".`;
     const declaration = `\`${key}: { name: ${network.name}, external: true }\``;
     return isBeside
       ? step
-      : `${step} Add ${declaration} to the \`networks\` at the top of its file.`;
+      : `${step} Also add ${declaration} to the top-level \`networks\` in its Compose file.`;
   };
   const entrances = milvus.entrances.map(({ network, ...entrance }) => ({
     ...entrance,
@@ -202,7 +202,10 @@ const readIncluder = once(({ files, place }: System): View | undefined => {
   const load: Given["load"] = (path) => {
     const fromMilvus = normalPath(`${first}/../${path}`);
     const own = files.main.find(({ name }) => normalPath(name) === normalPath(path));
-    return files.loaded[fromMilvus] ?? own ?? { problem: "missing", text: "not observed" };
+    return (
+      files.loaded[fromMilvus] ??
+      own ?? { problem: "missing", text: "not included in the observations" }
+    );
   };
   const parsed = sources.flatMap((source) => loadYaml(source).value ?? []);
   return parsed.length > 0

@@ -57,7 +57,7 @@ export async function observeApplicationPods(
     session.gaps.push(
       skipped(
         subject("applications", { namespace: name }),
-        `the doctor looks into ${mostNamespaces} namespaces of clients`,
+        `milvusc checks at most ${mostNamespaces} client namespaces`,
       ),
     );
 

@@ -124,13 +124,13 @@ async function tryForbidden(
     attempts.find((attempt) => isForbidden("Ingress", attempt)) ??
     attempts.find((attempt) => isForbidden("Egress", attempt));
   if (forbidden === undefined)
-    return "no two ready pods have a forbidden connection that the doctor can try";
+    return "milvusc found no pair of ready pods on which to test a forbidden connection";
 
   const { port } = forbidden;
   const [from, to] = [forbidden.from.container.name, forbidden.to.container.name];
   const outcome = await connect(forbidden, exec);
   if (outcome === "answered") return { from, to, port, isOpen: true };
-  if (outcome === "unclear") return `the attempt from ${from} to ${to} gave no clear result`;
+  if (outcome === "unclear") return `the test connection from ${from} to ${to} had no clear result`;
 
   // A pod that is down is silent too, and a port without a server refuses as some network plugins do.
   const control = attempts
@@ -141,7 +141,7 @@ async function tryForbidden(
   const isUp = control !== undefined && (await connect(control, exec)) === "answered";
   return isUp
     ? { from, to, port, isOpen: false }
-    : `nothing shows that ${to} would answer on port ${port}`;
+    : `milvusc couldn't confirm that ${to} answers on port ${port} at all`;
 }
 
 /** Returns the connections that can be tried, the surest first. Policies do not apply to the network of a host. */

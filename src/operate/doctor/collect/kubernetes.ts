@@ -131,7 +131,7 @@ export async function observeKubernetes(
     session.gaps.push(
       skipped(
         subject("deployment", { name: release ?? "Milvus" }),
-        `the namespace ${namespace} has no pods, Deployments or StatefulSets of it`,
+        `namespace "${namespace}" has no pods, Deployments or StatefulSets that belong to it`,
       ),
     );
   const living = (allPods ?? []).filter(({ metadata }) => !metadata.deletionTimestamp);

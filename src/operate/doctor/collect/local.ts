@@ -95,7 +95,10 @@ export function factsOf(
   if (localRoot === undefined) {
     if (all && !members.some((one) => identityOf(one).role === "milvus" && one.state === "running"))
       gaps.push(
-        skipped(subject("host"), "the engine runs on another host or in a virtual machine"),
+        skipped(
+          subject("host"),
+          "the container engine runs on another host or in a virtual machine",
+        ),
       );
     return facts;
   }
@@ -123,7 +126,7 @@ export function factsOf(
     folders: [...new Set([...paths, ...mounted, ...inner])].flatMap((path) => {
       const status = path.startsWith("/") ? machine.statusOf(path) : undefined;
       if (status === undefined && !inner.includes(path))
-        gaps.push(skipped(subject("folder", { path }), "it cannot be read"));
+        gaps.push(skipped(subject("folder", { path }), "milvusc can't read it"));
       if (status === undefined) return [];
       const owner = status
         ? { user: status.user, group: status.group, mode: status.mode }

@@ -43,12 +43,16 @@ function describeDifferences(written: KubeObject, live: KubeObject): string[] {
   return [
     ...["podSelector", "policyTypes"]
       .filter((field) => !isSame(inFile[field], inCluster[field]))
-      .map((field) => `has the ${field} ${JSON.stringify(inCluster[field])}`),
+      .map(
+        (field) => `has a different ${field} in the cluster: ${JSON.stringify(inCluster[field])}`,
+      ),
     ...["ingress", "egress"].flatMap((side) => [
       ...subtract(inCluster[side], inFile[side]).map(
-        (rule) => `has the added ${side} rule ${rule}`,
+        (rule) => `has an extra ${side} rule in the cluster: ${rule}`,
       ),
-      ...subtract(inFile[side], inCluster[side]).map((rule) => `lacks the ${side} rule ${rule}`),
+      ...subtract(inFile[side], inCluster[side]).map(
+        (rule) => `is missing this ${side} rule in the cluster: ${rule}`,
+      ),
     ]),
   ];
 }

@@ -47,11 +47,15 @@ function tracesInFolder({ session }: Survey, { folder, main }: Files): Procedure
   if (rolledBack)
     return traced(
       "rollback",
-      `the last line of ${rolledBack.name} says so`,
-      "paste the rollback of the upgrade's plan again",
+      `the last line of ${rolledBack.name} records an unfinished rollback`,
+      "run the rollback commands from the upgrade plan again",
     );
   if (exists("unfinished-restore.txt"))
-    return traced("restore", "unfinished-restore.txt exists", "run the command in that file");
+    return traced(
+      "restore",
+      "unfinished-restore.txt exists",
+      "run the command in unfinished-restore.txt",
+    );
   if (exists("compose.next.places"))
     return traced("move", "compose.next.places exists", "sh move.sh");
   return undefined;
@@ -107,13 +111,13 @@ function tracesInNamespace(
     (spare) => stateOf(spare) === "verified" && suffixOf(spare) === "spare",
   );
   const trace = moving
-    ? `PVC ${moving.metadata.name} may have the only copy of its data`
-    : stopped && `a script has scaled ${stopped.metadata.name} to 0`;
+    ? `PVC "${moving.metadata.name}" may contain the only copy of its data`
+    : stopped && `a milvusc script scaled "${stopped.metadata.name}" to 0 replicas`;
   if (trace === undefined) return undefined;
   // The spares of an upgrade have the version in this label. A kept spare may be from an earlier job.
   const suffix = suffixOf(moving ?? spares.find((spare) => stateOf(spare) !== "kept"));
   if (suffix === "spare") return traced("move", trace, "sh move.sh");
-  const plan = "go on with the plan of `milvusc upgrade`";
+  const plan = "continue with the plan from `milvusc upgrade`";
   return suffix
     ? traced("upgrade", trace, plan)
     : traced("move or upgrade", trace, `run \`sh move.sh\` again, or ${plan}`);

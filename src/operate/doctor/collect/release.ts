@@ -25,7 +25,7 @@ export async function observeRelease(
     const isAbsent = isReleaseAbsent(ended);
     session.note(
       subject("helm-release", { name }),
-      isAbsent ? { ...ended, errors: "Helm has no such release" } : ended,
+      isAbsent ? { ...ended, errors: "Helm has no release with that name" } : ended,
     );
     return undefined;
   }

@@ -11,13 +11,13 @@ import { isBalancer, type Member, type System, servesClients } from "../system.t
 const firstDockerWithClosedLoopback = "28.0.0";
 
 const lanLine =
-  "Before Docker 28, hosts on the same LAN can reach a port of 127.0.0.1 too. " +
-  'Update Docker, or see "On a server" in `milvusc explain compose`.';
+  "Before Docker 28, other hosts on the same LAN can reach ports that are published on 127.0.0.1. Upgrade " +
+  'Docker, or see "On a server" in `milvusc explain compose`.';
 
 /** docs.docker.com/engine/network/packet-filtering-firewalls */
 const ufwLine =
-  "Other hosts can connect without a login, and ufw does not protect a port of Docker. " +
-  'See "On a server" in `milvusc explain compose`.';
+  "Other hosts can connect without authentication, and ufw doesn't block ports that Docker publishes. See " +
+  '"On a server" in `milvusc explain compose`.';
 
 /** Returns a sentence for each way in. Only root's Docker forwards packets past the host's firewall. */
 export function describeAccess(system: System): readonly string[] {

@@ -5,7 +5,7 @@ import { clientPort, metricsPort, restPort } from "../../../compiler/catalog/mil
 import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import type { Objects, Route } from "../observations.ts";
 import { settingIn } from "../settings.ts";
-import { isBalancer, type Member, nameOf, type System, servesClients } from "../system.ts";
+import { isBalancer, type Member, quoteName, type System, servesClients } from "../system.ts";
 
 export interface Way extends Outcome {
   /** The container whose port does not lead to Milvus, or the Service. */
@@ -23,13 +23,15 @@ export function wayOf(system: System): Way | undefined {
 }
 
 function throughService(system: System, { routes, releases = [] }: Objects, port: number): Way {
-  if (routes === undefined) return unknown("the Services could not be listed");
+  if (routes === undefined) return unknown("couldn't list the Services");
   const faultOf = ({ service, pods, strangers, target }: Route): string | undefined => {
-    if (pods === 0) return `the Service ${service} selects no proxy or standalone`;
-    if (strangers.length > 0) return `the Service ${service} also selects ${listed(strangers)}`;
-    if (target === undefined) return `the Service ${service} names a port that the pod lacks`;
+    if (pods === 0) return `Service "${service}" doesn't select any Milvus proxy or standalone pod`;
+    if (strangers.length > 0)
+      return `Service "${service}" also sends client traffic to ${listed(strangers)}`;
+    if (target === undefined)
+      return `Service "${service}" targets a named port that the pod doesn't have`;
     if (target === port) return undefined;
-    return `the Service ${service} leads to port ${target}, and Milvus listens on ${port}`;
+    return `Service "${service}" forwards to port ${target}, but Milvus listens on port ${port}`;
   };
   const good = routes.find((route) => faultOf(route) === undefined);
   // Beside a Service that works, one without the release's label may be a leftover that nobody uses.
@@ -38,18 +40,19 @@ function throughService(system: System, { routes, releases = [] }: Objects, port
   );
   if (bad) return { ...failed(faultOf(bad) ?? ""), service: bad.service };
   const deleted = deletedServiceOf(system);
-  if (deleted) return failed(`the Service ${deleted} of the files does not exist`);
+  if (deleted)
+    return failed(`Service "${deleted}" is in your files, but doesn't exist in the cluster`);
   // Every installer makes one. Pods that were written by hand may be reached in another way.
   if (good === undefined)
-    return (releases.length > 0 ? failed : unknown)("no Service leads to Milvus");
+    return (releases.length > 0 ? failed : unknown)("no Service forwards to Milvus");
   const isUnready = ({ health }: Member): boolean =>
     health === "starting" || health === "unhealthy";
   if (frontsOf(system).every(isUnready))
     return {
-      ...failed(`the Service ${good.service} has no pod that passes its probe`),
+      ...failed(`Service "${good.service}" has no pod that passes its readiness probe`),
       isWaiting: true,
     };
-  return passed(`the Service ${good.service} leads to Milvus`);
+  return passed(`Service "${good.service}" forwards to Milvus`);
 }
 
 /** The headless Service of a standalone outlives the one that clients use. */
@@ -74,7 +77,7 @@ function throughHost(system: System): Way {
   return (
     ways.find(({ outcome }) => outcome === "failed") ??
     ways[0] ??
-    passed(`no port is published, and Milvus listens at ${addressOf(system)}`)
+    passed(`Milvus listens at ${addressOf(system)} (no port is published on the host)`)
   );
 }
 
@@ -86,10 +89,12 @@ function throughPorts(member: Member): Outcome | undefined {
   const bound = boundPorts.filter(({ target }) => target === own);
   const dead = bound.find(({ answers }) => answers === false);
   if (dead)
-    return failed(`nothing answers at ${hostAndPort(dead)}, which ${nameOf(member)} publishes`);
-  if (bound[0]) return passed(`${hostAndPort(bound[0])} leads to Milvus`);
+    return failed(`${quoteName(member)} publishes ${hostAndPort(dead)}, but nothing answers there`);
+  if (bound[0]) return passed(`${hostAndPort(bound[0])} forwards to Milvus`);
   if (ports.some(({ target }) => target === own))
-    return failed(`the engine has not published the port ${own} of ${nameOf(member)}`);
+    return failed(
+      `port ${own} of ${quoteName(member)} should be published, but the container engine didn't publish it`,
+    );
   const astray = boundPorts.find(({ published, target, answers }) => {
     if (published === clientPort || target === clientPort) return true;
     if (otherPorts.includes(target)) return false;
@@ -98,7 +103,8 @@ function throughPorts(member: Member): Outcome | undefined {
   });
   if (astray === undefined || isBalancer(member)) return undefined;
   return failed(
-    `${hostAndPort(astray)} leads to port ${astray.target} of ${nameOf(member)}, and Milvus listens on ${own}`,
+    `${hostAndPort(astray)} forwards to port ${astray.target} of ${quoteName(member)}, ` +
+      `but Milvus listens on port ${own}`,
   );
 }
 

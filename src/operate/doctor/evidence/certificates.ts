@@ -1,7 +1,7 @@
 /** Whether the certificates that Milvus serves are valid. */
 
 import { failed, type Outcome, passed } from "../diagnosis.ts";
-import { type Member, milvusOf, nameOf, type System } from "../system.ts";
+import { type Member, milvusOf, quoteName, type System } from "../system.ts";
 
 export interface Served extends NonNullable<Member["certificate"]> {
   readonly milvus: Member;
@@ -19,8 +19,8 @@ export function isValid({ validFrom, validTo }: Served, { at }: System): boolean
 }
 
 export function describeServed({ milvus, validFrom, validTo }: Served, { at }: System): string {
-  const subject = `the certificate of ${nameOf(milvus)}`;
-  if (at < validFrom) return `${subject} is not valid before ${formatMinute(validFrom)}`;
+  const subject = `the TLS certificate of ${quoteName(milvus)}`;
+  if (at < validFrom) return `${subject} isn't valid until ${formatMinute(validFrom)}`;
   return `${subject} ${at > validTo ? "expired on" : "is valid until"} ${formatMinute(validTo)}`;
 }
 

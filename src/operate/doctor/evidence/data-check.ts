@@ -53,3 +53,77 @@ export function currentVerdictsOf(member: Member): readonly Verdict[] {
     ? verdictsOf(member).filter(({ entry }) => entry.last >= startedAt - 1)
     : [];
 }
+
+/**
+ * The data check's messages are part of a container's command, so they stay as short as they were first written. Each
+ * pattern matches such a message, also from an older release, and the first match explains it.
+ */
+const explanations: readonly (readonly [RegExp, string])[] = [
+  [
+    /etcd is of another cluster .*, or a copy from before/,
+    "etcd's data belongs to a different cluster than the object store's, or is an outdated copy",
+  ],
+  [
+    /etcd is of another cluster/,
+    "etcd's data belongs to a different cluster than the object store's",
+  ],
+  [/etcd is empty below/, "etcd is empty, although Milvus has already used the object store"],
+  [
+    /has segments that etcd does not know/,
+    "the object store contains data files that etcd has no metadata for",
+  ],
+  [
+    /has held collections, but its stores are empty/,
+    "this project used to have collections, but its data stores are now empty",
+  ],
+  [/etcd is a copy from/, "etcd's data is an older copy than the object store's"],
+  [/is a copy from .*, older than etcd/, "the object store's data is an older copy than etcd's"],
+  [
+    /etcd has collections, but the queue/,
+    "etcd has collections, but the message queue that stores their newest rows is empty",
+  ],
+  [
+    /etcd has collections, but/,
+    "etcd has collections, but some or all of their data files are missing from the object store",
+  ],
+  [
+    /has a log of Woodpecker that etcd does not know/,
+    "the object store contains a write-ahead log that etcd has no metadata for",
+  ],
+  [
+    /lacks Woodpecker's log/,
+    "all or part of the write-ahead log is missing, so the object store was emptied or is older than etcd",
+  ],
+  [
+    /has a former mark/,
+    "the marker that milvusc keeps in the object store is out of date, so the newest rows may be missing",
+  ],
+  [
+    /has lost its mark/,
+    "the marker that milvusc keeps in the object store is gone, so the write-ahead log may be gone too",
+  ],
+  [
+    /the data is in .*, but this (?:file|pod) uses/,
+    "the configuration points to different data stores than the ones that contain the data",
+  ],
+  [
+    /not checked: whether they belong together/,
+    "it was told to accept the data stores without comparing them",
+  ],
+  [
+    /only S3 with access keys can be asked/,
+    "it skipped the object store, because it can only query an S3 store that uses access keys",
+  ],
+  [
+    /members of the object store are away/,
+    "some object store servers are down, so it couldn't tell whether files are missing",
+  ],
+  [/no answer from the external etcd/, "the external etcd didn't respond"],
+  [/the stores do not run/, "the data stores weren't running"],
+];
+
+/** Returns what a message of the data check means, after a colon. Returns "" for a message that isn't known. */
+export function explainVerdict({ entry }: Verdict): string {
+  const [, explanation] = explanations.find(([pattern]) => pattern.test(entry.text)) ?? [];
+  return explanation === undefined ? "" : `: ${explanation}`;
+}

@@ -9,7 +9,7 @@ import {
   isLooping,
   isStore,
   type Member,
-  nameOf,
+  quoteName,
   type System,
 } from "../system.ts";
 import { servesRequests } from "./requests.ts";
@@ -122,7 +122,7 @@ export function describe(found: readonly Sighting[], system: System): readonly s
   const latest = same.reduce((one, other) => (other.entry.last > one.entry.last ? other : one));
   const count = same.reduce((sum, { entry }) => sum + entry.count, 0);
   const who = namesOf(same.map(({ member }) => member));
-  const times = count === 1 ? "" : ` ${count} times, last`;
+  const times = count === 1 ? "" : ` ${count} times, most recently`;
   const text = latest.signature.text.replace(/^: |[:' ]+$/g, "");
   return [`${who} logged "${text}"${times} ${ago(latest.entry.last, system)}:`, latest.entry.text];
 }
@@ -145,13 +145,13 @@ export function quoted(
   system: System,
 ): readonly string[] {
   return found.flatMap(({ member, entry: { count, last, text } }) => [
-    `${nameOf(member)} logged${count === 1 ? "" : ` ${count} times, last`} ${ago(last, system)}:`,
+    `${quoteName(member)} logged this${count === 1 ? "" : ` ${count} times, most recently`} ${ago(last, system)}:`,
     text,
   ]);
 }
 
 export function namesOf(containers: readonly Container[]): string {
-  const names = [...new Set(containers.map(nameOf))];
+  const names = [...new Set(containers.map(quoteName))];
   return listed(names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names);
 }
 
@@ -173,14 +173,14 @@ export function formatPeriod(seconds: number): string {
 /** Such as `standalone ended with exit code 137 5 seconds ago, and was restarted 3 times`. */
 export function stateOf(member: Member, system: System): string {
   const { state, exitCode, restarts, condition, answer } = member;
-  const name = nameOf(member);
-  const again = restarts === 0 ? "" : `, and was restarted ${counted(restarts, "time")}`;
+  const name = quoteName(member);
+  const again = restarts === 0 ? "" : ` and has restarted ${counted(restarts, "time")}`;
   if (state === "created") return `${name} has never started`;
   if (state === "paused") return `${name} is paused`;
   if (state !== "running")
     return `${name} exited ${ago(member.endedAt, system)} with code ${exitCode}${again}`;
   const says = answer?.isGood === false ? ` (${answer.text})` : "";
-  const how = condition === "ready" ? "is ready" : `is not ready${says}`;
-  const before = restarts === 0 ? "" : `, after ${counted(restarts, "restart")}`;
-  return `${name} started ${ago(member.startedAt, system)}${before}, and ${how}`;
+  const how = condition === "ready" ? "is ready" : `isn't ready${says}`;
+  const before = restarts === 0 ? "" : ` after ${counted(restarts, "restart")}`;
+  return `${name} started ${ago(member.startedAt, system)}${before} and ${how}`;
 }

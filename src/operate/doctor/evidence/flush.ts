@@ -52,8 +52,8 @@ export function describeFlush(system: System): string {
 
   const period = formatPeriod(flush.seconds);
   return flush.lags
-    ? `, but the flush is ${period} behind`
-    : `; rows older than ${period} are flushed`;
+    ? `, but flushing to the object store is ${period} behind`
+    : `; rows older than ${period} have been flushed to the object store`;
 }
 
 /** Returns a gap if Milvus has collections, and its metrics have no checkpoint. */
@@ -62,7 +62,7 @@ export function flushGaps(system: System): readonly SkippedCheck[] {
     ({ channels, collectionCount }) => channels?.checkpoints && collectionCount,
   );
   return wasAsked && flushOf(system) === undefined
-    ? [skipped(subject("flush-lag"), "the metrics of Milvus have no checkpoint")]
+    ? [skipped(subject("flush-lag"), "the Milvus metrics don't include a flush checkpoint")]
     : [];
 }
 

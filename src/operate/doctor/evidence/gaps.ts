@@ -7,19 +7,19 @@ import { type SkippedCheck, subjectOfSkipped } from "../skipped-checks.ts";
 import type { System } from "../system.ts";
 
 const questions: Readonly<Record<Check["name"], string>> = {
-  health: "the health of each role",
-  address: "the clients' address",
-  certificate: "the certificate",
-  request: "a client's request",
+  health: "the health of each Milvus role",
+  address: "the address that clients use",
+  certificate: "the TLS certificate",
+  request: "client requests",
   collections: "the collections",
-  copies: "the copies of the collections",
-  quota: "the quotas",
+  copies: "in-memory replicas",
+  quota: "write quotas",
   metadata: "etcd",
   objects: "the object store",
   queue: "the message queue",
   channels: "the write-ahead log",
-  reboot: "the start after a reboot",
-  write: "a write",
+  reboot: "startup after a reboot",
+  write: "writes",
 };
 
 /** Returns each check whose outcome is `unknown`, and each skipped check that blocks the gates. */

@@ -30,7 +30,9 @@ export function lifeOfOrphans(system: System): readonly string[] {
   const view = system.running ?? system.file;
   if (view === undefined) return [];
   if (resolvedOf(settingOf(view, "dataCoord.enableGarbageCollection")) === "false")
-    return ["the objects last as long as dataCoord.enableGarbageCollection stays false"];
+    return [
+      "Milvus won't delete these files as long as dataCoord.enableGarbageCollection stays false",
+    ];
 
   const seconds = scanSecondsOf(view);
   if (!(seconds > 0)) return [];
@@ -40,9 +42,13 @@ export function lifeOfOrphans(system: System): readonly string[] {
         /^(?:standalone|mixcoord|datacoord)$/.test(component) && state === "running",
     )
     .map(({ startedAt = system.at }) => startedAt);
-  const rule = `Milvus deletes these objects ${lengthOf(seconds)} after its start`;
+  const rule = `Milvus will start deleting these files ${lengthOf(seconds)} after it starts`;
   if (starts.length === 0) return [rule];
 
   const left = Math.min(...starts) + seconds - system.at;
-  return [left > 0 ? `${rule}, which is in ${lengthOf(left)}` : `${rule}, so it may have begun`];
+  return [
+    left > 0
+      ? `${rule}, which is ${lengthOf(left)} from now`
+      : `${rule}, so it may already have begun`,
+  ];
 }

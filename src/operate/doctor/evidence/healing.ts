@@ -6,11 +6,15 @@ import { healVariables } from "../../../compiler/catalog/stores/healing.ts";
 import { lacksMatchingPeers } from "../../../compiler/catalog/stores/minio-peers.ts";
 import type { Container } from "../observations.ts";
 import { type SkippedCheck, skipped, subject } from "../skipped-checks.ts";
-import { type Member, nameOf, type System } from "../system.ts";
+import { type Member, quoteName, type System } from "../system.ts";
 
 export const healingAdvice = {
-  why: "With `heal on`, a member first waits until all members reach each other. It then heals what its disk lacks.",
-  help: "Wait, and take no other member down. A member stops waiting for an absent one after five minutes.",
+  why:
+    "With `heal on`, an object store server first waits until all the servers can reach each other. It then " +
+    "copies the data that its disk is missing.",
+  help:
+    "Wait for healing to finish, and don't take another server down in the meantime. If a server is absent, " +
+    "the others stop waiting for it after five minutes.",
 };
 
 export function healsItself({ variables }: Container): boolean {
@@ -24,12 +28,13 @@ export function isCatchingUp({ healStatus }: Container): boolean {
 /** Returns what the member's script says, unless it is done, and what the member's disk lacks. */
 export function describeHealing(member: Container): readonly string[] {
   const { healStatus, parts } = member;
-  const name = nameOf(member);
-  const verb = isCatchingUp(member) ? "is" : "has";
+  const name = quoteName(member);
   return [
-    ...(healStatus && !healStatus.startsWith("done") ? [`${name} ${verb} ${healStatus}`] : []),
+    ...(healStatus && !healStatus.startsWith("done")
+      ? [`${name} reports this healing status: "${healStatus}"`]
+      : []),
     ...(parts?.lacking
-      ? [`${name} lacks ${parts.lacking} of ${counted(parts.compared, "object")}`]
+      ? [`${name} is missing its share of ${parts.lacking} of ${counted(parts.compared, "object")}`]
       : []),
   ];
 }
@@ -46,9 +51,11 @@ export function explainMismatch(
 
   return {
     why:
-      "The members differ in their image or their MINIO_ variables. " +
-      "A restarted member joins only when half of all members match it.",
-    help: "Let the rollout go on, or finish it: the other members need the change too. Meanwhile, drain no node.",
+      "The object store's servers have different images or different MINIO_* variables. A restarted server can " +
+      "only join once half of all the servers match it.",
+    help:
+      "Let the rollout continue, or finish it yourself, so that the other servers get the same change. Don't " +
+      "drain any node until then.",
   };
 }
 
@@ -69,7 +76,7 @@ export function healingGaps({ goal, members }: System): readonly SkippedCheck[] 
   return [
     skipped(
       subject("object-healing"),
-      "until it is, lost disks can lose rows. See `milvusc explain drain`",
+      "until it has healed, losing a disk can lose rows; see `milvusc explain drain`",
     ),
   ];
 }

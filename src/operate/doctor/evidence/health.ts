@@ -11,6 +11,7 @@ import {
   type Member,
   milvusOf,
   nameOf,
+  quoteName,
   type System,
   servesClients,
   storeOf,
@@ -72,23 +73,24 @@ function liveMilvusOf(system: System): readonly Member[] {
 
 function answers(all: readonly Member[], prefix = ""): Outcome {
   const bad = all.find(({ state, answer }) => state !== "running" || answer?.isGood === false);
-  if (bad) return failed(`${nameOf(bad)}: ${bad.answer?.text ?? "it does not run"}`);
+  if (bad?.answer) return failed(`${quoteName(bad)} isn't healthy: ${bad.answer.text}`);
+  if (bad) return failed(`${quoteName(bad)} isn't running`);
   const unasked = all.filter(({ answer }) => answer === undefined);
-  if (unasked.length > 0) return unknown(`${prefix}${namesOf(unasked)} could not be asked`);
+  if (unasked.length > 0) return unknown(`couldn't query ${prefix}${namesOf(unasked)}`);
   const isOne = prefix !== "" || new Set(all.map(nameOf)).size === 1;
-  return passed(`${prefix}${namesOf(all)} ${isOne ? "answers" : "answer"}`);
+  return passed(`${prefix}${namesOf(all)} ${isOne ? "responds" : "respond"}`);
 }
 
 function health(milvus: readonly Member[], { file }: System): Outcome {
-  const result = answers(milvus, "/healthz of ");
+  const result = answers(milvus, "/healthz on ");
   const has = (role: string): boolean => milvus.some(({ component }) => component === role);
   const lacking = has("standalone") ? [] : ["querynode", "datanode"].filter((role) => !has(role));
   if (lacking.length === 0 && !has("standalone"))
     lacking.push(
-      ...groupsWithoutNodes(milvus, file).map((name) => `querynode of the group ${name}`),
+      ...groupsWithoutNodes(milvus, file).map((name) => `querynode for resource group "${name}"`),
     );
   return result.outcome === "passed" && lacking.length > 0
-    ? unknown(`${result.text}, but no ${lacking.join(" or ")} is among the containers`)
+    ? unknown(`${result.text}, but milvusc found no container that runs a ${lacking.join(" or ")}`)
     : result;
 }
 
@@ -103,15 +105,15 @@ function store(system: System, kind: Store["kind"]): Outcome | undefined {
   const known = storeOf(system.running ?? system.file, kind);
   const milvus = liveMilvusOf(system);
   const embedded = kind === "metadata" ? milvus.find(({ etcd }) => etcd)?.etcd : undefined;
-  if (embedded?.answer?.isGood) return passed("the embedded etcd answers");
-  if (embedded?.answer) return failed(`the embedded etcd: ${embedded.answer.text}`);
-  if (known?.product === "embedded-etcd") return unknown("the embedded etcd could not be asked");
+  if (embedded?.answer?.isGood) return passed("the embedded etcd responds");
+  if (embedded?.answer) return failed(`the embedded etcd isn't healthy: ${embedded.answer.text}`);
+  if (known?.product === "embedded-etcd") return unknown("couldn't query the embedded etcd");
   if (known?.placement === "inside") return undefined;
   const route = routeOutcome(system, kind);
   if (known?.placement === "external" && route !== undefined) return route;
   if (known?.placement === "external")
     return unknown(
-      `${storeNames[kind]} at ${listed(known.addresses.map(currentText))} is external, so it was not asked`,
+      `didn't query ${storeNames[kind]} at ${listed(known.addresses.map(currentText))}, because it's external`,
     );
   const servers = system.members.filter(
     ({ role, component, reason, pod, service }) =>
@@ -126,7 +128,9 @@ function store(system: System, kind: Store["kind"]): Outcome | undefined {
     ({ etcd, hasBuckets }) => etcd?.sessions?.length === 0 || hasBuckets === false,
   );
   if (hasStarted && empty)
-    return failed(`${nameOf(empty)} has no ${empty.etcd ? "session of Milvus" : "bucket"}`);
+    return failed(
+      `Milvus is running, but ${quoteName(empty)} has no ${empty.etcd ? "Milvus session registered" : "bucket"}`,
+    );
   if (servers.length > 0) return withRoute(answers(servers), routeOutcome(system, kind, "it"));
   if (route !== undefined) return route;
   const isInside = milvus.some(({ variables, channels: seen, component }) =>
@@ -137,7 +141,7 @@ function store(system: System, kind: Store["kind"]): Outcome | undefined {
   );
   return isInside
     ? undefined
-    : unknown(`${storeNames[kind]} is not among the containers, so it was not asked`);
+    : unknown(`didn't query ${storeNames[kind]}, because milvusc found no container for it`);
 }
 
 /** Whether Milvus reaches the store at the address that it has. Undefined if no address was known. */
@@ -155,9 +159,9 @@ function routeOutcome(
   );
   if (all.length === 0) return undefined;
   const unasked = all.filter(({ outcome }) => outcome === "unasked").map(({ milvus }) => milvus);
-  if (unasked.length > 0) return unknown(`${name} could not be asked from ${namesOf(unasked)}`);
+  if (unasked.length > 0) return unknown(`milvusc couldn't query ${name} from ${namesOf(unasked)}`);
   return passed(
-    `Milvus reaches ${name} at ${listed([...new Set(all.map(({ address = "" }) => address))])}`,
+    `Milvus can reach ${name} at ${listed([...new Set(all.map(({ address = "" }) => address))])}`,
   );
 }
 
@@ -177,7 +181,7 @@ function channels(system: System): Outcome | undefined {
   if (names.length === 0)
     return liveMilvusOf(system).every(isBeforeStreaming)
       ? undefined
-      : unknown("the state of the channels' logs could not be read");
+      : unknown("couldn't read the state of the write-ahead log");
   const total = counted(names.length, "channel");
   const assigned = new Set(
     states.filter(([, state]) => state === "assigned").map(([name]) => name),
@@ -186,23 +190,27 @@ function channels(system: System): Outcome | undefined {
   const [first] = closed;
   if (first)
     return failed(
-      `the log of ${closed.length} of ${total} is not open: ${first[0]} is ${first[1]}`,
+      `the write-ahead log isn't open on ${closed.length} of ${total} (${first[0]} is ${first[1]})`,
     );
   const lagOf = (name: string): number =>
     Math.min(...all.map((one) => one.channels?.lags[name] ?? Infinity));
   const late = names.filter((name) => lagOf(name) > mostLagSeconds);
   const [name] = late;
   if (name === undefined)
-    return passed(`the logs of all ${total} are open and take writes${describeFlush(system)}`);
+    return passed(
+      "the write-ahead log is open and accepts writes on " +
+        `${names.length === 1 ? "its only channel" : `all ${total}`}${describeFlush(system)}`,
+    );
   const lag = lagOf(name);
   const writers = all.filter(({ component }) => /^(?:standalone|streamingnode)$/.test(component));
   if (
     lag === Infinity &&
     (writers.length === 0 || writers.some((one) => one.channels === undefined))
   )
-    return unknown("the metrics of the streaming nodes could not be read");
-  const how = lag === Infinity ? "has no writer" : `is ${counted(lag, "second")} behind`;
-  return failed(`the log of ${late.length} of ${total} is not current: ${name} ${how}`);
+    return unknown("couldn't read metrics from the streaming nodes");
+  const how =
+    lag === Infinity ? "has no node writing to it" : `is ${counted(lag, "second")} behind`;
+  return failed(`the write-ahead log is stalled on ${late.length} of ${total} (${name} ${how})`);
 }
 
 export function isBeforeStreaming({ channels: seen, image }: Member): boolean {

@@ -27,7 +27,7 @@ export function hasYoungNode(
 export function listIncomplete(system: System): Collections["incomplete"] {
   const { unserved = [], copies } = readsOf(system) ?? {};
   const incomplete = [
-    ...unserved.map((name) => ({ name, why: "no copy has all its data" })),
+    ...unserved.map((name) => ({ name, why: "no in-memory replica has all of its data" })),
     ...(copies?.incomplete ?? []).map(({ what, why }) => ({ name: what, why })),
   ];
   return uniqueBy(incomplete, ({ name }) => name);
@@ -41,23 +41,32 @@ export function copiesOutcome(system: System): Outcome | undefined {
   const { copies, loaded, queried, failures } = reads;
   if (copies === undefined)
     return component === "proxy" && loaded > 0
-      ? unknown("Milvus was not asked whether each copy is whole")
+      ? unknown("didn't check whether every in-memory replica is fully loaded")
       : undefined;
 
   const [first, ...others] = listIncomplete(system);
-  const more = others.length > 0 ? `, and ${others.length} more are not whole` : "";
-  if (first) return failed(`the collection ${first.name} is not whole: ${first.why}${more}`);
+  const more = others.length > 0 ? ` (the same goes for ${others.length} more)` : "";
+  if (first) return failed(`collection "${first.name}" isn't fully loaded${more}: ${first.why}`);
   if (hasUnnoticedLoss(system))
-    return failed("Milvus still counts on the segments of a node that has ended");
+    return failed(
+      "Milvus hasn't noticed yet that a node has exited, and still counts that node's segments as loaded",
+    );
   if (copies.unknown !== undefined)
-    return unknown(`Milvus did not tell whether each copy is whole: ${copies.unknown}`);
+    return unknown(
+      `Milvus didn't report whether every in-memory replica is fully loaded: ${copies.unknown}`,
+    );
   if (failures.length > 0 || (reads.unknown !== undefined && queried < copies.asked))
-    return unknown("the copies are alike, but only a query can show that they are whole");
+    return unknown(
+      "the in-memory replicas match each other, but no successful query confirms that they're fully loaded",
+    );
 
   const all = counted(loaded, "loaded collection");
   const asked = Math.min(copies.asked, queried);
-  if (asked >= loaded) return passed(`each copy of ${all} is whole`);
-  return sampled(`only ${asked} of ${all} were seen to be whole`, `${loaded - asked} of ${all}`);
+  if (asked >= loaded) return passed(`every in-memory replica is fully loaded (${all})`);
+  return sampled(
+    `confirmed that the in-memory replicas are fully loaded for only ${asked} of ${all}`,
+    `${loaded - asked} of ${all}`,
+  );
 }
 
 /**
@@ -91,5 +100,5 @@ export function listCollections(system: System): Collections | undefined {
 export function collectionGaps(system: System): readonly SkippedCheck[] {
   const isRefused = milvusOf(system).some(({ request }) => request?.outcome === "login");
   if (!isRefused || readsOf(system) !== undefined) return [];
-  return [skipped(subject("loaded-collections"), "Milvus refuses the doctor's request")];
+  return [skipped(subject("loaded-collections"), "Milvus refused milvusc's request")];
 }

@@ -147,12 +147,10 @@ export function comparisonGaps(system: System): readonly SkippedCheck[] {
   const objects = storeOf(system.running ?? system.file, "objects");
   const isMinio = isLikeMinio(objects?.product) && objects?.placement === "deployed";
   const obstacle = isMinio
-    ? "it could not read both"
-    : "it can compare etcd only with a MinIO of the cluster";
+    ? "milvusc couldn't read both of them"
+    : "milvusc can only compare etcd with a MinIO that's part of the cluster";
   const why =
-    objects === undefined
-      ? "the doctor needs the files to compare them"
-      : `the doctor did not compare them, because ${obstacle}`;
+    objects === undefined ? "milvusc needs your deployment files to compare them" : obstacle;
   return [skipped(subject("matching-stores"), why)];
 }
 

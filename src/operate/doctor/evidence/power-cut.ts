@@ -7,7 +7,8 @@ export function describeUnsyncedObjects({ members }: System): readonly string[] 
   const store = members.find((member) => member.role === "objects" && !isSeenToSync(member));
   if (store === undefined) return [];
   return [
-    `${store.component} is not known to sync before it answers, so a power cut can take its newest files`,
+    `milvusc couldn't confirm that ${store.component} syncs writes to disk before acknowledging them, so a ` +
+      "power failure may have lost its newest files",
   ];
 }
 

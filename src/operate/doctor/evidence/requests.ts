@@ -2,21 +2,22 @@
 import { counted, listed } from "../../../base/text/lists.ts";
 import { failed, type Outcome, passed, unknown } from "../diagnosis.ts";
 import type { Reads, WriteStep } from "../observations.ts";
-import { type Member, milvusOf, nameOf, type System } from "../system.ts";
+import { type Member, milvusOf, quoteName, type System } from "../system.ts";
 
 export function listOutcome(proxies: readonly Member[]): Outcome {
   const bad = proxies.find(({ request }) => request?.outcome === "failed");
-  if (bad) return failed(`${nameOf(bad)} does not list its collections: ${bad.request?.text}`);
+  if (bad) return failed(`${quoteName(bad)} couldn't list the collections: ${bad.request?.text}`);
   if (proxies.length === 0)
-    return unknown("no proxy is among the containers, so no request was sent");
+    return unknown("didn't send a test request, because milvusc found no proxy container");
   if (proxies.some(({ request }) => request === undefined))
-    return unknown("no request for the list of collections was answered");
+    return unknown("got no answer to a test request (listing the collections)");
   const refusal = proxies.find(({ request }) => request?.outcome === "login")?.request;
-  if (refusal === undefined) return passed("Milvus lists its collections");
+  if (refusal === undefined)
+    return passed("Milvus answers a test request (listing the collections)");
   return unknown(
     refusal.text === undefined
-      ? "Milvus requires authentication: pass credentials with --token-env"
-      : `Milvus refuses the doctor's request: ${refusal.text}`,
+      ? "couldn't send a test request, because Milvus requires authentication; pass credentials with `--token-env`"
+      : `Milvus refused the test request: ${refusal.text}`,
   );
 }
 
@@ -30,30 +31,31 @@ export function readOutcome(system: System): Outcome | undefined {
   if (reads === undefined) return undefined;
   const { total, asked, loaded, queried, unlistedDatabases, loading, failures } = reads;
   const [failure] = failures;
-  if (failure) return failed(`${failure.what} fails: ${failure.why}`);
+  if (failure) return failed(`${failure.what} failed: ${failure.why}`);
   if (loading.length > 0) return failed(`${collectionNames(loading)} still loading`);
   if (reads.unknown !== undefined) return unknown(reads.unknown);
   if (total === 0 && !unlistedDatabases) return undefined;
 
-  const found = loaded === 0 ? "none is loaded" : `${loaded} loaded, ${queried} queried`;
-  const text = `${asked} of ${counted(total, "collection")} asked: ${found}`;
+  const found = loaded === 0 ? "none loaded" : `${loaded} loaded, ${queried} queried successfully`;
+  const text = `checked ${asked} of ${counted(total, "collection")}: ${found}`;
   if (unlistedDatabases) {
     const databases = counted(unlistedDatabases, "database");
-    return sampled(`${text}; ${databases} not asked`, databases);
+    return sampled(`${text}; ${databases} not checked`, databases);
   }
   return asked < total ? sampled(text, `${total - asked} of ${total} collections`) : passed(text);
 }
 
 /** Returns the outcome of a check that has passed in a sample, and has left out the `rest`. */
 export function sampled(text: string, rest: string): Outcome {
-  return { ...unknown(text), gap: `${rest}, which \`milvusc doctor --strict\` asks too` };
+  return { ...unknown(text), gap: `${rest} (\`milvusc doctor --strict\` checks them all)` };
 }
 
-/** Such as `the collections a and b are`. */
+/** Such as `collections "a" and "b" are`. */
 export function collectionNames(names: readonly string[]): string {
-  if (names.length === 1) return `the collection ${names[0]} is`;
-  const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;
-  return `the collections ${listed(shown)} are`;
+  if (names.length === 1) return `collection "${names[0]}" is`;
+  const quoted = names.map((name) => `"${name}"`);
+  const shown = names.length > 4 ? [...quoted.slice(0, 3), `${names.length - 3} more`] : quoted;
+  return `collections ${listed(shown)} are`;
 }
 
 /** Whether Milvus has answered every request that the doctor sent. */
@@ -73,35 +75,42 @@ export function quotaOutcome(system: System): Outcome | undefined {
   if (!milvusOf(system).some(({ quotaStates }) => quotaStates)) return undefined;
   const states = quotaStatesOf(system);
   return states.length === 0
-    ? passed("no quota denies writes")
-    : failed(`Milvus denies writes: ${listed(states)}`);
+    ? passed("no quota is blocking writes")
+    : failed(`Milvus is rejecting writes because of a quota: ${listed(states)}`);
 }
 
 /** Undefined without `--write`. */
 export function writeOutcome({ write, members }: System): Outcome | undefined {
   if (write === undefined) return undefined;
   const { obstacle, steps, dropped, leftover } = write;
-  if (obstacle !== undefined) return unknown(`no write was tried, because ${obstacle}`);
+  if (obstacle !== undefined) return unknown(`writes weren't tested, because ${obstacle}`);
   const namesWith = (wanted: WriteStep["outcome"]): string =>
     listed(steps.filter(({ outcome }) => outcome === wanted).map(({ name }) => name));
   const stop = steps.find(({ outcome }) => outcome !== "passed" && outcome !== "skipped");
   const sentence = (...first: readonly string[]): string =>
     [
       ...first,
-      namesWith("passed") && `a scratch collection passed ${namesWith("passed")}`,
+      namesWith("passed") &&
+        `these steps succeeded in a temporary collection: ${namesWith("passed")}`,
       namesWith("skipped") &&
-        `${namesWith("skipped")} was skipped, as this version's REST API lacks it`,
-      dropped.length > 0 && `${counted(dropped.length, "leftover")} of earlier runs dropped`,
-      leftover && `${leftover} may be left, until a --write in ten minutes drops it`,
+        `skipped ${namesWith("skipped")}, which this version's REST API doesn't support`,
+      dropped.length > 0 &&
+        `dropped ${counted(dropped.length, "temporary collection")} left by earlier runs`,
+      leftover &&
+        `temporary collection ${leftover} may still exist, and running \`--write\` again after ten minutes ` +
+          "will drop it",
     ]
       .filter(Boolean)
       .join("; ");
   if (stop === undefined) return passed(sentence());
-  if (stop.outcome === "failed") return failed(sentence(`${stop.name} fails: ${stop.text}`));
+  if (stop.outcome === "failed")
+    return failed(sentence(`the write test failed at the "${stop.name}" step: ${stop.text}`));
   if (stop.outcome === "unknown")
-    return unknown(sentence(`${stop.name} could not be tried: ${stop.text}`));
+    return unknown(
+      sentence(`couldn't run the "${stop.name}" step of the write test: ${stop.text}`),
+    );
   // Both clusters of a pair have cdc, and either may be the standby.
   return members.some(({ component }) => component === "cdc")
-    ? passed(sentence("Milvus is a standby, and refuses writes as it should"))
-    : unknown(sentence(`Milvus refuses writes as a standby does: ${stop.text}`));
+    ? passed(sentence("Milvus is a standby and refuses writes, as it should"))
+    : unknown(sentence(`Milvus refuses writes as if it were a standby: ${stop.text}`));
 }

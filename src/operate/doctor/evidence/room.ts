@@ -72,7 +72,7 @@ export function isSwapping({ memory }: Container): boolean {
 
 /** Such as `3.4Gi of 4Gi (85 %)`. */
 export function describeFill({ used, size }: Omit<Fill, "isLimit">): string {
-  return `${formatAmount(used)} of ${formatAmount(size)} (${Math.floor((100 * used) / size)} %)`;
+  return `${formatAmount(used)} of ${formatAmount(size)} (${Math.floor((100 * used) / size)}%)`;
 }
 
 function settingsOf(node: Container, system: System): (key: string) => string | undefined {

@@ -45,14 +45,14 @@ export function topologyOfGoal({ parts, needs, pools }: Goal, { members }: Syste
 export function readPlacement(goal: Goal, system: System): Placement | string {
   const { objects } = system;
   if (objects?.releases?.[1] !== undefined)
-    return "the namespace has several clusters: pass --release";
+    return "the namespace has several clusters; choose one with `--release`";
 
   const parts = topologyOfGoal(goal, system).parts.map((part) => ({
     name: part.name,
     pods: podsOfPart(part, system),
   }));
   const absent = parts.filter(({ pods }) => pods.length === 0).map(({ name }) => name);
-  if (absent.length > 0) return `no pod of ${listed(absent)} runs`;
+  if (absent.length > 0) return `no ${listed(absent)} pod is running`;
 
   const pods = parts.flatMap((part) => part.pods);
   const isRolling = objects?.workloads.some(({ name, wanted }) => {
@@ -60,10 +60,10 @@ export function readPlacement(goal: Goal, system: System): Placement | string {
     return length > 0 && length !== wanted;
   });
   if (isRolling || pods.some(({ condition }) => condition !== "ready"))
-    return "not all pods are ready";
+    return "some pods aren't ready";
 
   const domainOf = ({ pod }: Member): string | undefined => pod?.place?.[goal.unit];
-  if (!pods.every(domainOf)) return `the ${goal.unit}s of the pods are unknown`;
+  if (!pods.every(domainOf)) return `milvusc couldn't tell which ${goal.unit} each pod is in`;
   return new Map(parts.map((part) => [part.name, part.pods.flatMap((pod) => domainOf(pod) ?? [])]));
 }
 

@@ -38,7 +38,9 @@ export function rebootOutcome(system: System): Outcome | undefined {
   const outlivesLogout = host?.user === undefined || host.user.lingers === true;
   if (!host?.isUnitEnabled || !outlivesLogout || findUnrestarted(system).length > 0)
     return undefined;
-  return passed(`${startingUnits[host.engine]} starts Milvus after a reboot, without a login`);
+  return passed(
+    `${startingUnits[host.engine]} will start Milvus after a reboot, even if nobody logs in`,
+  );
 }
 
 /** Returns why the host has left the whole cluster stopped. Docker starts its containers as soon as it runs. */
@@ -58,9 +60,15 @@ export function explainShutdown(system: System): string | undefined {
   const lacksAutostart =
     (isPodman && host.isUnitEnabled === false) || findUnrestarted(system).length > 0;
   if (lacksAutostart && haveEndedBefore(host.bootedAt))
-    return "The host has rebooted since it last ran, and nothing starts it at boot: see missing-autostart.";
+    return (
+      "The host has rebooted since the cluster last ran, and nothing starts the cluster at boot (see the " +
+      "missing-autostart finding)."
+    );
 
   if (isPodman && host.user?.lingers === false && haveEndedBefore(host.user.loggedInAt))
-    return "Its user has logged out since it last ran, which stops rootless containers: see missing-linger.";
+    return (
+      "The user who owns the containers has logged out since they last ran, which stops rootless containers " +
+      "(see the missing-linger finding)."
+    );
   return undefined;
 }

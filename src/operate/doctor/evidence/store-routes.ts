@@ -3,7 +3,7 @@
 import { listed } from "../../../base/text/lists.ts";
 import { type Store, storeKinds } from "../../../compiler/read/view.ts";
 import type { StoreProbe } from "../observations.ts";
-import { isDialled, type Member, milvusOf, nameOf, type System } from "../system.ts";
+import { isDialled, type Member, milvusOf, quoteName, type System } from "../system.ts";
 
 export interface BrokenRoute {
   readonly milvus: Member;
@@ -20,10 +20,10 @@ interface ServiceFault {
 }
 
 const failures: Readonly<Partial<Record<StoreProbe["outcome"], string>>> = {
-  unresolved: "cannot resolve the name of",
-  closed: "cannot connect to",
-  silent: "gets no answer from",
-  foreign: "finds another kind of server at",
+  unresolved: "can't resolve the host name in",
+  closed: "can't connect to",
+  silent: "gets no response from",
+  foreign: "reaches the wrong kind of server at",
   failing: "gets a server error from",
 };
 
@@ -37,9 +37,9 @@ export function brokenRouteOf(system: System, kind: Store["kind"]): BrokenRoute 
     const probe = milvus.probes?.find((one) => one.kind === kind);
     if (probe === undefined) return [];
     const cause = serviceFaultOf(probe, serversOf(system, kind));
-    const failure = failures[probe.outcome] ?? (cause && "has the address");
+    const failure = failures[probe.outcome] ?? (cause && "is configured to use");
     return failure
-      ? { milvus, probe, cause, text: `${nameOf(milvus)} ${failure} ${probe.address}` }
+      ? { milvus, probe, cause, text: `${quoteName(milvus)} ${failure} ${probe.address}` }
       : [];
   });
   return all.find(({ probe }) => probe.outcome !== "unasked") ?? all[0];
@@ -52,8 +52,10 @@ export function portOf({ address = "" }: StoreProbe): number {
 function serviceFaultOf(probe: StoreProbe, servers: readonly Member[]): ServiceFault | undefined {
   if (probe.service === undefined) return undefined;
   const { name, pods, ports, isHeadless } = probe.service;
-  if (pods === undefined) return { field: "name", text: `the namespace has no Service ${name}` };
-  if (pods.length === 0) return { field: "selector", text: `the Service ${name} selects no pod` };
+  if (pods === undefined)
+    return { field: "name", text: `the namespace has no Service named "${name}"` };
+  if (pods.length === 0)
+    return { field: "selector", text: `Service "${name}" doesn't select any pods` };
   const server = servers.find((one) => pods.includes(one.name));
   // Other pods may be a proxy before the store, or a store that the doctor does not know.
   if (server === undefined && (servers.length === 0 || probe.outcome === "unasked"))
@@ -61,24 +63,24 @@ function serviceFaultOf(probe: StoreProbe, servers: readonly Member[]): ServiceF
   if (server === undefined)
     return {
       field: "selector",
-      text: `the Service ${name} selects ${listed(pods)}, and not the store`,
+      text: `Service "${name}" selects ${listed(pods)} instead of the data store's pods`,
     };
   const port = portOf(probe);
   const dialled = isHeadless ? { target: port } : ports.find((one) => one.port === port);
   if (dialled === undefined) {
     const others = listed(ports.map((one) => String(one.port)));
-    return { field: "port", text: `the Service ${name} has no port ${port}, only ${others}` };
+    return { field: "port", text: `Service "${name}" doesn't have port ${port}, only ${others}` };
   }
   const { target } = dialled;
   if (target === undefined)
     return {
       field: "targetPort",
-      text: `the Service ${name} names a port that ${nameOf(server)} lacks`,
+      text: `Service "${name}" targets a named port that ${quoteName(server)} doesn't have`,
     };
   if (server.storePort === undefined || server.storePort === target) return undefined;
   return {
     field: "targetPort",
-    text: `the Service ${name} leads to port ${target}, and ${nameOf(server)} listens on ${server.storePort}`,
+    text: `Service "${name}" forwards to port ${target}, but ${quoteName(server)} listens on port ${server.storePort}`,
   };
 }
 

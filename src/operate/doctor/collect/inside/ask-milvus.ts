@@ -62,7 +62,7 @@ export async function askMetricsPort(inside: Inside, milvus: Container): Promise
 
 /** Undefined if the reply says nothing about Milvus. */
 function healthOf({ status, body }: Reply, container: Container): Container["answer"] {
-  const text = "/healthz does not answer";
+  const text = "/healthz doesn't respond";
   // Milvus answers with 500 while a role is not well, and names the role.
   if (status === 200 || status === 500)
     return { isGood: status === 200, text: body.trim().slice(0, 200) };
@@ -99,7 +99,10 @@ export async function askClientPort(
     milvus.certificate = await readServedCertificate(inside.exec, milvus, view);
     if (milvus.certificate === undefined && scheme === "https")
       inside.session.gaps.push(
-        skipped(subject("certificate", { member: nameOf(milvus) }), "no TLS handshake"),
+        skipped(
+          subject("certificate", { member: nameOf(milvus) }),
+          "the TLS handshake didn't complete",
+        ),
       );
   }
 
@@ -113,7 +116,7 @@ export async function askClientPort(
   } else if (list.kind === "failed") milvus.request = { outcome: "failed", text: list.text };
   else {
     const isOff = list.kind === "foreign" || list.kind === "absent";
-    const why = isOff ? "its REST API is off, or wants a client's certificate" : list.text;
+    const why = isOff ? "the REST API is turned off or requires a client certificate" : list.text;
     inside.session.gaps.push(skipped(subject("request", { member: nameOf(milvus) }), why));
   }
 
@@ -165,9 +168,11 @@ export async function askCollections(
   const unseen =
     Math.max(...running.map(({ collectionCount = 0 }) => collectionCount)) - collections.length;
   if (isDefaultOnly && unseen > 0)
-    reads.unknown ??= `${counted(unseen, "collection")} outside \`default\` not asked: Milvus lists no databases`;
+    reads.unknown ??=
+      `didn't check ${counted(unseen, "collection")} outside the default database, because Milvus didn't list ` +
+      "its databases";
   // Milvus 3.0 lists only the collections on which a user has a privilege.
   if (reads.total === 0 && token !== undefined && !token.startsWith("root:"))
-    reads.unknown ??= "this user sees no collection";
+    reads.unknown ??= "this Milvus user can't see any collections";
   milvus.reads = reads;
 }

@@ -64,11 +64,12 @@ function fetchBeside(
 }
 
 const good = { isGood: true, text: "it answers" } as const;
-const silent = { isGood: false, isSilent: true, text: "it does not answer" } as const;
+const silent = { isGood: false, isSilent: true, text: "it doesn't respond" } as const;
 
 function noteUnasked(inside: Inside, what: Subject, reply: Reply | undefined): void {
   if (reply) noteReply(inside, what, reply);
-  else inside.session.gaps.push(skipped(what, "no container with curl runs on its networks"));
+  else
+    inside.session.gaps.push(skipped(what, "no running container on the same networks has curl"));
 }
 
 function portIn({ command }: Container, flag: string, otherwise: string | undefined): number {
@@ -84,7 +85,7 @@ function etcdAnswerOf(health: Reply | undefined): Container["answer"] {
   if (state === undefined) return undefined;
   return state === "true"
     ? good
-    : { isGood: false, text: reason || "/health says that it is not well" };
+    : { isGood: false, text: reason || "/health reports that it's unhealthy" };
 }
 
 /** Fills in `answer` and `etcd`. */
@@ -115,7 +116,7 @@ async function listAlarms(
   const ended = await exec(etcd, insideCommands.alarms, { isUrgent: true });
   session.note(
     subject("etcd-alarms", { member: nameOf(etcd) }),
-    ended.status === 1 ? { ...ended, errors: "etcdctl got no answer" } : ended,
+    ended.status === 1 ? { ...ended, errors: "etcdctl got no response" } : ended,
   );
   const alarms = ended.status === 0 ? (ended.output.match(/(?<=alarm:)\w+/g) ?? []) : undefined;
   return { alarms, isLate: ended.status === "late" };
@@ -162,7 +163,7 @@ export async function askObjectStore(inside: Inside, store: Container): Promise<
   if (status === "silent") store.answer = silent;
   // A 503 with a text comes from a proxy on the way.
   else if (status === 503 && reply?.body === "")
-    store.answer = { isGood: false, text: "it has too few drives to write" };
+    store.answer = { isGood: false, text: "too few of its drives are online to accept writes" };
   else if (typeof status === "number" && status < 500) store.answer = good;
   else noteUnasked(inside, subject("health", { member: nameOf(store) }), reply);
 }

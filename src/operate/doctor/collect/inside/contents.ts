@@ -39,7 +39,7 @@ export async function compareContents(
   };
   const found = await compare({ ...inside, exec }, etcd, view);
   if (isUnfinished)
-    inside.session.gaps.push(skipped(subject("store-contents"), "they did not answer in time"));
+    inside.session.gaps.push(skipped(subject("store-contents"), "they didn't respond in time"));
   return { ...found, isUnfinished };
 }
 

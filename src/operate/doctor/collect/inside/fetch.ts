@@ -70,10 +70,11 @@ export function noteReply({ session }: Inside, what: Subject, { status, ended }:
   }
   const reasons = {
     closed: "nothing listens on the expected port",
-    silent: "no answer in time",
-    unresolved: "its name has no address",
-    other: "the port does not speak plain HTTP",
+    silent: "the request timed out",
+    unresolved: "its host name doesn't resolve",
+    other: "the port doesn't speak plain HTTP",
   };
-  const why = typeof status === "number" ? `the answer has HTTP status ${status}` : reasons[status];
+  const why =
+    typeof status === "number" ? `the response had HTTP status ${status}` : reasons[status];
   session.gaps.push(skipped(what, why));
 }

@@ -45,9 +45,10 @@ export function createCaller(
     return calls.map((_, index) => {
       const [, reply = "", status] = replies[index] ?? replies.at(-1) ?? [];
       if (status === "0" && index < replies.length) return parseReply(reply);
-      if (status === curlTimeout) return { error: `no answer in ${seconds} seconds`, isLate: true };
+      if (status === curlTimeout)
+        return { error: `no response within ${seconds} seconds`, isLate: true };
       if (ended.status !== 0) return { error: whyOf("sh", ended), isLate: ended.status === "late" };
-      return { error: "the container's curl gets no answer over gRPC" };
+      return { error: "curl in the container got no gRPC response" };
     });
   };
 }
@@ -90,7 +91,7 @@ function parseReply(reply: string): Answer {
   const end = body.length < prefixBytes ? Infinity : prefixBytes + body.readUInt32BE(1);
   const message = end <= body.length ? decodeMessage(body.subarray(prefixBytes, end)) : undefined;
   if (message === undefined)
-    return { error: /^grpc-message: (.*)/im.exec(reply)?.[1] ?? "the answer is not gRPC" };
+    return { error: /^grpc-message: (.*)/im.exec(reply)?.[1] ?? "the response wasn't gRPC" };
 
   const [status] = message.messages(1);
   const [code = 0n] = status?.numbers(statusFields.code) ?? [];

@@ -33,7 +33,7 @@ export function describeRefusal({ token, password }: Login, list: Result): Clien
   if (!isLoginRejected(list)) return refusal;
 
   if (password !== undefined) {
-    const rejection = `Milvus rejects the password of root in ${password.source}`;
+    const rejection = `Milvus rejects the root password stored in ${password.source}`;
     return { outcome: "login", loginProblem: password.problem ?? rejection };
   }
   return token === undefined ? refusal : { ...refusal, isFlagRejected: true };

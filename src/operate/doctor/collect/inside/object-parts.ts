@@ -56,17 +56,17 @@ async function compareStore(
 ): Promise<string | undefined> {
   const layout = members[0] && layoutOf(members[0]);
   if (layout === undefined)
-    return "only one erasure set with one drive for each member is compared";
+    return "milvusc can only compare a single erasure set with one drive per server";
 
   const { path, count } = layout;
   const seconds = Math.floor(inside.session.secondsLeft() / 2 / Math.ceil(count / limits.atOnce));
-  if (seconds < 1) return "no time was left";
+  if (seconds < 1) return "the checks ran out of time";
 
   const answers = await Promise.all(
     members.map((member) => listDisk(inside, member, path, seconds)),
   );
   const listings = answers.flatMap((listing) => listing ?? []);
-  const unlisted = `only ${listings.length} of ${count} disks could be listed`;
+  const unlisted = `milvusc could list only ${listings.length} of ${count} disks`;
   // With fewer parts than a read needs, an object was deleted while those members were away.
   const leastParts = count - parityOf(count);
   if (listings.length <= leastParts) return unlisted;
@@ -78,7 +78,7 @@ async function compareStore(
   const incomplete = await recheck(inside, listings, suspects, { path, leastParts });
   if (incomplete === undefined) {
     const share = `${suspects.length} of ${counted(objects.length, "compared object")}`;
-    return `the disks differ in ${share}, and a second look could not confirm that`;
+    return `the disks differed in ${share}, but a second pass couldn't confirm that`;
   }
 
   for (const { member, objects: own } of listings)
@@ -90,7 +90,7 @@ async function compareStore(
   if (listings.length < count) return unlisted;
   return listings.every(({ isWhole }) => isWhole)
     ? undefined
-    : `the comparison reached its limit after ${counted(objects.length, "object")}`;
+    : `milvusc reached its limit after comparing ${counted(objects.length, "object")}`;
 }
 
 /** Returns the folder and the number of the drives, if each member must have a part of each object. */

@@ -119,7 +119,7 @@ async function readOnce(reader: Reader): Promise<Look> {
       // Early releases of 2.4 do not list their databases.
       if (isGone(result) || kind === "absent") return [];
       if (kind === "refused" || kind === "unasked")
-        reads.unknown ??= `${whatFor(subject)}: ${text}`;
+        reads.unknown ??= `${whatFor(subject)} couldn't be completed: ${text}`;
       else reads.failures.push({ what: whatFor(subject), why: text });
       return [];
     });
@@ -128,7 +128,7 @@ async function readOnce(reader: Reader): Promise<Look> {
   const databaseLists = await askEach(
     api.databases ? [api.databases] : [],
     (request) => request,
-    () => "the list of databases",
+    () => "listing the databases",
   );
   const [[, named] = []] = databaseLists;
   const databases = (named ? namesIn(named.data) : await otherwise()).filter(
@@ -138,7 +138,7 @@ async function readOnce(reader: Reader): Promise<Look> {
   const lists = await askEach(
     askedDatabases,
     api.list,
-    (name) => `the list of the database ${name}`,
+    (name) => `listing the collections in database "${name}"`,
   );
   reads.unlistedDatabases = databases.length - askedDatabases.length || undefined;
   const byDatabase = [
@@ -166,14 +166,14 @@ async function readOnce(reader: Reader): Promise<Look> {
   const states = await askEach(
     askedForState,
     api.loadState,
-    (collection) => `the load state of ${fullName(collection)}`,
+    (collection) => `reading the load state of "${fullName(collection)}"`,
   );
   for (const [collection, { data, text }] of states) {
     const state = loadStateIn(data);
     if (state === "loaded") loaded.push(collection);
     // Milvus also says "loading" if it could not get the progress, for example for lack of a privilege.
     else if (state === undefined || text !== "")
-      reads.unknown ??= `the load state of ${fullName(collection)}: ${text || "Milvus did not tell"}`;
+      reads.unknown ??= `couldn't read the load state of "${fullName(collection)}": ${text || "no state given"}`;
     else if (state === "loading") noteLoading(collection, fieldsOf(data).loadProgress);
   }
   reads.asked = loads ? reads.total : askedForState.length;
@@ -188,13 +188,13 @@ async function readOnce(reader: Reader): Promise<Look> {
   const schemas = await askEach(
     chosen.filter((collection) => !answered.has(fullName(collection))),
     api.describe,
-    (collection) => `the schema of ${fullName(collection)}`,
+    (collection) => `reading the schema of "${fullName(collection)}"`,
     noteError,
   );
   const queries = await askEach(
     schemas,
     ([collection, { data }]) => api.query({ ...collection, ...keyQuery(data) }),
-    ([collection]) => `a query of ${fullName(collection)}`,
+    ([collection]) => `querying "${fullName(collection)}"`,
     ([collection], result) => noteError(collection, result),
   );
 

@@ -113,7 +113,7 @@ function findLack(
   segments: Answer,
   isRecovering: boolean,
 ): Omit<Lack, "collection"> | undefined {
-  const leaderless = { why: "a copy has no leader for a shard", parts: ["leader"] };
+  const leaderless = { why: "an in-memory replica has a shard with no leader", parts: ["leader"] };
   if ("error" in replicas) return leaderlessCodes.includes(replicas.code) ? leaderless : undefined;
   const copies = replicas.message.messages(fields.list);
   if (copies.some((copy) => copy.messages(fields.replica.leaders).length === 0)) return leaderless;
@@ -138,7 +138,7 @@ function findLack(
   const most = Math.max(0, ...lacking.map(({ length }) => length));
   if (most === 0) return undefined;
   return {
-    why: `a copy lacks ${most} of ${counted(oldestFirst.length, "segment")}`,
+    why: `an in-memory replica is missing ${most} of ${counted(oldestFirst.length, "segment")}`,
     parts: lacking.flat(),
   };
 }

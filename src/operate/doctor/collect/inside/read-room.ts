@@ -61,7 +61,7 @@ async function readCgroup({ exec, session }: Inside, node: Container): Promise<v
     node.memory = swap > 0 ? { ...memory, swap } : memory;
   else
     session.gaps.push(
-      skipped(subject("memory", { member: nameOf(node) }), "its cgroup was not read"),
+      skipped(subject("memory", { member: nameOf(node) }), "milvusc couldn't read its cgroup"),
     );
 }
 
@@ -88,7 +88,7 @@ export async function readLocalDisk(
   if (Number.isFinite(size)) node.localDisk = { used, size, isLimit: size === limit };
   else
     session.gaps.push(
-      skipped(subject("local-disk", { member: nameOf(node) }), "it was not measured"),
+      skipped(subject("local-disk", { member: nameOf(node) }), "milvusc couldn't measure it"),
     );
 }
 

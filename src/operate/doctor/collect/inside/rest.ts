@@ -109,11 +109,10 @@ function authorizationOf(token: string): string {
 }
 
 function curlFailure(exitCode: number | string, seconds: number): Result {
-  if (exitCode === 7)
-    return { kind: "closed", text: "nothing listens on the port of the REST API" };
+  if (exitCode === 7) return { kind: "closed", text: "nothing listens on the REST API's port" };
   if (exitCode === 28)
-    return { kind: "failed", text: `no answer in ${seconds} seconds`, isLate: true };
-  return { kind: "foreign", text: "the connection ended without an answer" };
+    return { kind: "failed", text: `no response within ${seconds} seconds`, isLate: true };
+  return { kind: "foreign", text: "the connection closed without a response" };
 }
 
 /** From milvus-io/milvus pkg/util/merr/errors.go. */
@@ -165,7 +164,8 @@ function isRefusal(status: number, code: number, message: string): boolean {
 /** Most errors come with HTTP 200. The `code` of a success is 0, or 200 in the first version of the API. */
 function resultOf(output: string): Result {
   const { status = 0, body = "", date } = httpReplyIn(output) ?? {};
-  if (status === 404) return { kind: "absent", text: "this version's REST API lacks the request" };
+  if (status === 404)
+    return { kind: "absent", text: "this version's REST API doesn't support the request" };
   const { code, message, data } =
     parsed<{ code?: unknown; message?: unknown; data?: unknown }>(body) ?? {};
   const text = withoutStackTrace(String(message ?? ""));

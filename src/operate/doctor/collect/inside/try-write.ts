@@ -88,7 +88,7 @@ function stepsFor(
     if (result.kind !== "done") return result;
     // Before 3.0, the request returns before the row is stored. The statistics count stored rows.
     const isStored = (data: unknown): boolean => Number(fieldsOf(data).rowCount) > 0;
-    return await until(api.statistics(scratch), isStored, "the row is not stored");
+    return await until(api.statistics(scratch), isStored, "the test row still wasn't stored");
   };
   const load = async (): Promise<Result> => {
     for (const request of [api.index?.(scratch), api.load?.(scratch)]) {
@@ -96,7 +96,11 @@ function stepsFor(
       if (result && result.kind !== "done") return result;
     }
     const isLoaded = (data: unknown): boolean => loadStateIn(data) === "loaded";
-    return await until(api.loadState(scratch), isLoaded, "the collection is not loaded");
+    return await until(
+      api.loadState(scratch),
+      isLoaded,
+      "the temporary collection still wasn't loaded",
+    );
   };
   const hasHit = (data: unknown): boolean => Array.isArray(data) && data.length > 0;
   return [
@@ -104,7 +108,7 @@ function stepsFor(
     ["insert", () => ask(api.insert(scratch))],
     ["flush", flush],
     ["load", load],
-    ["search", () => until(api.search(scratch), hasHit, "the row is not found")],
+    ["search", () => until(api.search(scratch), hasHit, "a search still didn't find the test row")],
   ];
 }
 

@@ -2,22 +2,23 @@ import { shellWord } from "../../../../base/text/shell.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { nameOf } from "../../system.ts";
+import { quoteName } from "../../system.ts";
 
 export const clashingService = defineSystemRule({
   code: "clashing-service",
   severity: "error",
   effect: "replaces",
-  summary:
-    "Kubernetes turns a Service into an environment variable that Milvus takes for a setting",
+  summary: "a Service's automatic environment variable overrides a Milvus setting",
   symptoms: ["`Endpoint url cannot have fully qualified paths`", "`too many colons in address`"],
-  why: "For a Service named minio, each pod gets MINIO_PORT=tcp://…, which Milvus reads as `minio.port`.",
+  why:
+    "Kubernetes gives every pod an environment variable for each Service in the namespace. For example, a " +
+    'Service named "minio" sets MINIO_PORT=tcp://…, which Milvus reads as `minio.port`.',
   help:
-    "Set `enableServiceLinks: false` in Milvus' pods, set the variable to the port yourself, or " +
-    "rename the Service.",
+    "Set `enableServiceLinks: false` on the Milvus pods. Alternatively, set the variable to the port number " +
+    "yourself, or rename the Service.",
   source: "zilliztech/milvus-operator#504",
   messages: {
-    clash: message`the Service ${"name"} overwrites the setting ${"name"}.port of Milvus`,
+    clash: message`the environment variable for Service "${"name"}" overrides the Milvus setting \`${"name"}.port\``,
   },
   check(system, report) {
     const found = logged(system, "wrong-store-address");
@@ -36,7 +37,7 @@ export const clashingService = defineSystemRule({
       report("clash", {
         at: serviceSpanOf(first.member),
         seen: [
-          `${nameOf(first.member)} gets ${variable}=tcp://… from the Service ${name}`,
+          `${quoteName(first.member)} is given ${variable}=tcp://… because of Service "${name}"`,
           ...describe(own, system),
         ],
         commands: [

@@ -11,15 +11,17 @@ export const expiredCertificate = defineSystemRule({
   code: "expired-certificate",
   severity: "error",
   effect: "starts",
-  summary: "the certificate that Milvus serves has expired, expires soon, or is not valid yet",
+  summary: "the Milvus TLS certificate has expired, expires soon or isn't valid yet",
   symptoms: ["`certificate has expired`"],
-  why: "Clients that verify the certificate can connect only while it is valid. Milvus reads it only at its start.",
-  help: "Put a valid certificate and its key into the same files or Secret. Then restart Milvus.",
+  why:
+    "Clients that verify the certificate can only connect while it's valid. Milvus only reads the certificate " +
+    "at startup.",
+  help: "Replace the certificate and its key with valid ones, in the same files or Secret. Then restart Milvus.",
   source: "milvus-io/milvus internal/distributed/proxy/service.go @2.6.11",
   messages: {
-    expired: message`Milvus serves a certificate that has expired`,
-    early: message`Milvus serves a certificate that is not valid yet`,
-    expiring: message`Milvus serves a certificate that expires within ${"time"}`,
+    expired: message`the Milvus TLS certificate has expired`,
+    early: message`the Milvus TLS certificate isn't valid yet`,
+    expiring: message`the Milvus TLS certificate expires within ${"time"}`,
   },
   check(system, report) {
     const due = listServed(system).filter(

@@ -3,23 +3,27 @@ import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evid
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { proxyVariable } from "../../running.ts";
-import { isStore, type Member, milvusOf, nameOf } from "../../system.ts";
+import { isStore, type Member, milvusOf, quoteName } from "../../system.ts";
 
 export const inheritedProxy = defineSystemRule({
   code: "inherited-proxy",
   severity: "error",
   effect: "replaces",
-  summary: "Milvus sends calls to its stores and to itself through an HTTP proxy",
-  symptoms: ["`proxyconnect tcp` or `context deadline exceeded`, while the stores are healthy"],
+  summary: "Milvus sends traffic for its data stores and its own roles through an HTTP proxy",
+  symptoms: [
+    "`proxyconnect tcp` or `context deadline exceeded`, although the data stores are healthy",
+  ],
   why:
-    "The Docker client puts the proxies of ~/.docker/config.json into each container, and Podman " +
-    "those of the shell.",
+    "Docker copies the proxy settings in ~/.docker/config.json into every container. Podman copies them " +
+    "from your shell.",
   help:
-    'Add `HTTP_PROXY: ""`, `HTTPS_PROXY: ""`, `http_proxy: ""` and `https_proxy: ""` to the ' +
-    "variables of each service, or list the stores and the containers' networks in `noProxy`. Then " +
-    "recreate the containers.",
+    'Add `HTTP_PROXY: ""`, `HTTPS_PROXY: ""`, `http_proxy: ""` and `https_proxy: ""` to each service\'s ' +
+    "environment, or list the data stores and the container networks in `noProxy`. Then recreate the " +
+    "containers.",
   source: "milvus-io/milvus#39950; docs.docker.com/engine/cli/proxy",
-  messages: { proxied: message`${"who"} connects to its stores through a proxy${"origin"}` },
+  messages: {
+    proxied: message`connections from ${"who"} to the data stores go through an HTTP proxy${"origin"}`,
+  },
   check(system, report) {
     const hosts = system.members.filter(isStore).map(({ service }) => service);
     const proxiesOf = ({ variables }: Member): readonly string[] => {
@@ -49,14 +53,14 @@ export const inheritedProxy = defineSystemRule({
     report("proxied", {
       at: written?.at ?? serviceSpanOf(first, "environment"),
       seen: [
-        `${nameOf(first)} has ${listed(proxiesOf(first))}, and NO_PROXY does not cover the cluster`,
+        `${quoteName(first)} has ${listed(proxiesOf(first))} set, and NO_PROXY doesn't exempt the cluster's addresses`,
         stateOf(first, system),
         ...describe(failures, system),
       ],
       commands: apply(system, "--force-recreate"),
       params: {
         who: namesOf(all),
-        origin: written || !first.workload ? "" : " that is not in the file",
+        origin: written || !first.workload ? "" : " that isn't set in your Compose file",
       },
     });
   },

@@ -13,15 +13,16 @@ export const misroutedAddress = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "the published port or the Service does not lead to Milvus",
-  symptoms: ["clients cannot connect, while Milvus is healthy"],
-  why: "Milvus works in its container, but no client gets there.",
+  summary: "the published port or the Service doesn't forward to Milvus",
+  symptoms: ["clients can't connect, although Milvus is healthy"],
+  why: "Milvus works inside its container, but client connections don't arrive there.",
   help:
-    "Let the second number of the published port be the one on which Milvus listens. The container also needs a " +
-    "network that is not `internal`. On Kubernetes, correct the `selector` and the `targetPort` of the Service.",
+    "In the port mapping (HOST:CONTAINER), set the container port to the one that Milvus listens on. The " +
+    "container must also be on a network that isn't `internal`. On Kubernetes, fix the Service's `selector` " +
+    "and `targetPort`.",
   source:
     "docs.docker.com/engine/network/port-publishing; kubernetes.io/docs/concepts/services-networking/service",
-  messages: { astray: message`clients cannot reach Milvus` },
+  messages: { astray: message`clients can't reach Milvus` },
   check(system, report) {
     const way = wayOf(system);
     if (way?.outcome !== "failed" || !isServing(system)) return;
@@ -33,8 +34,8 @@ export const misroutedAddress = defineSystemRule({
         at: undefined,
         seen: [text],
         help:
-          "Apply your manifests or the release again. If that changes nothing, correct the `selector` and the " +
-          "`targetPort` of the Service there.",
+          "Apply your manifests or Helm release again. If that doesn't help, fix the Service's `selector` and " +
+          "`targetPort` in those files.",
         effect: "none",
         commands: [
           toolStep(system, service ? `describe service ${shellWord(service)}` : "get services"),
@@ -48,13 +49,14 @@ export const misroutedAddress = defineSystemRule({
     if (isBalancer(member) && (isYoung || isSettling(system))) return;
     const isPublished = member.ports.some(({ target }) => target === member.clientPort);
     const help = isPublished
-      ? "Give the container a network that is not `internal`, check the host's firewall, and recreate the container."
-      : `Let the published port end with \`:${member.clientPort}\`, and apply the change.`;
+      ? "Attach the container to a network that isn't `internal`, check the host's firewall, and then recreate " +
+        "the container."
+      : `Change the port mapping so that it ends with \`:${member.clientPort}\`, then apply the change.`;
     report("astray", {
       at: serviceSpanOf(member, "ports"),
       seen: [text],
       help: isBalancer(member)
-        ? "Check that the balancer names the proxies, and recreate it."
+        ? "Check that the load balancer's configuration lists the Milvus proxies, then recreate the load balancer."
         : help,
       commands: apply(system, "--force-recreate", member.service),
     });

@@ -31,7 +31,9 @@ function onKubernetes(route: BrokenRoute, system: System): Remedy {
   const patch = patchOf(route, system);
   if (patch !== undefined)
     return {
-      help: "Correct the Service. If your manifests or values have the same mistake, correct them too.",
+      help:
+        "Fix the Service with the command below. If your manifests or Helm values have the same mistake, fix " +
+        "them too.",
       commands: [
         toolStep(system, `patch service ${shellWord(probe.service?.name ?? "")} ${patch}`),
       ],
@@ -39,7 +41,7 @@ function onKubernetes(route: BrokenRoute, system: System): Remedy {
     };
   if (cause === undefined && probe.service !== undefined)
     return {
-      help: "The Service looks right. Check that no NetworkPolicy blocks the connection, and that DNS works.",
+      help: "The Service looks correct. Check that no NetworkPolicy blocks the connection and that DNS works.",
       commands: [toolStep(system, "get endpointslices,networkpolicies")],
       effect: "none",
     };
@@ -51,8 +53,8 @@ function onKubernetes(route: BrokenRoute, system: System): Remedy {
     cause !== undefined && kustomization !== undefined && system.files?.builtFrom === undefined;
   return {
     help:
-      "Check that Milvus has the name and the port of the store's Service, and that no NetworkPolicy or firewall " +
-      "blocks the connection. Then apply your manifests or the release again.",
+      "Check that Milvus is configured with the name and port of the data store's Service, and that no " +
+      "NetworkPolicy or firewall blocks the connection. Then apply your manifests or Helm release again.",
     commands: [
       (cause === undefined ? undefined : applyProgram(system)) ??
         (canApply

@@ -21,17 +21,22 @@ export const shadowedStore = defineSystemRule({
   code: "shadowed-store",
   severity: "error",
   effect: "none",
-  summary: "a container of another project has the host name of a store",
+  summary:
+    "a container in another project has the same host name as one of the cluster's data stores",
   symptoms: [
-    "Milvus' objects are in an application's MinIO, and its own is empty",
-    "once Milvus uses its own store again, the data check says that it is empty",
+    "Milvus stores its files in an application's MinIO, and its own MinIO is empty",
+    "after Milvus switches back to its own data store, the startup data check reports that the store is empty",
   ],
-  why: "Docker looks a name up in Milvus' internal network last. So Milvus uses the other container while that runs.",
-  help: "Copy the data into the cluster's own store, and let Milvus connect to a name that only this store has.",
+  why:
+    "When Docker resolves a host name, it searches the cluster's internal network last. Whenever the other " +
+    "container is running, Milvus uses that container instead of its own data store.",
+  help:
+    "Copy the data into the cluster's own data store, and make Milvus connect to a host name that only that " +
+    "store has.",
   source: "measured: milvusc explain verification; moby/moby libnetwork/sandbox.go, ResolveName",
   messages: {
-    dialled: message`Milvus connects to ${"hosts"}, which another project has too`,
-    former: message`Milvus lacks data, which may be in ${"hosts"} of another project`,
+    dialled: message`Milvus connects to ${"hosts"}, but another project also uses that host name`,
+    former: message`Milvus is missing data, which may have been written to another project's ${"hosts"}`,
   },
   check(system, report) {
     const loss = lossOf(system);
@@ -43,23 +48,23 @@ export const shadowedStore = defineSystemRule({
     const commands = reclaim(system.running, shadows, tool(system));
     const copy =
       commands.length > 0
-        ? "The commands below stop Milvus, and copy its data into its own stores."
-        : "Messages cannot be copied, so flush all collections.";
+        ? "The commands below stop Milvus and copy its data into the cluster's own data stores."
+        : "Messages in the queue can't be copied, so flush all collections.";
     const rename = editAndBuild(
       system,
-      `make sure that \`join\` or \`network\` names ${first.network}`,
-      "give each store a unique alias on the cluster's own network, and connect to that",
+      `make sure that \`join\` or \`network\` lists "${first.network}"`,
+      "give each data store a unique alias on the cluster's own network, and point Milvus at that alias",
     );
     const next = isDialled
-      ? `Before Milvus starts again, ${rename}.`
-      : "Then start Milvus. If they find no data, see `milvusc explain data-check`.";
+      ? `Before you start Milvus again, ${rename}.`
+      : "Then start Milvus. If the commands find no data, see `milvusc explain data-check`.";
 
     report(isDialled ? "dialled" : "former", {
       at: serviceSpanOf(first.milvus, "networks"),
       seen: [
         ...shadows.map(
           ({ rival, host, network }) =>
-            `the container ${rival.name} (${rival.state}) has the name ${host} on the network ${network}`,
+            `container "${rival.name}" (${rival.state}) has the host name "${host}" on network "${network}"`,
         ),
         ...(loss === undefined ? [] : [loss]),
       ],
@@ -105,5 +110,7 @@ function lossOf(system: System): string | undefined {
   if (refusal !== undefined) return refusal.entry.text;
 
   const lost = contentsOf(system)?.lost;
-  return lost === undefined ? undefined : `the object store has no files of the collection ${lost}`;
+  return lost === undefined
+    ? undefined
+    : `the object store has no files for the collection with ID ${lost}`;
 }

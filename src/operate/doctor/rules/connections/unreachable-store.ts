@@ -10,7 +10,14 @@ import { type BrokenRoute, provenRouteOf, serversOf } from "../../evidence/store
 import { isCancellation } from "../../logs.ts";
 import { apply, isKubernetes, logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { identityOf, type Member, milvusOf, nameOf, type System, storeOf } from "../../system.ts";
+import {
+  identityOf,
+  type Member,
+  milvusOf,
+  quoteName,
+  type System,
+  storeOf,
+} from "../../system.ts";
 import { remedyOf } from "./route-remedies.ts";
 
 /** Why a Milvus on Docker or Podman cannot reach any address of a store. Undefined if it may. */
@@ -27,24 +34,24 @@ function obstacle(system: System, milvus: Member, store: Store): string | undefi
     const networks = (one: Member): string =>
       listed(one.networks.map(({ name }) => name)) || "no network";
     return isApart
-      ? `${nameOf(servers[0] as Member)} is on ${networks(servers[0] as Member)}, and ${nameOf(milvus)} ` +
-          `on ${networks(milvus)}`
+      ? `${quoteName(servers[0] as Member)} is on ${networks(servers[0] as Member)}, but ${quoteName(milvus)} is on ` +
+          `${networks(milvus)}, so they share no network`
       : undefined;
   }
   const hosts = store.addresses.map((one) => hostOf(currentText(one)));
   if (hosts.length > 0 && hosts.every(isOwnHost))
-    return `Milvus connects to ${currentText(store.addresses[0])}, which is its own container`;
+    return `Milvus connects to ${currentText(store.addresses[0])}, which points to the Milvus container itself`;
   const isUnknown = (host: string): boolean =>
     !host.includes(".") && !others.some((one) => hostNames(one, milvus).includes(host));
   return hosts.length > 0 && hosts.every(isUnknown)
-    ? `no container on the networks of ${nameOf(milvus)} is named ${listed(hosts)}`
+    ? `no container on the same networks as ${quoteName(milvus)} has the host name ${listed(hosts)}`
     : undefined;
 }
 
 const kindNames = {
   metadata: "etcd",
-  objects: "its object store",
-  queue: "its message queue",
+  objects: "the object store",
+  queue: "the message queue",
 } as const;
 
 const addressKeys = {
@@ -68,13 +75,17 @@ function findingOfRoute(route: BrokenRoute, system: System) {
   const store = storeOf(system.running, probe.kind);
   const why = cause?.text ?? (store && obstacle(system, milvus, store));
   const [server] = serversOf(system, probe.kind);
-  const port = server?.storePort === undefined ? "" : `, and listens on port ${server.storePort}`;
+  const port = server?.storePort === undefined ? "" : ` and listens on port ${server.storePort}`;
   return {
     at: addressSpanOf(system, probe.kind) ?? serviceSpanOf(milvus),
-    seen: [text, ...(why ? [why] : []), ...(server ? [`${nameOf(server)} is ready${port}`] : [])],
-    why: "Requests that need this store fail or hang, also while `/healthz` says OK.",
+    seen: [
+      text,
+      ...(why ? [why] : []),
+      ...(server ? [`${quoteName(server)} is ready${port}`] : []),
+    ],
+    why: "Requests that need this data store will fail or hang, even while `/healthz` reports OK.",
     ...remedyOf(route, system),
-    params: { who: nameOf(milvus), store: kindNames[probe.kind] },
+    params: { who: quoteName(milvus), store: kindNames[probe.kind] },
   };
 }
 
@@ -83,8 +94,8 @@ const timeoutTexts = ["i/o timeout", "retrying of unary invoker failed"];
 
 /** The client that reads the configuration from etcd has no keepalive (pkg/config/etcd_source.go @2.6.11). */
 const lostNodeHelp =
-  "If a node was replaced, Milvus still waits on connections to it: " +
-  'heal MinIO, and then follow "Restart Milvus" in `milvusc explain stopping`.';
+  "If a Kubernetes node was replaced, Milvus is still waiting on connections to the old node. In that case, " +
+  'heal MinIO, then follow "Restart Milvus" in `milvusc explain stopping`.';
 
 /** Returns the finding for a store that is late, while nothing shows that its address is wrong. */
 function findingOfDelay(
@@ -95,7 +106,9 @@ function findingOfDelay(
 ) {
   const [server, peer] = serversOf(system, kind);
   const filter = isKubernetes(system) ? "NetworkPolicy" : "firewall";
-  const help = `Check whether the store lacks CPU or waits for its disk, and that no ${filter} drops the packets.`;
+  const help =
+    `Check whether the data store is short of CPU or waiting for its disk, and make sure that no ${filter} is ` +
+    "dropping the packets.";
   const mayHaveLostNode = kind === "metadata" && peer?.pod !== undefined;
 
   return {
@@ -104,7 +117,7 @@ function findingOfDelay(
     help: mayHaveLostNode ? `${help} ${lostNodeHelp}` : help,
     commands: server ? [logs(system, server)] : [],
     effect: "none" as const,
-    params: { who: nameOf(milvus), store: kindNames[kind] },
+    params: { who: quoteName(milvus), store: kindNames[kind] },
   };
 }
 
@@ -120,19 +133,21 @@ export const unreachableStore = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "Milvus cannot reach a store",
+  summary: "Milvus can't reach etcd, the object store or the message queue",
   symptoms: [
-    "Milvus stays unhealthy, or exits after some minutes",
-    "a flush hangs, while Milvus and its stores are healthy",
+    "Milvus stays unhealthy, or exits after a few minutes",
+    "a flush hangs, although Milvus and its data stores are healthy",
     "`no such host`",
     "`context deadline exceeded`",
   ],
-  why: "Milvus waits for its stores, and answers no request.",
-  help: "Give Milvus the name of the store's service and its port in the container, and put both on one network.",
+  why: "Milvus doesn't answer any requests while it waits for its data stores.",
+  help:
+    "Set the address in Milvus to the data store's service name and container port, and put both services on " +
+    "the same network.",
   source: "docs.docker.com/compose/how-tos/networking",
   messages: {
-    unreachable: message`${"who"} cannot reach ${"store"}`,
-    late: message`${"who"} gets no answer from ${"store"} in time`,
+    unreachable: message`${"who"} can't reach ${"store"}`,
+    late: message`requests from ${"who"} to ${"store"} are timing out`,
   },
   check(system, report) {
     const [route] = storeKinds.flatMap((kind) => provenRouteOf(system, kind) ?? []);
@@ -194,20 +209,23 @@ export const unreachableStore = defineSystemRule({
         seen: [
           ...(why ? [why] : []),
           ...(unused
-            ? [`the project has the service ${unused.service}, which Milvus does not use`]
+            ? [
+                `the project has a service "${unused.service}", but Milvus isn't configured to use it`,
+              ]
             : []),
           stateOf(first, system),
           ...describe(own, system),
         ],
         help: isKubernetes(system)
-          ? "Check the address, that its Service has endpoints, and that no NetworkPolicy blocks the way."
+          ? "Check that the address is correct, that its Service has endpoints, and that no NetworkPolicy " +
+            "blocks the connection."
           : undefined,
         commands: isKubernetes(system)
           ? [toolStep(system, "get services,endpointslices,networkpolicies")]
           : apart
             ? apply(system, "--force-recreate", apart.service, first.service)
             : apply(system),
-        params: { who: nameOf(first), store: kindNames[kind] },
+        params: { who: quoteName(first), store: kindNames[kind] },
       });
       return;
     }

@@ -7,14 +7,14 @@ export const wrongStoreAddress = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "Milvus connects to its store with the wrong port, protocol, certificate or bucket name",
+  summary: "Milvus uses the wrong port, protocol, certificate or bucket name for its object store",
   symptoms: [],
-  why: "Something answers at the address, but not as Milvus expects.",
+  why: "A server responds at the configured address, but not in the way that Milvus expects.",
   help:
-    "Check `minio.address` (a host, without a scheme or path), `minio.port` (of the API, not of the web UI), " +
-    "`minio.useSSL`, `minio.ssl.tlsCACert` and `minio.bucketName`.",
+    "Check these Milvus settings: `minio.address` (a host name, without a scheme or path), `minio.port` (the " +
+    "API port, not the web console's), `minio.useSSL`, `minio.ssl.tlsCACert` and `minio.bucketName`.",
   source: "milvus.io/docs/configure_minio.md",
-  messages: { wrong: message`the settings of ${"who"} do not fit its store` },
+  messages: { wrong: message`the connection settings in ${"who"} don't match the data store` },
   check(system, report) {
     const found = logged(system, "wrong-store-address");
     if (found.length === 0) return;

@@ -16,13 +16,15 @@ function differencesOf({ service, image, memoryLimit, workload }: Member): reado
 
   const [tag, writtenTag] = [image, resolvedOf(workload?.image)].map(tagOf);
   if (tag && writtenTag && tag !== writtenTag)
-    lines.push(`${service} runs ${tag}, and the files say ${writtenTag}`);
+    lines.push(`"${service}" runs image tag ${tag}, but your files specify ${writtenTag}`);
 
   // Each group of a role has its own limits.
   const written = workload?.groups?.length ? 0 : Number(resolvedOf(workload?.limits.memory));
   if (written > 0 && memoryLimit !== undefined && Math.abs(memoryLimit - written) >= 1) {
     const [limit, writtenLimit] = [memoryLimit, written].map(formatAmount);
-    lines.push(`${service} has a memory limit of ${limit}, and the files say ${writtenLimit}`);
+    lines.push(
+      `"${service}" has a memory limit of ${limit}, but your files specify ${writtenLimit}`,
+    );
   }
   return lines;
 }
@@ -31,14 +33,14 @@ export const driftedPod = defineSystemRule({
   code: "drifted-pod",
   severity: "warning",
   effect: "none",
-  summary: "a pod of Milvus has another version or memory limit than the files",
-  symptoms: ["a change with `kubectl edit` is gone after the next installation"],
+  summary: "a Milvus pod has a different version or memory limit than your files specify",
+  symptoms: ["a change made with `kubectl edit` disappears the next time the files are applied"],
   why:
-    "The files changed, a rollout is not over, or somebody changed the workload by hand. " +
-    "The next installation takes such a hotfix back.",
-  help: "If the pods are right, write their values into the program or the files.",
+    "Your files have changed, a rollout is still in progress, or someone edited the workload manually. " +
+    "Applying the files will undo a manual edit.",
+  help: "If the running values are the ones you want, copy them into your cluster file or your YAML.",
   source: "milvusc explain changes",
-  messages: { differs: message`the files differ from ${"who"}` },
+  messages: { differs: message`your files don't match what's running in ${"who"}` },
   check(system, report, earlier) {
     // `drifted-release` has the same differences, and `unapplied-change` those on Docker.
     if (!isKubernetes(system) || earlier.some(({ code }) => code === "drifted-release")) return;

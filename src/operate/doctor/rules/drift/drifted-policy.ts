@@ -6,16 +6,20 @@ export const driftedPolicy = defineSystemRule({
   code: "drifted-policy",
   severity: "warning",
   effect: "replaces",
-  summary: "a network policy of the files is missing, or has other rules in the cluster",
+  summary:
+    "a NetworkPolicy from your files is missing from the cluster or has different rules there",
   symptoms: ["any pod can reach etcd or the object store"],
-  why: "Pods that the files keep out may reach Milvus and its stores, and a connection that the files allow may fail.",
+  why:
+    "Pods that your files are meant to block may be able to reach Milvus and its data stores, and connections " +
+    "that your files allow may fail.",
   help:
-    "If the rule must stay, write it into the program or the files. Otherwise restore the policy with " +
-    "`milvusc apply` or `kubectl replace`: `kubectl apply` keeps a rule that somebody has added.",
+    "To keep the changed rule, add it to your cluster file or your YAML. Otherwise, restore the policy with " +
+    "`milvusc apply` or `kubectl replace`. Don't use `kubectl apply` for this, because it keeps rules that " +
+    "someone added.",
   source: "kubernetes.io/docs/concepts/services-networking/network-policies",
   messages: {
-    missing: message`the namespace lacks network policies of the files: ${"names"}`,
-    differs: message`the network policy ${"name"} differs from the files`,
+    missing: message`these NetworkPolicies are in your files, but missing from the namespace: ${"names"}`,
+    differs: message`NetworkPolicy "${"name"}" in the cluster doesn't match your files`,
   },
   check(system, report) {
     const policies = system.objects?.driftedPolicies ?? [];
@@ -27,14 +31,14 @@ export const driftedPolicy = defineSystemRule({
       report("missing", {
         ...remedy,
         seen: [],
-        help: "Apply the files with the policies.",
+        help: "Apply your files again, including the NetworkPolicies.",
         params: { names: listed(missing) },
       });
 
     for (const { name, differences } of policies.filter((policy) => policy.differences.length > 0))
       report("differs", {
         ...remedy,
-        seen: differences.map((text) => `${name} ${text}`),
+        seen: differences.map((text) => `"${name}" ${text}`),
         params: { name },
       });
   },

@@ -14,21 +14,23 @@ function chartLines({ file, release }: System): readonly string[] {
   const written = `milvus-${currentText(file.chart)}`;
   return release.chart === written
     ? []
-    : [`the chart is ${release.chart} in the release, and ${written} in the files`];
+    : [`the release uses chart ${release.chart}, but your files specify ${written}`];
 }
 
 export const driftedRelease = defineSystemRule({
   code: "drifted-release",
   severity: "warning",
   effect: "none",
-  summary: "the values of the Helm release differ from the files",
+  summary: "the Helm release's values don't match your files",
   symptoms: ["a hotfix is gone after the next `helm upgrade`"],
   why:
-    "The files changed after the last upgrade, or somebody passed other values. " +
-    "An upgrade from the files takes such a hotfix back.",
-  help: "Write each value that must stay into the program or your values, before anybody installs the files.",
+    "Either your files changed after the last upgrade, or someone passed different values to Helm. Upgrading " +
+    "from your files will undo those values.",
+  help:
+    "Before anyone applies the files, copy each value that you want to keep into your cluster file or your " +
+    "values file.",
   source: "helm.sh/docs/helm/helm_upgrade",
-  messages: { differs: message`the values of the release ${"name"} differ from the files` },
+  messages: { differs: message`the values of Helm release "${"name"}" don't match your files` },
   check(system, report) {
     const { release, file } = system;
     const differences = release?.differences ?? [];
@@ -42,7 +44,7 @@ export const driftedRelease = defineSystemRule({
       at: differences.map(({ path }) => get(file?.root, ...path)?.keyAt).find(Boolean),
       help:
         rollback &&
-        "Find out why the release was rolled back before anybody installs the files, which would undo the rollback.",
+        "Applying your files would undo the rollback, so first find out why the release was rolled back.",
       seen: [...(rollback ? [rollback] : []), ...lines.slice(0, mostLines), ...rest],
       commands: [helmStep(system, "history", release.name)],
       params: { name: release.name },

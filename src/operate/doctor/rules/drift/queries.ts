@@ -7,7 +7,3 @@ export function lineFor({ at, object }: Change, { file }: System): Change["at"] 
     ? at
     : file?.workloads.find(({ name }) => object.split(", ").includes(name))?.at;
 }
-
-export function describeChange({ object, message: text }: Change): string {
-  return `${object}: ${text}`;
-}

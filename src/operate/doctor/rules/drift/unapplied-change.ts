@@ -2,24 +2,24 @@ import { groupBy } from "../../../../base/text/lists.ts";
 import { changesOf } from "../../changes.ts";
 import { apply, applyProgram } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { describeChange, lineFor } from "./queries.ts";
+import { lineFor } from "./queries.ts";
 
 const effects: Readonly<Record<string, string>> = {
-  refused: "a part of the files cannot be applied",
-  outage: "applying the files is an outage",
-  restart: "applying them restarts containers",
+  refused: "some of the changes can't be applied",
+  outage: "applying the changes will cause an outage",
+  restart: "applying the changes will restart containers",
 };
 
 export const unappliedChange = defineSystemRule({
   code: "unapplied-change",
   severity: "warning",
   effect: "replaces",
-  summary: "the containers are not what the files say",
-  symptoms: ["a change of the file has no effect, also after `docker compose restart`"],
-  why: "The files changed after the last `up`, or somebody changed a container by hand.",
-  help: "Apply the files, or change them to match the containers.",
+  summary: "the running containers don't match your files",
+  symptoms: ["a change to the Compose file has no effect, even after `docker compose restart`"],
+  why: "Either your files changed after the last `docker compose up`, or someone changed a container manually.",
+  help: "Apply your files, or change them to match the running containers.",
   source: "milvusc explain changes",
-  messages: { differs: message`the containers differ from the files, and ${"effect"}` },
+  messages: { differs: message`the running containers don't match your files, and ${"effect"}` },
   check(system, report) {
     // Without the override file, the containers would seem to differ from the files.
     if (system.notLookedAt.some(({ code }) => code === "override-file")) return;
@@ -39,8 +39,8 @@ export const unappliedChange = defineSystemRule({
     report("differs", {
       at: lineFor(first, system),
       seen: [
-        "applying the files would change:",
-        ...byRank.flatMap(([rank, own]) => own.map((one) => `${describeChange(one)} (${rank})`)),
+        "if you apply your files:",
+        ...byRank.flatMap(([rank, own]) => own.map((one) => `${one.message} (impact: ${rank})`)),
       ],
       commands: apply(system, ...(needsForce ? ["--force-recreate", ...changed] : [])),
       params: { effect: effects[first.rank] ?? "" },

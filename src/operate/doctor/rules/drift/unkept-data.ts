@@ -7,12 +7,12 @@ export const unkeptData = defineSystemRule({
   code: "unkept-data",
   severity: "warning",
   effect: "none",
-  summary: "a running store keeps its data in its container",
+  summary: "a running data store keeps its data inside its container instead of on a volume",
   symptoms: ["the collections are gone after `docker compose down` or an upgrade"],
-  why: "The data is deleted when the container is removed or recreated.",
-  help: "Copy the data out with `docker cp` while the cluster is stopped, and mount the copy at the same path.",
+  why: "The data will be deleted when the container is removed or recreated.",
+  help: "Stop the cluster, copy the data out with `docker cp`, and mount the copy at the same path.",
   source: "docs.docker.com/engine/storage",
-  messages: { unkept: message`no volume holds the ${"contents"}` },
+  messages: { unkept: message`there's no persistent volume for the ${"contents"}` },
   check(system, report, earlier) {
     const { running, file } = system;
     const stores = (running?.stores ?? []).filter(
@@ -27,7 +27,7 @@ export const unkeptData = defineSystemRule({
       at: file?.workloads.find(({ name }) => name === disks[0]?.workload)?.at,
       seen: disks.map(
         ({ workload, path }) =>
-          `${workload} writes to ${path}, where no persistent volume is mounted`,
+          `"${workload}" writes to ${path}, which isn't on a persistent volume`,
       ),
       ...rescue,
       params: { contents: listed(stores.map(contentsOf)) },

@@ -6,10 +6,12 @@ export const earlyEtcdRequest = defineLogRule({
   severity: "error",
   effect: "starts",
   look: loggedByUnready,
-  summary: "Milvus used its embedded etcd before etcd had a leader",
-  symptoms: ["a single container exits at each start after a reboot or an upgrade"],
-  why: "This is a race in Milvus. The data is not damaged.",
-  help: "Start the container again, if need be several times, or upgrade to the newest patch. Do not delete the data.",
+  summary: "Milvus used its embedded etcd before etcd had elected a leader",
+  symptoms: ["a single-container Milvus exits every time it starts, after a reboot or an upgrade"],
+  why: "This is a race condition in Milvus. Your data isn't damaged.",
+  help:
+    "Start the container again (it may take several tries), or upgrade to the latest patch release. Don't " +
+    "delete the data.",
   source: "milvus-io/milvus#53144, milvus-io/milvus#53367",
-  message: message`${"who"} exited while its etcd was electing a leader`,
+  message: message`${"who"} exited because its embedded etcd was still electing a leader`,
 });

@@ -49,27 +49,28 @@ function freeingCommands(system: System, servers: readonly Member[]): readonly R
 
 function sizeText({ size, quota }: Etcd = {}): readonly string[] {
   const of = quota ? ` of ${formatAmount(quota)}` : "";
-  return size === undefined ? [] : [`its database takes ${formatAmount(size)}${of}`];
+  return size === undefined ? [] : [`etcd's database uses ${formatAmount(size)}${of}`];
 }
 
 export const etcdQuotaExceeded = defineSystemRule({
   code: "etcd-quota-exceeded",
   severity: "error",
   effect: "replaces",
-  summary: "etcd has reached its quota and refuses writes",
+  summary: "etcd has reached its storage quota and refuses writes",
   symptoms: [
-    "`etcdserver: mvcc: database space exceeded`, while all containers run",
-    "etcd has the alarm `NOSPACE`",
+    "`etcdserver: mvcc: database space exceeded`, although all containers are running",
+    "etcd has raised the `NOSPACE` alarm",
   ],
-  why: "etcd keeps old revisions until they are compacted, and refuses writes until its alarm is disarmed.",
+  why:
+    "etcd keeps old revisions until they're compacted. Once it reaches its quota, it refuses writes until you " +
+    "disarm the alarm.",
   help:
-    "Raise the quota. Run `etcdctl compact REVISION`, `etcdctl defrag` and `etcdctl alarm disarm` in " +
-    "etcd's container, " +
-    "then restart Milvus. No data is lost.",
+    "Raise the quota. In the etcd container, run `etcdctl compact REVISION`, `etcdctl defrag` and `etcdctl " +
+    "alarm disarm`, then restart Milvus. You won't lose any data.",
   source: "etcd.io/docs/v3.5/op-guide/maintenance; milvus-io/milvus#44614",
   messages: {
-    exceeded: message`etcd has reached its quota${"quota"} and refuses writes`,
-    near: message`etcd has used ${"share"} % of its quota`,
+    exceeded: message`etcd has reached its storage quota${"quota"} and refuses writes`,
+    near: message`etcd has used ${"share"}% of its storage quota`,
   },
   check(system, report) {
     const servers = serversOf(system);
@@ -85,12 +86,12 @@ export const etcdQuotaExceeded = defineSystemRule({
     const bytes = Math.max(2 * (etcd?.quota ?? 0), 2 ** 32);
     const raise =
       role === "milvus"
-        ? `write \`quota-backend-bytes: ${bytes}\` into the file that ETCD_CONFIG_PATH names, because ` +
-          "embedded etcd ignores other ETCD_ variables"
+        ? `add \`quota-backend-bytes: ${bytes}\` to the file that ETCD_CONFIG_PATH points to (embedded etcd ` +
+          "ignores the other ETCD_* variables)"
         : editAndBuild(
             system,
-            `write \`${storageHead(system, "etcd")} { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\` ` +
-              "to replace any earlier value",
+            `set \`${storageHead(system, "etcd")} { variables { ETCD_QUOTA_BACKEND_BYTES "${bytes}" } }\` ` +
+              "(replacing any existing value)",
             `set ETCD_QUOTA_BACKEND_BYTES to ${bytes}`,
           );
     const at =
@@ -101,7 +102,7 @@ export const etcdQuotaExceeded = defineSystemRule({
         at,
         seen: sizeText(etcd),
         severity: "warning",
-        help: `Raise the quota: ${raise}.`,
+        help: `To raise the quota, ${raise}.`,
         params,
       });
       return;
@@ -109,13 +110,14 @@ export const etcdQuotaExceeded = defineSystemRule({
     report("exceeded", {
       at,
       seen: [
-        ...(alarmed ? ["etcd has the alarm NOSPACE"] : []),
+        ...(alarmed ? ["etcd has raised the NOSPACE alarm"] : []),
         ...sizeText(etcd),
         ...describe(found, system),
       ],
       help:
         server &&
-        `Raise the quota: ${raise}. Then free etcd's space and restart Milvus. No data is lost.`,
+        `To raise the quota, ${raise}. Then run the commands below to free space in etcd and restart Milvus. ` +
+          "You won't lose any data.",
       commands: [...freeingCommands(system, servers), ...restart(system, milvusOf(system))],
       params: { quota: etcd?.quota ? ` of ${formatAmount(etcd.quota)}` : "" },
     });

@@ -8,12 +8,12 @@ export const leaderlessEtcd = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "the members of etcd have no leader",
+  summary: "the etcd cluster has no leader",
   symptoms: ["`etcdserver: no leader`"],
-  why: "etcd works only while more than half of its members reach each other.",
-  help: "Check that all members run, and that they reach each other on port 2380.",
+  why: "etcd only works while more than half of its members can reach each other.",
+  help: "Check that all etcd members are running and can reach each other on port 2380.",
   source: "etcd.io/docs/v3.5/op-guide/failures",
-  messages: { none: message`${"who"} has no leader` },
+  messages: { none: message`etcd has no leader, according to ${"who"}` },
   check(system, report) {
     const all = serversOf(system).filter(
       (one) => one.etcd?.hasLeader === false && one.condition !== "starting",

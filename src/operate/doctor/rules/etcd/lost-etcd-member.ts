@@ -4,25 +4,28 @@ import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { initialMembersOf, rejoinSteps } from "./rejoin.ts";
 
 const withoutQuorum =
-  "Bring back the volumes that etcd had, or restore a backup of all stores. If one member has its data, rebuild etcd " +
-  "from a copy of it: etcd.io/docs/v3.5/op-guide/recovery. Milvus must not run on an empty etcd, or it deletes the " +
-  "objects. If this is a first installation that never ran, `milvusc apply` repairs it.";
+  "Reattach etcd's original volumes, or restore a backup of all the data stores. If one member still has its " +
+  "data, you can rebuild etcd from a copy of it (see etcd.io/docs/v3.5/op-guide/recovery). Don't run Milvus " +
+  "with an empty etcd, because it will delete its files from the object store. If this is a new installation " +
+  "that has never run, `milvusc apply` will repair it.";
 
 export const lostEtcdMember = defineSystemRule({
   code: "lost-etcd-member",
   severity: "error",
   effect: "replaces",
-  summary: "a member of etcd has lost its disk, and cannot rejoin the others",
-  symptoms: ["one member of etcd exits at each start after its PVC or volume was replaced"],
-  why: "etcd accepts an empty member only as a new one. Until then, one more failure may stop Milvus.",
+  summary: "an etcd member has lost its disk and can't rejoin the others",
+  symptoms: ["one etcd member exits every time it starts, after its PVC or volume was replaced"],
+  why:
+    "etcd only accepts a member with an empty disk if you add it as a new member. Until you do, one more " +
+    "failure may stop Milvus.",
   help:
-    "Remove the member from etcd, and add it again with an empty volume. It copies the data from the others. " +
-    "For Compose, `milvusc explain compose` has the commands.",
+    "Remove the member from etcd, then add it again with an empty volume. It will copy the data from the other " +
+    "members. For the commands on Compose, see `milvusc explain compose`.",
   source: "etcd.io/docs/v3.5/op-guide/runtime-configuration",
   messages: {
-    lost: message`${"who"} has lost its data, and cannot rejoin etcd`,
-    removed: message`${"who"} is no member of etcd any more`,
-    quorum: message`etcd has no quorum that could give the data back to ${"who"}`,
+    lost: message`${"who"} has lost its data and can't rejoin the etcd cluster`,
+    removed: message`${"who"} has been removed from the etcd cluster`,
+    quorum: message`etcd has lost its quorum, so it can't restore the data on ${"who"}`,
   },
   check(system, report) {
     const sightings = loggedByUnready(system, "lost-etcd-member");
@@ -42,7 +45,7 @@ export const lostEtcdMember = defineSystemRule({
     ) {
       report("quorum", {
         ...findingOf(sightings, system),
-        why: "Only a majority of members with their data can add a member.",
+        why: "etcd can only add a member back while a majority of its members are running and still have their data.",
         help: withoutQuorum,
       });
       return;
@@ -57,8 +60,8 @@ export const lostEtcdMember = defineSystemRule({
       commands,
       ...(commands.length > 0 && {
         help:
-          "Replace the member: it gets a new PVC, and copies the data from the others. " +
-          "If Argo CD or Flux manages etcd, suspend that meanwhile.",
+          "Replace the member with the commands below. It will get a new PVC and copy the data from the other " +
+          "members. If Argo CD or Flux manages etcd, suspend syncing until you're done.",
       }),
     });
   },

@@ -1,4 +1,4 @@
-import { type Member, nameOf, type System } from "../../system.ts";
+import { type Member, quoteName, type System } from "../../system.ts";
 
 /** The members of etcd, or the Milvus that embeds it. */
 export function serversOf({ members }: System): readonly Member[] {
@@ -9,10 +9,10 @@ export function syncText(servers: readonly Member[]): readonly string[] {
   return servers.flatMap((one) => {
     const { syncs, slowSyncs } = one.etcd ?? {};
     return slowSyncs
-      ? `${slowSyncs} of ${syncs} disk writes of ${nameOf(one)} took longer than 128 ms`
+      ? `${slowSyncs} of ${syncs} disk writes on ${quoteName(one)} took longer than 128 ms`
       : [];
   });
 }
 
 export const fasterDisk =
-  "Put etcd's data on a local SSD that nothing else keeps busy, and do not let the host sleep or swap.";
+  "Put etcd's data on a local SSD that no other workload keeps busy, and don't let the host sleep or swap.";

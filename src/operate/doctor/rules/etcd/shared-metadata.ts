@@ -10,14 +10,18 @@ export const sharedMetadata = defineSystemRule({
   code: "shared-metadata",
   severity: "error",
   effect: "none",
-  summary: "two standalones use the same keys of one etcd",
-  symptoms: ["requests hang or find no rows, after a second Milvus was started"],
-  why: "Their roles join one cluster, although each has a queue and a disk of its own. Both write the same metadata.",
+  summary: "two standalone instances store their metadata under the same keys in one etcd",
+  symptoms: ["requests hang or find no rows after a second Milvus instance was started"],
+  why:
+    "The instances merge into one cluster and write to the same metadata, although each has its own message " +
+    "queue and disk.",
   help:
-    "Stop the one that came second. Before it runs again, it needs its own `etcd.rootPath`, `minio.rootPath` and " +
-    "`msgChannel.chanNamePrefix.cluster`.",
+    "Stop the instance that was started second. Before you start it again, give it its own `etcd.rootPath`, " +
+    "`minio.rootPath` and `msgChannel.chanNamePrefix.cluster`.",
   source: "milvus-io/milvus internal/util/sessionutil/session_util.go",
-  messages: { shared: message`${"who"} use the same metadata in etcd` },
+  messages: {
+    shared: message`separate Milvus instances share the same metadata in etcd: ${"who"}`,
+  },
   check(system, report) {
     const own = milvusOf(system).filter(
       ({ component, state }) => component === "standalone" && state === "running",
@@ -38,7 +42,7 @@ export const sharedMetadata = defineSystemRule({
     if (own.length === 0 || names.length < 2) return;
     report("shared", {
       at: serviceSpanOf(own.at(-1)),
-      seen: users.map(({ name, address }) => `etcd has sessions of ${name} at ${address}`),
+      seen: users.map(({ name, address }) => `"${name}" (${address}) is registered in etcd`),
       params: { who: listed(names) },
     });
   },

@@ -9,7 +9,7 @@ export const slowEtcdDisk = defineSystemRule({
   mayBeEffect: true,
   summary: "etcd's disk is too slow",
   symptoms: ["`apply request took too long` in etcd's log"],
-  why: "etcd waits for its disk at each write. After a stall of some seconds, Milvus exits.",
+  why: "etcd waits for its disk on every write. If it stalls for several seconds, Milvus will exit.",
   help: fasterDisk,
   source: "etcd.io/docs/v3.5/faq, on `etcd_disk_wal_fsync_duration_seconds`",
   messages: { slow: message`etcd's disk is slow` },

@@ -13,24 +13,26 @@ import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isUnwell, milvusOf } from "../../system.ts";
 import { fasterDisk, serversOf, syncText } from "./queries.ts";
 
-const prevention = `${fasterDisk} To ride out longer stalls, raise \`common.session.ttl\`.`;
+const prevention = `${fasterDisk} To let Milvus tolerate longer stalls, raise \`common.session.ttl\`.`;
 
 export const stalledEtcd = defineSystemRule({
   code: "stalled-etcd",
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "etcd did not answer in time, so Milvus lost its session and exited",
+  summary: "etcd didn't respond in time, so Milvus lost its session and exited",
   symptoms: [
-    "exit code 1 or 80 of Milvus, now and then",
-    "Milvus restarts by itself, and is healthy again afterwards",
+    "exit code 1 or 80 from Milvus, from time to time",
+    "Milvus restarts unexpectedly and is healthy again afterwards",
   ],
-  why: "Each role of Milvus holds a lease in etcd, and exits when etcd is silent for longer than `common.session.ttl`.",
+  why:
+    "Each Milvus role holds a lease in etcd, and exits if etcd doesn't respond for longer than " +
+    "`common.session.ttl`.",
   help: prevention,
   source: "milvus-io/milvus#50156, milvus-io/milvus#50752",
   messages: {
-    now: message`etcd stalled, and ${"who"} lost its session`,
-    past: message`etcd stalled, and ${"who"} was restarted`,
+    now: message`${"who"} lost its etcd session, because etcd stopped responding`,
+    past: message`${"who"} restarted, because etcd stopped responding for a while`,
   },
   check(system, report) {
     // Milvus may hang while it exits. It then stays without a session, and nothing restarts it.
@@ -62,7 +64,7 @@ export const stalledEtcd = defineSystemRule({
       severity: isNow ? "error" : "warning",
       help:
         commands.length > 0
-          ? `Start Milvus again, with the command below. ${prevention}`
+          ? `Start Milvus again with the command below. ${prevention}`
           : undefined,
       commands,
       params: { who: namesOf(members) },

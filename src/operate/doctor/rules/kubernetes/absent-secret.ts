@@ -7,12 +7,14 @@ export const absentSecret = defineSystemRule({
   code: "absent-secret",
   severity: "error",
   effect: "replaces",
-  summary: "a Secret, a ConfigMap or one of their keys does not exist",
+  summary: "a pod refers to a Secret, ConfigMap or key that doesn't exist",
   symptoms: ["`CreateContainerConfigError`", '`secret "NAME" not found`', "`couldn't find key`"],
-  why: "Kubernetes does not start a container before all that it refers to exists in its namespace.",
-  help: "Create it in this namespace. The pods then start by themselves. The header of emitted files has the command.",
+  why: "Kubernetes won't start a container until every Secret and ConfigMap that it refers to exists in its namespace.",
+  help:
+    "Create it in this namespace, and the pods will start automatically. If milvusc generated your files, the " +
+    "comment at the top has the command.",
   source: "kubernetes.io/docs/concepts/configuration/secret",
-  messages: { absent: message`${"what"} does not exist` },
+  messages: { absent: message`${"what"} doesn't exist` },
   check(system, report) {
     const absent = system.members.flatMap((member) => {
       if (member.state !== "created") return [];
@@ -21,8 +23,8 @@ export const absentSecret = defineSystemRule({
       const [, kind, name] = /(secret|configmap) "([^"]+)" not found/.exec(text) ?? [];
       const [, key, owner] = /couldn't find key (\S+) in (\w+ \S+)/.exec(text) ?? [];
       const what = kind
-        ? `the ${kind === "secret" ? "Secret" : "ConfigMap"} ${name}`
-        : key && `the key ${key} of the ${owner}`;
+        ? `${kind === "secret" ? "Secret" : "ConfigMap"} "${name}"`
+        : key && `key "${key}" in ${owner}`;
       return what ? { member, text, what, name: name ?? `/${key}` } : [];
     });
     for (const [what, all] of groupBy(absent, (one) => one.what)) {

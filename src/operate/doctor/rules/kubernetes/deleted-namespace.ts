@@ -13,14 +13,15 @@ export const deletedNamespace = defineSystemRule({
   summary: "the namespace is being deleted",
   symptoms: ["the namespace stays `Terminating`", "the pods are gone, and no new ones start"],
   why:
-    "Kubernetes deletes all in it, and nothing can stop that. A volume goes with its PVC, unless its reclaim " +
-    "policy is `Retain`.",
+    "Kubernetes will delete everything in the namespace, and this can't be stopped. Each volume is deleted " +
+    "with its PVC, unless its reclaim policy is `Retain`.",
   help:
-    "To keep the data, set its volumes to `Retain` at once, and copy the Secrets that are left. The namespace can " +
-    "stay for five minutes after its pods. A later `milvusc apply` starts with new, empty volumes.",
+    "To keep your data, set the volumes' reclaim policy to `Retain` right now, and copy any Secrets that are " +
+    "left. The namespace can remain for five minutes after its pods are gone. If you run `milvusc apply` " +
+    "later, it will start with new, empty volumes.",
   source: "kubernetes/kubernetes pkg/controller/namespace/deletion",
   messages: {
-    deleted: message`the namespace ${"name"} is being deleted, with its PVCs and Secrets`,
+    deleted: message`namespace "${"name"}" is being deleted, along with its PVCs and Secrets`,
   },
   check(system, report) {
     const { deletion, place = "" } = system;
@@ -31,15 +32,16 @@ export const deletedNamespace = defineSystemRule({
     report("deleted", {
       at: undefined,
       seen: [
-        `its deletion began ${ago(since, system)}`,
-        ...volumes.map(({ name, claim }) => `the PVC ${claim} still has the volume ${name}`),
+        `the deletion started ${ago(since, system)}`,
+        ...volumes.map(({ name, claim }) => `PVC "${claim}" is still bound to volume "${name}"`),
       ],
       ...(volumes.length > 0
         ? { commands: [toolStep(system, `patch persistentvolume ${names} -p ${retain}`)] }
         : {
             help:
-              "The doctor sees no PVC there any more. `kubectl get persistentvolumes` lists the volumes that were " +
-              "retained. Once the namespace is gone, `milvusc apply` starts with new, empty volumes.",
+              "milvusc found no PVCs left in the namespace. To see which volumes were retained, run `kubectl " +
+              "get persistentvolumes`. Once the namespace is gone, `milvusc apply` will start with new, empty " +
+              "volumes.",
           }),
       params: { name: place },
     });

@@ -14,10 +14,14 @@ export const evictedPod = defineSystemRule({
     "`The node was low on resource`",
     "`ephemeral local storage usage exceeds`",
   ],
-  why: "A node evicts pods that exceed their limit of local storage, and any pod when its own memory or disk runs out.",
-  help: "Raise the pod's request and limit for the resource that the message names, or free that resource on the node.",
+  why:
+    "A node evicts a pod that exceeds its local storage limit. It can also evict any pod when the node itself " +
+    "runs out of memory or disk space.",
+  help:
+    "Raise the pod's request and limit for the resource in the eviction message, or free up that resource on " +
+    "the node.",
   source: "kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction",
-  messages: { evicted: message`${"who"} was evicted` },
+  messages: { evicted: message`Kubernetes evicted ${"who"}` },
   check(system, report) {
     // A StatefulSet replaces an evicted pod under the same name, so only the event tells.
     const evicted = system.members.flatMap((member) => {

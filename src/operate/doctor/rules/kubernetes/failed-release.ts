@@ -9,14 +9,14 @@ export const failedRelease = defineSystemRule({
   code: "failed-release",
   severity: "warning",
   effect: "none",
-  summary: "the last installation or upgrade of the Helm release did not finish",
+  summary: "the last install or upgrade of the Helm release didn't finish",
   symptoms: ["`another operation (install/upgrade/rollback) is in progress`"],
-  why: "Helm may have changed only some of the objects.",
-  help: "Remove the cause that Helm names, and install the files again.",
+  why: "Helm may have updated only some of the release's resources.",
+  help: "Fix the problem that Helm reports, then apply your files again.",
   source: "helm.sh/docs/helm/helm_status",
   messages: {
-    failed: message`revision ${"revision"} of the release ${"name"} has failed`,
-    pending: message`revision ${"revision"} of the release ${"name"} was never finished`,
+    failed: message`revision ${"revision"} of Helm release "${"name"}" failed`,
+    pending: message`revision ${"revision"} of Helm release "${"name"}" never finished`,
   },
   check(system, report) {
     const { name = "", latest } = system.release ?? {};
@@ -36,10 +36,10 @@ export const failedRelease = defineSystemRule({
     if (status.startsWith("pending") && system.at - at > patienceSeconds)
       report("pending", {
         ...finding,
-        why: "Helm refuses each further upgrade while a revision is pending.",
+        why: "Helm refuses to upgrade a release while one of its revisions is pending.",
         help:
-          "If no Helm runs any more, delete its record of that revision, and install the files again: " +
-          `the Secret sh.helm.release.v1.${name}.v${revision}.`,
+          `If no Helm command is still running, delete the Secret sh.helm.release.v1.${name}.v${revision}, ` +
+          "which is Helm's record of that revision. Then apply your files again.",
       });
   },
 });

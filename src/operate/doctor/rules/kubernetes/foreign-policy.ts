@@ -5,14 +5,18 @@ export const foreignPolicy = defineSystemRule({
   code: "foreign-policy",
   severity: "warning",
   effect: "none",
-  summary: "a network policy that is not in the files admits others to a store",
-  symptoms: ["other pods of the namespace can reach etcd"],
-  why: "Policies add up, so those of the cluster cannot keep these pods out. etcd and the queue have no login.",
+  summary: "a NetworkPolicy that isn't in your files lets other pods reach a data store",
+  symptoms: ["other pods in the namespace can reach etcd"],
+  why:
+    "NetworkPolicies are additive, so the Milvus cluster's own policies can't block these pods. etcd and the " +
+    "message queue have no authentication.",
   help:
-    "Narrow the `podSelector` of that policy, so that it leaves out the stores. " +
-    "If those pods need a store, admit them with `expose` and `clients` instead.",
+    "Narrow that policy's `podSelector` so that it doesn't match the data stores. If those pods do need a data " +
+    "store, allow them with `expose` and `clients` in your cluster file instead.",
   source: "kubernetes.io/docs/concepts/services-networking/network-policies",
-  messages: { admits: message`others may reach ${"stores"}, because of the network ${"policies"}` },
+  messages: {
+    admits: message`other workloads can reach ${"stores"} because of network ${"policies"}`,
+  },
   check({ isolation }, report) {
     const admissions = isolation?.admissions ?? [];
     if (admissions.length === 0) return;
@@ -21,7 +25,9 @@ export const foreignPolicy = defineSystemRule({
     const policies = [...new Set(admissions.map(({ policy }) => policy))];
     report("admits", {
       at: undefined,
-      seen: admissions.map(({ policy, who, store }) => `${policy} admits ${who} to ${store}`),
+      seen: admissions.map(
+        ({ policy, who, store }) => `"${policy}" allows ${who} to connect to ${store}`,
+      ),
       params: {
         stores: listed(stores),
         policies: `${policies.length === 1 ? "policy" : "policies"} ${listed(policies)}`,

@@ -8,16 +8,17 @@ export const pendingClaim = defineSystemRule({
   code: "pending-claim",
   severity: "error",
   effect: "replaces",
-  summary: "a PVC stays Pending",
+  summary: "a PVC is stuck in Pending",
   symptoms: ["a pod stays `Pending`", "`pod has unbound immediate PersistentVolumeClaims`"],
   why:
-    "A pod does not start before its PVCs are bound. Often the cluster has no default storage " +
-    "class, or not the one named.",
+    "A pod can't start until its PVCs are bound. Often the Kubernetes cluster has no default storage class, or " +
+    "doesn't have the one that the PVC requests.",
   help:
-    "Name a storage class that the cluster has. `milvusc apply` then replaces the pending PVCs, which hold " +
-    "no data. Without `apply`, delete them and their StatefulSets first.",
+    "Specify a storage class that exists in the Kubernetes cluster. `milvusc apply` will then replace the " +
+    "pending PVCs, which contain no data. If you don't use `milvusc apply`, first delete the PVCs and their " +
+    "StatefulSets yourself.",
   source: "milvus-io/milvus#28322",
-  messages: { pending: message`no volume is provided for ${"claims"}` },
+  messages: { pending: message`no volume is bound to these PVCs: ${"claims"}` },
   check(system, report) {
     const pending = (system.objects?.claims ?? []).flatMap((claim) => {
       const user = system.members.find(({ mounts }) =>
@@ -40,7 +41,7 @@ export const pendingClaim = defineSystemRule({
     if (first === undefined) return;
     const mount = first.user.workload?.mounts.find(({ kind }) => kind === "claim");
     const storageClass = first.storageClass
-      ? `the storage class ${first.storageClass}`
+      ? `storage class "${first.storageClass}"`
       : "no storage class";
     const mayHaveData = pending.some(
       ({ phase, volume }) => phase === "Lost" || volume !== undefined,
@@ -48,11 +49,13 @@ export const pendingClaim = defineSystemRule({
     report("pending", {
       at: mount?.storageClass?.at ?? mount?.at ?? serviceSpanOf(first.user),
       seen: [
-        `${first.name} was created ${ago(first.createdAt, system)} with ${storageClass}, and is ${first.phase}`,
+        `PVC "${first.name}" was created ${ago(first.createdAt, system)} with ${storageClass}, and its status ` +
+          `is ${first.phase}`,
         ...(first.event ? [first.event.message] : []),
       ],
       help: mayHaveData
-        ? "Do not delete the PVC: its volume may hold data. Bring that volume back, or free it for this PVC."
+        ? "Don't delete the PVC, because its volume may contain data. Restore that volume, or make it " +
+          "available to this PVC again."
         : undefined,
       commands: [toolStep(system, mayHaveData ? "get persistentvolumes" : "get storageclasses")],
       params: { claims: listed(pending.map(({ name }) => name)) },

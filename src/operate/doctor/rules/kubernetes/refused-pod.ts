@@ -8,7 +8,7 @@ export const refusedPod = defineSystemRule({
   code: "refused-pod",
   severity: "error",
   effect: "replaces",
-  summary: "Kubernetes does not create a pod, or cannot prepare its volumes or its network",
+  summary: "Kubernetes refuses to create a pod, or can't set up its volumes or network",
   symptoms: [
     "`FailedCreate`",
     "`exceeded quota`",
@@ -16,11 +16,11 @@ export const refusedPod = defineSystemRule({
     "a pod stays `ContainerCreating`",
     "`Multi-Attach error`",
   ],
-  why: "A quota, a policy or a driver of the cluster stands in the way.",
-  help: "Remove the obstacle that the message names. Kubernetes tries again by itself.",
+  why: "A quota, a policy, or a storage or network driver in the Kubernetes cluster is blocking the pod.",
+  help: "Fix the problem that the event above describes. Kubernetes will retry automatically.",
   source: "kubernetes.io/docs/tasks/debug/debug-application/debug-pods",
   mayBeEffect: true,
-  messages: { refused: message`Kubernetes cannot start ${"who"}` },
+  messages: { refused: message`Kubernetes can't start ${"who"}` },
   check(system, report) {
     const { workloads = [], events = [] } = system.objects ?? {};
     const uncreated = workloads.flatMap(({ kind, name, wanted }) => {
@@ -33,7 +33,7 @@ export const refusedPod = defineSystemRule({
       const event = events.findLast(
         ({ object, reason }) => reason === "FailedCreate" && isOwn(object),
       );
-      return event && pods.size < wanted ? { who: name, event } : [];
+      return event && pods.size < wanted ? { who: `${kind} "${name}"`, event } : [];
     });
     const unprepared = system.members.flatMap(({ name, condition, createdAt }) => {
       const event = eventOf(

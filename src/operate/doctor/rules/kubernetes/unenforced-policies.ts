@@ -4,21 +4,21 @@ export const unenforcedPolicies = defineSystemRule({
   code: "unenforced-policies",
   severity: "warning",
   effect: "none",
-  summary: "a connection that the network policies forbid opens",
+  summary: "a connection succeeds although the NetworkPolicies forbid it",
   symptoms: ["network policies have no effect"],
-  why: "Every pod can reach etcd and the internal ports of Milvus, which have no login.",
+  why: "Any pod can reach etcd and the internal Milvus ports, which have no authentication.",
   help:
-    "Turn on network policies in the network plugin of Kubernetes: see `milvusc explain security`. " +
-    "To do without them, write `network-policies off` in the `target` block.",
+    "Enable NetworkPolicy support in your Kubernetes network plugin (see `milvusc explain security`). To run " +
+    "without policies, add `network-policies off` to the `target` block of your cluster file.",
   source: "kubernetes.io/docs/concepts/services-networking/network-policies, prerequisites",
-  messages: { open: message`Kubernetes does not enforce the network policies` },
+  messages: { open: message`this Kubernetes cluster doesn't enforce NetworkPolicies` },
   check({ isolation }, report) {
     if (!isolation?.probe?.isOpen) return;
 
     const { from, to, port } = isolation.probe;
     report("open", {
       at: undefined,
-      seen: [`${from} got an answer from port ${port} of ${to}, which the policies forbid`],
+      seen: [`${from} reached port ${port} on ${to}, although the policies forbid that connection`],
     });
   },
 });

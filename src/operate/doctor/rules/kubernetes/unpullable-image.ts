@@ -10,12 +10,14 @@ export const unpullableImage = defineSystemRule({
   code: "unpullable-image",
   severity: "error",
   effect: "replaces",
-  summary: "a node cannot pull an image",
+  summary: "a node can't pull an image",
   symptoms: ["`ImagePullBackOff`", "`ErrImagePull`"],
-  why: "The tag does not exist, the registry requires credentials, or the node cannot reach the registry.",
-  help: "Correct the image, add a pull secret, or copy the image to a registry that the nodes reach.",
+  why: "Either the tag doesn't exist, the registry requires credentials, or the node can't reach the registry.",
+  help:
+    "Fix the image name or tag, add an image pull secret, or copy the image to a registry that your nodes can " +
+    "reach.",
   source: "kubernetes.io/docs/concepts/containers/images",
-  messages: { unpulled: message`the image ${"image"} cannot be pulled` },
+  messages: { unpulled: message`Kubernetes can't pull image ${"image"}` },
   check(system, report) {
     for (const all of withReason(
       system,
@@ -33,7 +35,7 @@ export const unpullableImage = defineSystemRule({
         seen,
         params: { image },
         ...(withdrawal && {
-          why: `The image was withdrawn: ${withdrawal.because}.`,
+          why: `The image is no longer available: ${withdrawal.because}.`,
           help: adviseSuccessor(image, workload?.count ?? 1),
         }),
       });

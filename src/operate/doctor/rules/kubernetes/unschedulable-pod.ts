@@ -8,17 +8,19 @@ export const unschedulablePod = defineSystemRule({
   code: "unschedulable-pod",
   severity: "error",
   effect: "replaces",
-  summary: "a pod fits no node",
+  summary: "a pod can't be scheduled on any node",
   symptoms: [
     "a pod stays `Pending`",
     "`Insufficient memory`",
     "`Insufficient cpu`",
     "`FailedScheduling`",
   ],
-  why: "No node has what the pod requests, or its selectors, tolerations and affinities allow none.",
-  help: "Lower the pod's requests, relax its placement, or add a node.",
+  why:
+    "Either no node has the resources that the pod requests, or the pod's selectors, tolerations and " +
+    "affinities rule out every node.",
+  help: "Lower the pod's resource requests, relax its scheduling constraints, or add a node.",
   source: "kubernetes.io/docs/tasks/debug/debug-application/debug-pods",
-  messages: { unplaced: message`no node has room for ${"who"}` },
+  messages: { unplaced: message`Kubernetes can't schedule ${"who"} on any node` },
   check(system, report) {
     const stranded = findStranded(system).map(({ member }) => member.name);
     const members = system.members.filter(({ name }) => !stranded.includes(name));

@@ -1,5 +1,5 @@
 import { defineSystemRule, message } from "../../rule.ts";
-import { milvusOf, nameOf } from "../../system.ts";
+import { milvusOf, quoteName } from "../../system.ts";
 
 export const rejectedLogin = defineSystemRule({
   code: "rejected-login",
@@ -7,19 +7,19 @@ export const rejectedLogin = defineSystemRule({
   effect: "none",
   // A proxy that cannot reach its coordinator rejects each login.
   mayBeEffect: true,
-  summary: "Milvus rejects the login that `--token-env` gives",
-  symptoms: ["the doctor tests no request, although it was given a login"],
-  why: "Clients with this login cannot connect, and the doctor can test no request.",
+  summary: "Milvus rejects the credentials passed with `--token-env`",
+  symptoms: ["`milvusc doctor` can't test requests, although you passed credentials"],
+  why: "Clients that use these credentials can't connect, and milvusc can't send any test requests.",
   help:
-    "Give each client the token USER:PASSWORD: see `milvusc explain passwords`. " +
-    "For the doctor, put it into the variable of `--token-env`. Without that option, milvusc logs in with " +
-    "the password that the program names.",
-  source: "the answer of Milvus' REST API",
-  messages: { rejected: message`Milvus rejects the login of --token-env` },
+    "Set the variable that you pass to `--token-env` to a valid USER:PASSWORD, and use the same token in your " +
+    "clients (see `milvusc explain passwords`). Without `--token-env`, milvusc logs in with the password that " +
+    "your cluster file refers to.",
+  source: "the response from the Milvus REST API",
+  messages: { rejected: message`Milvus rejects the credentials passed with --token-env` },
   check(system, report) {
     const milvus = milvusOf(system).find(({ request }) => request?.isFlagRejected);
     if (milvus === undefined) return;
 
-    report("rejected", { at: undefined, seen: [`${nameOf(milvus)}: ${milvus.request?.text}`] });
+    report("rejected", { at: undefined, seen: [`${quoteName(milvus)}: ${milvus.request?.text}`] });
   },
 });

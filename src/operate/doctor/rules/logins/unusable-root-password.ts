@@ -1,20 +1,20 @@
 import { defineSystemRule, message } from "../../rule.ts";
-import { milvusOf, nameOf } from "../../system.ts";
+import { milvusOf, quoteName } from "../../system.ts";
 
 export const unusableRootPassword = defineSystemRule({
   code: "unusable-root-password",
   severity: "warning",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "milvusc cannot log in with the password that the program names",
-  symptoms: ["`apply` and `doctor` cannot confirm that Milvus works"],
-  why: "Without a login, milvusc tests no request, and compares no rows after an upgrade.",
+  summary: "milvusc can't log in with the root password that the cluster file refers to",
+  symptoms: ["`apply` and `doctor` can't confirm that Milvus works"],
+  why: "Without valid credentials, milvusc can't send test requests or compare rows after an upgrade.",
   help:
-    "If root's password was changed, store the current one there. To give root the stored one, run " +
-    "`milvusc apply --set-root-password`. For another login, pass `--token-env NAME`. To reset a lost password, " +
-    "see `milvusc explain passwords`.",
-  source: "the answer of Milvus' REST API",
-  messages: { unusable: message`milvusc cannot log in: ${"problem"}` },
+    "If the root password was changed in Milvus, update the stored password to match. To change Milvus to use " +
+    "the stored password instead, run `milvusc apply --set-root-password`. To log in as another user, pass " +
+    "`--token-env NAME`. To reset a lost password, see `milvusc explain passwords`.",
+  source: "the response from the Milvus REST API",
+  messages: { unusable: message`milvusc can't log in to Milvus: ${"problem"}` },
   check(system, report) {
     const milvus = milvusOf(system).find(({ request }) => request?.loginProblem);
     const problem = milvus?.request?.loginProblem;
@@ -22,7 +22,7 @@ export const unusableRootPassword = defineSystemRule({
 
     report("unusable", {
       at: undefined,
-      seen: [`${nameOf(milvus)} requires authentication`],
+      seen: [`${quoteName(milvus)} requires authentication`],
       params: { problem },
     });
   },

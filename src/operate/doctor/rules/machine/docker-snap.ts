@@ -5,14 +5,15 @@ export const dockerSnap = defineSystemRule({
   code: "docker-snap",
   severity: "error",
   effect: "replaces",
-  summary: "Docker is installed as a snap, and a container has `no-new-privileges`",
+  summary: "Docker is installed as a snap, and a container uses `no-new-privileges`",
   symptoms: ["`exec PROGRAM: operation not permitted`"],
-  why: "The AppArmor profile of the snap lets no container with `no-new-privileges` start its program.",
+  why: "The snap's AppArmor profile prevents containers with `no-new-privileges` from starting their process.",
   help:
-    "Install Docker from a package, or take that option out of `security_opt`. For a program, " +
-    "`milvusc apply --dry-run` prints an override file that does so.",
+    "Install Docker from a regular package instead of the snap, or remove `no-new-privileges` " +
+    "from `security_opt`. If you use a cluster file, `milvusc apply --dry-run` prints an override file that removes " +
+    "it.",
   source: "bugs.launchpad.net/snapd/+bug/1908448",
-  messages: { denied: message`the Docker snap does not let ${"who"} start` },
+  messages: { denied: message`the Docker snap prevents ${"who"} from starting` },
   check(system, report) {
     const denied = system.members.filter(
       ({ condition, lastLines = [] }) =>

@@ -19,17 +19,17 @@ export const missingAutostart = defineSystemRule({
   code: "missing-autostart",
   severity: "warning",
   effect: "replaces",
-  summary: "nothing starts Milvus after a reboot",
+  summary: "Milvus won't start automatically after a reboot",
   symptoms: ["Milvus stays down after a reboot"],
-  why: "After a boot, a unit of systemd starts the containers whose restart policy asks for that.",
+  why: "At boot, containers only start if the engine's systemd unit is enabled and their restart policy asks for it.",
   help:
-    "Enable `docker.service` or `podman-restart.service`, for a rootless engine with `systemctl --user`. " +
-    `Podman before ${firstPodmanForUnlessStopped} also needs \`restart always\` in \`target compose\`.`,
+    "Enable `docker.service` or `podman-restart.service`, using `systemctl --user` if the engine is rootless. " +
+    `With Podman older than ${firstPodmanForUnlessStopped}, also add \`restart always\` to \`target compose\`.`,
   source: "docs.docker.com/engine/install/linux-postinstall; containers/podman#28328",
   messages: {
-    stopped: message`Docker does not run, and does not start after a reboot`,
-    unit: message`Milvus does not start after a reboot: ${"unit"} is not enabled`,
-    policy: message`${"who"} will not start after a reboot with the restart policy ${"policy"}`,
+    stopped: message`Docker isn't running, and it won't start automatically after a reboot`,
+    unit: message`Milvus won't start after a reboot, because ${"unit"} isn't enabled`,
+    policy: message`${"who"} won't start after a reboot, because the restart policy is \`${"policy"}\``,
   },
   check(system, report) {
     const { host } = system;
@@ -38,12 +38,13 @@ export const missingAutostart = defineSystemRule({
     const unit = startingUnits[host.engine];
     const disabled = {
       at: undefined,
-      seen: [`${unit}${host.user ? " of this user" : ""} is disabled`],
+      seen: [`${unit} is disabled${host.user ? " for this user" : ""}`],
       effect: "none",
       commands: [enable(host)],
     } as const;
     const help =
-      "Enable the unit. It also starts the engine's other containers with such a policy.";
+      "Enable the systemd unit with the command below. At boot, it will also start any other containers whose " +
+      "restart policy asks for it.";
     if (host.isUnitEnabled === false && host.isEngineStopped)
       report("stopped", { ...disabled, help });
     if (host.isUnitEnabled === false && listNeeded(system).length > 0)
@@ -57,8 +58,8 @@ export const missingAutostart = defineSystemRule({
     const needsAlways = wanted === "always";
     const change = edit(
       system,
-      `Write \`restart ${wanted}\` into \`target compose\``,
-      `Give each service \`restart: ${wanted}\``,
+      `add \`restart ${wanted}\` to \`target compose\``,
+      `set \`restart: ${wanted}\` on each service`,
     );
     report("policy", {
       at: serviceSpanOf(first, "restart"),
@@ -66,11 +67,14 @@ export const missingAutostart = defineSystemRule({
       // Whoever has chosen `no` or `on-failure` may start the cluster in another way.
       severity: first.restartPolicy === "unless-stopped" ? "warning" : "note",
       why: needsAlways
-        ? `Podman before ${firstPodmanForUnlessStopped} starts only containers with the policy \`always\` at boot.`
+        ? `At boot, Podman older than ${firstPodmanForUnlessStopped} only starts containers whose restart ` +
+          "policy is `always`."
         : undefined,
       help:
-        `${change}, unless a unit of your own starts them.` +
-        (needsAlways ? " A boot then also starts a cluster that you have stopped." : ""),
+        `Unless your own systemd unit starts these containers, ${change}.` +
+        (needsAlways
+          ? " With this policy, a reboot will also start a cluster that you stopped on purpose."
+          : ""),
       params: { who: namesOf(unrestarted), policy: first.restartPolicy },
     });
   },

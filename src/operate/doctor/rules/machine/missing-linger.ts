@@ -7,22 +7,26 @@ export const missingLinger = defineSystemRule({
   code: "missing-linger",
   severity: "warning",
   effect: "none",
-  summary: "a rootless engine stops Milvus when its user logs out",
+  summary: "Milvus runs on rootless Docker or Podman, and stops when the user logs out",
   symptoms: ["all containers stop soon after the last logout"],
-  why: "systemd ends a user's services and containers after the last logout, unless that user lingers.",
+  why:
+    "When a user's last session ends, systemd stops that user's services and containers, unless lingering is " +
+    "enabled for the user.",
   help:
-    "Let the user linger, with `sudo loginctl enable-linger USER`. " +
-    "All services of that user then run from boot on.",
+    "Enable lingering with `sudo loginctl enable-linger USER`. " +
+    "All of that user's services will then start at boot.",
   source: "docs.docker.com/engine/security/rootless; loginctl(1)",
-  messages: { stops: message`Milvus stops when ${"user"} logs out` },
+  messages: { stops: message`Milvus will stop when user "${"user"}" logs out` },
   check(system, report) {
     const { name, lingers } = system.host?.user ?? {};
     if (lingers !== false || name === undefined || listNeeded(system).length === 0) return;
 
     report("stops", {
       at: undefined,
-      seen: [`the engine is rootless, and \`loginctl show-user ${shellWord(name)}\` has Linger=no`],
-      help: "Let the user linger. All services of that user then run from boot on.",
+      seen: [
+        `the container engine is rootless, and \`loginctl show-user ${shellWord(name)}\` shows Linger=no`,
+      ],
+      help: "Enable lingering with the command below. All of this user's services will then start at boot.",
       commands: [plainStep(`sudo loginctl enable-linger ${shellWord(name)}`)],
       params: { user: name },
     });

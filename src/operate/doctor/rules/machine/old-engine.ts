@@ -16,13 +16,13 @@ export const oldEngine = defineSystemRule({
     "`docker: 'compose' is not a docker command`",
     "`Additional property content is not allowed`",
   ],
-  why: "Docker before 20.10.10 forbids a system call with which current images start threads.",
-  help: "Install a current Docker with its Compose plugin.",
+  why: "Docker versions before 20.10.10 block a system call that current images use to start threads.",
+  help: "Install a current version of Docker, with the Compose plugin.",
   source: "zilliztech/milvus_cli#86; docs.docker.com/reference/compose-file/configs",
   messages: {
-    threads: message`${"who"} may not start threads`,
-    old: message`${"what"} is older than ${"least"}`,
-    missing: message`Compose is not installed`,
+    threads: message`the container engine doesn't let ${"who"} start threads`,
+    old: message`${"what"} is older than the minimum version, ${"least"}`,
+    missing: message`Compose isn't installed`,
   },
   check(system, report) {
     const { tool, version, composeVersion } = system.platform;
@@ -43,7 +43,7 @@ export const oldEngine = defineSystemRule({
       report("missing", {
         ...old,
         seen: [`\`${tool} compose version\` fails`],
-        why: "The file cannot be started without Compose.",
+        why: "You need Compose to start this deployment.",
         help: `Install the Compose plugin${tool === "podman" ? " or podman-compose" : ""}.`,
       });
     const configs = [...(get(system.file.root, "configs")?.fields?.values() ?? [])];
@@ -57,7 +57,7 @@ export const oldEngine = defineSystemRule({
       report("old", {
         at: inline.keyAt,
         seen: [],
-        why: "Older releases of Compose reject a config that has its `content` in the file.",
+        why: "Older versions of Compose reject configs that have inline `content`.",
         params: { what: `Compose ${composeVersion}`, least: minimumVersions.compose },
       });
   },

@@ -9,12 +9,18 @@ export const smallMachine = defineSystemRule({
   code: "small-machine",
   severity: "warning",
   effect: "replaces",
-  summary: "the engine has less memory than the cluster needs",
-  symptoms: ["exit code 137, although the container is below its limit"],
-  why: "Milvus plans with its limit, and the kernel kills it when the host's memory runs out first.",
-  help: "Give the host more memory (in Docker Desktop: Settings, Resources), or lower the limit.",
+  summary: "Docker or Podman has less memory than the cluster needs",
+  symptoms: ["exit code 137, although the container is below its memory limit"],
+  why:
+    "Milvus assumes that it can use memory up to its container's limit. If the host runs out first, the kernel " +
+    "will kill it.",
+  help:
+    "Give the host more memory (in Docker Desktop, under Settings > Resources), or lower the container's " +
+    "memory limit.",
   source: "milvus.io/docs/prerequisite-docker.md",
-  messages: { small: message`the engine has ${"has"} of memory, and ${"who"} needs ${"needs"}` },
+  messages: {
+    small: message`the container engine has only ${"has"} of memory, but ${"who"} needs ${"needs"}`,
+  },
   check({ machine, file }, report) {
     const has = machine?.memory;
     if (!has || file?.mode === undefined) return;
@@ -26,7 +32,11 @@ export const smallMachine = defineSystemRule({
     report("small", {
       at: above?.limits.memory?.at,
       seen: [],
-      params: { has: formatAmount(has), who: above?.name ?? "Milvus", needs: formatAmount(needs) },
+      params: {
+        has: formatAmount(has),
+        who: above ? `"${above.name}"` : "Milvus",
+        needs: formatAmount(needs),
+      },
     });
   },
 });

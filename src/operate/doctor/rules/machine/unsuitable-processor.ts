@@ -2,29 +2,32 @@ import { listed } from "../../../../base/text/lists.ts";
 import { get } from "../../../../compiler/read/node.ts";
 import { describe, loggedByUnready, namesOf, stateOf } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isServing, isUnwell, type Member, nameOf } from "../../system.ts";
+import { isServing, isUnwell, type Member, quoteName } from "../../system.ts";
 import { imageLine } from "./queries.ts";
 
 export const unsuitableProcessor = defineSystemRule({
   code: "unsuitable-processor",
   severity: "error",
   effect: "replaces",
-  summary: "an image is built for another processor, or needs instructions that this one lacks",
+  summary:
+    "an image is built for a different CPU architecture, or needs instructions that this CPU doesn't support",
   symptoms: ["exit code 132, often with an empty log"],
-  why: "Milvus needs SSE4.2 or AVX, and some of its builds need AVX2. A virtual machine may hide them.",
+  why:
+    "Milvus needs a CPU with SSE4.2 or AVX, and some builds need AVX2. A virtual machine may hide these " +
+    "instructions.",
   help:
-    "Give the virtual machine the processor type of its host, or use another host. On ARM, remove `platform: " +
-    "linux/amd64`. For MinIO on an old processor, use a tag that ends in -cpuv1.",
+    "In a virtual machine, set the CPU type to that of the host. Otherwise, use another host. On ARM, remove " +
+    "`platform: linux/amd64`. To run MinIO on an old CPU, use an image tag that ends in `-cpuv1`.",
   source: "milvus-io/milvus#27552, milvus-io/milvus#29217",
   messages: {
-    ended: message`${"who"} cannot run on this processor`,
-    foreign: message`the image of ${"who"} is built ${"built"}${"machine"}`,
-    lacking: message`the processor lacks ${"instructions"}`,
+    ended: message`${"who"} can't run on this CPU`,
+    foreign: message`the image for ${"who"} is built ${"built"}${"machine"}`,
+    lacking: message`this CPU doesn't support ${"instructions"}`,
   },
   check(system, report) {
     const { architecture, instructions } = system.machine ?? {};
     const has = instructions
-      ? [`of SSE4.2, AVX and AVX2, the processor has ${listed(instructions) || "none"}`]
+      ? [`out of SSE4.2, AVX and AVX2, this CPU supports ${listed(instructions) || "none"}`]
       : [];
     const found = loggedByUnready(system, "unsuitable-processor");
     const ended = system.members.filter((one) => one.exitCode === 132 && isUnwell(one));
@@ -35,18 +38,22 @@ export const unsuitableProcessor = defineSystemRule({
       all.find(isOther) ??
       found.find(({ signature }) => signature.text === "exec format error")?.member;
     if (foreign !== undefined) {
-      const built = isOther(foreign) ? `for ${foreign.architecture}` : "for another processor";
+      const built = isOther(foreign)
+        ? `for ${foreign.architecture}`
+        : "for a different CPU architecture";
       report("foreign", {
         at: serviceSpanOf(foreign, get(foreign.workload?.node, "platform") ? "platform" : "image"),
         seen: [stateOf(foreign, system), ...describe(found, system)],
-        why: "A program runs only on the kind of processor that it was built for, and emulators lack instructions.",
+        why:
+          "An image only runs on the CPU architecture that it was built for, and emulators don't support every " +
+          "instruction.",
         help:
-          `Pull ${foreign.image} for ${architecture ? `linux/${architecture}` : "this host"}, ` +
-          `and remove any \`platform\` that names another.`,
+          `Pull ${foreign.image} for ${architecture ? `linux/${architecture}` : "this host"}, and remove any ` +
+          "`platform` setting that specifies a different architecture.",
         params: {
-          who: nameOf(foreign),
+          who: quoteName(foreign),
           built,
-          machine: architecture ? `, and the host is ${architecture}` : "",
+          machine: architecture ? `, but the host is ${architecture}` : "",
         },
       });
     } else if (all.length > 0) {

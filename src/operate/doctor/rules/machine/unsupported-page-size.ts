@@ -7,14 +7,16 @@ export const unsupportedPageSize = defineSystemRule({
   code: "unsupported-page-size",
   severity: "error",
   effect: "replaces",
-  summary: "the kernel's memory pages are larger than Milvus' allocator allows",
-  symptoms: ["Milvus exits at once on an arm64 host"],
-  why: "The allocator in Milvus' image is built for one page size, and aborts on a kernel with a larger one.",
-  help: "Boot a kernel with pages of 4 KiB. `getconf PAGESIZE` must print 4096.",
+  summary: "the kernel's page size is larger than the Milvus memory allocator supports",
+  symptoms: ["Milvus exits immediately on an arm64 host"],
+  why:
+    "The memory allocator in the Milvus image is built for one page size, and aborts if the kernel uses larger " +
+    "pages.",
+  help: "Boot a kernel that uses 4 KiB pages. To check, run `getconf PAGESIZE`, which should print 4096.",
   source: "milvus-io/milvus#43516, milvus-io/milvus#30387",
   messages: {
-    ended: message`${"who"} cannot run with the page size of this kernel`,
-    large: message`the kernel has pages of ${"size"} KiB, with which many Milvus images do not start`,
+    ended: message`${"who"} can't run with this kernel's memory page size`,
+    large: message`the kernel uses ${"size"} KiB memory pages, which prevents many Milvus images from starting`,
   },
   check(system, report) {
     const found = logged(system, "unsupported-page-size");

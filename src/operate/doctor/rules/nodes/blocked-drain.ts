@@ -23,13 +23,14 @@ export const blockedDrain = defineSystemRule({
   code: "blocked-drain",
   severity: "warning",
   effect: "none",
-  summary: "a disruption budget keeps a pod on a cordoned node, and waiting does not help",
+  summary: "a PodDisruptionBudget keeps a pod on a cordoned node, and waiting won't help",
   symptoms: ["`Cannot evict pod as it would violate the pod's disruption budget`"],
-  why: "`kubectl drain` repeats the eviction until it times out.",
-  help: "Uncordon the node, or accept an outage during its maintenance: see `milvusc explain drain`.",
+  why: "`kubectl drain` will keep retrying the eviction until it times out.",
+  help: "Uncordon the node, or accept an outage during its maintenance. See `milvusc explain drain`.",
   source: "kubernetes.io/docs/concepts/workloads/pods/disruptions",
   messages: {
-    blocked: message`a drain of ${"nodes"} cannot finish: the disruption budget ${"budget"} keeps ${"who"} there`,
+    blocked: message`draining ${"nodes"} can't finish, because PodDisruptionBudget "${"budget"}" doesn't allow
+      evicting ${"who"}`,
   },
   check(system, report) {
     for (const blockage of findBlockages(system)) {
@@ -39,11 +40,11 @@ export const blockedDrain = defineSystemRule({
         // A cordon alone is no fault.
         severity: evicted.length > 0 ? "error" : "warning",
         seen: [
-          `the PodDisruptionBudget ${budget.name} needs ${budget.needed} of ${budget.expected} pods`,
+          `PodDisruptionBudget "${budget.name}" requires ${budget.needed} of ${budget.expected} pods to be available`,
           ...absent.map((name) =>
             evicted.includes(name)
-              ? `${name} was evicted, and its volume lets it run on no other node`
-              : `${name} has no node to run on`,
+              ? `${name} was evicted, and its volume prevents it from running on any other node`
+              : `${name} can't be scheduled on any node`,
           ),
         ],
         ...chooseRemedy(blockage, system),
@@ -94,16 +95,17 @@ function chooseRemedy(
   if (nodes.length > 1 || absent.length > evicted.length)
     return {
       help:
-        "Stop the drain, and uncordon. " +
-        "Drain one node at a time, and only while all pods run and the other nodes have room.",
+        "Stop the drain and uncordon with the command below. Drain one node at a time, and only when all pods " +
+        "are running and the other nodes have enough capacity.",
       commands: uncordon,
     };
 
   if (held.some((member) => unsafeLogMembersOf(system).includes(member)))
     return {
       help:
-        "Stop the drain, and uncordon the node. Do not delete the pod: Woodpecker would lose rows. " +
-        "Stop the cluster for the maintenance, as `milvusc explain drain` shows.",
+        "Stop the drain and uncordon the node. Don't delete the pod, because Woodpecker (the Milvus " +
+        "write-ahead log) would lose rows. Instead, stop the cluster for the maintenance, as described in " +
+        "`milvusc explain drain`.",
       commands: uncordon,
     };
 
@@ -112,16 +114,16 @@ function chooseRemedy(
   if (held.some(hasDataInPod))
     return {
       help:
-        "Stop the drain, and uncordon the node. " +
-        "The doctor sees no PVC of the pod, so an eviction may delete its data.",
+        "Stop the drain and uncordon the node. " +
+        "milvusc found no PVC for the pod, so evicting it may delete its data.",
       commands: uncordon,
     };
 
   return {
     help:
-      `To finish the drain, delete ${namesOf(held)} with the command below. The volumes stay, but expect an ` +
-      `outage until the pods run again. To keep serving instead, stop the drain, and uncordon ${listed(nodes)}. ` +
-      "`milvusc explain drain` says how to prevent this.",
+      `To finish the drain, delete ${namesOf(held)} with the command below. The volumes will be kept, but ` +
+      "expect an outage until the pods are running again. To keep Milvus available instead, stop the drain and " +
+      `uncordon ${listed(nodes)}. To prevent this in the future, see \`milvusc explain drain\`.`,
     commands: restart(system, held),
   };
 }

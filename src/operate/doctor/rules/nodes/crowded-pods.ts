@@ -27,14 +27,18 @@ export const crowdedPods = defineSystemRule({
   code: "crowded-pods",
   severity: "warning",
   effect: "replaces",
-  summary: "the pods are spread so unevenly that the program's `survive` does not hold",
+  summary: "the pods are spread too unevenly to meet the cluster file's `survive` goal",
   symptoms: [],
-  why: "Kubernetes spreads pods only when they start, so they stay crowded after a drain or a failure.",
-  help: "Delete the surplus pods one at a time, so that they start elsewhere. Then run the doctor again.",
+  why:
+    "Kubernetes only spreads pods when it schedules them, so they stay bunched together after a drain or a " +
+    "node failure.",
+  help: "Delete the extra pods one at a time, so that they're rescheduled elsewhere. Then run `milvusc doctor` again.",
   source: "kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints",
   messages: {
-    crowded: message`\`survive ${"unit"}\` does not hold: ${"effect"} if ${"domain"} is lost`,
-    reload: message`pods crowd on ${"domain"}, so searches wait for a reload if that ${"unit"} is lost`,
+    crowded: message`too many pods run on ${"domain"} to meet \`survive ${"unit"}\`: ${"effect"} if that ${"unit"}
+      fails`,
+    reload: message`many pods run on ${"domain"}, so if that ${"unit"} fails, searches will wait until the data is
+      reloaded`,
   },
   check(system, report) {
     const { goal } = system;
@@ -55,10 +59,10 @@ export const crowdedPods = defineSystemRule({
       const finding = {
         at: undefined,
         seen: [
-          ...crowds.map(({ pods }) => `${domain} has ${namesOf(pods)}`),
+          ...crowds.map(({ pods }) => `${domain} runs ${namesOf(pods)}`),
           ...breaches
             .filter(hasPart)
-            .map((failure) => `without ${domain}, ${causeText(failure, topology)}`),
+            .map((failure) => `if ${domain} fails, ${causeText(failure, topology)}`),
         ],
         // The steps have their own effects.
         effect: "none" as const,
@@ -76,7 +80,7 @@ export const crowdedPods = defineSystemRule({
 
 function describeEffect(failures: readonly Failure[]): string {
   const services = listed([...new Set(failures.flatMap((failure) => failure.services))]);
-  return `${services} ${failures.every(({ isReload }) => isReload) ? "may stop" : "stop"}`;
+  return `${services} ${failures.every(({ isReload }) => isReload) ? "may stop" : "will stop"}`;
 }
 
 /** A report moves at most one pod with a volume, because a store must catch up before its next member leaves. */
@@ -90,7 +94,7 @@ function planRemedy(
   const [first] = leaving;
   if (first === undefined || !crowds.every((crowd) => hasRoomElsewhere(crowd, goal)))
     return {
-      help: `Too few ${goal.unit}s take these pods. Add or uncordon a node, and run the doctor again.`,
+      help: `Too few ${goal.unit}s can accept these pods. Add or uncordon a node, then run \`milvusc doctor\` again.`,
       commands: [toolStep(system, "get nodes -L topology.kubernetes.io/zone")],
     };
 
@@ -102,7 +106,7 @@ function planRemedy(
 
   return mayMoveData
     ? planMemberMove(first, goal, system)
-    : { help: "Follow the finding above first, and run the doctor again." };
+    : { help: "Resolve the finding above first, then run `milvusc doctor` again." };
 }
 
 /** Returns whether the open hosts or zones can take the whole surplus. If they are unknown, it is worth a try. */
@@ -126,23 +130,27 @@ function relocationSteps(member: Member, system: System): readonly RemedyStep[] 
 function planMemberMove(member: Member, goal: Goal, system: System): Remedy {
   if (unsafeLogMembersOf(system).includes(member))
     return {
-      help: `Moving ${member.name} can lose rows. First resolve unsafe-woodpecker-store.`,
+      help: `Moving ${member.name} can lose rows, so resolve the unsafe-woodpecker-store warning first.`,
     };
 
-  const check = `Before and after, check that the stores have caught up, as ${recipe} says.`;
+  const check = `Both before and after, check that the data stores have caught up, as described under ${recipe}.`;
   if (!isPinned(member, goal, system))
     return {
-      help: `Delete ${member.name}, whose volume can follow it, and run the doctor again. ${check}`,
+      help:
+        `Delete ${member.name} so that it's rescheduled elsewhere with its volume, then run \`milvusc doctor\` ` +
+        `again. ${check}`,
       commands: chained(relocationSteps(member, system)),
     };
 
   const isKnown = claimsOf(member, system).every(({ reach }) => reach !== undefined);
   if (!isKnown || !canStartEmpty(member, system))
-    return { help: `${member.name} must move, but its volume may hold it there. See ${recipe}.` };
+    return {
+      help: `${member.name} needs to move, but its volume may tie it to its current location. See ${recipe}.`,
+    };
   return {
     help:
-      `The volume of ${member.name} cannot move. Make a backup, give the pod an empty volume, ` +
-      `and run the doctor again. ${check}`,
+      `${member.name} needs to move, but its volume can't move with it. Make a backup, give the pod an empty ` +
+      `volume with the commands below, and run \`milvusc doctor\` again. ${check}`,
     commands: chained(renewalSteps(system, [member])),
   };
 }

@@ -21,20 +21,24 @@ import {
 const affinityConflict = /volume node affinity conflict|PersistentVolume's node affinity/;
 
 const helps = {
-  unknown: `Look where the volumes are, and bring a node back there. If the disks are gone, follow ${recipe}.`,
-  zonal: "Add or bring back a node in that zone. Keep the PVCs: their volumes still have the data.",
-  cordoned: `Uncordon the node when its maintenance is over. ${beforeNextDrain}`,
+  unknown:
+    "Find out where the volumes are, and bring a node back there. " +
+    `If the disks are permanently lost, follow ${recipe}.`,
+  zonal:
+    "Add or restore a node in that zone. Don't delete the PVCs, because their volumes still contain the data.",
+  cordoned: `Uncordon the node when its maintenance is finished. ${beforeNextDrain}`,
   unready: unreadyHelp,
   irreplaceable:
-    "Keep the PVCs: the doctor sees no other whole copy of their data. Bring back the disks or the other " +
-    "members, or restore a backup of all stores.",
+    "Don't delete the PVCs, because milvusc found no other complete copy of their data. Bring back the disks " +
+    "or the data store's other replicas, or restore a backup of all the data stores.",
   crowding:
-    "First add a node in place of the lost one, in the same zone. Run the doctor again when that node is ready " +
-    "and not cordoned. Keep the PVCs until then, or the new volumes land beside the other members for good.",
+    "First, add a node in the same zone to replace the lost one. When it's ready and uncordoned, run `milvusc " +
+    "doctor` again. Don't delete the PVCs before then, or their new volumes will be placed permanently next to " +
+    "the other replicas.",
   renewable:
-    "If the disks are gone for good, run the commands, which give one member of each store an empty volume. " +
-    "Then run the doctor again: it names the next members, and one more step for etcd and for a bookie. " +
-    `${recipe} says how to check the result.`,
+    "If the disks are permanently lost, run the commands below, which give one replica of each data store an " +
+    "empty volume. Then run `milvusc doctor` again to get the commands for the next replicas, and an extra " +
+    `step for etcd or a Pulsar bookie. To verify the result, see ${recipe}.`,
 } as const;
 
 type Situation = keyof typeof helps;
@@ -48,12 +52,12 @@ export const strandedVolume = defineSystemRule({
   code: "stranded-volume",
   severity: "error",
   effect: "none",
-  summary: "a pod's volume is on a node that is away or gone",
+  summary: "a pod's volume is on a node that's unavailable or no longer exists",
   symptoms: ["`volume node affinity conflict`", "`didn't match PersistentVolume's node affinity`"],
-  why: "A pod runs only where its volume is.",
+  why: "A pod can only run on a node that can reach its volume.",
   help: helps.unready,
   source: "kubernetes.io/docs/concepts/storage/volumes/#local",
-  messages: { stranded: message`${"who"} cannot start without ${"place"}` },
+  messages: { stranded: message`${"who"} can't start without ${"place"}` },
   check(system, report) {
     const bySituation = groupBy(findStranded(system), (pod) => judgeSituation(pod, system));
     for (const [situation, pods] of bySituation) {
@@ -140,19 +144,22 @@ function oneOfEachStore(members: readonly Member[]): readonly Member[] {
 
 function describePlace({ reach, node }: Claim): string {
   if (reach === undefined)
-    return node ? `the volumes made for ${node}` : "a node that reaches the volumes";
-  return `${reach.unit === "zone" ? "a node in" : "the disks of"} ${listed(reach.places)}`;
+    return node
+      ? `the volumes that were created for node ${node}`
+      : "a node that can reach the volumes";
+  return `${reach.unit === "zone" ? "a node in zone" : "the disks on node"} ${listed(reach.places)}`;
 }
 
-const stateTexts = { cordoned: "is cordoned", unready: "is not ready", absent: "no longer exists" };
+const stateTexts = { cordoned: "is cordoned", unready: "isn't ready", absent: "no longer exists" };
 
 function describeClaim({ member, claim }: Stranded, system: System): string {
   const { name, reach } = claim;
-  if (reach === undefined) return `no available node reaches the volume of ${name}`;
+  if (reach === undefined) return `no available node can reach the volume for PVC "${name}"`;
 
   const places = listed(reach.places);
-  if (reach.unit === "zone") return `${name} is in ${places}, where no node takes pods`;
+  if (reach.unit === "zone")
+    return `PVC "${name}" is in zone ${places}, where no node accepts pods`;
   return reach.state === "ready"
-    ? `${name} is on ${places}, where the ${findMissingPath(member, claim, system)}`
-    : `${name} is on ${places}, which ${stateTexts[reach.state]}`;
+    ? `PVC "${name}" is on node ${places}, where the ${findMissingPath(member, claim, system)}`
+    : `PVC "${name}" is on node ${places}, which ${stateTexts[reach.state]}`;
 }

@@ -11,12 +11,16 @@ export const unreadyNode = defineSystemRule({
   code: "unready-node",
   severity: "error",
   effect: "none",
-  summary: "a node with pods of the cluster is not ready",
+  summary: "a node that runs some of the cluster's pods isn't ready",
   symptoms: ["`NotReady`", "pods stay `Terminating`"],
-  why: "Kubernetes replaces the pods of a Deployment after five minutes. Those of a StatefulSet wait for the node.",
+  why:
+    "Kubernetes replaces a Deployment's pods after five minutes, but a StatefulSet's pods wait for the node to " +
+    "come back.",
   help: unreadyHelp,
   source: "kubernetes.io/docs/concepts/architecture/nodes",
-  messages: { unready: message`the node ${"node"} is not ready, and has ${"pods"} of the cluster` },
+  messages: {
+    unready: message`node "${"node"}" isn't ready, which affects ${"pods"} in this cluster`,
+  },
   check(system, report) {
     for (const node of system.objects?.unreadyNodes ?? []) {
       const { name, pods, isInferred } = node;
@@ -29,8 +33,8 @@ export const unreadyNode = defineSystemRule({
         seen: [
           describeState(node, system),
           missed.length > 0
-            ? `not replaced: ${listed(missed.map((pod) => pod.name))}`
-            : "all its pods have been replaced",
+            ? `these pods haven't been replaced: ${listed(missed.map((pod) => pod.name))}`
+            : "all of the node's pods have been replaced",
           ...services.flatMap((service) => describeStore(service, system)),
         ],
         commands: [
@@ -43,12 +47,14 @@ export const unreadyNode = defineSystemRule({
 });
 
 function describeState({ name, since, isInferred }: UnreadyNode, system: System): string {
-  if (isInferred) return `the kubelet of ${name} no longer reports on its pods`;
+  if (isInferred) return `the kubelet on ${name} has stopped reporting the status of its pods`;
   return `Kubernetes marked ${name} as not ready${since ? ` ${ago(since, system)}` : ""}`;
 }
 
 function describeStore(service: string, system: System): readonly string[] {
   const { wanted, ready, spare } = replicasOf(service, system);
   if (spare === 0) return [];
-  return [`${service} has ${ready.length} of ${wanted} members ready, and needs ${wanted - spare}`];
+  return [
+    `"${service}" has ${ready.length} of ${wanted} replicas ready, and needs ${wanted - spare} to work`,
+  ];
 }

@@ -10,8 +10,8 @@ export type Claim = Objects["claims"][number];
 export const recipe = '"Replace a lost node" in `milvusc explain kubernetes`';
 
 /** A member of MinIO that returns is ready, but has not caught up. */
-export const beforeNextDrain = "Before you drain another, follow `milvusc explain drain`.";
-export const unreadyHelp = `Bring the node back. ${beforeNextDrain} If it is gone for good, follow ${recipe}.`;
+export const beforeNextDrain = "Before you drain another node, follow `milvusc explain drain`.";
+export const unreadyHelp = `Bring the node back. ${beforeNextDrain} If the node is permanently lost, follow ${recipe}.`;
 
 /** The stores whose empty members get their data from the others. */
 const refillingProducts = ["etcd", "minio", "silo", "kafka", "pulsar", "zookeeper"];

@@ -3,25 +3,26 @@ import { shellWord } from "../../../../base/text/shell.ts";
 import { edit } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 
-const ownProject = "write `target compose { project NAME }` to replace any earlier name";
+const ownProject = "set `target compose { project NAME }` (replacing any existing name)";
 
 export const foreignProject = defineSystemRule({
   code: "foreign-project",
   severity: "error",
   effect: "none",
-  summary: "containers from another folder have this project's name, or one of its container names",
+  summary:
+    "containers started from another directory use this project's name or one of its container names",
   symptoms: [
     "`Conflict. The container name is already in use`",
-    "`docker compose up` replaces the containers of another folder",
+    "`docker compose up` replaces containers that were started from another directory",
   ],
   why:
-    "Compose knows containers by their project. It would replace those of the other folder, and take " +
-    "over their volumes.",
-  help: "Give this project another name.",
+    "Compose identifies containers by project name. Starting this project would replace the other directory's " +
+    "containers and take over their volumes.",
+  help: "Give this project a different name.",
   source: "docs.docker.com/compose/how-tos/project-name",
   messages: {
-    project: message`the project ${"name"} has containers from another folder`,
-    container: message`another container is named ${"name"}`,
+    project: message`project name "${"name"}" is already used by containers from another directory`,
+    container: message`container name "${"name"}" is already in use`,
   },
   check(system, report) {
     const { file, outsiders = [], place = "" } = system;
@@ -30,11 +31,11 @@ export const foreignProject = defineSystemRule({
     if (first !== undefined)
       report("project", {
         at: file?.place.project?.at,
-        seen: [`${listed(namesakes.map(({ name }) => name))}: started from ${first.folder}`],
+        seen: [`started from ${first.folder}: ${listed(namesakes.map(({ name }) => name))}`],
         help:
-          "Give this project another name: " +
-          `${edit(system, ownProject, "add COMPOSE_PROJECT_NAME=NAME to .env")}. ` +
-          `If those containers are this deployment, run \`milvusc doctor --project ${shellWord(place)}\`.`,
+          "To give this project a different name, " +
+          `${edit(system, ownProject, "add COMPOSE_PROJECT_NAME=NAME to .env")}. If those containers do belong ` +
+          `to this deployment, run \`milvusc doctor --project ${shellWord(place)}\` instead.`,
         params: { name: place },
       });
     for (const { node } of first ? [] : (file?.workloads ?? [])) {
@@ -44,10 +45,11 @@ export const foreignProject = defineSystemRule({
         report("container", {
           at: written?.at,
           seen: [
-            `${other.name} is ${other.state}${other.folder ? `, and was started from ${other.folder}` : ""}`,
+            `container "${other.name}" already exists (state: ` +
+              `${other.state})${other.folder ? ` and was started from ${other.folder}` : ""}`,
           ],
-          why: "The engine allows each name once, also for a container that has exited.",
-          help: "Remove `container_name`, or remove the other container if nobody needs it.",
+          why: "Container names must be unique, even among containers that have exited.",
+          help: "Remove `container_name` from the service, or remove the other container if nobody needs it.",
           params: { name: other.name },
         });
     }

@@ -31,12 +31,14 @@ export const movedProject = defineSystemRule({
   severity: "error",
   effect: "replaces",
   summary:
-    "the project's folder was renamed or moved, and the containers still mount the former path",
-  symptoms: ["a container does not start again after its folder was renamed"],
-  why: "A container keeps the paths with which it was created. At its next start, the engine finds nothing there.",
-  help: "Keep the project's name, and apply the files from the new folder. The new containers keep the volumes.",
+    "the project's directory was renamed or moved, but the containers still mount the old path",
+  symptoms: ["a container won't start again after its directory was renamed"],
+  why: "A container keeps the mount paths that it was created with. The next time it starts, its files won't be there.",
+  help:
+    "Apply your files from the new directory, keeping the same project name. The new containers will reuse the " +
+    "existing volumes.",
   source: "docs.docker.com/engine/storage/bind-mounts",
-  messages: { moved: message`${"who"} still ${"uses"} the project's former folder` },
+  messages: { moved: message`${"who"} still ${"uses"} the project's old directory` },
   check(system, report) {
     const moved = system.members.filter(
       (member) => member.hasMoved || findFormerFiles(member, system).length > 0,
@@ -52,14 +54,14 @@ export const movedProject = defineSystemRule({
     report("moved", {
       ...(mountsScript && {
         help:
-          "Keep the project's name, and apply it in the new folder. The new containers keep the volumes. " +
-          "If the folder changes often, as in CI, " +
-          "change `data-check-script file`, which mounts data-check.sh, to `extends`.",
+          "Apply your files from the new directory, keeping the same project name. The new containers will " +
+          "reuse the existing volumes. If the directory changes often, as in CI, replace `data-check-script " +
+          "file` (which mounts data-check.sh) with `data-check-script extends`.",
       }),
       at: serviceSpanOf(first, "volumes"),
       seen: [
-        `${first.name} was started from ${first.folder}, and its files are now in ${system.files?.folder}`,
-        ...former.map(({ source }) => `${source} is mounted`),
+        `${first.name} was started from ${first.folder}, but the project is now in ${system.files?.folder}`,
+        ...former.map(({ source }) => `${source} is still mounted`),
         ...down.slice(0, 5).map((member) => stateOf(member, system)),
       ],
       // Until its next start, a container has the files that it opened.

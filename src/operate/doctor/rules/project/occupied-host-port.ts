@@ -50,12 +50,12 @@ export const occupiedHostPort = defineSystemRule({
   code: "occupied-host-port",
   severity: "error",
   effect: "replaces",
-  summary: "another container or program has a host port that the cluster publishes",
-  symptoms: ["the container stays in the state `created`"],
-  why: "The engine does not start a container whose host port is in use.",
-  help: "Stop what has the port, or publish another port.",
+  summary: "another container or process is using a host port that the cluster publishes",
+  symptoms: ["the container stays in the `created` state"],
+  why: "A container can't start while its host port is in use.",
+  help: "Stop whatever is using the port, or publish a different port.",
   source: "milvus-io/milvus#29469",
-  messages: { taken: message`host port ${"port"} is in use` },
+  messages: { taken: message`host port ${"port"} is already in use` },
   check(system, report) {
     if (system.platform.tool === "kubectl") return;
     // Without the list of containers, a listener may be the cluster itself.
@@ -86,20 +86,20 @@ export const occupiedHostPort = defineSystemRule({
         container !== undefined && !isRefused && system.at - (container.endedAt ?? system.at) < 30;
       if (!port || !(holder || (isTaken && !mayBeOwn))) continue;
       const by = holder
-        ? `the container ${holder.name} publishes it`
-        : "a program on this host listens on it";
+        ? `container "${holder.name}" publishes this port`
+        : "a process on this host is listening on this port";
       const change = editAndBuild(
         system,
-        "change the port of `expose`",
-        "change the first number of the port",
+        "change the port in `expose`",
+        "change the host port (the first number in the port mapping)",
       );
       report("taken", {
         at,
         seen: [
           by,
-          ...(isRefused ? [`${tool(system)} did not start ${container?.name}: ${error}`] : []),
+          ...(isRefused ? [`${tool(system)} couldn't start ${container?.name}: ${error}`] : []),
         ],
-        help: `Stop ${holder ? "that container" : "that program"}, or ${change}. Then start again.`,
+        help: `Stop ${holder ? "that container" : "that process"}, or ${change}. Then start the cluster again.`,
         commands: [
           ...(holder
             ? onEach(system, "stop", [holder])

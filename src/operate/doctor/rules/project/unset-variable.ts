@@ -8,15 +8,15 @@ export const unsetVariable = defineSystemRule({
   code: "unset-variable",
   severity: "error",
   effect: "replaces",
-  summary: "an environment variable of the Compose file has no value",
+  summary: "a variable that the Compose file uses isn't set",
   symptoms: [
     "`required variable NAME is missing a value`",
     "`variable is not set. Defaulting to a blank string`",
   ],
-  why: "Compose refuses every command while a required variable has no value.",
-  help: "Set the value in `.env`, beside the Compose file.",
+  why: "Every Compose command fails while a required variable isn't set.",
+  help: "Set the value in the `.env` file next to the Compose file.",
   source: "docs.docker.com/reference/compose-file/interpolation",
-  messages: { unset: message`no value is set for ${"names"}` },
+  messages: { unset: message`the Compose file needs a value for ${"names"}` },
   check({ file, files, members }, report) {
     if (file?.target !== "compose") return;
     const environment = environmentOf(files);
@@ -39,11 +39,11 @@ export const unsetVariable = defineSystemRule({
       report("unset", {
         at: all[0]?.at,
         seen: [
-          `neither the shell nor .env has a value${files?.loaded[".env"] ? "" : ": there is no .env"}`,
+          `no value is set in your shell${files?.loaded[".env"] ? " or in .env" : ", and there's no .env file"}`,
         ],
         // What runs already was started with the value, and keeps running.
         severity: isRequired && members.length === 0 ? "error" : "warning",
-        why: isRequired ? undefined : "Compose uses an empty string instead.",
+        why: isRequired ? undefined : "Compose will use an empty string instead.",
         params: { names: listed([...new Set(all.map(({ name }) => name))]) },
       });
   },

@@ -9,10 +9,10 @@ const diskQuota = "quotaAndLimits.limitWriting.diskProtection.diskQuota";
 /** By quota state. `exhausted-memory` reports the third. */
 const helps: Readonly<Record<string, string>> = {
   DiskQuotaExhausted:
-    `Raise \`${diskQuota}\`, or the quota of the database or the collection. ` +
-    "The quota is a setting of Milvus, and not the size of a disk.",
+    `Raise \`${diskQuota}\`, or the disk quota of the database or collection. This quota is a Milvus setting, ` +
+    "so a larger disk won't change it.",
   TimeTickLongDelay:
-    "The nodes have fallen behind the log. Give them more processor time, or write less, until they have caught up.",
+    "The Milvus nodes have fallen behind in processing writes. Give them more CPU, or write less until they catch up.",
 };
 
 const switches = [
@@ -25,23 +25,25 @@ export const deniedWrites = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "a quota or a setting of Milvus denies writes",
+  summary: "Milvus rejects writes because of a quota or a setting",
   symptoms: ["`disk quota exceeded`", "`time tick long delay`", "`deny to write`"],
-  why: "Milvus refuses such requests of every client, while it stays healthy.",
-  help: "Raise the limit in `quotaAndLimits` that the message names.",
+  why: "Milvus rejects these requests from every client, but still reports itself as healthy.",
+  help: "Raise the `quotaAndLimits` setting that the error message refers to.",
   source: "milvus-io/milvus internal/rootcoord/quota_center.go",
-  messages: { denied: message`Milvus denies ${"what"}` },
+  messages: { denied: message`Milvus is rejecting ${"what"}` },
   check(system, report) {
     const milvus = milvusOf(system);
     const spanOfKey = (key: string) =>
       system.file?.settings.get(normalizeKey(key))?.at ?? serviceSpanOf(milvus[0]);
     const failure = system.write?.steps.find(({ outcome }) => outcome === "failed");
-    const refusal = failure ? [`${failure.name} fails: ${failure.text}`] : [];
+    const refusal = failure
+      ? [`the write test failed at the "${failure.name}" step: ${failure.text}`]
+      : [];
     const [state] = quotaStatesOf(system);
     if (state !== undefined) {
       report("denied", {
         at: spanOfKey(diskQuota),
-        seen: [`its coordinator has the quota state ${state}`, ...refusal],
+        seen: [`the Milvus coordinator reports the quota state ${state}`, ...refusal],
         help: helps[state],
         params: { what: "writes" },
       });
@@ -57,10 +59,10 @@ export const deniedWrites = defineSystemRule({
       if (!isSet) continue;
       report("denied", {
         at: spanOfKey(key),
-        seen: [`${key} is true`, ...refusal],
+        seen: [`${key} is set to true`, ...refusal],
         // Somebody may want a cluster that only reads.
         severity: system.write === undefined ? "warning" : "error",
-        help: `Unless you want that, remove \`${key}\`.`,
+        help: `If this isn't intentional, remove the \`${key}\` setting.`,
         params: { what },
       });
     }

@@ -6,22 +6,25 @@ import { adviseOnMemory, memorySpanOf } from "./queries.ts";
 
 /** From 2.6 on, Milvus reserves memory and disk in one step, and does not say which has failed. */
 const diskAdvice =
-  'After "failed to reserve loading resource", the local disk may be full instead. Then raise `disk`.';
+  'If the log says "failed to reserve loading resource", the local disk may be full instead. In that case, ' +
+  "raise `disk`.";
 
 export const exhaustedMemory = defineSystemRule({
   code: "exhausted-memory",
   severity: "error",
   effect: "replaces",
-  summary: "Milvus refuses to load or to write, because its memory is nearly full",
+  summary: "Milvus refuses to load data or accept writes, because its memory is nearly full",
   symptoms: [
     "`load_collection` fails or never returns",
     "`memory quota exceeded`",
     "`memory to high water level`",
   ],
-  why: "Milvus stops loading at 90 % of its memory, and stops writing at 95 %.",
-  help: `Raise the memory limit, add query nodes, or release collections that nobody searches. ${diskAdvice}`,
+  why: "Milvus stops loading data at 90% memory usage, and stops accepting writes at 95%.",
+  help: `Raise the memory limit, add query nodes, or release collections that you don't search. ${diskAdvice}`,
   source: "milvus-io/milvus#32621, milvus-io/milvus#33913",
-  messages: { found: message`${"who"} has no memory left for loading or writing` },
+  messages: {
+    found: message`there isn't enough free memory on ${"who"} to load data or accept writes`,
+  },
   check(system, report) {
     const found = logged(system, "exhausted-memory");
     const isDenied = quotaStatesOf(system).includes("MemoryQuotaExhausted");
@@ -36,14 +39,14 @@ export const exhaustedMemory = defineSystemRule({
     const [node] = nodes;
     const mayBeDisk = found.some(({ entry }) => entry.text.includes("from caching layer"));
     report("found", {
-      ...(mayBeDisk && { why: `Milvus stops loading at 90 % of its memory. ${diskAdvice}` }),
+      ...(mayBeDisk && { why: `Milvus stops loading data at 90% memory usage. ${diskAdvice}` }),
       at: node && memorySpanOf(node),
       seen:
         found.length > 0
           ? describe(own.length > 0 ? own : found, system)
-          : ["its coordinator has the quota state MemoryQuotaExhausted"],
+          : ["the Milvus coordinator reports the quota state MemoryQuotaExhausted"],
       ...(node && adviseOnMemory(system, node)),
-      params: { who: node ? namesOf(nodes) : "a node of Milvus" },
+      params: { who: node ? namesOf(nodes) : "a Milvus node" },
     });
   },
 });

@@ -10,7 +10,7 @@ import type { Space } from "../../observations.ts";
 import { exec, isKubernetes, onEach, type RemedyStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
-import { type Member, nameOf, type System } from "../../system.ts";
+import { type Member, quoteName, type System } from "../../system.ts";
 import { holdsMessages, isLowOnSpace, mebibyte } from "./queries.ts";
 
 interface Disk {
@@ -25,7 +25,9 @@ function disksOf({ members, machine, file, files }: System): readonly Disk[] {
     member.mounts.flatMap(({ path, space }) => {
       const at =
         member.workload?.mounts.find((one) => one.path === path)?.at ?? serviceSpanOf(member);
-      return space ? { name: `the disk of ${nameOf(member)} (${path})`, space, member, at } : [];
+      return space
+        ? { name: `the disk mounted at ${path} in ${quoteName(member)}`, space, member, at }
+        : [];
     }),
   );
   const folders = (machine?.folders ?? []).flatMap(({ path, space }) => {
@@ -33,9 +35,11 @@ function disksOf({ members, machine, file, files }: System): readonly Disk[] {
     const at = mounts?.find(
       ({ source }) => absolutePath(currentText(source), files?.folder ?? "") === path,
     )?.at;
-    return space ? { name: `the disk of ${path}`, space, at } : [];
+    return space ? { name: `the disk that contains ${path}`, space, at } : [];
   });
-  const engine = machine?.space ? [{ name: "the engine's disk", space: machine.space }] : [];
+  const engine = machine?.space
+    ? [{ name: "the container engine's disk", space: machine.space }]
+    : [];
   return [...mounted, ...folders, ...engine];
 }
 
@@ -67,7 +71,9 @@ function lacksInodes({ space: { freeInodes = Infinity }, member }: Disk): boolea
 
 function spaceText(disk: Disk): string {
   const { free, size, freeInodes = 0 } = disk.space;
-  const inodes = lacksInodes(disk) ? `, but ${counted(freeInodes, "inode")} for new files` : "";
+  const inodes = lacksInodes(disk)
+    ? `, but ${counted(freeInodes, "inode")} left for new files`
+    : "";
   return `${disk.name} has ${formatAmount(free)} of ${formatAmount(size)} free${inodes}`;
 }
 
@@ -75,18 +81,19 @@ export const fullDisk = defineSystemRule({
   code: "full-disk",
   severity: "error",
   effect: "none",
-  summary: "a disk of the cluster is full, or nearly so",
+  summary: "one of the cluster's disks is full or nearly full",
   symptoms: ["Milvus restarts while MinIO stays healthy", "`flush` never returns"],
-  why: "Writes hang, or Milvus exits. The stores' health checks do not notice a full disk.",
+  why: "When a disk is full, writes hang or Milvus exits. The data stores' health checks don't detect this.",
   help:
-    "Free space on that disk, or enlarge it: see `milvusc explain disks`. Never delete the files of a store or of " +
-    "Milvus. Then run the doctor again, because a queue may not recover by itself.",
+    "Free up space on that disk, or enlarge it (see `milvusc explain disks`). Never delete files that belong " +
+    "to Milvus or a data store. Then run `milvusc doctor` again, because the message queue may not recover " +
+    "automatically.",
   source: "minio/minio cmd/globals.go; milvus-io/milvus#24889",
   messages: {
     full: message`${"disk"} is full`,
-    inodes: message`${"disk"} has no inodes left`,
+    inodes: message`${"disk"} has run out of inodes`,
     low: message`${"disk"} is nearly full`,
-    freed: message`${"disk"} was full, and has space again`,
+    freed: message`${"disk"} was full, but has free space again`,
   },
   check(system, report) {
     const disks = disksOf(system);
@@ -122,8 +129,8 @@ export const fullDisk = defineSystemRule({
     const isNow = full !== undefined || found.length > 0 || refused !== undefined;
     const owner = sighting?.member ?? refused;
     const name = isOfStore
-      ? "the disk of the object store"
-      : `a disk of ${owner ? nameOf(owner) : "the cluster"}`;
+      ? "the object store's disk"
+      : `a disk used by ${owner ? quoteName(owner) : "the cluster"}`;
     const state = full && lacksInodes(full) ? "inodes" : "full";
     const queues = system.members
       .filter(holdsMessages)
@@ -136,7 +143,9 @@ export const fullDisk = defineSystemRule({
       at: disk?.at,
       seen: [
         ...(disk ? [spaceText(disk)] : []),
-        ...large.map((one) => `the log of ${nameOf(one)} takes ${formatAmount(one.logSize ?? 0)}`),
+        ...large.map(
+          (one) => `the container log of ${quoteName(one)} uses ${formatAmount(one.logSize ?? 0)}`,
+        ),
         ...(refused?.error ? [refused.error] : []),
         ...describe([...found, ...past], system),
       ],
@@ -159,13 +168,14 @@ function adviseOnQueue(system: System, queues: readonly Member[]): Advice {
   const deletions = queues.flatMap((queue) => deleteReserve(system, queue));
   const steps =
     deletions.length > 0
-      ? "Free space on that disk, or enlarge it, if you can. " +
-        "Then run these commands, which free the queue's reserve and restart it."
-      : "Free space on that disk, or enlarge it. Then restart the queue.";
+      ? "Free up space on that disk or enlarge it, if you can. Then run the commands below, which delete the " +
+        "placeholder file that reserves emergency space, and restart the message queue."
+      : "Free up space on that disk or enlarge it, then restart the message queue.";
   return {
     help:
-      `Stop your writers first. ${steps} Never delete its messages by hand: they have rows that are not flushed. ` +
-      'If the disk cannot grow, go on with "Empty a full queue" in `milvusc explain disks`.',
+      `First, stop the applications that write to Milvus. ${steps} Never delete the queue's messages manually, ` +
+      "because they contain rows that haven't been flushed. If you can't enlarge the disk, continue with " +
+      '"Empty a full queue" in `milvusc explain disks`.',
     commands: [...deletions, ...restart(system, queues)],
   };
 }

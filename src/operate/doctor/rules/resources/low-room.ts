@@ -11,7 +11,7 @@ import {
 } from "../../evidence/room.ts";
 import { edit, writeSetting } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { type Member, milvusOf, nameOf, type System } from "../../system.ts";
+import { type Member, milvusOf, quoteName, type System } from "../../system.ts";
 import { adviseOnMemory, isLowOnSpace, memorySpanOf } from "./queries.ts";
 
 const gibibyte = 2 ** 30;
@@ -20,14 +20,14 @@ export const lowRoom = defineSystemRule({
   code: "low-room",
   severity: "warning",
   effect: "replaces",
-  summary: "the memory or the local disk of a query node or a standalone is nearly full",
-  symptoms: ["none yet: searches work until the next load, or the next inserts"],
+  summary: "a query node or standalone instance is nearly out of memory or local disk space",
+  symptoms: ["none yet: searches keep working until the next load or the next inserts"],
   why:
-    "Milvus loads no segment above 90 % of its memory, or 95 % of its local disk. Inserts go on, until the kernel " +
-    "kills it. After that, the collections may not fit again.",
-  help: "Raise the limit, add query nodes, or release collections that nobody searches.",
+    "Milvus stops loading segments at 90% of its memory or 95% of its local disk. It keeps accepting inserts " +
+    "until the kernel kills it, and after that the collections may no longer fit.",
+  help: "Raise the limit, add query nodes, or release collections that you don't search.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go @2.6.11",
-  messages: { low: message`the ${"resource"} of ${"who"} is nearly full` },
+  messages: { low: message`the ${"resource"} on ${"who"} is nearly full` },
   check(system, report, earlier) {
     const hasReported = (...codes: readonly string[]): boolean =>
       earlier.some(({ code, severity }) => codes.includes(code) && severity === "error");
@@ -49,12 +49,12 @@ export const lowRoom = defineSystemRule({
       report("low", {
         at: resource === "memory" ? memorySpanOf(node) : serviceSpanOf(node),
         seen: [
-          `${nameOf(node)} uses ${describeFill(fill)}`,
+          `${quoteName(node)} uses ${describeFill(fill)}`,
           fill.isLimit
-            ? `Milvus stops loading at ${refusal} % of that limit`
-            : "its host has no more left for it",
+            ? `Milvus stops loading data at ${refusal}% of that limit`
+            : "that's all the host has available for this container",
           ...(resource === "memory" && lacksRoomToCompact(node, fill, system)
-            ? ["the next compaction can need more than the rest"]
+            ? ["the next compaction (a merge of segments) may need more memory than is free"]
             : []),
         ],
         ...(resource === "memory"
@@ -79,13 +79,13 @@ function findFullDisks(system: System): readonly { node: Member; fill: Fill }[] 
 }
 
 function adviseOnDisk(system: System, node: Member, { size, isLimit }: Fill): { help: string } {
-  if (!isLimit) return { help: "Free space on that disk, enlarge it, or release collections." };
+  if (!isLimit) return { help: "Free up space on that disk, enlarge it, or release collections." };
 
   const wanted = formatAmount(Math.ceil((2 * size) / gibibyte) * gibibyte);
   const raise = edit(
     system,
     writeSetting(system, node, `disk ${wanted}`),
-    `set the size of its volume, and any LOCAL_STORAGE_SIZE, to ${wanted}`,
+    `set its volume size (and LOCAL_STORAGE_SIZE, if you use it) to ${wanted}`,
   );
-  return { help: `Give it more disk: ${raise}.` };
+  return { help: `To give it more disk space, ${raise}.` };
 }

@@ -6,7 +6,7 @@ import { readsOf } from "../../evidence/requests.ts";
 import { loadingRoleOf } from "../../evidence/room.ts";
 import { apply } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
-import { isLooping, isUnwell, type Member, nameOf, type System } from "../../system.ts";
+import { isLooping, isUnwell, type Member, quoteName, type System } from "../../system.ts";
 import { endedSilently } from "../state/queries.ts";
 import { adviseOnMemory, mebibyte, memorySpanOf } from "./queries.ts";
 
@@ -39,18 +39,18 @@ export const outOfMemory = defineSystemRule({
   symptoms: [
     "exit code 137",
     "`OOMKilled`",
-    "a node that restarts each time it has nearly loaded its collections",
-    "a container that is very slow and never becomes healthy",
+    "a node restarts every time it has almost finished loading its collections",
+    "a container is very slow and never becomes healthy",
   ],
   why:
-    "The kernel kills a container that needs more than its limit, or than the host has. Milvus " +
-    "keeps loaded collections in memory.",
+    "The kernel kills a container that needs more memory than its limit allows or the host has. Milvus keeps " +
+    "loaded collections in memory.",
   help: "Raise the container's memory limit, or release collections.",
   source: "docs.docker.com/engine/containers/resource_constraints",
   messages: {
     killed: message`${"who"} ran out of memory${"limit"}`,
-    silent: message`${"who"} keeps ending, probably because it runs out of memory${"limit"}`,
-    crawling: message`${"who"} has too little memory to start${"limit"}`,
+    silent: message`${"who"} keeps exiting, probably because it runs out of memory${"limit"}`,
+    crawling: message`${"who"} doesn't have enough memory to start${"limit"}`,
   },
   check(system, report) {
     const hit = system.members.filter(
@@ -70,19 +70,19 @@ export const outOfMemory = defineSystemRule({
         at: memorySpanOf(one),
         seen: [
           ...(wasOutOfMemory
-            ? [`the kernel killed ${nameOf(one)} ${ago(one.endedAt, system)} (OOMKilled)`]
+            ? [`the kernel killed ${quoteName(one)} ${ago(one.endedAt, system)} (OOMKilled)`]
             : []),
           stateOf(one, system),
           ...(memoryShare === undefined
             ? []
-            : [`it uses ${Math.round(memoryShare * 100)} % of its limit`]),
+            : [`it's using ${Math.round(memoryShare * 100)}% of its memory limit`]),
         ],
         severity: isCurrent(one) ? "error" : "warning",
         help,
         commands: isCurrent(one) ? apply(system) : commands,
         params: {
           who: namesOf(all),
-          limit: memoryLimit ? `: its limit is ${formatAmount(memoryLimit)}` : "",
+          limit: memoryLimit ? ` (the limit is ${formatAmount(memoryLimit)})` : "",
         },
       });
     }

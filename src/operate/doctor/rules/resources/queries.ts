@@ -34,14 +34,17 @@ export function adviseOnMemory(
   member: Member,
 ): { readonly help: string; readonly commands: readonly RemedyStep[] } {
   const { memoryLimit, role } = member;
-  const remedy = "Add memory, stop other programs, or release collections.";
+  const remedy = "Add memory to the host, stop other processes, or release collections.";
   if (!memoryLimit)
     return {
-      help: `The container has no limit, so its host lacks memory. ${remedy}`,
+      help: `The container has no memory limit, so it's the host that is short of memory. ${remedy}`,
       commands: [],
     };
   if (!member.wasOutOfMemory && memoryOf(member)?.isLimit === false)
-    return { help: `The host has less memory left than the limit allows. ${remedy}`, commands: [] };
+    return {
+      help: `The host has less memory available than the container's limit allows. ${remedy}`,
+      commands: [],
+    };
 
   const least = (role === "milvus" ? 4096 : 1024) * mebibyte;
   const wanted = formatAmount(Math.max(2 * memoryLimit, least));
@@ -51,7 +54,7 @@ export function adviseOnMemory(
     `set it to ${wanted.replace("i", isKubernetes(system) ? "i" : "")}`,
   );
   return {
-    help: `Raise the memory limit: ${raise}.${applyProgram(system) ? "" : " Then apply the change."}`,
+    help: `To raise the memory limit, ${raise}.${applyProgram(system) ? "" : " Then apply the change."}`,
     commands: apply(system),
   };
 }

@@ -4,12 +4,12 @@ export const tooManyOpenFiles = defineLogRule({
   code: "too-many-open-files",
   severity: "error",
   effect: "replaces",
-  summary: "a container has reached its limit of open files",
+  summary: "a container has reached its limit on open files",
   symptoms: [],
-  why: "Each connection and each file of RocksMQ counts against the limit.",
+  why: "Every connection and every RocksMQ file counts toward the limit.",
   help:
-    "Raise the limit, in a Compose service with `ulimits: {nofile: 65536}`. Check that clients reuse " +
-    "their connections.",
+    "Raise the limit. In Compose, add `ulimits: {nofile: 65536}` to the service. Also check that your clients " +
+    "reuse their connections.",
   source: "milvus-io/milvus#25798",
-  message: message`${"who"} cannot open more files`,
+  message: message`${"who"} reached the limit on open files`,
 });

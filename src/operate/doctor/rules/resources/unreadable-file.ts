@@ -10,14 +10,17 @@ export const unreadableFile = defineSystemRule({
   code: "unreadable-file",
   severity: "error",
   effect: "starts",
-  summary: "a container may not read a mounted file, such as its TLS key",
+  summary: "a container doesn't have permission to read a mounted file, such as its TLS key",
   symptoms: ["Milvus 3.0 with TLS exits with code 134"],
-  why: "A mounted file keeps its owner and mode. Milvus 3.0 runs as user 999, and a new key is open only to its owner.",
+  why:
+    "A mounted file keeps its owner and permissions from the host. Milvus 3.0 runs as user 999, and a newly " +
+    "created key is only readable by its owner.",
   help:
-    "Let the container's group read the file. For Milvus 3.0, run `chgrp 999 FILE` and `chmod g+r FILE` on the host. " +
-    "With SELinux, also label the file. On Kubernetes, set `fsGroup`, or the volume's `defaultMode`.",
+    "Give the container's group read access to the file. For Milvus 3.0, run `chgrp 999 FILE` and `chmod g+r " +
+    "FILE` on the host. If you use SELinux, also label the file. On Kubernetes, set `fsGroup` or the volume's " +
+    "`defaultMode`.",
   source: "docs.docker.com/reference/compose-file/services/#secrets",
-  messages: { denied: message`${"who"} may not read ${"path"}` },
+  messages: { denied: message`${"who"} can't read ${"path"}: permission denied` },
   check(system, report) {
     // That rule has the text of any denied access.
     const denials = loggedByUnready(system, "unwritable-folder").filter(findUnreadablePath);

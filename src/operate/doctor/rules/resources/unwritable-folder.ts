@@ -11,7 +11,7 @@ import { describe, loggedByUnready, quoted } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, logs, plainStep, restart, toolStep } from "../../remedies.ts";
 import { defineSystemRule, findingOf, message, serviceSpanOf } from "../../rule.ts";
 import { absolutePath } from "../../running.ts";
-import { isStore, type Member, nameOf, type System } from "../../system.ts";
+import { isStore, type Member, quoteName, type System } from "../../system.ts";
 import { denialByDisk, denialsOfDisk } from "../stores/queries.ts";
 import { findUnreadablePath } from "./unreadable-file.ts";
 
@@ -55,7 +55,7 @@ function closedFolders({ file, files, machine, platform }: System): readonly {
       const bit = owner.user === user ? 0o200 : owner.group === group ? 0o020 : 0o002;
       const text = folder.owner
         ? `belongs to user ${owner.user}`
-        : "does not exist, so the engine creates it for root";
+        : "doesn't exist, so the container engine will create it with root as its owner";
       return owner.mode & bit ? [] : { path, owner: text, user: `${user}:${group}`, workload, at };
     });
   });
@@ -80,16 +80,16 @@ export const unwritableFolder = defineSystemRule({
   code: "unwritable-folder",
   severity: "error",
   effect: "replaces",
-  summary: "a container may not write to its data folder",
+  summary: "a container doesn't have permission to write to its data directory",
   symptoms: ["`mkdir /var/lib/milvus/data/: permission denied`, and exit code 134"],
-  why: "The folder belongs to another user than the container's. Milvus 3.0, for example, runs as user 999.",
+  why: "The directory's owner isn't the user that the container runs as. For example, Milvus 3.0 runs as user 999.",
   help:
-    "Give the folder to the container's user. With SELinux, add `:Z` to the mount. " +
-    "On Kubernetes, set `fsGroup`, unless OpenShift assigns it.",
+    "Make the container's user the owner of the directory. If you use SELinux, add `:Z` to the mount. On " +
+    "Kubernetes, set `fsGroup`, unless OpenShift assigns it for you.",
   source: "milvus-io/milvus#49775",
   messages: {
-    denied: message`${"who"} may not write to its data folder`,
-    readOnly: message`${"who"} cannot write, because its disk is read-only`,
+    denied: message`${"who"} can't write to the data directory: permission denied`,
+    readOnly: message`${"who"} can't write its data, because its disk is read-only`,
   },
   check(system, report) {
     const [readOnly] = readOnlyMountsOf(system);
@@ -97,13 +97,16 @@ export const unwritableFolder = defineSystemRule({
       const { member, path } = readOnly;
       report("readOnly", {
         at: serviceSpanOf(member, "volumes"),
-        seen: [`${path} of ${nameOf(member)} is mounted read-only`],
-        why: "A store that cannot write stays healthy, and refuses each write. MinIO then says `Access Denied`.",
+        seen: [`${path} is mounted read-only in ${quoteName(member)}`],
+        why:
+          "A data store that can't write still reports itself as healthy, but rejects every write. MinIO " +
+          "reports this as `Access Denied`.",
         help:
-          "If the mount is read-only, make it writable. Otherwise the kernel has made the disk read-only, " +
-          "as it does after errors: see `dmesg`, and repair the disk. Then recreate the container.",
+          "If the mount is configured as read-only, make it writable. Otherwise, the kernel has made the disk " +
+          "read-only, as it does after disk errors, so check `dmesg` and repair the disk. Then recreate the " +
+          "container.",
         commands: apply(system, "--force-recreate", member.service),
-        params: { who: nameOf(member) },
+        params: { who: quoteName(member) },
       });
       return;
     }
@@ -114,13 +117,15 @@ export const unwritableFolder = defineSystemRule({
       report("denied", {
         at: serviceSpanOf(minio, "volumes"),
         seen: [
-          ...(own ? quoted([own], system) : [`Milvus has the credentials of ${nameOf(minio)}`]),
+          ...(own
+            ? quoted([own], system)
+            : [`Milvus uses the correct credentials for ${quoteName(minio)}`]),
           ...describe(denials, system),
         ],
-        why: "MinIO answers `Access Denied` also if it cannot write to its own disk.",
-        help: "Check the owner and the mode of the folder, and the health of its disk. Then restart MinIO and Milvus.",
+        why: "MinIO also responds with `Access Denied` when it can't write to its own disk.",
+        help: "Check the directory's owner and permissions, and the health of its disk. Then restart MinIO and Milvus.",
         commands: [logs(system, minio)],
-        params: { who: nameOf(minio) },
+        params: { who: quoteName(minio) },
       });
       return;
     }
@@ -137,11 +142,12 @@ export const unwritableFolder = defineSystemRule({
         at: first.at,
         seen: [
           ...closed.map(
-            (one) => `${one.workload.name} runs as ${one.user}, and ${one.path} ${one.owner}`,
+            (one) =>
+              `"${one.workload.name}" runs as user ${one.user}, but ${one.path} ${one.owner}`,
           ),
           ...describe(found, system),
         ],
-        help: "Give the folder to the container's user, and start again.",
+        help: "Make the container's user the owner of the directory, then start the cluster again.",
         commands: [
           ...uniqueBy(closed, ({ path }) => path).map(({ path, user }) =>
             plainStep(
@@ -151,12 +157,12 @@ export const unwritableFolder = defineSystemRule({
           ...restart(system, stopped),
           ...apply(system),
         ],
-        params: { who: listed([...new Set(closed.map(({ workload }) => workload.name))]) },
+        params: { who: listed([...new Set(closed.map(({ workload }) => `"${workload.name}"`))]) },
       });
     } else if (found[0] !== undefined) {
       const { member } = found[0];
       const finding = findingOf(found, system);
-      const user = member.user ? [`${nameOf(member)} runs as ${member.user}`] : [];
+      const user = member.user ? [`${quoteName(member)} runs as user ${member.user}`] : [];
       const commands = isKubernetes(system)
         ? []
         : [toolStep(system, `inspect --format '{{json .Mounts}}' ${shellWord(member.name)}`)];

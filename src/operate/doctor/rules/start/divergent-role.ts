@@ -8,12 +8,18 @@ export const divergentRole = defineSystemRule({
   code: "divergent-role",
   severity: "error",
   effect: "replaces",
-  summary: "one role has another root path or bucket than the others",
-  symptoms: ["a node never joins the cluster, or collections do not load"],
-  why: "The roles find each other and the data by these names. A role with another name is no part of the cluster.",
-  help: "Give all roles the same `etcd.rootPath`, `minio.bucketName` and `minio.rootPath`: those that have the data.",
+  summary: "one Milvus role uses a different root path or bucket than the others",
+  symptoms: ["a node never joins the cluster, or collections don't load"],
+  why:
+    "Milvus roles use these settings to find each other and their data. A role with a different value isn't " +
+    "part of the cluster.",
+  help:
+    "Set the same `etcd.rootPath`, `minio.bucketName` and `minio.rootPath` on every role, using the values " +
+    "under which your data is stored.",
   source: "milvus.io/docs/configure_etcd.md",
-  messages: { divergent: message`${"who"} has another ${"key"} than the other roles` },
+  messages: {
+    divergent: message`\`${"key"}\` is different on ${"who"} than on the other Milvus roles`,
+  },
   check(system, report) {
     // Two releases in a namespace should differ.
     if ((system.objects?.releases?.length ?? 0) > 1) return;
@@ -26,12 +32,12 @@ export const divergentRole = defineSystemRule({
     // `apply` cannot know that the role's own place has no rows, and would refuse to leave it.
     const allow = `allow data-left-behind "${odd[0]?.service} had a wrong ${key}"`;
     const change = applyProgram(system)
-      ? `write \`${allow}\` into the cluster, and apply the change`
+      ? `add \`${allow}\` to the cluster, and apply the change`
       : "and apply the change";
     report("divergent", {
       at: written?.get(normalizeKey(key))?.at ?? serviceSpanOf(member),
-      seen: [`${who} runs with "${value}", and the others with "${usual}"`],
-      help: `If the data is in "${usual}", give ${who} that ${key} too, ${change}.`,
+      seen: [`the value is "${value}" on ${who}, but "${usual}" on the others`],
+      help: `If your data is under "${usual}", set \`${key}\` to that value on ${who} too, ${change}.`,
       commands: apply(system),
       params: { who, key },
     });

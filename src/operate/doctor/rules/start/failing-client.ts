@@ -21,16 +21,18 @@ interface Remedy {
 }
 
 const privateCaAdvice =
-  "With a private CA, the client needs its certificate: see `milvusc explain connecting`.";
+  "If you use a private CA, the client also needs the CA certificate (see `milvusc explain connecting`).";
 
 export const failingClient = defineSystemRule({
   code: "failing-client",
   severity: "error",
   effect: "none",
-  summary: "the log of an application shows that it cannot use Milvus",
-  symptoms: ["an application crashes or logs errors about Milvus, although its address is right"],
-  why: "Milvus works, but the application fails until its login, its TLS, its requests or its start suit Milvus.",
-  help: "Follow the help of the finding, or pass the application's whole traceback to `milvusc explain`.",
+  summary: "an application's logs show that it can't use Milvus",
+  symptoms: ["an application crashes or logs Milvus errors, although it uses the right address"],
+  why:
+    "Milvus works, but the application will keep failing until you fix its credentials, its TLS settings, its " +
+    "requests or its startup order.",
+  help: "Follow the advice in the finding, or pass the application's full traceback to `milvusc explain`.",
   source:
     "milvus-io/milvus internal/proxy/authentication_interceptor.go, and the errors of its SDKs",
   messages: { found: message`${"text"}` },
@@ -45,8 +47,9 @@ export const failingClient = defineSystemRule({
         severity,
         why:
           severity === "error"
-            ? "The application fails, although Milvus works."
-            : "The application may have dealt with this error. If so, this warning ends with its next start.",
+            ? "Milvus itself works, but the application is failing."
+            : "The application may have recovered from this error. If so, this warning will go away the next " +
+              "time the application starts.",
         ...advise(client, failure, system),
         params: { text },
       });
@@ -60,7 +63,10 @@ function advise(client: Client, failure: Failure, system: System): Remedy {
   const { help, causes } = clientErrors[kind];
   const restart = restartApplication(client, system);
   if (failure.isEarly && failure.standing === "fatal")
-    return { help: `Start it again. ${adviseOnWaiting(client, system)}`, commands: restart };
+    return {
+      help: `Start the application again. ${adviseOnWaiting(client, system)}`,
+      commands: restart,
+    };
 
   if (kind === "no-rights")
     return { help: `${help} Then restart the application.`, commands: restart };
@@ -89,8 +95,14 @@ function adviseOnWaiting({ container, workload }: Client, system: System): strin
     ({ workload: name, until }) => name === front?.service && until === "healthy",
   );
   if (container.pod || workload === undefined || front?.health === undefined || waits)
-    return "To outlast Milvus' next start, let it retry, or give it a restart policy.";
-  return `For the next start, give it \`depends_on: { ${front.service}: { condition: service_healthy } }\`.`;
+    return (
+      "To keep this from happening the next time Milvus starts, make the application retry, or give it a " +
+      "restart policy."
+    );
+  return (
+    `To make it wait for Milvus next time, add \`depends_on: { ${front.service}: { condition: service_healthy ` +
+    "} }` to its service."
+  );
 }
 
 /** Returns the edit with the application's own names, where the doctor knows more than the error says. */
@@ -100,7 +112,7 @@ function adviseOnEdit(client: Client, kind: ClientErrorKind): string | undefined
   const [dial] = dials;
 
   const login = loginIn(application.variables);
-  if (kind === "wrong-login" && login) return `Correct ${login.variable}. ${help}`;
+  if (kind === "wrong-login" && login) return `Fix the value of ${login.variable}. ${help}`;
   if (kind === "no-login" && login?.isEmpty) return `Set ${login.variable}. ${help}`;
 
   const advice = adviseAddress(application, milvus, dial);
@@ -111,15 +123,15 @@ function adviseOnEdit(client: Client, kind: ClientErrorKind): string | undefined
     advice.host === certified &&
     dial?.host !== certified
   )
-    return `${advice.help} If the client is given a server name, set that to ${certified} too.`;
+    return `${advice.help} If the client sets a TLS server name, change that to ${certified} too.`;
   if (kind === "certificate-name" && certified)
-    return `The certificate is for ${certified}. ${help}`;
+    return `The certificate was issued for ${certified}. ${help}`;
 
   const isOfAddress = ["malformed-address", "local-file", "wrong-port", "missing-tls"].includes(
     kind,
   );
   if (!isOfAddress || advice === undefined) return undefined;
-  return advice.help || `Make its code connect to ${advice.url}.`;
+  return advice.help || `Change the application's code to connect to ${advice.url}.`;
 }
 
 function adviseOnSearch(client: Client, { isEarly }: Failure, system: System): Remedy {
@@ -127,12 +139,14 @@ function adviseOnSearch(client: Client, { isEarly }: Failure, system: System): R
   const { url } = adviseAddress(application, milvus, dials[0]) ?? {};
 
   const sentences = [
-    isEarly && "Milvus may have been starting then, so first restart the application.",
+    isEarly &&
+      "Milvus may still have been starting at the time, so try restarting the application first.",
     url &&
-      `Check that its code connects to ${url}${milvus.requiresLogin ? ", with the right login" : ""}.`,
+      `Check that the application connects to ${url}${milvus.requiresLogin ? " with the right credentials" : ""}.`,
     container.pod &&
-      "A network policy must let its pods reach Milvus: see `clients` in `milvusc explain target k8s`.",
-    "Its log may have the cause further up. For a test of each cause, run `milvusc explain Fail connecting to server`.",
+      "Make sure that a NetworkPolicy allows its pods to reach Milvus (see `clients` in `milvusc explain target k8s`).",
+    "The cause may appear earlier in the application's logs. To test each possible cause, run `milvusc explain " +
+      "Fail connecting to server`.",
   ];
   const place = container.application?.namespace ?? system.place;
   return {

@@ -9,13 +9,15 @@ export const hiddenConfiguration = defineSystemRule({
   severity: "error",
   effect: "replaces",
   summary: "a mount hides or replaces the image's milvus.yaml",
-  symptoms: ["exit code 134 right after the start"],
-  why: "Without the whole milvus.yaml, all roles take the same port. The message is not about a port of the host.",
+  symptoms: ["exit code 134 right after startup"],
+  why:
+    "Without the complete milvus.yaml, all Milvus roles try to listen on the same port. The logged error isn't " +
+    "about a port on the host.",
   help:
-    "Mount only a file with your changes, as /milvus/configs/user.yaml. If the source was missing, " +
-    "the engine has created a folder of that name: remove it.",
+    "Mount only a file with your changes, at /milvus/configs/user.yaml. If the mount's source file didn't " +
+    "exist, Docker or Podman has created a directory with that name, which you need to remove.",
   source: "milvus-io/milvus#29487",
-  messages: { hidden: message`${"who"} does not find the image's milvus.yaml` },
+  messages: { hidden: message`${"who"} can't find the milvus.yaml that comes with the image` },
   check(system, report) {
     const found = loggedByUnready(system, "hidden-configuration");
     const member = found[0]?.member;

@@ -23,12 +23,14 @@ export const misdirectedClient = defineSystemRule({
   code: "misdirected-client",
   severity: "error",
   effect: "none",
-  summary: "the variables or networks of an application do not lead it to Milvus",
-  symptoms: ["an application cannot connect, while Milvus is healthy"],
-  why: "In a container, localhost is that container itself, and a service's name is known only on its networks.",
+  summary: "an application's environment variables or networks prevent it from reaching Milvus",
+  symptoms: ["an application can't connect, although Milvus is healthy"],
+  why:
+    "Inside a container, localhost is the container itself, and a service's name only resolves on that " +
+    "service's networks.",
   help:
-    "Connect to the name of Milvus' service with port 19530, with https:// only if Milvus has TLS. " +
-    "Put both containers on one network, and keep an HTTP proxy out of the way with no_proxy.",
+    "Connect to the Milvus service's name on port 19530, and use https:// only if Milvus has TLS enabled. Put " +
+    "both containers on the same network. If you use an HTTP proxy, add Milvus to no_proxy.",
   source: "langgenius/dify#8725",
   messages: faultMessages,
   check(system, report) {
@@ -42,7 +44,7 @@ export const misdirectedClient = defineSystemRule({
         at: (fault.kind === "apart" ? undefined : variable?.at) ?? workload?.at,
         seen: [...describeNetworks(client, fault), ...describeEvidence(client, system)],
         severity,
-        why: fault.why ?? "The application cannot connect to Milvus.",
+        why: fault.why ?? "The application can't connect to Milvus.",
         ...advise(client, fault, faults, system),
         params: fault.params,
       });
@@ -55,7 +57,7 @@ function describeNetworks({ container, application, milvus }: Client, { kind }: 
 
   const ofMilvus = new Set(milvus.entrances.flatMap(({ network }) => network?.name ?? []));
   return [
-    `${container.name} is on ${listed(application.networks)}, and Milvus on ${listed([...ofMilvus])}`,
+    `${container.name} is on network ${listed(application.networks)}, but Milvus is on ${listed([...ofMilvus])}`,
   ];
 }
 
@@ -68,14 +70,21 @@ function advise(
   const { application, milvus, container } = client;
   const commands = replaceApplication(client, system);
   if (isFileRight(client, fault))
-    return { help: "Its file is already right, but its container is older. Replace it.", commands };
+    return {
+      help:
+        "The application's Compose file is already correct, but its container was created before that change. " +
+        "Recreate the container.",
+      commands,
+    };
 
   const { network } = adviseAddress(application, milvus, fault.dial) ?? {};
   const isWithoutFile = container.project === undefined && container.pod === undefined;
   if (isWithoutFile && network && faults.length === 1 && fault.kind === "apart") {
     const words = `network connect ${shellWord(network.name)} ${shellWord(container.name)}`;
     return {
-      help: `Connect it to the network ${network.name}, and give its next container that network too.`,
+      help:
+        `Connect the container to network "${network.name}", and add that network whenever you recreate the ` +
+        "container.",
       commands: [toolStep(system, words), ...restartApplication(client, system)],
     };
   }
@@ -92,7 +101,7 @@ function advise(
 function describeUnusedVariable({ application }: Client, { dial }: Fault): string | undefined {
   const [written] = dialsIn(application.variables);
   if (dial.variable !== undefined || written === undefined) return undefined;
-  return `It has not used its ${written.variable}: check the name of the variable that its code reads.`;
+  return `The application didn't use the address in ${written.variable}, so check which variable its code reads.`;
 }
 
 function isFileRight({ application, milvus, workload }: Client, { dial }: Fault): boolean {

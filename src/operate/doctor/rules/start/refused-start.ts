@@ -1,4 +1,9 @@
-import { dataCheckPrefix, type Verdict, verdictsOf } from "../../evidence/data-check.ts";
+import {
+  dataCheckPrefix,
+  explainVerdict,
+  type Verdict,
+  verdictsOf,
+} from "../../evidence/data-check.ts";
 import { stateOf } from "../../evidence/evidence.ts";
 import { describeUnsyncedObjects } from "../../evidence/power-cut.ts";
 import { logs } from "../../remedies.ts";
@@ -17,9 +22,10 @@ function refusalOf(member: Member): (Verdict & { readonly member: Member }) | un
 }
 
 const help =
-  "First bring back the data that Milvus last ran with. Usually a folder, a volume or a value in `.env` has " +
-  "changed, so undo that change. If the data is gone, restore a backup: see `milvusc explain backups`. " +
-  "Accept the stores as they are only as a last resort, because that can delete all rows.";
+  "First, bring back the data that Milvus last ran with. Usually a directory, a volume or a value in `.env` " +
+  "has changed, and you only need to undo that change. If the data is lost, restore a backup (see `milvusc " +
+  "explain backups`). The log also shows how to start with the data stores as they are, but that's a last " +
+  "resort, because it can delete all your rows.";
 
 /** The refusals in which the object store has less than etcd expects. */
 const lackingObjects = /\blacks?\b|older than etcd/;
@@ -29,15 +35,17 @@ export const refusedStart = defineSystemRule({
   severity: "error",
   effect: "none",
   mayBeEffect: true,
-  summary: "the data check keeps Milvus from starting",
+  summary: "milvusc's startup data check is preventing Milvus from starting",
   symptoms: [
     "exit code 1, after lines that start with `data check:`",
     '`service "data-check" didn\'t complete successfully`',
   ],
-  why: "The stores are not the ones that Milvus last ran with. Milvus would start without its data, or delete it.",
+  why:
+    "The data stores don't contain the data that Milvus last ran with. If Milvus started now, it would run " +
+    "without that data, or delete it.",
   help,
   source: "milvusc explain data-check",
-  messages: { refused: message`the data check refuses to start Milvus${"cause"}` },
+  messages: { refused: message`milvusc's startup data check won't let Milvus start${"cause"}` },
   check(system, report) {
     const [found] = milvusOf(system)
       .flatMap((member) => refusalOf(member) ?? [])
@@ -49,15 +57,16 @@ export const refusedStart = defineSystemRule({
     const member = found?.member ?? task;
     if (member === undefined) return;
     const lines = found?.lines ?? member.lastLines ?? [];
-    const cause =
-      found?.entry.text.replace(/^.*?(?:not started|stopped)/, "").replace(/\.$/, "") ?? "";
+    const cause = found ? explainVerdict(found) : "";
 
-    const powerCut = lackingObjects.test(cause) ? describeUnsyncedObjects(system) : [];
+    const powerCut = lackingObjects.test(found?.entry.text ?? "")
+      ? describeUnsyncedObjects(system)
+      : [];
     report("refused", {
       at: serviceSpanOf(member),
-      seen: [`${stateOf(member, system)}:`, ...lines, ...powerCut],
+      seen: [`${stateOf(member, system)}; the data check logged:`, ...lines, ...powerCut],
       ...(powerCut.length > 0 && {
-        help: `${help} After a power cut, see \`milvusc explain power-cuts\`.`,
+        help: `${help} If there was a power failure, see \`milvusc explain power-cuts\`.`,
       }),
       commands: [logs(system, member)],
       params: { cause },

@@ -6,12 +6,14 @@ export const refusedVersion = defineLogRule({
   severity: "error",
   effect: "replaces",
   look: loggedByUnready,
-  summary: "Milvus refuses metadata that another version uses, or has used",
-  symptoms: ["Milvus exits at each start after a downgrade or an upgrade"],
-  why: "Milvus does not go back to an older minor version, and 2.6 does not start beside the coordinators of 2.5.",
+  summary: "Milvus won't start with metadata that another version is using or has used",
+  symptoms: ["Milvus exits every time it starts, after a downgrade or an upgrade"],
+  why:
+    "Milvus can't be downgraded to an earlier minor version, and Milvus 2.6 won't start while 2.5 coordinators " +
+    "are running.",
   help:
-    "After a downgrade, start the newer version again, or restore a backup. In an upgrade, stop all " +
+    "If you downgraded, go back to the newer version or restore a backup. If you're upgrading, stop all the " +
     "old coordinators first, as `milvusc apply --upgrade copy` does.",
   source: "milvus-io/milvus#50694, milvus-io/milvus#44205",
-  message: message`${"who"} meets another version of Milvus in its metadata`,
+  message: message`${"who"} found metadata from a different Milvus version`,
 });

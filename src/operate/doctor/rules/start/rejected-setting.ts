@@ -7,10 +7,12 @@ export const rejectedSetting = defineLogRule({
   effect: "replaces",
   look: loggedByUnready,
   summary:
-    "Milvus or a store exits because of a flag, an environment variable or a configuration file",
+    "Milvus or a data store exits because of an invalid flag, environment variable or configuration file",
   symptoms: [],
-  why: "The program checks its settings when it starts.",
-  help: "Correct what the log line names. `milvusc check FILE` finds many such settings with their lines.",
-  source: "the programs' own messages",
-  message: message`${"who"} rejects one of its settings`,
+  why: "The server validates its settings at startup, and exits if one is invalid.",
+  help:
+    "Fix the setting in the log line above. `milvusc check FILE` can find many invalid settings and show you " +
+    "their lines.",
+  source: "the servers' own error messages",
+  message: message`${"who"} rejected a setting at startup`,
 });

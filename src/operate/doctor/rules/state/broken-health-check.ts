@@ -9,18 +9,20 @@ export const brokenHealthCheck = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "a health check or a probe is itself wrong",
+  summary: "a health check or probe is misconfigured",
   symptoms: [
     "`dependency failed to start: container is unhealthy`",
     "`curl: not found`",
     "`Liveness probe failed`",
   ],
-  why: "What waits for the container does not start, and Kubernetes restarts it.",
+  why: "Services that depend on this container won't start. On Kubernetes, the container is also restarted.",
   help:
-    "Correct the check's command or port, or give it more time. Some images of MinIO have no curl: " +
-    "use `mc ready local`.",
+    "Fix the health check's command or port, or give it more time. Some MinIO images don't include curl, so " +
+    "use `mc ready local` for those.",
   source: "docs.docker.com/reference/dockerfile/#healthcheck",
-  messages: { failing: message`the health check of ${"who"} fails, although its program runs` },
+  messages: {
+    failing: message`the health check for ${"who"} fails, although the server itself is running`,
+  },
   check(system, report) {
     // The probe of a pod with `heal on` fails on purpose while it heals.
     const judged = system.members.filter((member) => !(member.pod && healsItself(member)));
@@ -34,7 +36,7 @@ export const brokenHealthCheck = defineSystemRule({
     });
     const [first] = all;
     if (first === undefined) return;
-    const seen = [`its last check printed: ${first.healthOutput || "nothing"}`];
+    const seen = [`the last health check printed: ${first.healthOutput || "nothing"}`];
     report("failing", {
       at: serviceSpanOf(first, "healthcheck"),
       seen,

@@ -8,12 +8,16 @@ export const failedWrite = defineSystemRule({
   severity: "error",
   effect: "none",
   mayBeEffect: true,
-  summary: "a step of `doctor --write` fails, and no rule knows why",
-  symptoms: ["inserts, flushes or loads fail or hang, while Milvus lists its collections"],
-  why: "The doctor did what a client does, so clients fail at the same step.",
-  help: "Remove the cause that Milvus names. If it names none, read the log, and run the doctor again.",
-  source: "the doctor's own request",
-  messages: { failed: message`Milvus fails at the step "${"step"}" of a scratch collection` },
+  summary: "a step of `milvusc doctor --write` failed for an unknown reason",
+  symptoms: ["inserts, flushes or loads fail or hang, although Milvus can list its collections"],
+  why: "The test sends the same requests as a client, so your clients will fail at the same step.",
+  help:
+    "Fix the problem that Milvus reports above. If it doesn't report one, read the logs, then run `milvusc " +
+    "doctor` again.",
+  source: "the test requests of `milvusc doctor`",
+  messages: {
+    failed: message`the write test failed at the "${"step"}" step, in a temporary collection`,
+  },
   check(system, report) {
     const step = system.write?.steps.find(({ outcome }) => outcome === "failed");
     if (step === undefined) return;

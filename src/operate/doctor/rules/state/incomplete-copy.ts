@@ -11,18 +11,18 @@ export const incompleteCopy = defineSystemRule({
   severity: "warning",
   effect: "none",
   mayBeEffect: true,
-  summary: "a copy of a loaded collection lacks segments, or the leader of a shard",
-  symptoms: ["searches fail after a query node has ended, while the load state stays `Loaded`"],
+  summary: "an in-memory replica of a loaded collection is missing segments or a shard leader",
+  symptoms: ["searches fail after a query node exits, although the load state is still `Loaded`"],
   why:
-    "Only a whole copy answers searches. Milvus loads the segments of a lost node again, and says `Loaded` " +
-    "meanwhile.",
+    "An in-memory replica can only answer searches once it's fully loaded. After a node is lost, Milvus " +
+    "reloads that node's segments, but reports the collection as `Loaded` the whole time.",
   help:
-    "Stop no query node now, and run the doctor again. If the copy stays incomplete, read the log: each copy needs " +
-    "nodes of its own, with room for all its segments.",
-  source: "the doctor's own request",
+    "Don't stop any query nodes for now, and run `milvusc doctor` again. If the replica is still incomplete, " +
+    "read the logs. Each replica needs its own nodes, with enough memory for all its segments.",
+  source: "the test requests of `milvusc doctor`",
   messages: {
-    incomplete: message`${"collections"} not whole in each copy`,
-    unserved: message`${"collections"} not whole in any copy, so searches fail`,
+    incomplete: message`${"collections"} not fully loaded in every in-memory replica`,
+    unserved: message`${"collections"} not fully loaded in any in-memory replica, so searches fail`,
   },
   check(system, report) {
     const incomplete = listIncomplete(system);
@@ -36,7 +36,7 @@ export const incompleteCopy = defineSystemRule({
       at: serviceSpanOf(youngest),
       seen: [
         ...incomplete.slice(0, 3).map(({ name, why }) => `${name}: ${why}`),
-        ...failures.slice(0, 1).map(({ what, why }) => `${what} fails: ${why}`),
+        ...failures.slice(0, 1).map(({ what, why }) => `${what} failed: ${why}`),
         ...(youngest ? [stateOf(youngest, system)] : []),
       ],
       severity: unserved && !isSettling(system) ? "error" : "warning",

@@ -65,11 +65,15 @@ export function suspectMemory({ pod, memoryLimit }: Member): {
 } {
   const host = pod?.place?.host ?? "the container's host";
   const remedy = memoryLimit
-    ? `raise the memory limit of ${formatAmount(memoryLimit)}`
+    ? `raise the memory limit (currently ${formatAmount(memoryLimit)})`
     : "add memory";
   return {
-    why: "Its log ends without a panic or a signal. The kernel kills in that way when memory runs out.",
-    help: `Read the kernel's log on ${host}. If it shows the kill, ${remedy}, or release collections.`,
+    why:
+      "The container's log ends without a panic or a signal, which is what happens when the kernel kills a " +
+      "process for lack of memory.",
+    help:
+      `Check the kernel log on ${host} with the command below. If it shows an out-of-memory kill, ${remedy} or ` +
+      "release collections.",
     commands: [plainStep("sudo dmesg -T | grep -iE 'out of memory|oom-kill'")],
   };
 }

@@ -8,7 +8,7 @@ export const refusedContainer = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "the engine cannot start a container",
+  summary: "the container engine can't start a container",
   symptoms: [
     "`OCI runtime create failed`",
     "`not a directory`",
@@ -16,12 +16,12 @@ export const refusedContainer = defineSystemRule({
     "`could not select device driver`",
     "exit code 126, 127 or 128",
   ],
-  why: "A mount, a device, a network or the command does not exist as the file describes it.",
+  why: "A mount, device, network or command in the container's configuration doesn't exist as specified.",
   help:
-    "Correct what the message names. If a mounted file was missing, the engine has created a folder " +
-    "of that name: remove it.",
+    "Fix the problem in the error above. If a mounted file didn't exist, Docker or Podman has created a " +
+    "directory with that name, which you need to remove.",
   source: "docs.docker.com/engine/containers/run, exit status",
-  messages: { refused: message`${"who"} cannot be started` },
+  messages: { refused: message`the container engine can't start ${"who"}` },
   check(system, report) {
     const isHandled = ({ error = "", reason = "" }: Member): boolean =>
       /already (?:allocated|in use)/.test(error) ||

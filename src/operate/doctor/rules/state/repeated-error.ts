@@ -4,7 +4,7 @@ import { isFailure } from "../../logs.ts";
 import type { LogEntry } from "../../observations.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { nameOf } from "../../system.ts";
+import { quoteName } from "../../system.ts";
 
 export const repeatedError = defineSystemRule({
   code: "repeated-error",
@@ -12,12 +12,12 @@ export const repeatedError = defineSystemRule({
   effect: "none",
   mayBeEffect: true,
   summary:
-    "a container keeps logging an error that no rule knows, and the doctor could not try requests",
-  symptoms: ["requests fail or hang, while all containers are healthy"],
-  why: "Health checks ask only whether a process has started.",
-  help: "Read its log around this error.",
+    "a container keeps logging an unrecognized error, and milvusc couldn't confirm that requests work",
+  symptoms: ["requests fail or hang, although all containers are healthy"],
+  why: "Health checks only show that a process has started, so requests may be failing anyway.",
+  help: "Read the container's logs around this error.",
   source: "the container's own log",
-  messages: { repeated: message`${"who"} keeps logging an error, and no rule knows the cause` },
+  messages: { repeated: message`${"who"} keeps logging an error that milvusc doesn't recognize` },
   check(system, report) {
     // While Milvus loads, it logs a failure for each search that it refuses. Other rules report the load.
     const { loading = [], unserved = [] } = readsOf(system) ?? {};
@@ -36,11 +36,12 @@ export const repeatedError = defineSystemRule({
       report("repeated", {
         at: serviceSpanOf(member),
         seen: [
-          `${entry.count} times, first ${ago(entry.first, system)}, last ${ago(entry.last, system)}:`,
+          `logged ${entry.count} times, first ${ago(entry.first, system)} and most recently ` +
+            `${ago(entry.last, system)}:`,
           entry.text,
         ],
         commands: [logs(system, member)],
-        params: { who: nameOf(member) },
+        params: { who: quoteName(member) },
       });
       return;
     }

@@ -15,7 +15,7 @@ import {
   killedCode,
   type Member,
   milvusOf,
-  nameOf,
+  quoteName,
   type System,
   stopText,
   stopTimeOf,
@@ -75,20 +75,24 @@ function wasTerminated(member: Member): boolean {
 }
 
 function helpFor(system: System, areStoresFirst: boolean, lacksImage: boolean): string | undefined {
-  if (isKubernetes(system)) return "Give it replicas again, or look at its events.";
+  if (isKubernetes(system))
+    return "Scale the workload back up, or check its events to see why it has no pods.";
   if (areStoresFirst)
     return (
-      "Start the stores, and run the doctor again before you start Milvus. " +
-      "It can then see whether etcd knows the objects."
+      "Start only the data stores with the command below. Before you start Milvus, run `milvusc doctor` again, " +
+      "so that it can check that etcd matches the object store."
     );
   if (lacksImage)
-    return "Check the name and the tag of the image, pull or load it, and start again.";
+    return "Check the image's name and tag, pull or load the image, and start the cluster again.";
   if (system.copied.length > 0)
-    return `The data of ${listed(system.copied)} is copied, and the files mount the copy. Replace the containers now.`;
+    return (
+      `The data of ${listed(system.copied)} has been copied out, and your files mount the copy. You can ` +
+      "recreate the containers now."
+    );
   if (isStartUnguarded(system) && contentsOf(system) === undefined)
     return (
-      "Start the container again, unless you have replaced the data of etcd: the doctor could not compare it with " +
-      "the objects, and Milvus deletes those that etcd does not name."
+      "Start the container again, unless you've replaced etcd's data. milvusc couldn't check that etcd matches " +
+      "the object store, and Milvus deletes any files that etcd doesn't list."
     );
   return undefined;
 }
@@ -99,8 +103,8 @@ function suspectLogout({ host, platform, machine }: System): string | undefined 
   if (host !== undefined || platform.tool !== "podman" || !platform.isRootless || !isLocal)
     return undefined;
   return (
-    "Somebody stopped it, or its user logged out. " +
-    "Rootless Podman outlives a logout only after `sudo loginctl enable-linger USER`."
+    "Either someone stopped the cluster, or its user logged out. Rootless Podman containers only survive a " +
+    "logout if you run `sudo loginctl enable-linger USER`."
   );
 }
 
@@ -109,13 +113,13 @@ export const stoppedContainer = defineSystemRule({
   severity: "error",
   effect: "starts",
   mayBeEffect: true,
-  summary: "a part of the cluster is stopped, paused or missing",
+  summary: "part of the cluster is stopped, paused or missing",
   symptoms: [
     "exit code 0 or 143",
     "exit code 137 without `OOMKilled`",
-    "nothing runs after a reboot",
+    "nothing is running after a reboot",
   ],
-  why: "Somebody stopped it, or the engine shut down and no restart policy brought it back.",
+  why: "Either someone stopped it, or the container engine shut down and no restart policy started it again.",
   help: "Start the container again.",
   source: "docs.docker.com/engine/containers/start-containers-automatically",
   messages: { stopped: message`${"who"} ${"is"} not running` },
@@ -146,16 +150,16 @@ export const stoppedContainer = defineSystemRule({
     );
     const absent = absentOf(system);
     const all = [...paused, ...stopped, ...unstarted];
-    const names = [...new Set([...all.map(nameOf), ...absent])];
+    const names = [...new Set([...all.map(quoteName), ...absent.map((name) => `"${name}"`)])];
     if (names.length === 0) return;
     if (all.length === 0 && mayBeCreating(system))
       return report("stopped", {
         at: system.file?.workloads.find(({ name }) => name === absent[0])?.at,
-        seen: absent.map((name) => `${name} has no container`),
+        seen: absent.map((name) => `service "${name}" has no container`),
         severity: "warning",
         effect: "none",
-        why: "Compose is still creating the containers, or it has failed, for example to pull an image.",
-        help: "Read what Compose has printed, and run the doctor again in ten seconds.",
+        why: "Compose is either still creating the containers or has failed, for example while pulling an image.",
+        help: "Check the output from Compose, and run `milvusc doctor` again in ten seconds.",
         params: { who: listed(names), is: names.length === 1 ? "is" : "are" },
       });
     const wasKilled = stopped.some(({ exitCode }) => exitCode === killedCode);
@@ -180,16 +184,16 @@ export const stoppedContainer = defineSystemRule({
         serviceSpanOf(all[0]) ?? system.file?.workloads.find(({ name }) => name === absent[0])?.at,
       seen: [
         ...all.slice(0, 5).map((one) => stateOf(one, system)),
-        ...absent.map((name) => `${name} has no ${isKubernetes(system) ? "pod" : "container"}`),
-        ...images.map((image) => `the engine does not have the image ${image}`),
+        ...absent.map((name) => `"${name}" has no ${isKubernetes(system) ? "pod" : "container"}`),
+        ...images.map((image) => `image ${image} isn't present on this host`),
       ],
       why:
         hostCause ??
         (wasKilled && !isNormal
-          ? "Exit code 137 means that it was killed: by hand, by a stop that took too long, or by a " +
-            "host that ran out of memory."
+          ? "Exit code 137 means that the container was killed: manually, because it took too long to stop, or " +
+            "because the host ran out of memory."
           : images.length > 0
-            ? "Compose cannot create a container without its image."
+            ? "Compose can't create a container without its image."
             : isNormal
               ? suspectLogout(system)
               : undefined),

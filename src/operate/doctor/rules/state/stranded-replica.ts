@@ -14,7 +14,7 @@ export const strandedReplica = defineSystemRule({
     "Each in-memory replica needs its own query node, and in Milvus 2.6 and later its own streaming node. " +
     "A replica without one can't be loaded, and waiting doesn't help.",
   help: "Add a node for each replica, or release the collection and load it with a lower `replica_number`.",
-  source: "the doctor's own request",
+  source: "the test requests of `milvusc doctor`",
   messages: {
     stranded: message`a collection has ${"replicas"} in-memory replicas, but ${"role"} has only ${"nodes"}`,
   },
@@ -33,7 +33,7 @@ export const strandedReplica = defineSystemRule({
         at: serviceSpanOf(milvusOf(system).find(({ component }) => component === role)),
         seen: [
           ...incomplete.slice(0, 3).map(({ name, why }) => `${name}: ${why}`),
-          ...stopping.slice(0, 3).map((pod) => `the pod ${pod} is stopping`),
+          ...stopping.slice(0, 3).map((pod) => `pod ${pod} is stopping`),
         ],
         params: { replicas, role, nodes: counted(nodes, "node") },
       });

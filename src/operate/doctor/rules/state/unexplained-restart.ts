@@ -11,15 +11,17 @@ export const unexplainedRestart = defineSystemRule({
   severity: "warning",
   effect: "none",
   mayBeEffect: true,
-  summary: "a container crashed in the last 24 hours, and works again",
-  symptoms: ["the count of restarts grows"],
-  why: "The cause of the crash may come back.",
-  help: "Read its log before the restart. If it ends without a message, the likely cause is a lack of memory.",
+  summary: "a container crashed in the last 24 hours, but has recovered",
+  symptoms: ["the restart count keeps growing"],
+  why: "The container is working again, but whatever caused the crash may happen again.",
+  help:
+    "Read the container's logs from before the restart. If they end without an error, it probably ran out of " +
+    "memory.",
   source: "the container's own log",
   messages: {
-    restarted: message`${"who"} was restarted ${"when"}, and no rule knows why`,
-    silent: message`${"who"} was restarted ${"when"}, probably because it ran out of memory`,
-    node: message`${"who"} restarted because ${"nodes"} rebooted or lost the network`,
+    restarted: message`${"who"} restarted ${"when"} for an unknown reason`,
+    silent: message`${"who"} restarted ${"when"}, probably because it ran out of memory`,
+    node: message`${"who"} restarted because ${"nodes"} rebooted or lost network connectivity`,
   },
   check(system, report, earlier) {
     if (earlier.some(({ code }) => ["stalled-etcd", "out-of-memory", "full-disk"].includes(code)))
@@ -39,8 +41,8 @@ export const unexplainedRestart = defineSystemRule({
         at: undefined,
         severity: "note",
         seen: withNode.slice(0, 3).map((member) => stateOf(member, system)),
-        why: "These containers ended at about the time at which their node came back. They work again.",
-        help: "If you did not expect that, read the events and the system log of the node.",
+        why: "These containers exited at about the time that their node came back. They're working again now.",
+        help: "If you didn't expect this, check the node's events and system log.",
         commands: [toolStep(system, `describe node ${nodes.map(shellWord).join(" ")}`)],
         params: { who: namesOf(withNode), nodes: listed(nodes) },
       });
@@ -57,8 +59,8 @@ export const unexplainedRestart = defineSystemRule({
       at: serviceSpanOf(first),
       seen: [
         stateOf(first, system),
-        ...(errors.length > 0 ? ["before that, it logged:", ...errors] : []),
-        ...(isSilent && later.length > 0 ? [`restarted later: ${namesOf(later)}`] : []),
+        ...(errors.length > 0 ? ["before the restart, it logged:", ...errors] : []),
+        ...(isSilent && later.length > 0 ? [`these restarted afterwards: ${namesOf(later)}`] : []),
       ],
       commands: [logs(system, first)],
       ...(isSilent && suspectMemory(first)),

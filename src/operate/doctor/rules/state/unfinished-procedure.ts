@@ -15,25 +15,27 @@ function helpFor({ job, finish, hasRun }: Procedure, isCommand: boolean): string
   const how = isCommand ? "run the command below" : instruction;
   const checkout =
     job === "move" && !isApply
-      ? " In another checkout, `milvusc build --script move.sh` writes the script."
+      ? " If you're in a different checkout, generate the script with `milvusc build --script move.sh`."
       : "";
   return hasRun
-    ? `Wait for it. If it was killed, ${how}: that takes the lock over, or says how to.${checkout}`
-    : `Start, scale and delete nothing by hand. To finish it, ${how}.${checkout}`;
+    ? `Wait for it to finish. If it was killed, ${how}, which will take over the lock or tell you how to.${checkout}`
+    : `Don't start, scale or delete anything manually. To finish the operation, ${how}.${checkout}`;
 }
 
 export const unfinishedProcedure = defineSystemRule({
   code: "unfinished-procedure",
   severity: "error",
   effect: "none",
-  summary: "a move, upgrade, rollback, restore or backup is running, or was interrupted",
-  symptoms: ["Milvus is down after Ctrl-C in a script", "`is locked by`"],
-  why: "The stores may be stopped or half copied, and only the script knows where the complete data is.",
-  help: "Finish it with its script.",
+  summary: "a migration, upgrade, rollback, restore or backup is running or was interrupted",
+  symptoms: ["Milvus is down after you pressed Ctrl-C during a script", "`is locked by`"],
+  why:
+    "The data stores may be stopped or only partly copied, and only the script that started the operation " +
+    "knows where the complete data is.",
+  help: "Finish the operation with the script that started it.",
   source: "milvusc explain moving-data",
   messages: {
-    running: message`the ${"job"} is running, or was killed`,
-    unfinished: message`the ${"job"} is unfinished`,
+    running: message`the cluster's ${"job"} is still running, or its process was killed`,
+    unfinished: message`the cluster's ${"job"} was started but never finished`,
   },
   check(system, report) {
     const { procedure } = system;
@@ -46,12 +48,16 @@ export const unfinishedProcedure = defineSystemRule({
     const isCommand = /^sh(?: (?:[\w./][\w./-]*|--replace|'[^'\n-][^'\n]*'))+$/.test(finish);
     report(hasRun ? "running" : "unfinished", {
       at: undefined,
-      params: { job },
+      params: { job: job.replace(/^move\b/, "migration") },
       severity: isDown ? "error" : "warning",
-      seen: [trace, step && `step: ${step}`, holder && `run by ${holder}, since ${since}`].flatMap(
-        (line) => line || [],
-      ),
-      why: isDown ? undefined : "Its lock can keep backups and other scripts from running.",
+      seen: [
+        trace,
+        step && `current step: ${step}`,
+        holder && `started by ${holder} at ${since}`,
+      ].flatMap((line) => line || []),
+      why: isDown
+        ? undefined
+        : "The operation's lock can prevent backups and other scripts from running.",
       help: helpFor(procedure, isCommand),
       commands: isCommand ? [plainStep(finish)] : [],
     });
@@ -83,7 +89,8 @@ export function withProcedureFirst(found: readonly Diagnostic[]): readonly Diagn
   );
   if (procedure === undefined) return found;
   const help =
-    "First finish the job above, or go back as its script says. Then run the doctor again.";
+    "First, finish the interrupted operation above, or undo it as its script describes. Then run `milvusc " +
+    "doctor` again.";
   const others = found
     .filter((finding) => finding !== procedure && !expected.includes(finding.code))
     .map((finding) => ({

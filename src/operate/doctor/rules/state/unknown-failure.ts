@@ -3,7 +3,7 @@ import { isCurrent, namesOf, stateOf, tellingLines } from "../../evidence/eviden
 import type { LogEntry } from "../../observations.ts";
 import { logs, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isLooping, isStore, isUnwell, type Member, nameOf } from "../../system.ts";
+import { isLooping, isStore, isUnwell, type Member, quoteName } from "../../system.ts";
 import { endedSilently, firstError, suspectMemory } from "./queries.ts";
 
 export const unknownFailure = defineSystemRule({
@@ -11,18 +11,20 @@ export const unknownFailure = defineSystemRule({
   severity: "error",
   effect: "none",
   mayBeEffect: true,
-  summary: "a container fails, and no rule knows why",
+  summary: "a container is failing for an unknown reason",
   symptoms: [
     "`CrashLoopBackOff`",
     "exit code 1, 2, 134 or 139",
     "`unhealthy`",
     "`dependency failed to start`, as in `dependency failed to start: container is unhealthy`",
   ],
-  why: "Other containers may fail only because this one does.",
-  help: "Read its log around the first error. To ask for help, attach the file of `milvusc doctor --save FILE`.",
+  why: "Other containers may only be failing because this one is.",
+  help:
+    "Read the container's logs around the first error. If you ask for help, run `milvusc doctor --save FILE` " +
+    "and attach that file.",
   source: "the container's own log",
   messages: {
-    failed: message`${"who"} failed${"first"}, and no rule knows the cause`,
+    failed: message`${"who"} failed${"first"}, and milvusc couldn't identify the cause`,
     silent: message`${"who"} failed${"first"}, probably because it ran out of memory`,
   },
   check(system, report) {
@@ -53,9 +55,9 @@ export const unknownFailure = defineSystemRule({
     const errors = firstError(current(first), first.lastLines);
     const lines =
       errors.length > 0
-        ? ["its first error:", ...errors]
+        ? ["the first error in its log is:", ...errors]
         : first.lastLines?.length
-          ? ["its log has no error, and ends with:", ...first.lastLines]
+          ? ["its log has no errors, and ends with:", ...first.lastLines]
           : [];
     // A store says little, so its last words often name the cause.
     const lastWords =
@@ -72,14 +74,16 @@ export const unknownFailure = defineSystemRule({
       seen: [
         stateOf(first, system),
         ...lines,
-        ...(lastWords.length > 0 ? ["its last lines:", ...lastWords] : []),
+        ...(lastWords.length > 0 ? ["its log ends with:", ...lastWords] : []),
         ...tellingLines(
           system.members.filter((one) => isStore(one) && one.condition === "ready"),
           system,
         ),
         ...(first.healthOutput ? [`its health check printed: ${first.healthOutput}`] : []),
-        ...(event && !first.healthOutput ? [`its last event: ${event.message}`] : []),
-        ...(later.length > 0 ? [`also not well: ${namesOf(later)}`] : []),
+        ...(event && !first.healthOutput
+          ? [`its last Kubernetes event was: ${event.message}`]
+          : []),
+        ...(later.length > 0 ? [`also failing: ${namesOf(later)}`] : []),
       ],
       // A console or a backup that fails does not stop Milvus.
       severity: failed.every(
@@ -94,7 +98,7 @@ export const unknownFailure = defineSystemRule({
           : logs(system, first),
       ],
       ...(isSilent && suspectMemory(first)),
-      params: { who: nameOf(first), first: later.length > 0 ? " first" : "" },
+      params: { who: quoteName(first), first: later.length > 0 ? " first" : "" },
     });
   },
 });

@@ -24,12 +24,13 @@ const unreadableFile = /NoSuchKey|key not found|not exist|unreadable|corrupt|che
 const repairs = [
   [
     /index_files\//,
-    "A file of an index cannot be read. If the object store is whole and is the right one, release the collection, " +
-      "drop the index and create it again.",
+    "Milvus can't read an index file. If the object store is healthy and is the right one, release the " +
+      "collection, then drop and recreate the index.",
   ],
   [
     /(?:insert|delta|stats)_log\//,
-    "A file of its rows cannot be read. If the object store is whole and is the right one, restore a backup.",
+    "Milvus can't read one of the collection's data files. If the object store is healthy and is the right " +
+      "one, restore a backup.",
   ],
 ] as const;
 
@@ -38,13 +39,16 @@ export const unloadedCollection = defineSystemRule({
   severity: "error",
   effect: "none",
   mayBeEffect: true,
-  summary: "a collection stays in the state `Loading`",
-  symptoms: ["`load_collection` never returns", "`collection not loaded`, while Milvus is healthy"],
-  why: "Nobody can search a collection until all its segments and indexes are loaded.",
-  help: "If the log shows that a load fails, remove the cause that it names. Milvus tries again by itself.",
-  source: "the doctor's own request",
+  summary: "a collection stays in the `Loading` state",
+  symptoms: [
+    "`load_collection` never returns",
+    "`collection not loaded`, although Milvus is healthy",
+  ],
+  why: "A collection can't be searched until all its segments and indexes are loaded.",
+  help: "If the logs show that loading fails, fix the problem that they report. Milvus will retry automatically.",
+  source: "the test requests of `milvusc doctor`",
   messages: {
-    stuck: message`${"collections"} stuck in loading`,
+    stuck: message`${"collections"} stuck loading`,
     slow: message`${"collections"} still loading`,
   },
   check(system, report) {
@@ -63,7 +67,7 @@ export const unloadedCollection = defineSystemRule({
       const load = progressOf(name);
       return load ? `${name} (${load.percent}%)` : name;
     });
-    const state = `Milvus reports the state Loading for ${shown.join(", ")}`;
+    const state = `Milvus is still loading ${shown.join(", ")}`;
     const member = failures[0]?.member ?? loaders[0];
     const finding = {
       at: serviceSpanOf(member),
@@ -80,7 +84,9 @@ export const unloadedCollection = defineSystemRule({
         ...finding,
         seen: [state],
         severity: "warning",
-        help: "A large collection needs minutes. Run the doctor again, and read the log if the load has not gone on.",
+        help:
+          "A large collection can take several minutes to load. Run `milvusc doctor` again, and read the logs " +
+          "if there's been no progress.",
       });
   },
 });

@@ -8,12 +8,12 @@ export const unresponsiveContainer = defineSystemRule({
   severity: "error",
   effect: "starts",
   mayBeEffect: true,
-  summary: "a container runs, but does not answer",
-  symptoms: ["requests or inserts hang, while all containers run"],
-  why: "Its process is frozen, waits for a disk, or gets no processor time. Its health check may be out of date.",
-  help: "Look at the load of the host and at the container's log. If it stays silent, restart it.",
+  summary: "a container is running but doesn't respond",
+  symptoms: ["requests or inserts hang, although all containers are running"],
+  why: "The process is frozen, waiting for a disk or starved of CPU. Its health check status may be out of date.",
+  help: "Check the host's load and the container's logs. If the container still doesn't respond, restart it.",
   source: "the container's own port",
-  messages: { silent: message`${"who"} ${"runs"} not answer` },
+  messages: { silent: message`${"who"} ${"runs"} not responding` },
   check(system, report) {
     const silent = system.members.filter(
       ({ answer, condition }) => answer?.isSilent && condition === "failing",
@@ -26,7 +26,7 @@ export const unresponsiveContainer = defineSystemRule({
       at: serviceSpanOf(first),
       seen: all.slice(0, 5).map((one) => stateOf(one, system)),
       commands: [logs(system, first), ...restart(system, all)],
-      params: { who: namesOf(all), runs: all.length === 1 ? "runs, but does" : "run, but do" },
+      params: { who: namesOf(all), runs: all.length === 1 ? "is running but" : "are running but" },
     });
   },
 });

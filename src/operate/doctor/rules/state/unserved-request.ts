@@ -11,12 +11,16 @@ export const unservedRequest = defineSystemRule({
   severity: "error",
   effect: "none",
   mayBeEffect: true,
-  summary: "Milvus calls itself healthy but does not work, and no rule knows why",
-  symptoms: ["requests fail or hang, while `/healthz` says OK"],
-  why: "`/healthz` tells only that each role has started.",
-  help: "Read the log around these lines. To ask for help, attach the file of `milvusc doctor --save FILE`.",
-  source: "the doctor's own request",
-  messages: { unserved: message`Milvus runs but does not work, and no rule knows the cause` },
+  summary: "Milvus reports itself as healthy but doesn't work, for an unknown reason",
+  symptoms: ["requests fail or hang, although `/healthz` reports OK"],
+  why: "`/healthz` only shows that each Milvus role has started, not that requests succeed.",
+  help:
+    "Read the logs around these errors. If you ask for help, run `milvusc doctor --save FILE` and attach that " +
+    "file.",
+  source: "the test requests of `milvusc doctor`",
+  messages: {
+    unserved: message`Milvus is running but doesn't work, and milvusc couldn't identify the cause`,
+  },
   check(system, report) {
     // Later rules report these, and a collection that is loading.
     const { failures = [], unserved = [] } = readsOf(system) ?? {};

@@ -6,7 +6,7 @@ import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { milvusOf, type System, storeOf } from "../../system.ts";
 
 const neverEmpty =
-  "Never start Milvus with an empty etcd: it would delete the segments in the object store.";
+  "Never start Milvus with an empty etcd, because it will delete its data files from the object store.";
 
 /** A repair that moves the damaged files aside and deletes nothing. Undefined if none is known. */
 function repairOf(
@@ -34,7 +34,9 @@ function repairOf(
     ]);
   if (isQueue && store?.product === "rocksmq")
     return {
-      help: "Restore a backup, or move RocksMQ's folders aside. That keeps all flushed rows, and loses the others.",
+      help:
+        "Restore a backup, or move the directories of RocksMQ (the built-in message queue) aside with the " +
+        "commands below. That keeps all flushed rows, but you'll lose any that weren't flushed yet.",
       commands: steps(
         shell(`for dir in ${path} ${path}_meta_kv; do mv -T "$dir" "$dir.damaged"; done`),
       ),
@@ -43,7 +45,9 @@ function repairOf(
   const isWalDamaged = Object.values<string>(damagedWal).includes(signature.text);
   if (!isWalDamaged || member.role !== "metadata") return undefined;
   return {
-    help: `Restore a backup, or rebuild etcd from its database file. That may lose its last changes. ${neverEmpty}`,
+    help:
+      "Restore a backup, or rebuild etcd from its database file with the commands below. Rebuilding may lose " +
+      `etcd's most recent changes. ${neverEmpty}`,
     commands: steps(
       run(
         member.image,
@@ -70,18 +74,19 @@ export const damagedStore = defineSystemRule({
   code: "damaged-store",
   severity: "error",
   effect: "replaces",
-  summary: "the files of etcd or RocksMQ are damaged",
+  summary: "etcd or RocksMQ has corrupted data files",
   symptoms: [
-    "a container exits at each start after a power cut or a full disk",
+    "a container exits every time it starts, after a power failure or a full disk",
     "`snapshot file doesn't exist`",
   ],
-  why: "The store cannot read what it wrote.",
+  why: "The data store can't read its own files.",
   help:
-    "Stop the cluster and copy all its data first. Then restore a backup, or replace the one member of an etcd " +
-    "that has several. If only etcd's WAL is damaged, `etcdutl snapshot restore member/snap/db --skip-hash-check` " +
-    `rebuilds it. Without RocksMQ's folders \`rdb_data*\`, Milvus keeps all flushed rows. ${neverEmpty}`,
+    "First, stop the cluster and make a copy of all its data. Then restore a backup or, if etcd has several " +
+    "members, replace the damaged one. If only etcd's write-ahead log is damaged, you can rebuild it with " +
+    "`etcdutl snapshot restore member/snap/db --skip-hash-check`. If RocksMQ is damaged, move its `rdb_data*` " +
+    `directories aside, and Milvus will keep all flushed rows. ${neverEmpty}`,
   source: "etcd-io/etcd#11220, etcd-io/etcd#14569, milvus-io/milvus#26303",
-  messages: { damaged: message`the data of ${"who"} is damaged` },
+  messages: { damaged: message`the data files of ${"who"} are corrupted` },
   check(system, report) {
     const found = loggedByUnready(system, "damaged-store").filter(
       (sighting) => !isOnlyUnopened(sighting, system),

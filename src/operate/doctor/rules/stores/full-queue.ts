@@ -4,12 +4,12 @@ export const fullQueue = defineLogRule({
   code: "full-queue",
   severity: "error",
   effect: "replaces",
-  summary: "Pulsar refuses messages, because its backlog has reached the quota",
+  summary: "Pulsar rejects messages, because its backlog has reached the quota",
   symptoms: ["`ProducerBlockedQuotaExceededException`, and inserts hang"],
-  why: "Pulsar keeps messages for subscriptions that former processes of Milvus have left behind.",
+  why: "Pulsar keeps messages for subscriptions that earlier Milvus processes left behind.",
   help:
-    "Set `subscriptionExpirationTimeMinutes` in the broker, and remove subscriptions without " +
-    "consumers with `pulsar-admin topics unsubscribe`.",
+    "Set `subscriptionExpirationTimeMinutes` on the broker, and use `pulsar-admin topics unsubscribe` to " +
+    "remove subscriptions that have no consumers.",
   source: "milvus-io/milvus#21276, milvus-io/milvus#38030",
-  message: message`Pulsar refuses the messages of ${"who"}`,
+  message: message`Pulsar is rejecting messages from ${"who"}, because its backlog is full`,
 });

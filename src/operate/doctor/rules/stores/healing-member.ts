@@ -11,14 +11,16 @@ export const healingMember = defineSystemRule({
   code: "healing-member",
   severity: "warning",
   effect: "none",
-  summary: "a member of MinIO or Silo is still catching up",
+  summary: "a MinIO or Silo server is still catching up on writes that it missed",
   symptoms: [
-    "a pod of MinIO runs but is not ready",
-    "a drain waits after the last node has returned",
+    "a MinIO pod is running but isn't ready",
+    "a drain waits, although the previous node is back",
   ],
   ...healingAdvice,
   source: "measured: milvusc explain verification",
-  messages: { healing: message`healing is not finished on ${"who"}` },
+  messages: {
+    healing: message`the object store is still healing (catching up on missed writes) on ${"who"}`,
+  },
   check(system, report, earlier) {
     // Its remedy restarts all members, and waiting does not help.
     if (earlier.some(({ code }) => code === "refused-store-login")) return;

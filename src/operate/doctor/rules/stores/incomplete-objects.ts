@@ -8,24 +8,26 @@ import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import type { Member } from "../../system.ts";
 
 const afterFailure =
-  "Bring back absent members, and look for a full or broken disk. The member tries again by itself. " +
-  "If an object stays damaged, restore a backup.";
+  "Bring back any servers that are down, and check for a full or broken disk. The server will retry " +
+  "automatically. If an object stays damaged, restore a backup.";
 
 export const incompleteObjects = defineSystemRule({
   code: "incomplete-objects",
   severity: "warning",
   harm: "data",
   effect: "none",
-  summary: "a member of MinIO or Silo lacks its part of some objects",
-  symptoms: ["`NoSuchKey` while a node is down", "files of segments are gone after a lost disk"],
+  summary: "a MinIO or Silo server is missing its share of some objects",
+  symptoms: ["`NoSuchKey` while a node is down", "segment files are missing after a disk was lost"],
   why:
-    "These objects were written while the member was away. They can be unreadable while another node is down, " +
-    "and are lost with that node's disks.",
-  help: "Heal the store before you drain or replace a node. With `heal on` in its block, each member does that itself.",
+    "These objects were written while the server was down, so they have less redundancy. They can be " +
+    "unreadable while another node is down, and will be lost if that node's disks fail.",
+  help:
+    "Heal the object store before you drain or replace a node. To make each server heal automatically, add " +
+    "`heal on` to the object store's block in your cluster file.",
   source: "measured: milvusc explain verification",
   messages: {
-    lacking: message`objects lack their part on ${"who"}`,
-    failed: message`healing has failed on ${"who"}`,
+    lacking: message`some objects in the object store are missing their share on ${"who"}`,
+    failed: message`the object store failed to heal (catch up on missed writes) on ${"who"}`,
   },
   check(system, report) {
     const failed = system.members.filter(({ healStatus }) => healStatus?.startsWith("failed"));
@@ -48,7 +50,9 @@ export const incompleteObjects = defineSystemRule({
       at: serviceSpanOf(first),
       seen: lacking.flatMap(describeHealing),
       ...(healsItself(first) && {
-        help: "The member heals them at its next comparison. To drain or replace a node now, heal the store first.",
+        help:
+          "The server will heal these objects the next time it checks its disk. If you need to drain or " +
+          "replace a node now, heal the object store first with the command below.",
       }),
       commands: [exec(system, first, `bash -c ${shellWord(healScript(first))}`)],
       params: { who: namesOf(lacking) },

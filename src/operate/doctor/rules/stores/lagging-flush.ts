@@ -19,16 +19,17 @@ export const laggingFlush = defineSystemRule({
   severity: "warning",
   effect: "none",
   harm: "data",
-  summary: "Milvus accepts rows, but falls behind in writing them to the object store",
-  symptoms: ["inserts succeed, while `flush` takes very long"],
+  summary: "Milvus accepts rows, but is falling behind in flushing them to the object store",
+  symptoms: ["inserts succeed, but `flush` takes a very long time"],
   why:
-    "Until they are flushed, rows are only in the queue. " +
-    "Milvus skips what the queue has deleted, and reports no error.",
+    "Until rows are flushed, they only exist in the message queue. If the queue deletes them first, Milvus " +
+    "skips them without reporting an error.",
   help:
-    "Repair the object store if it fails. Otherwise pause your writers until this warning is gone. " +
-    "If time runs short, let the queue keep its messages longer: see `milvusc explain disks`.",
+    "If the object store is failing, repair it. Otherwise, pause the applications that write to Milvus until " +
+    "this warning goes away. If you're running out of time, increase the queue's retention (see `milvusc " +
+    "explain disks`).",
   source: "milvus-io/milvus#45210, milvus-io/milvus#53581",
-  messages: { lags: message`the flush is ${"period"} behind` },
+  messages: { lags: message`Milvus is ${"period"} behind in flushing rows to the object store` },
   check(system, report) {
     const flush = flushOf(system);
     if (!flush?.lags) return;
@@ -41,7 +42,8 @@ export const laggingFlush = defineSystemRule({
     report("lags", {
       at: serviceSpanOf(flusher),
       seen: [
-        `the writes of the last ${period} to the collection with the ID ${flush.collection} may be only in the queue`,
+        `rows written in the last ${period} to the collection with ID ${flush.collection} may only exist in ` +
+          "the message queue",
         describeDeletion(system, flush.seconds),
       ],
       commands: flusher ? [logs(system, flusher)] : [],
@@ -59,9 +61,9 @@ function describeDeletion(system: System, lagSeconds: number): string {
 
   const [milvus] = milvusOf(system);
   const product = storeOf(system.running ?? system.file, "queue")?.product;
-  if (product === "woodpecker") return "woodpecker deletes no row before it is flushed";
+  if (product === "woodpecker") return "Woodpecker doesn't delete rows until they're flushed";
   if (product !== "rocksmq" || milvus === undefined)
-    return "the doctor cannot see when the queue deletes them";
+    return "milvusc can't tell when the message queue will delete them";
 
   const minutes = Number(
     settingIn(milvus, system.file, "rocksmq.retentionTimeInMinutes") ?? rocksmqMinutes,
@@ -89,12 +91,13 @@ function describeBroker(
   // Without its chart, Pulsar has no retention by default.
   return product === "kafka" || workload?.isInstalled
     ? `with its default settings, ${describeAge(product, weekSeconds, lagSeconds)}`
-    : `the doctor cannot see when ${product} deletes them`;
+    : `milvusc can't tell when ${product} will delete them`;
 }
 
 function describeAge(product: string, ageSeconds: number, lagSeconds: number): string {
-  if (ageSeconds === Number.POSITIVE_INFINITY) return `${product} does not delete them by age`;
+  if (ageSeconds === Number.POSITIVE_INFINITY)
+    return `${product} doesn't delete them based on their age`;
   return ageSeconds > lagSeconds
-    ? `${product} begins to delete them in ${formatPeriod(ageSeconds - lagSeconds)}`
-    : `${product} keeps messages for ${formatPeriod(ageSeconds)}, so it may have deleted some of them`;
+    ? `${product} will start deleting them in ${formatPeriod(ageSeconds - lagSeconds)}`
+    : `${product} keeps messages for ${formatPeriod(ageSeconds)}, so it may already have deleted some of them`;
 }

@@ -6,12 +6,12 @@ export const lockedData = defineLogRule({
   severity: "error",
   effect: "starts",
   look: loggedByUnready,
-  summary: "another process has the data folder open",
+  summary: "another process has locked the data directory",
   symptoms: [],
   why:
-    "RocksMQ and etcd lock their files. A second container on the same folder, or one that has not " +
-    "exited yet, holds the lock.",
-  help: "Stop the other container that mounts this folder. Do not delete the lock file.",
+    "RocksMQ and etcd lock their files. The lock is held by a second container that uses the same directory, " +
+    "or by an old one that hasn't exited yet.",
+  help: "Stop the other container that mounts this directory. Don't delete the lock file.",
   source: "milvus-io/milvus#25182, milvus-io/milvus#41367",
-  message: message`another process has locked the data of ${"who"}`,
+  message: message`another process has locked the data directory of ${"who"}`,
 });

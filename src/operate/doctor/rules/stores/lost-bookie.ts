@@ -11,12 +11,16 @@ export const lostBookie = defineSystemRule({
   code: "lost-bookie",
   severity: "error",
   effect: "starts",
-  summary: "a bookie of Pulsar has lost its disk",
+  summary: "a Pulsar bookie (storage server) has lost its disk",
   symptoms: [],
-  why: "Pulsar still expects messages on that bookie, so the bookie refuses to start without them.",
-  help: "Let the other bookies copy its messages with `bookkeeper shell recover`. It then starts as a new bookie.",
+  why:
+    "Pulsar still expects this bookie (storage server) to have its messages, so the bookie refuses to start " +
+    "without them.",
+  help:
+    "Run `bookkeeper shell recover` to make the other bookies copy its messages. It will then start as a new " +
+    "bookie.",
   source: "apache/pulsar#23047",
-  messages: { lost: message`${"who"} has lost its data, and cannot rejoin Pulsar` },
+  messages: { lost: message`${"who"} has lost its data and can't rejoin Pulsar` },
   check(system, report) {
     const sightings = loggedByUnready(system, "lost-bookie");
     const lost = sightings[0]?.member;
@@ -36,7 +40,7 @@ export const lostBookie = defineSystemRule({
       ...(peer && hasAllCopies
         ? { commands: recoverySteps(system, lost, peer) }
         : {
-            help: "Too few bookies are ready to copy its messages. Bring the others back, or restore a backup.",
+            help: "Too few bookies are ready to copy its messages. Bring the other bookies back, or restore a backup.",
           }),
     });
   },

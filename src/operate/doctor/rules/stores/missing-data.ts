@@ -15,8 +15,8 @@ import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, type System } from "../../system.ts";
 
 const bringBack =
-  "Bring back the folder or volume that the store had, or restore a backup of all stores. To start empty, " +
-  "move the data of all stores aside.";
+  "Bring back the data store's original directory or volume, or restore a backup of all the data stores. To " +
+  "start over with no data instead, move the data of all the stores aside.";
 
 /** The operator would scale its Deployments up again. */
 function scaleDown(system: System): readonly RemedyStep[] {
@@ -31,17 +31,19 @@ export const missingData = defineSystemRule({
   code: "missing-data",
   severity: "error",
   effect: "none",
-  summary: "a store has lost its data, while the others still have theirs",
-  symptoms: ["the collections are gone after a folder was moved or a volume was removed"],
-  why: "Milvus starts on an empty etcd without an error, and then deletes the objects that etcd does not name.",
-  help: `Stop Milvus, and do not start it. ${bringBack}`,
+  summary: "one data store has lost its data, but the others still have theirs",
+  symptoms: ["the collections are gone after a directory was moved or a volume was removed"],
+  why:
+    "Milvus starts with an empty etcd without reporting an error, and later deletes every file in the object " +
+    "store that etcd doesn't list.",
+  help: `Stop Milvus, and don't start it again yet. ${bringBack}`,
   source: "milvus-io/milvus internal/datacoord/garbage_collector.go",
   messages: {
-    folder: message`the folder with the ${"contents"} is ${"state"}`,
-    volume: message`the volume with the metadata is gone`,
-    metadata: message`etcd knows none of the collections in the object store`,
-    older: message`etcd is older than the object store`,
-    orphans: message`the object store has files of ${"collections"} that etcd does not know`,
+    folder: message`the directory that stores the ${"contents"} is ${"state"}`,
+    volume: message`the volume that stores etcd's metadata is missing`,
+    metadata: message`etcd has no metadata for any of the collections in the object store`,
+    older: message`etcd's data is older than the object store's`,
+    orphans: message`the object store has files for ${"collections"} that etcd has no metadata for`,
   },
   check(system, report, earlier) {
     const running = milvusOf(system).filter(
@@ -50,7 +52,7 @@ export const missingData = defineSystemRule({
     const folders = uniqueBy(missingFoldersOf(system), ({ path }) => path);
     const [first] = folders;
     const stop = {
-      help: `${running.length > 0 ? "Stop Milvus now." : "Do not start the cluster."} ${bringBack}`,
+      help: `${running.length > 0 ? "Stop Milvus now." : "Don't start the cluster."} ${bringBack}`,
       commands: isKubernetes(system) ? scaleDown(system) : onEach(system, "stop", running),
     };
     if (first !== undefined) {
@@ -60,13 +62,13 @@ export const missingData = defineSystemRule({
         at: first.disk.source.at?.source.text ? first.disk.source.at : workload?.at,
         seen: folders.map(
           ({ disk, path, isGone }) =>
-            `${disk.workload} keeps its data in ${path}, which ${isGone ? "does not exist" : "has no files"}`,
+            `"${disk.workload}" stores its data in ${path}, which ${isGone ? "doesn't exist" : "is empty"}`,
         ),
         why:
           first.store.kind === "metadata"
             ? undefined
-            : "The engine would create an empty folder, and Milvus would start without this data.",
-        params: { contents: kindOfData(first.store), state: first.isGone ? "gone" : "empty" },
+            : "Docker or Podman would create an empty directory, and Milvus would start without this data.",
+        params: { contents: kindOfData(first.store), state: first.isGone ? "missing" : "empty" },
       });
       return;
     }
@@ -75,9 +77,7 @@ export const missingData = defineSystemRule({
       report("volume", {
         ...stop,
         at: volume.source.at,
-        seen: [
-          `the volume ${volume.source.text} does not exist, but that of the object store does`,
-        ],
+        seen: [`volume "${volume.source.text}" doesn't exist, but the object store's volume does`],
       });
       return;
     }
@@ -94,14 +94,16 @@ export const missingData = defineSystemRule({
         at,
         seen: [
           `Milvus last used this etcd ${ago(newer.usedAt, system)}`,
-          `insert_log/${newer.path} was written after that, ${ago(newer.writtenAt, system)}`,
-          "etcd does not know that segment",
+          `the segment in insert_log/${newer.path} was written after that, ${ago(newer.writtenAt, system)}`,
+          "etcd has no metadata for that segment",
         ],
-        why: "Milvus would start without an error, and then delete the objects that etcd does not name.",
+        why:
+          "Milvus would start without reporting an error, and later delete every file in the object store that " +
+          "etcd doesn't list.",
         help:
-          "Do not start Milvus. Bring back the newest data of etcd, or restore all stores from one backup. " +
-          "If you have neither, copy the object store before you start: Milvus deletes what is newer " +
-          "than etcd. See `milvusc explain data-check`.",
+          "Don't start Milvus. Bring back etcd's most recent data, or restore all the data stores from the " +
+          "same backup. If you can't do either, make a copy of the object store before you start Milvus, " +
+          "because it will delete everything newer than etcd's data. See `milvusc explain data-check`.",
       });
       return;
     }
@@ -111,8 +113,8 @@ export const missingData = defineSystemRule({
     const finding = {
       at,
       seen: [
-        `the object store has files of ${collections}, such as insert_log/${unknown[0]}`,
-        "etcd has no segment of them",
+        `the object store has files for ${collections}, such as insert_log/${unknown[0]}`,
+        "etcd doesn't list any of their segments",
         ...lifeOfOrphans(system),
       ],
     };
@@ -121,8 +123,12 @@ export const missingData = defineSystemRule({
       report("orphans", {
         ...finding,
         severity: "warning",
-        why: "Milvus deletes such files. A failed write leaves some behind, and so does an empty or older etcd.",
-        help: "If you miss a collection, keep Milvus stopped or stop it now, and bring back the data that etcd had.",
+        why:
+          "Milvus deletes files that etcd doesn't list. They may be left over from a failed write, but they " +
+          "also appear when etcd is empty or out of date.",
+        help:
+          "If one of your collections is missing, stop Milvus now (or keep it stopped), and restore etcd's " +
+          "original data.",
         params: { collections },
       });
   },

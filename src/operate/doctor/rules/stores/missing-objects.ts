@@ -10,16 +10,16 @@ export const missingObjects = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "the metadata names files that the object store does not have",
+  summary: "etcd lists files that are missing from the object store",
   symptoms: ["a collection never finishes loading"],
   why:
-    "Milvus has another bucket, prefix or volume than before, somebody deleted files, " +
-    "or a power cut came before they were on disk.",
+    "Either Milvus is using a different bucket, prefix or volume than before, someone deleted files, or the " +
+    "power failed before they reached the disk.",
   help:
-    "Stop Milvus. Give it the former bucket, prefix and volume again, or restore a backup. " +
-    "After a power cut, see `milvusc explain power-cuts` to get the other rows back.",
+    "Stop Milvus. Switch back to the previous bucket, prefix and volume, or restore a backup. If there was a " +
+    "power failure, see `milvusc explain power-cuts` to recover the remaining rows.",
   source: "milvus-io/milvus#16997, milvus-io/milvus#29691",
-  messages: { missing: message`the object store lacks files of Milvus` },
+  messages: { missing: message`Milvus data files are missing from the object store` },
   check(system, report) {
     const found = logged(system, "missing-objects").filter(({ entry }) =>
       /_log\/|index_files/.test(entry.text),
@@ -36,10 +36,11 @@ export const missingObjects = defineSystemRule({
       seen: [
         ...(lost
           ? [
-              `etcd names files of the collection ${lost}, and the object store has no insert_log/${lost}`,
+              `etcd lists files for the collection with ID ${lost}, but insert_log/${lost} doesn't exist in ` +
+                "the object store",
             ]
           : []),
-        ...[...paths].slice(0, 3).map((path) => `Milvus cannot find the file ${path}`),
+        ...[...paths].slice(0, 3).map((path) => `Milvus can't find the file ${path}`),
         ...describeUnsyncedObjects(system),
         ...describe(found, system),
       ],

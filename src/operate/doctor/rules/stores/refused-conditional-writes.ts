@@ -7,10 +7,14 @@ export const refusedConditionalWrites = defineLogRule({
   effect: "replaces",
   mayBeEffect: true,
   look: loggedByUnready,
-  summary: "Woodpecker is on an object store without conditional writes",
+  summary: "Woodpecker uses an object store that doesn't support conditional writes",
   symptoms: [],
-  why: "Woodpecker needs `If-None-Match` to keep two writers apart.",
-  help: "Upgrade the store (MinIO from RELEASE.2024-12-18). For a new cluster, you can choose another queue.",
+  why:
+    "Woodpecker, the Milvus write-ahead log, needs conditional writes (`If-None-Match`) to keep two writers " +
+    "from overwriting each other.",
+  help:
+    "Upgrade the object store (for MinIO, to RELEASE.2024-12-18 or later). For a new cluster, you can choose a " +
+    "different message queue instead.",
   source: "zilliztech/woodpecker#54",
-  message: message`the object store refuses the conditional writes of ${"who"}`,
+  message: message`the object store rejects conditional writes from ${"who"}`,
 });

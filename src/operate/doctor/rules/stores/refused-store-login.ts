@@ -2,24 +2,24 @@ import { currentText } from "../../../../compiler/read/value.ts";
 import { describe, logged } from "../../evidence/evidence.ts";
 import { apply, isKubernetes, restart } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, nameOf, storeOf } from "../../system.ts";
+import { milvusOf, quoteName, storeOf } from "../../system.ts";
 import { isDenial, loginDifference } from "./queries.ts";
 
 export const refusedStoreLogin = defineSystemRule({
   code: "refused-store-login",
   severity: "error",
   effect: "replaces",
-  summary: "a store refuses the credentials of Milvus",
-  symptoms: ["all containers run, but Milvus never becomes healthy"],
-  why: "Milvus keeps trying, and answers no request. Usually the password was changed on one side only.",
+  summary: "a data store rejects the credentials that Milvus uses",
+  symptoms: ["all containers are running, but Milvus never becomes healthy"],
+  why: "Milvus keeps retrying and doesn't answer any requests. Usually the password was changed on only one side.",
   help:
-    "Give Milvus the store's credentials: MINIO_ACCESS_KEY_ID and MINIO_SECRET_ACCESS_KEY must equal MinIO's " +
-    "MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. For another store, check the key and its rights on the bucket. " +
-    "For etcd, set ETCD_AUTH_ENABLED, ETCD_AUTH_USER_NAME and ETCD_AUTH_PASSWORD, " +
-    "or `credentials` in `external etcd`. " +
+    "Configure Milvus with the data store's credentials. For MinIO, MINIO_ACCESS_KEY_ID and " +
+    "MINIO_SECRET_ACCESS_KEY in Milvus must match MINIO_ROOT_USER and MINIO_ROOT_PASSWORD in MinIO. For " +
+    "another object store, check the access key and its permissions on the bucket. For etcd, set " +
+    "ETCD_AUTH_ENABLED, ETCD_AUTH_USER_NAME and ETCD_AUTH_PASSWORD, or add `credentials` to `external etcd`. " +
     "See `milvusc explain passwords`.",
   source: "milvus-io/milvus#49200",
-  messages: { refused: message`${"store"} refuses the credentials of Milvus` },
+  messages: { refused: message`${"store"} rejects the credentials that Milvus uses` },
   check(system, report, earlier) {
     const comparison = loginDifference(system);
     const difference = comparison === "same" ? undefined : comparison;
@@ -44,11 +44,11 @@ export const refusedStoreLogin = defineSystemRule({
     const isFileRight = difference && ours && theirs && currentText(ours) === currentText(theirs);
     const variable = part === "user" ? "MINIO_ACCESS_KEY_ID" : "MINIO_SECRET_ACCESS_KEY";
     const help = isFileRight
-      ? "The files have the same credentials on both sides, but only one side was started with them. " +
-        "Apply them to both."
+      ? "Your files have matching credentials, but only one of the two containers was started with them. Apply " +
+        "your files to both."
       : difference &&
-        `Set ${variable} of Milvus to the value of ${difference.variable} of ` +
-          `${nameOf(difference.server)}, and apply the change.`;
+        `Set ${variable} in Milvus to the value of ${difference.variable} in ${quoteName(difference.server)}, ` +
+          "then apply the change.";
     const mayBeDisk =
       server !== undefined && !difference?.isProof && found.length > 0 && found.every(isDenial);
     report("refused", {
@@ -57,22 +57,24 @@ export const refusedStoreLogin = defineSystemRule({
       seen: [
         ...(difference
           ? [
-              `Milvus runs with another ${part} than ${difference.variable} of ${nameOf(difference.server)}`,
+              `the ${part} that Milvus runs with doesn't match ` +
+                `${difference.variable} in ${quoteName(difference.server)}`,
             ]
           : []),
         ...describe(found, system),
         ...(mayBeDisk
           ? [
-              `${nameOf(server)} says the same if it may not write to its data folder, so check that too`,
+              `${quoteName(server)} reports the same error when it can't write to its data directory, ` +
+                "so check that too",
             ]
           : []),
       ],
       help:
         kind === "metadata"
-          ? "Set etcd.auth.userName and etcd.auth.password to a user of etcd."
+          ? "Set `etcd.auth.userName` and `etcd.auth.password` to the credentials of an etcd user."
           : isKubernetes(system)
-            ? "Check that Milvus and the store use the same Secret. Pods read a changed Secret only when " +
-              "they start, so restart both."
+            ? "Check that Milvus and the object store use the same Secret. Pods only read a changed Secret at " +
+              "startup, so restart both."
             : help,
       commands: isKubernetes(system)
         ? restart(
@@ -80,7 +82,7 @@ export const refusedStoreLogin = defineSystemRule({
             system.members.filter(({ role }) => role === kind || role === "milvus"),
           )
         : apply(system),
-      params: { store: server?.component ?? (kind === "metadata" ? "etcd" : "the object store") },
+      params: { store: kind === "metadata" ? "etcd" : "the object store" },
     });
   },
 });

@@ -20,12 +20,16 @@ export const stoppedBookie = defineSystemRule({
   severity: "error",
   effect: "starts",
   mayBeEffect: true,
-  summary: "Pulsar runs, but its bookie takes no writes",
-  symptoms: ["inserts hang after a full disk, while Pulsar's container is healthy"],
-  why: "A bookie stops when its disk is full or fails. In a single Pulsar, the broker runs on, so nothing restarts it.",
-  help: "Make sure that its disk has space, and restart it. It keeps each message that it has acknowledged.",
+  summary: "Pulsar is running, but its bookie (storage server) doesn't accept writes",
+  symptoms: ["inserts hang after a disk filled up, although the Pulsar container is healthy"],
+  why:
+    "A bookie stops when its disk is full or fails. In a single-container Pulsar, the broker keeps running, so " +
+    "nothing restarts the bookie.",
+  help:
+    "Make sure that the bookie's disk has free space, then restart the bookie. It keeps every message that it " +
+    "has acknowledged.",
   source: "measured by bench/cluster/events.py",
-  messages: { stopped: message`Pulsar has no bookie that takes writes` },
+  messages: { stopped: message`Pulsar has no bookie (storage server) that accepts writes` },
   check(system, report) {
     const sightings = logged(system, "stopped-bookie").filter((sighting) =>
       showsStop(sighting, system.at),

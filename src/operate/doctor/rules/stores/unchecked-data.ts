@@ -1,29 +1,33 @@
 import { startScriptFile } from "../../../../compiler/model/start-script.ts";
-import { currentVerdictsOf } from "../../evidence/data-check.ts";
+import { currentVerdictsOf, explainVerdict } from "../../evidence/data-check.ts";
 import { ago } from "../../evidence/evidence.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf, nameOf } from "../../system.ts";
+import { milvusOf, quoteName } from "../../system.ts";
 
 export const uncheckedData = defineSystemRule({
   code: "unchecked-data",
   severity: "warning",
   effect: "none",
-  summary: "the data check is not running, or could not do all its work",
+  summary: "milvusc's startup data check isn't running, or had to skip some checks",
   symptoms: ["`data check: not checked`", "`data check: warning`"],
-  why: "Milvus may then start on stores that do not belong together, and delete objects.",
-  help: "Remove the obstacle that the line names. `milvusc explain data-check` says what the check needs.",
+  why:
+    "The data check verifies that etcd and the object store match. Without it, Milvus may start with " +
+    "mismatched data stores and delete files from the object store.",
+  help: "Fix the problem in the log line above. For the data check's requirements, see `milvusc explain data-check`.",
   source: "milvusc explain data-check",
   messages: {
-    unchecked: message`the data check does not fully protect ${"who"}`,
-    absent: message`the data check is not running in ${"who"}`,
+    unchecked: message`milvusc's startup data check can't fully protect ${"who"}${"cause"}`,
+    absent: message`milvusc's startup data check isn't running in ${"who"}`,
   },
   check(system, report) {
     const unprotected = milvusOf(system).find(({ lacksDataCheck }) => lacksDataCheck);
     if (unprotected !== undefined)
       report("absent", {
         at: serviceSpanOf(unprotected),
-        seen: [`${nameOf(unprotected)} started Milvus without the start script`],
-        params: { who: nameOf(unprotected) },
+        seen: [
+          `${quoteName(unprotected)} started Milvus without the startup script that runs the data check`,
+        ],
+        params: { who: quoteName(unprotected) },
         effect: "replaces",
         help:
           `Run \`kubectl apply -f ${startScriptFile}\` in the output folder, and then restart the Milvus pods. ` +
@@ -37,8 +41,11 @@ export const uncheckedData = defineSystemRule({
       if (verdict === undefined) continue;
       report("unchecked", {
         at: serviceSpanOf(member),
-        seen: [`${nameOf(member)} logged ${ago(verdict.entry.last, system)}:`, ...verdict.lines],
-        params: { who: nameOf(member) },
+        seen: [
+          `the data check in ${quoteName(member)} logged this ${ago(verdict.entry.last, system)}:`,
+          ...verdict.lines,
+        ],
+        params: { who: quoteName(member), cause: explainVerdict(verdict) },
       });
       return;
     }

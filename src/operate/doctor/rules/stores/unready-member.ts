@@ -6,19 +6,23 @@ import { explainMismatch, healingAdvice, isCatchingUp } from "../../evidence/hea
 import { checksOf } from "../../evidence/health.ts";
 import { logs, type RemedyStep, toolStep } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { isStore, isUnwell, type Member, milvusOf, nameOf, type System } from "../../system.ts";
+import { isStore, isUnwell, type Member, milvusOf, quoteName, type System } from "../../system.ts";
 
 export const unreadyMember = defineSystemRule({
   code: "unready-member",
   severity: "error",
   effect: "starts",
   mayBeEffect: true,
-  summary: "a member of a store is missing or not ready",
+  summary: "a replica of a data store is missing or isn't ready",
   symptoms: ["writes hang after a node was lost or drained"],
-  why: "Requests that have reached this member hang until they time out. With too few members, all writes stop.",
-  help: "Bring that member back first: restart it if it hangs. Until then, restart no other, and drain no node.",
+  why:
+    "Requests that were sent to this replica hang until they time out. If too few replicas are left, all " +
+    "writes stop.",
+  help:
+    "Bring this replica back first, and restart it if it's hung. Until it's ready, don't restart another " +
+    "replica or drain a node.",
   source: "measured: milvusc explain verification",
-  messages: { unready: message`${"who"} not ready, and the store ${"state"}` },
+  messages: { unready: message`${"who"} not ready, and the data store ${"state"}` },
   check(system, report) {
     // At the first start, the members come up one after the other.
     if (
@@ -35,7 +39,7 @@ export const unreadyMember = defineSystemRule({
       const [first] = members;
       const missing = nameMissingPods(members, system);
       const unready = selectUnready(members, missing.length > 0);
-      const names = [...missing, ...unready.map(nameOf)];
+      const names = [...missing, ...unready.map(quoteName)];
       const count = members.length + missing.length;
       // Other rules know more about a store that is down as a whole.
       if (names.length === 0 || names.length === count) continue;
@@ -48,7 +52,7 @@ export const unreadyMember = defineSystemRule({
         at: serviceSpanOf(unready[0] ?? first),
         severity: spare < 0 || unready.some(isUnwell) || hasEffects(system) ? "error" : "warning",
         seen: [
-          ...missing.map((name) => `the pod ${name} does not exist, or is being deleted`),
+          ...missing.map((name) => `pod ${name} doesn't exist or is being deleted`),
           ...unready.map((member) => stateOf(member, system)),
           ...tellingLines(unready, system),
         ],
@@ -97,8 +101,10 @@ function hasEffects(system: System): boolean {
 }
 
 function describeSpare(spare: number): string {
-  if (spare < 0) return "has too few members left";
-  return spare === 0 ? "can lose no other member" : `can lose ${spare} more`;
+  if (spare < 0) return "has too few replicas left to work";
+  return spare === 0
+    ? "can't tolerate losing another replica"
+    : `can tolerate losing ${spare} more`;
 }
 
 function inspect(member: Member | undefined, owner: string, system: System): RemedyStep {

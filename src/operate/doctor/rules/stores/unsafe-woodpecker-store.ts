@@ -7,17 +7,18 @@ export const unsafeWoodpeckerStore = defineSystemRule({
   severity: "warning",
   harm: "data",
   effect: "none",
-  summary: "Woodpecker keeps its log on an object store with several members",
+  summary: "Woodpecker stores its write-ahead log in an object store with several servers",
   symptoms: ["acknowledged rows are missing after a node upgrade"],
   why:
-    "A member that returns does not catch up. While the next one is away, the store reports parts of the log " +
-    "as absent, and Milvus drops those rows.",
+    "An object store server doesn't catch up on the writes that it missed while it was down. When the next " +
+    "server goes down, parts of the log appear to be missing, and Milvus drops those rows.",
   help:
-    "Stop Milvus before you take members down in turn, as a drain does: see `milvusc explain drain`. " +
-    "To end the risk, move to Kafka or Pulsar, or to a cloud's object store.",
+    "Stop Milvus before you take the servers down one at a time, as node drains do (see `milvusc explain " +
+    "drain`). To remove the risk, migrate to Kafka or Pulsar, or to a cloud provider's object store.",
   source: "measured: milvusc explain verification",
   messages: {
-    unsafe: message`Woodpecker's log loses rows if the members of ${"store"} restart in turn`,
+    unsafe: message`Woodpecker, the Milvus write-ahead log, will lose rows if the ${"store"} servers restart one
+      after another`,
   },
   check(system, report) {
     const members = unsafeLogMembersOf(system);
@@ -26,7 +27,7 @@ export const unsafeWoodpeckerStore = defineSystemRule({
 
     report("unsafe", {
       at: serviceSpanOf(first),
-      seen: [`the log is spread over ${namesOf(members)}`],
+      seen: [`the write-ahead log is spread across ${namesOf(members)}`],
       params: { store: first.component },
     });
   },

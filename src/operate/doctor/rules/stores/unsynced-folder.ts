@@ -1,20 +1,23 @@
 import { isKubernetes } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { nameOf } from "../../system.ts";
+import { quoteName } from "../../system.ts";
 
-const otherwise = "To accept the risk, write `sync off`. See `milvusc explain power-cuts`.";
+const otherwise =
+  "To accept the risk, set `sync off` in your cluster file. See `milvusc explain power-cuts`.";
 
 export const unsyncedFolder = defineSystemRule({
   code: "unsynced-folder",
   severity: "warning",
   harm: "data",
   effect: "none",
-  summary: "`sync on` is not in force, because `chattr +S` has failed",
-  symptoms: ["acknowledged rows are missing after a power cut"],
-  why: "The store answers before its data is on disk, so a power cut can lose the last 30 seconds of writes.",
-  help: `Keep the data on ext4 or XFS, or mount its disk with the option \`sync\`. ${otherwise}`,
+  summary: "`sync on` has no effect, because `chattr +S` failed",
+  symptoms: ["acknowledged rows are missing after a power failure"],
+  why:
+    "The data store acknowledges writes before they reach the disk, so a power failure can lose the last 30 " +
+    "seconds of writes.",
+  help: `Store the data on ext4 or XFS, or mount the disk with the \`sync\` option. ${otherwise}`,
   source: "measured: milvusc explain verification",
-  messages: { unsynced: message`${"name"} does not sync its writes` },
+  messages: { unsynced: message`${"name"} doesn't sync its writes to disk` },
   check(system, report) {
     for (const member of system.members) {
       const { unsyncedFolders = [] } = member;
@@ -23,11 +26,12 @@ export const unsyncedFolder = defineSystemRule({
       report("unsynced", {
         at: serviceSpanOf(member, "volumes"),
         seen: unsyncedFolders.map(
-          (folder) => `${folder} has neither the attribute S nor the mount option sync`,
+          (folder) =>
+            `${folder} has neither the synchronous-write attribute (\`chattr +S\`) nor the \`sync\` mount option`,
         ),
-        params: { name: nameOf(member) },
+        params: { name: quoteName(member) },
         ...(isKubernetes(system) && {
-          help: `Add \`mountOptions: [sync]\` to its PersistentVolume and to the StorageClass. ${otherwise}`,
+          help: `Add \`mountOptions: [sync]\` to the pod's PersistentVolume and to the StorageClass. ${otherwise}`,
         }),
       });
     }

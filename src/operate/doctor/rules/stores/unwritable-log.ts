@@ -9,17 +9,17 @@ export const unwritableLog = defineSystemRule({
   severity: "error",
   effect: "starts",
   mayBeEffect: true,
-  summary: "Milvus cannot append to its write-ahead log",
-  symptoms: ["inserts and `create_collection` hang, while Milvus is healthy"],
+  summary: "Milvus can't append to its write-ahead log",
+  symptoms: ["inserts and `create_collection` hang, although Milvus is healthy"],
   why:
-    "Each write goes through the log of a channel. Milvus cannot open or extend it if the queue or the object " +
-    "store fails, or has other data than etcd expects.",
+    "Every write goes through the write-ahead log. Milvus can't open or append to that log if the message " +
+    "queue or object store is failing, or if its data doesn't match etcd.",
   help:
-    "If a store has lost its data or was replaced by a copy, bring back the right data. Otherwise correct the " +
-    "store's error that the log names, such as a full disk. Then restart the queue, and if that is not enough, " +
-    "the standalone or the streaming nodes.",
+    "If a data store lost its data or was replaced with a copy, restore the correct data. Otherwise, fix the " +
+    "data store's error shown in the logs, such as a full disk. Then restart the message queue. If that isn't " +
+    "enough, also restart the standalone instance or the streaming nodes.",
   source: "milvus-io/milvus#44851, milvus-io/milvus#43356",
-  messages: { stuck: message`Milvus cannot write to its log, so writes hang` },
+  messages: { stuck: message`Milvus can't append to its write-ahead log, so writes hang` },
   check(system, report) {
     const check = checksOf(system).find(({ name }) => name === "channels");
     const isStuck = check?.outcome === "failed" && !isSettling(system);
