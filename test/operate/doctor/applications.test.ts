@@ -93,7 +93,7 @@ describe("an error in the log", () => {
       /^failed: .*nothing is listening/,
       "error",
     ],
-    ["has stopped", { log: [[900, refusal]] }, /^unknown: app .* 15 minutes ago/, "warning"],
+    ["has stopped", { log: [[900, refusal]] }, /^unknown: "app" .* 15 minutes ago/, "warning"],
     [
       "concerns one request",
       { log: [[5, "database not found[database=a]"]] },
@@ -170,7 +170,7 @@ describe("an error in the log", () => {
     [
       "has ended it before Milvus was ready",
       { milvusAge: 60, State: crashed(55), log: [[56, refusal]] },
-      /^failed: app gave up/,
+      /^failed: "app" gave up/,
       "error",
     ],
     [

@@ -201,7 +201,7 @@ function judgeFailure(
   const when = ago(entry.last, system);
   if (standing === "overcome") return undefined;
   if (stage === "connection" && !isServing(system))
-    return unknown(`${name} failed to connect ${when}, but Milvus isn't ready either`);
+    return unknown(`"${name}" failed to connect ${when}, but Milvus isn't ready either`);
 
   const guess = guessCause(client);
   const cause = guess
@@ -212,14 +212,16 @@ function judgeFailure(
   const isFailing = (standing !== "undecided" || isLoginConfirmed) && !dialsOtherServer(client);
   if (isFailing) {
     const text = isEarly
-      ? `${name} gave up connecting before Milvus was ready`
-      : `${name} can't use Milvus: ${cause}`;
+      ? `"${name}" gave up connecting before Milvus was ready`
+      : `"${name}" can't use Milvus: ${cause}`;
     return { ...failed(text), severity: "error" };
   }
 
   if (isEarly && system.at < findTimeOfReadiness(system))
-    return unknown(`${name} failed to connect ${when}, perhaps because Milvus was still starting`);
-  return { ...unknown(`${name} logged a Milvus error ${when}: ${cause}`), severity: "warning" };
+    return unknown(
+      `"${name}" failed to connect ${when}, perhaps because Milvus was still starting`,
+    );
+  return { ...unknown(`"${name}" logged a Milvus error ${when}: ${cause}`), severity: "warning" };
 }
 
 /** Returns what is left of the causes of an error that has several, once the variables have shown no fault. */
@@ -250,19 +252,19 @@ function judgeSilence(client: Client, faults: readonly Fault[], system: System):
   if (doubt) return unknown(`${describeFault(doubt)}. However, its logs don't confirm a problem`);
   if (dialsOtherServer(client))
     return unknown(
-      `${name} connects to ${dials[0]?.host}, which may be a different Milvus instance`,
+      `"${name}" connects to ${dials[0]?.host}, which may be a different Milvus instance`,
     );
 
-  if (container.log === undefined) return unknown(`milvusc didn't read the logs of ${name}`);
+  if (container.log === undefined) return unknown(`milvusc didn't read the logs of "${name}"`);
   if (hasCrashed(container))
     return unknown(
-      `${name} exited ${ago(container.endedAt, system)} with code ${container.exitCode}, but its logs show no ` +
+      `"${name}" exited ${ago(container.endedAt, system)} with code ${container.exitCode}, but its logs show no ` +
         "Milvus error that milvusc recognizes",
     );
 
   const remark = failure ? ". It only failed while Milvus was starting" : "";
   const evidence = dials.length > 0 ? "its environment variables, networks or logs" : "its logs";
-  return passed(`${name}: no sign of a problem in ${evidence}${remark}`);
+  return passed(`"${name}": no sign of a problem in ${evidence}${remark}`);
 }
 
 /** Returns the lines of the report. */

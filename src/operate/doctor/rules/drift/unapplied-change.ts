@@ -40,7 +40,7 @@ export const unappliedChange = defineSystemRule({
       at: lineFor(first, system),
       seen: [
         "if you apply your files:",
-        ...byRank.flatMap(([rank, own]) => own.map((one) => `${one.message} (impact: ${rank})`)),
+        ...byRank.flatMap(([rank, own]) => own.map((one) => `${one.message}; impact: ${rank}`)),
       ],
       commands: apply(system, ...(needsForce ? ["--force-recreate", ...changed] : [])),
       params: { effect: effects[first.rank] ?? "" },
