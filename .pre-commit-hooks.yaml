@@ -2,7 +2,7 @@
 # `verbose`: pre-commit would hide the warnings of a hook that passes.
 # `--against HEAD`: for a push or a range, milvusc takes the commits that pre-commit names instead.
 
-# Checks all files together, because two clusters can conflict and programs can name other files, also YAML.
+# Checks all files together, because two clusters can conflict and cluster files can refer to other files, including YAML.
 - id: milvusc-check
   name: milvusc check
   description: check files and suggest fixes; args are files and folders
@@ -40,7 +40,7 @@
   language: node
   files: \.mvs$
 
-# Checks the folders that `out` names, also for programs in subfolders. For a program without `out`, give args:
+# Checks the folders that `out` names, also for cluster files in subfolders. For a file without `out`, give args:
 # [cluster.mvs, --target, compose, --out, deploy]
 - id: milvusc-build
   name: milvusc build

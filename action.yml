@@ -1,29 +1,29 @@
 name: milvusc check
-description: Checks descriptions of Milvus clusters and annotates the mistakes.
+description: Checks Milvus cluster files and deployment YAML, and annotates any problems.
 inputs:
   files:
-    description: Folders, programs and YAML files to check, separated by spaces; shell patterns work
+    description: Folders, cluster files and YAML files to check, separated by spaces. You can use shell patterns
     default: .
   strict:
-    description: "true: warnings fail the job too"
+    description: Set to true to also fail the job on warnings
     default: "false"
   as:
     description: Check as if `environment` were set to development, test or production
     default: ""
   diff:
-    description: A folder, program or YAML file to compare with the base of the pull request, or with the state before the push; "." for all
+    description: A folder, cluster file or YAML file to compare with the base of the pull request, or with the commit before the push. Use "." for all deployments
     default: ""
   fail-on:
-    description: Fail if a change to a running cluster is at least this bad (restart, outage, refused or data). Add access, as in "data,access", to also fail if it opens Milvus to more people
+    description: Fail if a change has at least this impact on a running cluster (restart, outage, refused or data). Add access, as in "data,access", to also fail if it opens Milvus to more people
     default: data
   target:
     description: The output formats that `diff` compares, separated by spaces (compose, k8s, helm or operator)
     default: ""
   render:
-    description: "false: milvusc never starts kustomize or helm, even if the runner has them"
+    description: Set to false to stop milvusc from running kustomize or helm, even if the runner has them
     default: "true"
   fail-on-risk:
-    description: "data: warnings that can lose data fail the job too. start: also those that can stop the start"
+    description: Set to data to also fail the job on warnings about data loss, or to start to include warnings about startup failures too
     default: ""
 runs:
   using: composite
@@ -90,7 +90,7 @@ runs:
         elif [[ $EVENT == push && $BEFORE == *[^0]* ]]; then
           BASE=$BEFORE
         else
-          echo "::notice::milvusc diff compared nothing: it needs a pull request, or a push that follows another."
+          echo "::notice::milvusc diff compared nothing, because it needs a pull request, or a push to a branch that already existed."
           exit 0
         fi
         options=(--against "$BASE" --fail-on "$FAIL_ON" --format markdown)
@@ -114,7 +114,7 @@ runs:
           if [[ $EVENT == push ]]; then
             cat "$comment"
           else
-            post || echo "::notice::milvusc could not comment, as on a pull request from a fork. See the summary of the job."
+            post || echo "::notice::milvusc couldn't post a comment, which happens on pull requests from forks. See the job summary instead."
           fi
         fi
         exit "$status"

@@ -25,13 +25,14 @@ const dataForms = [
 ].join(" | ");
 
 const members = entry(
-  "components that join the network, without those after `except`",
+  "components that join the network, excluding any listed after `except`",
   memberForms,
   { list: "values" },
 );
 
 const ports = entry(
-  "which ports of Milvus the network reaches. With `client`, a balancer joins it in place of Milvus",
+  "which Milvus ports are reachable from the network. With `client`, a load balancer joins the network " +
+    "instead of Milvus",
   "all | client",
   { default: "`all`" },
 );
@@ -43,13 +44,13 @@ export const targetBlocks = {
     settings: {
       out,
       context: entry(
-        "context of Docker that `apply`, `doctor` and the printed commands use. `--context` overrides it",
+        "Docker context that `apply`, `doctor` and the printed commands use. `--context` overrides it",
         "CONTEXT:context",
         { default: "the current context" },
       ),
       project: entry("name of the Compose project", orEnv("NAME:project"), clusterName),
       "service-name": entry(
-        "name and host name of a component's service. Its data stays where it is",
+        "Compose service name and host name of a component. Changing it doesn't move the component's data",
         "COMPONENT:member off | COMPONENT:member NAME:text",
         {
           keyBy: ["component"],
@@ -58,26 +59,27 @@ export const targetBlocks = {
         },
       ),
       "container-name": entry(
-        "name of a component's only container, which must be unique on the host",
+        "container name for a component with a single container. It must be unique on the host",
         `COMPONENT:member off | ${nameForms("NAME:text", "COMPONENT:member")}` as string,
         {
           keyBy: ["component"],
           example: 'target compose { container-name standalone "milvus-standalone" }',
-          default: "the project, the service and a number",
+          default: "the project name, the service name and a number",
         },
       ),
       profiles: entry(
-        "Compose profiles of a component, which then starts only with one of them",
+        "Compose profiles for a component, which then only starts if one of them is active",
         "COMPONENT:member off | COMPONENT:member NAMES:optional-text…",
         {
           keyBy: ["component"],
           list: "values",
           example: 'target compose { profiles all "vectors" }',
-          default: "none, so it always starts",
+          default: "none, so the component always starts",
         },
       ),
       data: entry(
-        "the folder or volume in which a component keeps its data. `all` takes one folder for all components",
+        "the folder or volume where a component stores its data. Use `all` to put every component's data " +
+          "under one folder",
         dataForms,
         {
           keyBy: ["component"],
@@ -86,23 +88,25 @@ export const targetBlocks = {
         },
       ),
       "volume-options": entry(
-        "how Docker creates the volume with this key. After a change, Compose offers to delete that volume",
+        "options for creating the Docker volume with this key. If you change them, Compose offers to delete " +
+          "the volume",
         "KEY:text off | KEY:text",
         {
           keyBy: ["key"],
           settings: {
             driver: entry("the volume's driver", "NAME:text"),
-            option: entry("an option of the driver", nameForms("VALUE:text", "KEY:text"), {
+            option: entry("a volume driver option", nameForms("VALUE:text", "KEY:text"), {
               keyBy: ["key"],
             }),
-            label: entry("a label of the volume", nameForms("VALUE:text", "KEY:text"), {
+            label: entry("a label for the volume", nameForms("VALUE:text", "KEY:text"), {
               keyBy: ["key"],
             }),
           },
         },
       ),
       "data-path": entry(
-        "where the container of a single etcd or MinIO has its data, for override files that mount something there",
+        "data path inside the container of a single-replica etcd or MinIO, for override files that mount " +
+          "something there",
         "COMPONENT:member PATH:container-path",
         {
           keyBy: ["component"],
@@ -111,13 +115,14 @@ export const targetBlocks = {
         },
       ),
       "data-check-script": entry(
-        "where `build --out` writes the data check: data-check.yaml, a mounted data-check.sh, or compose.yaml",
+        "where `build --out` writes the script for the startup data check: in data-check.yaml, in a mounted " +
+          "data-check.sh, or in compose.yaml",
         "extends | file | inline",
         { default: "`inline`" },
       ),
       "quick-start": entry(
-        "health checks every 250ms during a start and every 30s afterwards, " +
-          "and a shorter election in a single etcd. Needs Docker 25",
+        "runs health checks every 250ms during startup and every 30s afterwards, and shortens leader election " +
+          "in a single-member etcd. Requires Docker 25 or later",
         "on | off",
         { default: "`off`" },
       ),
@@ -127,7 +132,7 @@ export const targetBlocks = {
         settings: { members, ports },
       }),
       network: entry(
-        "a Docker network that the project creates, and shares with applications",
+        "a Docker network that the project creates and shares with your applications",
         "KEY:text",
         {
           keyBy: ["key"],
@@ -136,33 +141,33 @@ export const targetBlocks = {
             members,
             ports,
             driver: entry(
-              "the driver as an earlier file wrote it, so that Compose keeps the network",
+              "the driver from your previous Compose file, so Compose doesn't recreate the network",
               "bridge",
             ),
             name: entry("name of the network on the host", nameForms("NAME:text"), {
-              default: "the project, an underscore and the key",
+              default: "the project name, an underscore and the network's key",
             }),
           },
         },
       ),
       egress: entry(
-        "lets Milvus, or another component, connect to any address: its internal network is then not internal. " +
-          "Lindera, the Korean and Japanese tokenizer, needs that for its dictionaries",
+        "lets Milvus or another component connect to any address, by making its internal network " +
+          "non-internal. Lindera, the Korean and Japanese tokenizer, needs this to download its dictionaries",
         "anywhere | COMPONENT:member anywhere",
         { keyBy: ["component"] },
       ),
       "shared-networks": entry(
-        "whether `join` and `network` apply. A copy of a cluster turns them off",
+        "whether the `join` and `network` settings apply. Turn this off in a copy of a cluster",
         "on | off",
         { default: "`on`" },
       ),
       alias: entry(
-        "another host name of a component on its Docker networks",
+        "an additional host name for a component on its Docker networks",
         "COMPONENT:member NAME:text",
         { keyBy: ["name"] },
       ),
       label: entry(
-        "a Docker label of a component's containers, for example for Traefik",
+        "a Docker label for a component's containers, for example for Traefik",
         "COMPONENT:member KEY:text VALUE:optional-text",
         {
           keyBy: ["component", "key"],
@@ -170,14 +175,19 @@ export const targetBlocks = {
         },
       ),
       selinux: entry(
-        "SELinux label of all bind mounts: `shared` is `z`, `private` is `Z` for a folder of one container",
+        "SELinux label for all bind mounts. `shared` uses `z`, and `private` uses `Z` for folders that only " +
+          "one container mounts",
         "shared | private | off",
         { default: "`off`" },
       ),
-      balancer: entry("HAProxy, which is in front of proxies and of other published replicas", "", {
-        child: "merges",
-        settings: { image },
-      }),
+      balancer: entry(
+        "the HAProxy load balancer in front of the proxies and other replicated components with published ports",
+        "",
+        {
+          child: "merges",
+          settings: { image },
+        },
+      ),
       restart: entry(
         "restart policy of all containers",
         "always | unless-stopped | on-failure | no",

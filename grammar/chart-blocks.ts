@@ -10,13 +10,13 @@ const subcharts = {
     {
       child: "merges",
       settings: {
-        journal: entry("size of the journal of a Pulsar bookie", "SIZE:quantity", fromDisk),
-        ledgers: entry("size of the ledgers of a Pulsar bookie", "SIZE:quantity", fromDisk),
-        zookeeper: entry("size of the disk of Pulsar's or Kafka's ZooKeeper", "SIZE:quantity", {
+        journal: entry("size of each Pulsar bookie's journal disk", "SIZE:quantity", fromDisk),
+        ledgers: entry("size of each Pulsar bookie's ledger disk", "SIZE:quantity", fromDisk),
+        zookeeper: entry("disk size for the ZooKeeper that Pulsar or Kafka uses", "SIZE:quantity", {
           default: "a share of `disk` for Pulsar, 8Gi for Kafka",
         }),
         existing: entry(
-          "a PVC that you created, for a standalone, a single MinIO or a single Kafka",
+          "an existing PVC to use for a standalone instance, or for a single-replica MinIO or Kafka",
           "COMPONENT:member CLAIM:object-name",
           { keyBy: ["component"] },
         ),
@@ -24,55 +24,63 @@ const subcharts = {
     },
   ),
   "pulsar-limits": entry(
-    "memory limits for Pulsar's proxy and recovery pod, which fit the chart's heaps",
+    "sets memory limits for Pulsar's proxy and recovery pods, sized for the chart's JVM heaps",
     "on | off",
     { default: "`off`" },
   ),
-  zookeepers: entry("replicas of Pulsar's or Kafka's ZooKeeper", "COUNT:positive", {
+  zookeepers: entry("number of ZooKeeper replicas for Pulsar or Kafka", "COUNT:positive", {
     default: "depends on the replicas of Pulsar or Kafka",
   }),
 };
 
 const ownValues = {
-  values: entry("a YAML file with your own values, which are merged into the output", "FILE:path", {
-    keyBy: ["file"],
-  }),
+  values: entry(
+    "a YAML file of Helm overrides, which are merged into the generated output",
+    "FILE:path",
+    {
+      keyBy: ["file"],
+    },
+  ),
   set: entry(
-    "one own value, as YAML or as the lines of a text",
+    "a single Helm override, written as YAML or as lines of text",
     "KEY:value-key lines LINES:optional-text… | KEY:value-key YAML:text",
     { keyBy: ["key"], list: "values" },
   ),
   defaults: entry(
-    "whose defaults apply where the program is silent: those of milvusc, or those of the chart or the operator",
+    "which defaults apply to anything that the cluster file doesn't set: milvusc's, or those of the Helm " +
+      "chart or the operator",
     "milvusc | chart",
     { default: "`milvusc`" },
   ),
   omit: entry(
-    "a value of the program that is not written. It is an error once the program gives another",
+    "leaves a generated value out of the output. It is an error if the cluster file later produces a " +
+      "different value for that key",
     "KEY:value-key off | KEY:value-key VALUE:optional-text",
     { keyBy: ["key"] },
   ),
   passwords: entry(
-    "a file that you pass at installation, relative to the output, and the keys that it sets. It may have no other",
+    "a values file that you pass at installation, relative to the output folder, and the keys that it sets. " +
+      "The file must not set any other keys",
     "FILE:path KEYS:value-key…",
   ),
 };
 
 export const helmWords = {
   "name-override": entry(
-    "the chart's `nameOverride`, which is in its selectors",
+    "the chart's `nameOverride`, which is used in its selectors",
     "NAME:label-name",
   ),
   "fullname-override": entry(
-    "the chart's `fullnameOverride`, with which the names of its objects start",
+    "the chart's `fullnameOverride`, which is the prefix of its object names",
     "NAME:label-name",
   ),
   parent: entry(
-    "the name of a chart of yours that has Milvus' chart as a dependency. The values go below `milvus`",
+    "the name of your own chart that has the Milvus chart as a dependency. The values are nested under `milvus`",
     "CHART:text",
   ),
   "node-disk": entry(
-    "whether standalone, querynode and indexnode keep disk indexes on their node, as in the chart's own values",
+    "whether standalone, querynode and indexnode store disk indexes on the node's local disk, as the chart " +
+      "does by default",
     "on | off",
     { default: "`off`" },
   ),
@@ -81,8 +89,10 @@ export const helmWords = {
 };
 
 export const operatorWords = {
-  "etcd-chart": entry("version of the operator's chart for etcd", "v6 | v8", { default: "`v8`" }),
-  "pulsar-chart": entry("version of the operator's chart for Pulsar", "v2 | v3", {
+  "etcd-chart": entry("version of the etcd chart that the operator uses", "v6 | v8", {
+    default: "`v8`",
+  }),
+  "pulsar-chart": entry("version of the Pulsar chart that the operator uses", "v2 | v3", {
     default: "`v3`",
   }),
   ...subcharts,

@@ -7,7 +7,7 @@ export const clusterName = { default: "the name of the cluster" };
 
 /** A setting of every `target` block. */
 export const out = entry(
-  "folder for the files of this cluster and target, relative to the program. `milvusc build` writes them there",
+  "folder where `milvusc build` writes the files for this cluster and target, relative to the cluster file",
   "FOLDER:path",
   { child: "not-inherited" },
 );
@@ -44,7 +44,7 @@ const gitOpsForms = "argo-cd | flux | off";
 const kubernetes = {
   out,
   context: entry(
-    "context of kubectl that `apply`, `doctor` and the printed commands use. `--context` overrides it",
+    "kubectl context that `apply`, `doctor` and the printed commands use. `--context` overrides it",
     "CONTEXT:context",
     { default: "the current context" },
   ),
@@ -53,9 +53,9 @@ const kubernetes = {
   }),
   namespace: entry("namespace of all objects", "NAMESPACE:label-name", clusterName),
   "storage-class": entry(
-    "StorageClass of all PersistentVolumeClaims, or of those of one component",
+    "StorageClass for all PersistentVolumeClaims, or for those of one component",
     "COMPONENT:member CLASS:object-name | CLASS:object-name",
-    { keyBy: ["component"], default: "the default of Kubernetes" },
+    { keyBy: ["component"], default: "the default StorageClass" },
   ),
   service: entry(
     "type of the Service that publishes `client`",
@@ -65,7 +65,7 @@ const kubernetes = {
       child: "merges",
       settings: {
         "source-ranges": entry(
-          "the only addresses that the load balancer accepts: its `loadBalancerSourceRanges`",
+          "the only client addresses that the load balancer accepts (its `loadBalancerSourceRanges`)",
           "RANGES:cidr…",
           { list: "values", default: "all addresses" },
         ),
@@ -80,30 +80,28 @@ const kubernetes = {
       rest: entry("host name for REST clients", "HOST:host-name"),
     },
   }),
-  gateway: entry(
-    "host name of a route for gRPC clients, for the Gateway API",
-    "off | HOST:host-name",
-    {
-      child: "merges",
-      settings: {
-        parent: entry(
-          "the Gateway that accepts the connections, and its namespace if it has another one",
-          "GATEWAY:object-name NAMESPACE:label-name | GATEWAY:object-name",
-        ),
-        rest: entry("host name for REST clients", "HOST:host-name"),
-        ca: entry(
-          "with `tls server`: who signed the certificate of Milvus, a public CA or the one in a ConfigMap (`ca.crt`)",
-          "system | configmap CONFIGMAP:object-name",
-        ),
-      },
+  gateway: entry("host name of a Gateway API route for gRPC clients", "off | HOST:host-name", {
+    child: "merges",
+    settings: {
+      parent: entry(
+        "the Gateway that accepts the connections, and its namespace if that differs from the cluster's",
+        "GATEWAY:object-name NAMESPACE:label-name | GATEWAY:object-name",
+      ),
+      rest: entry("host name for REST clients", "HOST:host-name"),
+      ca: entry(
+        "with `tls server`: the CA that signed the Milvus certificate, either a public CA (`system`) or one " +
+          "in a ConfigMap (`ca.crt`)",
+        "system | configmap CONFIGMAP:object-name",
+      ),
     },
-  ),
+  }),
   clients: entry(
-    "whom the NetworkPolicies let connect to exposed ports. Repeat it for each group of clients",
+    "which clients the NetworkPolicies allow to connect to exposed ports. Repeat it for each group of clients",
     "all | namespace NAMESPACES:label-name… |",
     {
       default:
-        "only the own namespace. With a login, `expose client PORT` or a way in from outside, everybody",
+        "only the cluster's own namespace. With authentication, `expose client PORT` or access from outside " +
+        "Kubernetes, anyone can connect",
       list: "values",
       child: "replaces-all",
       settings: {
@@ -111,21 +109,24 @@ const kubernetes = {
           keyBy: ["range"],
         }),
         "pod-label": entry(
-          "a label that the pods must have. Without `namespace`, they are in that of the cluster",
+          "a label that the client pods must have. Without `namespace`, this selects pods in the cluster's " +
+            "own namespace",
           "KEY:label-key VALUE:label-value",
           { keyBy: ["key"] },
         ),
         to: entry(
-          "the only ports that these clients reach, named as in `expose`. They may be exposed on 127.0.0.1",
+          "the only ports that these clients can reach, using the names from `expose`. This also works for " +
+            "ports exposed on 127.0.0.1",
           "PORTS:text…",
-          { list: "values", default: "each port that is exposed without a loopback address" },
+          { list: "values", default: "every exposed port that isn't bound to a loopback address" },
         ),
       },
     },
   ),
   egress: entry(
-    "further addresses, or pods, that Milvus or another component may connect to. Without a port, all TCP ports. " +
-      "Lindera, the Korean and Japanese tokenizer, needs `anywhere 443` for its dictionaries",
+    "additional addresses or pods that Milvus or another component may connect to. If you omit the port, all " +
+      "TCP ports are allowed. Lindera, the Korean and Japanese tokenizer, needs `anywhere 443` to download its " +
+      "dictionaries",
     egressForms,
     { keyBy: ["component", "range", "port", "namespace"] },
   ),
@@ -139,20 +140,20 @@ const kubernetes = {
   identity: entry(
     "cloud identity for object stores without `credentials`: an IAM role, a Google service account or a client ID",
     "aws ROLE:text | gcp ACCOUNT:text | azure CLIENT:text | off",
-    { default: "whichever the cloud gives to the pod or its node" },
+    { default: "whichever identity the cloud assigns to the pod or its node" },
   ),
   "user-ids": entry(
-    "whether pods name their user and group IDs, or the platform assigns them, as OpenShift does",
+    "whether pods specify fixed user and group IDs, or let the platform assign them, as OpenShift does",
     "fixed | assigned",
     { default: "`fixed`" },
   ),
   "tainted-nodes": entry(
-    "whether the `spread` of a store counts nodes whose taints keep its pods out, such as a control plane",
+    "whether a data store's `spread` counts tainted nodes that its pods can't run on, such as control plane nodes",
     "count | skip",
     { default: "`count`" },
   ),
   place: entry(
-    "nodes that a component may run on, and the classes of its pods",
+    "which nodes a component can run on, and the PriorityClass and RuntimeClass of its pods",
     "COMPONENT:member",
     {
       keyBy: ["component"],
@@ -172,7 +173,7 @@ const kubernetes = {
             keyBy: ["key"],
             settings: {
               effect: entry(
-                "the only effect that is tolerated",
+                "tolerate the taint only with this effect",
                 "no-schedule | prefer-no-schedule | no-execute",
                 { default: "every effect" },
               ),
@@ -184,7 +185,8 @@ const kubernetes = {
     },
   ),
   annotate: entry(
-    "an annotation of one kind of object, such as `pod`, or with `object` of all kinds. KIND defaults to `service`",
+    "adds an annotation to one kind of object, such as `pod`, or to all kinds with `object`. KIND defaults to " +
+      "`service`",
     forObject("text"),
     {
       example: 'target k8s { annotate pod all "example.com/owner" "search" }',
@@ -192,7 +194,7 @@ const kubernetes = {
     },
   ),
   label: entry(
-    "a label of one kind of object, such as `pod`, or with `object` of all kinds. KIND defaults to `service`",
+    "adds a label to one kind of object, such as `pod`, or to all kinds with `object`. KIND defaults to `service`",
     forObject("label-value"),
     {
       example: "target k8s { label object all team search }",
@@ -207,7 +209,8 @@ const kubernetes = {
 /** The operator always starts the new pod first. */
 const spareGpu = {
   "spare-gpu": entry(
-    "whether GPUs are free for one more pod. If not, an update stops a node with GPUs before it starts the new one",
+    "whether there are enough free GPUs for one extra pod. If not, an update stops each GPU pod before " +
+      "starting its replacement",
     "on | off",
     { default: "`off`" },
   ),
@@ -220,7 +223,8 @@ export const kubernetesBlocks = {
       ...kubernetes,
       ...spareGpu,
       namespace: entry(
-        "namespace of all objects; `dedicated` restricts every pod in it, `existing` writes no Namespace object",
+        "namespace of all objects. With `dedicated`, the restrictions apply to every pod in it. With " +
+          "`existing`, no Namespace object is generated",
         "NAMESPACE:label-name dedicated | NAMESPACE:label-name existing | NAMESPACE:label-name",
         clusterName,
       ),
@@ -230,34 +234,36 @@ export const kubernetesBlocks = {
         { default: "`1.30`" },
       ),
       "claim-protection": entry(
-        "whether PVCs tell Argo CD and Flux not to delete them; fixed once a StatefulSet exists",
+        "whether PVCs are annotated so that Argo CD and Flux won't delete them. You can't change this once a " +
+          "StatefulSet exists",
         "on | off",
         { default: "`on`" },
       ),
       "pod-management": entry(
-        "whether a Milvus pod with a disk is replaced even if it never became ready; fixed once its StatefulSet exists",
+        "whether a Milvus pod with a disk is replaced even if it never became ready. You can't change this " +
+          "once its StatefulSet exists",
         "parallel | ordered",
         { default: "`parallel`" },
       ),
     },
   }),
-  helm: entry("settings for the Helm chart of Milvus", "", {
+  helm: entry("settings for the Milvus Helm chart", "", {
     example: "target helm { release my-release }",
     settings: {
       release: entry("name of the release", "RELEASE:label-name", clusterName),
       chart: entry("version of the Milvus chart", "CHART:chart-version", {
-        default: "the one that milvusc chooses for the Milvus version",
+        default: "the chart version that milvusc recommends for your Milvus version",
       }),
       ...kubernetes,
       ...spareGpu,
       gitops: entry(
-        "the tool that installs the output folder from Git. The folder gets a kustomization for the chart",
+        "the tool that installs the output folder from Git. milvusc also generates a kustomization for the chart",
         gitOpsForms,
         {
           default: "`off`",
           settings: {
             repository: entry(
-              "mirror of the chart's repository, with `https://` or `oci://`",
+              "a mirror of the chart repository, starting with `https://` or `oci://`",
               "URL:text",
               {
                 default: "the official repository",
@@ -269,7 +275,7 @@ export const kubernetesBlocks = {
       ...helmWords,
     },
   }),
-  operator: entry("settings for the Milvus operator", "", {
+  operator: entry("settings for the Milvus Operator", "", {
     example: "target operator { name my-release }",
     settings: {
       name: entry("name of the custom resource", "NAME:label-name", clusterName),

@@ -14,35 +14,40 @@ import {
 import { entry, orEnv } from "./entry.ts";
 
 const monitorTool = (name: string) =>
-  entry(`Compose: the container of ${name}`, "", {
+  entry(`Compose: settings for the ${name} container`, "", {
     child: "merges",
     settings: { image, cpu, memory, "stop-timeout": stopTimeout, after },
   });
 
 export const monitor = entry(
-  "metrics, a dashboard and alerts, in a new Prometheus and Grafana or on Kubernetes in the existing ones",
+  "metrics, a dashboard and alerts. milvusc deploys Prometheus and Grafana, or on Kubernetes uses your " +
+    "existing ones",
   "| off",
   {
     example: "monitor; expose grafana 127.0.0.1:3000",
     child: "merges",
     settings: {
       alert: entry(
-        "URL that gets the alerts: a webhook, also of Slack, Discord or Microsoft Teams",
+        "webhook URL to send alerts to. Slack, Discord and Microsoft Teams webhooks work too",
         orEnv("URL:url"),
-        { default: "none, alerts are only shown in Grafana", holds: "webhook" },
+        { default: "none, so alerts only appear in Grafana", holds: "webhook" },
       ),
-      from: entry("Kubernetes: namespace of the Prometheus", "NAMESPACE:label-name", {
-        default: "`monitoring`",
-        settings: {
-          "pod-label": entry(
-            "a label of the pods that may read the metrics",
-            "KEY:label-key VALUE:label-value",
-            { keyBy: ["key"], default: "app.kubernetes.io/name=prometheus" },
-          ),
+      from: entry(
+        "Kubernetes: the namespace that your Prometheus runs in",
+        "NAMESPACE:label-name",
+        {
+          default: "`monitoring`",
+          settings: {
+            "pod-label": entry(
+              "a label that pods must have to read the metrics",
+              "KEY:label-key VALUE:label-value",
+              { keyBy: ["key"], default: "app.kubernetes.io/name=prometheus" },
+            ),
+          },
         },
-      }),
+      ),
       label: entry(
-        "Kubernetes: a label that the Prometheus expects on its rules and monitors",
+        "Kubernetes: a label that your Prometheus requires on its rules and monitors",
         "KEY:label-key VALUE:label-value",
         { keyBy: ["key"] },
       ),
@@ -54,7 +59,7 @@ export const monitor = entry(
 );
 
 export const backup = entry(
-  "backups of all collections, to a folder or an object store. Without a schedule, you start each one",
+  "backs up all collections to a folder or an object store. Without a schedule, you start each backup manually",
   "off | SCHEDULE:schedule |",
   {
     example:
@@ -62,33 +67,38 @@ export const backup = entry(
     child: "merges",
     settings: {
       keep: entry(
-        "number of backups to keep: after each one, older ones are deleted",
+        "number of backups to keep. Older ones are deleted after each backup",
         "COUNT:positive",
         {
           default: "all",
         },
       ),
-      deadline: entry("time after which a backup is stopped and has failed", "TIME:duration", {
-        default: "the longest time between two backups, at least 24 hours",
-      }),
+      deadline: entry(
+        "time limit after which a backup is stopped and counts as failed",
+        "TIME:duration",
+        {
+          default: "the longest interval between two backups, but at least 24 hours",
+        },
+      ),
       to: entry(
-        "where the backups are kept: an object store outside of the cluster, or a folder on the Compose host, " +
-          "for which Milvus stops. A child may write only the block",
+        "where to store backups: an object store outside the cluster, or a folder on the Compose host. Milvus " +
+          "is stopped during a backup to a folder. A child cluster can omit the destination and give only the " +
+          "block",
         "s3 ENDPOINT:endpoint | gcs ENDPOINT:endpoint | | azure ENDPOINT:endpoint | FOLDER:folder",
         {
           child: "merges",
           settings: {
             bucket: entry(
-              "bucket for the backups, which are in a folder named after the cluster: clusters with the same name " +
-                "need different buckets",
+              "bucket for the backups. They are stored in a folder named after the cluster, so clusters with " +
+                "the same name need different buckets",
               "BUCKET:bucket",
             ),
             region: entry("region of the object store", "REGION:text"),
-            tls: entry("TLS towards the object store", "on | off", {
+            tls: entry("whether to connect to the object store with TLS", "on | off", {
               default: "`on` for port 443, otherwise `off`",
               settings: { ca },
             }),
-            credentials: credentials("none, Milvus uses the cloud identity of its pod or host", [
+            credentials: credentials("none, so Milvus uses the cloud identity of its pod or host", [
               newValue,
             ]),
           },
@@ -104,10 +114,10 @@ export const backup = entry(
 );
 
 export const logFiles = entry(
-  "log files of Milvus that outlast its containers, in a folder for each process",
+  "writes Milvus logs to files that are kept when containers are replaced, with one folder per process",
   "| off",
   {
-    default: "none, Milvus logs only to standard output",
+    default: "none, so Milvus only logs to standard output",
     example: "log-files { max-size 100m; keep 10 }",
     child: "merges",
     settings: {
@@ -115,20 +125,20 @@ export const logFiles = entry(
         "size at which a file is rotated, rounded up to whole MiB",
         "SIZE:log-size",
         {
-          default: "that of Milvus, 300 MiB",
+          default: "the Milvus default, 300 MiB",
         },
       ),
-      keep: entry("rotated files that each process keeps", "COUNT:positive", {
-        default: "that of Milvus, 20",
+      keep: entry("number of rotated files to keep for each process", "COUNT:positive", {
+        default: "the Milvus default, 20",
       }),
       folder: entry("Compose: a folder on the host", "FOLDER:folder", { default: "a volume" }),
       disk: entry("Kubernetes: size of the PVC", "AMOUNT:quantity", {
-        default: "10Gi for a standalone, otherwise 50Gi",
+        default: "10Gi for a standalone instance, otherwise 50Gi",
       }),
       "storage-class": entry(
-        "Kubernetes: StorageClass of the PVC. A distributed cluster needs one that offers ReadWriteMany",
+        "Kubernetes: StorageClass for the PVC. A distributed cluster needs one that supports ReadWriteMany",
         "CLASS:object-name",
-        { default: "that of the standalone's other PVC" },
+        { default: "the same as the standalone instance's other PVC" },
       ),
       claim: entry("Kubernetes: an existing PVC, instead of a new one", "CLAIM:object-name"),
     },

@@ -5,7 +5,7 @@ import { entry } from "./entry.ts";
 const nodeSettings = {
   ...sizes,
   gpu: entry(
-    "GPUs of each replica, as a number or as device IDs",
+    "GPUs for each replica, as a count or a list of device IDs",
     "devices DEVICES:text… | COUNT:positive",
     { list: "values" },
   ),
@@ -28,10 +28,11 @@ export const roleStatement = entry(
     settings: {
       ...nodeSettings,
       copies: entry(
-        "only for `querynode`: how many times each collection is loaded. Each copy needs its own nodes and memory",
+        "only for `querynode`: number of in-memory replicas of each collection. Each one needs its own nodes " +
+          "and memory",
         "off | COUNT:copies",
         {
-          default: "as many as a client asks for, or else one",
+          default: "the number that the client requests, or else one",
           example: "querynode x3 { copies 2 }",
         },
       ),
@@ -46,7 +47,7 @@ const groupRole = (summary: string) =>
   });
 
 export const groupStatement = entry(
-  "a resource group: nodes of their own size, into which clients can load collections",
+  "a resource group, which is a separately sized set of nodes that clients can load collections into",
   "NAME:name off | NAME:name",
   {
     example: "querynode x2; group hot { querynode x4 { memory 64Gi } }",
@@ -57,9 +58,14 @@ export const groupStatement = entry(
       streamingnode: groupRole(
         "the streaming nodes of the group, which are named `streamingnode-NAME`",
       ),
-      default: entry("a client that names no group loads one replica into this group", "| off", {
-        default: "the query nodes outside of groups, or else the group with the most memory",
-      }),
+      default: entry(
+        "if a client doesn't specify a resource group, Milvus loads one in-memory replica into this group",
+        "| off",
+        {
+          default:
+            "the query nodes that aren't in any group, or else the group with the most memory",
+        },
+      ),
     },
   },
 );

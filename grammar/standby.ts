@@ -4,28 +4,30 @@ import { entry } from "./entry.ts";
 const secret = "secret SECRET:object-name";
 
 export const standbyOf = entry(
-  "makes this cluster a copy of another in the same file, which it can replace. Children do not inherit it",
+  "makes this cluster a standby that replicates another cluster in the same file and can take over from it. " +
+    "Child clusters don't inherit this",
   "PRIMARY:name",
   {
     example: 'host "west.example.com"; standby-of east',
     settings: {
       address: entry(
-        "where the other cluster reaches this one of the two",
+        "the URL that the other cluster uses to reach CLUSTER",
         "CLUSTER:name URL:url",
         {
           keyBy: ["cluster"],
-          default: "its host, and the port that it publishes for clients",
+          default: "that cluster's host and published client port",
         },
       ),
       ca: entry(
         "Secret with the CA that signed the certificates of both clusters (`ca.crt`)",
         secret,
         {
-          default: "the public authorities",
+          default: "the public certificate authorities",
         },
       ),
       certificate: entry(
-        "with `tls mutual`: Secret with the certificate that each cluster shows to the other (`tls.crt`, `tls.key`)",
+        "with `tls mutual`: Secret with the client certificate that each cluster presents to the other " +
+          "(`tls.crt`, `tls.key`)",
         secret,
       ),
     },

@@ -40,41 +40,46 @@ import { standbyOf } from "./standby.ts";
 export { roleStatement };
 
 export const statements = {
-  milvus: entry("Milvus version", "VERSION:version", {
+  milvus: entry("the Milvus version to deploy", "VERSION:version", {
     default: "the newest stable release that milvusc knows",
     example: "milvus 2.6.27",
   }),
   environment: entry(
-    "where the cluster is used, which decides how strict the rules are",
+    "what the cluster is used for, which determines how strict the checks are",
     "development | test | production",
     { default: "`development`", example: "environment production" },
   ),
   survive: entry(
-    "the loss that writes and searches must survive: one process, or one of COUNT hosts or zones, by default of 3",
+    "the failure that writes and searches must survive: one process, or one of COUNT hosts or zones (3 by default)",
     "process | host of COUNT:positive | host | zone of COUNT:positive | zone | off",
     { default: "`off`", example: "survive host of 5" },
   ),
-  roles: entry("settings for all Milvus roles, unless the block of a role has its own", "", {
-    example: 'roles { variables { TZ "Europe/Berlin" } }',
-    child: "merges",
-    settings: {
-      cpu,
-      memory,
-      spread: common.spread,
-      image,
-      variables,
-      healthcheck,
-      logging,
-      mount,
-      "stop-timeout": stopTimeout,
+  roles: entry(
+    "default settings for all Milvus roles, which each role's own block can override",
+    "",
+    {
+      example: 'roles { variables { TZ "Europe/Berlin" } }',
+      child: "merges",
+      settings: {
+        cpu,
+        memory,
+        spread: common.spread,
+        image,
+        variables,
+        healthcheck,
+        logging,
+        mount,
+        "stop-timeout": stopTimeout,
+      },
     },
-  }),
+  ),
   group: groupStatement,
   storage: entry(
     "dependencies to deploy: metadata store, object store and message queue",
     "PRODUCT:product",
     {
-      default: "etcd, MinIO and the queue that the Milvus version recommends, one replica each",
+      default:
+        "etcd, MinIO and the message queue recommended for the Milvus version, with one replica each",
       example: "storage minio(4) { disk 500Gi }, etcd(3), kafka(3)",
       list: "items",
       child: "merges",
@@ -82,48 +87,52 @@ export const statements = {
         ...sizes,
         ...common,
         version: entry(
-          "release of the store, in its usual image. Helm and the operator choose their own etcd and Kafka",
+          "version of the data store, using its default image. Helm and the operator choose their own etcd " +
+            "and Kafka versions",
           "RELEASE:release",
           {
-            default: "the one that milvusc chooses for the Milvus version",
+            default: "the version that milvusc recommends for your Milvus version",
             example: "storage etcd(3) { version 3.5.35 }",
             inPlaceOf: "image",
           },
         ),
-        credentials: ownCredentials("those in the documentation of MinIO", [
+        credentials: ownCredentials("the default credentials from MinIO's documentation", [
           newValue,
-          "On Compose, run `milvusc apply`. On Kubernetes, restart all pods of the object store at once, and " +
-            'then Milvus. The commands are under "Change a Secret" in `milvusc explain passwords`.',
+          "On Compose, run `milvusc apply`. On Kubernetes, restart all object store pods at the same time, " +
+            'and then restart Milvus. For the commands, see "Change a Secret" in `milvusc explain passwords`.',
         ]),
         sync: entry(
-          "write to disk before answering, so that a power cut loses no acknowledged row. " +
-            "`off` leaves the store as its image has it",
+          "flush each write to disk before acknowledging it, so a power failure can't lose acknowledged rows. " +
+            "`off` keeps the image's default behavior",
           "on | off",
           {
             default:
-              "on. You must set it for a replicated object store that holds Woodpecker's log",
+              "on. You must set it explicitly for a replicated object store that stores Woodpecker's log",
           },
         ),
         heal: entry(
-          "MinIO and Silo with several replicas: each catches up on what was written while it was away",
+          "for MinIO and Silo with several replicas: makes each server catch up on the writes that it missed " +
+            "while it was down",
           "on | off",
           {
             default:
-              "on, if the store's image and layout support it. You must set it if the store holds Woodpecker's log",
+              "on, if the object store's image and layout support it. You must set it explicitly if the " +
+              "object store stores Woodpecker's log",
           },
         ),
         "journal-disk": entry(
-          "Pulsar with several replicas: disk that each bookie has for its journal, in addition to `disk`",
+          "for Pulsar with several replicas: size of each bookie's journal disk, in addition to `disk`",
           "AMOUNT:quantity",
           { default: "50Gi" },
         ),
         "zookeeper-disk": entry(
-          "Pulsar with several replicas: disk of each ZooKeeper",
+          "for Pulsar with several replicas: disk size of each ZooKeeper server",
           "AMOUNT:quantity",
           { default: "30Gi" },
         ),
         "cluster-name": entry(
-          "Kafka and Pulsar: the name of the cluster at its first start, which their data records",
+          "for Kafka and Pulsar: the cluster name that they were first started with, which is recorded in " +
+            "their data",
           "NAME:name",
           { default: "the name of the cluster" },
         ),
@@ -131,7 +140,7 @@ export const statements = {
     },
   ),
   external: entry(
-    "existing dependencies to connect to. A child may leave out the addresses of its parent",
+    "existing dependencies to connect to. A child cluster can omit the addresses and inherit its parent's",
     "KIND:external-kind ENDPOINTS:endpoint… | KIND:external-kind",
     {
       example:
@@ -140,25 +149,28 @@ export const statements = {
       child: "merges",
       settings: {
         "root-path": entry(
-          "prefix of all data of this cluster in the external service",
+          "prefix for all of this cluster's data in the external service",
           "PATH:text",
         ),
-        bucket: entry("bucket of the object store", "BUCKET:bucket"),
+        bucket: entry("bucket in the object store", "BUCKET:bucket"),
         region: entry("region of the object store", "REGION:text"),
-        tls: entry("TLS towards the external service", "on | off", {
-          default: "`on` for port 443 of an object store, otherwise `off`",
+        tls: entry("whether to connect to the external service with TLS", "on | off", {
+          default: "`on` for an object store on port 443, otherwise `off`",
           settings: {
             certificate: entry(
-              "Secret with the certificate and key that Milvus shows to etcd (`tls.crt`, `tls.key`)",
+              "Secret with the client certificate and key that Milvus presents to etcd (`tls.crt`, `tls.key`)",
               secret,
               { change: [changeFiles, restartMilvus("restart")] },
             ),
             ca,
           },
         }),
-        sasl: entry("how Milvus logs in to Kafka", "PLAIN | SCRAM-SHA-256 | SCRAM-SHA-512"),
-        credentials: credentials("none, Milvus uses the cloud identity of its pod or host", [
-          "Create a second user or key in the external service, so that both are valid.",
+        sasl: entry(
+          "SASL mechanism that Milvus uses to authenticate to Kafka",
+          "PLAIN | SCRAM-SHA-256 | SCRAM-SHA-512",
+        ),
+        credentials: credentials("none, so Milvus uses the cloud identity of its pod or host", [
+          "Create a second user or key in the external service, so the old and new credentials both work.",
           newValue,
           restartMilvus("up -d --wait"),
           "Delete the old user or key.",
@@ -169,15 +181,17 @@ export const statements = {
     },
   ),
   "root-path": entry(
-    "prefix of this cluster's keys, objects and topics in all `external` stores that have no `root-path` of their own",
+    "prefix for this cluster's keys, objects and topics in every `external` data store that doesn't set its " +
+      "own `root-path`",
     "PREFIX:name",
     {
-      default: "those of Milvus, by-dev for keys and topics and files for objects",
+      default:
+        "the Milvus defaults, which are `by-dev` for keys and topics and `files` for objects",
       example: 'external etcd "etcd.example.com:2379"; root-path acme',
     },
   ),
   "standby-of": standbyOf,
-  attu: entry("Attu, the web UI of Milvus", "| off", {
+  attu: entry("Attu, the web UI for Milvus", "| off", {
     example: "attu; expose attu 127.0.0.1:3000",
     child: "merges",
     settings: {
@@ -190,7 +204,8 @@ export const statements = {
       "stop-timeout": stopTimeout,
       after,
       certificate: entry(
-        "with `tls mutual`: Secret with the certificate and key that Attu shows to Milvus (`tls.crt`, `tls.key`)",
+        "with `tls mutual`: Secret with the client certificate and key that Attu presents to Milvus " +
+          "(`tls.crt`, `tls.key`)",
         secret,
       ),
     },
@@ -198,7 +213,7 @@ export const statements = {
   monitor,
   backup,
   expose: entry(
-    "publishes an endpoint outside the cluster. With port 0, Docker chooses a free one",
+    "publishes an endpoint outside the cluster. If you use port 0, Docker chooses a free port",
     [
       "WHAT:endpoint-name off",
       "WHAT:endpoint-name env VARIABLE:variable PORT:host-port",
@@ -206,24 +221,29 @@ export const statements = {
       "WHAT:endpoint-name PORT:host-port",
     ].join(" | "),
     {
-      default: "the client port, for this host only. On Kubernetes, `clients` says who may connect",
+      default:
+        "the client port, reachable from this host only. On Kubernetes, `clients` controls who can connect",
       example: "expose minio.console 127.0.0.1:9001",
       keyBy: ["what"],
     },
   ),
   network: entry(
-    "a network and the components that can connect to each other in it",
+    "a network, and the components that can connect to each other over it",
     "NAME:name internal | NAME:name",
     {
-      default: "`backend` with all components, and `frontend` with published ones",
+      default: "`backend` for all components, and `frontend` for those with published ports",
       example: "network frontend { members proxy }; network backend internal { members all }",
       keyBy: ["name"],
       child: "replaces-all",
       settings: {
-        members: entry("components of the network, without those after `except`", memberForms, {
-          list: "values",
-        }),
-        mtu: entry("largest packet size of the network, in bytes", "BYTES:mtu"),
+        members: entry(
+          "components on this network, excluding any listed after `except`",
+          memberForms,
+          {
+            list: "values",
+          },
+        ),
+        mtu: entry("maximum packet size on the network, in bytes", "BYTES:mtu"),
       },
     },
   ),
@@ -231,30 +251,32 @@ export const statements = {
   logging,
   "log-files": logFiles,
   workload: entry(
-    "expected data, from which replicas and sizes are calculated. Workloads with different names add up",
+    "the data you expect to store, which milvusc uses to calculate replicas and sizes. Workloads with " +
+      "different names are added together",
     "off | NAME:name off | NAME:name |",
     {
       example: "workload { vectors 50M; dim 768; index hnsw { m 30 } }",
       keyBy: ["name"],
       child: "merges",
       settings: {
-        vectors: entry("number of vectors, in all of its collections", "COUNT:amount"),
-        dim: entry("dimensions of a dense vector", "COUNT:positive"),
+        vectors: entry("total number of vectors in the workload's collections", "COUNT:amount"),
+        dim: entry("number of dimensions in each dense vector", "COUNT:positive"),
         type: entry("type of the dense vectors", "float32 | float16 | bfloat16 | int8 | binary", {
           default: "`float32`",
         }),
         index: entry("index type of the dense vectors, with its parameters", "INDEX:index", {
-          default: "sizes that hold both `hnsw` and `autoindex`",
+          default: "sizes that are large enough for both `hnsw` and `autoindex`",
           settings: {
-            m: entry("HNSW: number of neighbours of a node", "COUNT:positive"),
+            m: entry("HNSW: number of neighbors per graph node", "COUNT:positive"),
             nlist: entry("IVF and SCANN: number of clusters", "COUNT:positive"),
-            "pq-m": entry("IVF_PQ and HNSW_PQ: number of parts of a vector", "COUNT:positive"),
+            "pq-m": entry("IVF_PQ and HNSW_PQ: number of subvectors per vector", "COUNT:positive"),
             bits: entry(
-              "IVF_PQ and HNSW_PQ: bits for each part. HNSW_SQ: bits for each dimension",
+              "IVF_PQ and HNSW_PQ: bits per subvector. HNSW_SQ: bits per dimension",
               "COUNT:positive",
             ),
             refine: entry(
-              "IVF_RABITQ, HNSW_SQ and HNSW_PQ: bits of the copy for refining results, 0 for none",
+              "IVF_RABITQ, HNSW_SQ and HNSW_PQ: bits per dimension in the data kept for refining results, or " +
+                "0 for no refinement",
               "0 | 6 | 8 | 16 | 32",
             ),
             "raw-data": entry(
@@ -262,34 +284,43 @@ export const statements = {
               "on | off",
             ),
             "max-degree": entry(
-              "DISKANN, AISAQ and GPU_CAGRA: largest number of neighbours of a node",
+              "DISKANN, AISAQ and GPU_CAGRA: maximum number of neighbors per graph node",
               "COUNT:positive",
             ),
           },
         }),
-        sparse: entry("non-zero values in the sparse vectors of a row", "COUNT:positive"),
-        bm25: entry("whether the text in `scalars` has an index for full-text search", "on | off", {
-          default: "`off`",
-        }),
-        collections: entry("number of collections that share the vectors", "COUNT:amount", {
-          default: "one",
-        }),
-        scalars: entry("size of the scalar fields of each vector", "SIZE:byte-size", {
+        sparse: entry("number of non-zero values in each row's sparse vectors", "COUNT:positive"),
+        bm25: entry(
+          "whether the text counted in `scalars` has a full-text search index",
+          "on | off",
+          {
+            default: "`off`",
+          },
+        ),
+        collections: entry(
+          "number of collections that the vectors are spread across",
+          "COUNT:amount",
+          {
+            default: "one",
+          },
+        ),
+        scalars: entry("size of the scalar fields stored with each vector", "SIZE:byte-size", {
           default: "`0B`",
         }),
         qps: entry(
-          "queries per second, for information only: no sizing rule uses them",
+          "queries per second. This is for your information only, and doesn't affect sizing",
           "COUNT:amount",
         ),
       },
     },
   ),
-  config: entry("Milvus configuration, as keys of milvus.yaml", "file FILE:path |", {
-    default: "the values in milvus.yaml of the Milvus version",
+  config: entry("Milvus settings, using the keys from milvus.yaml", "file FILE:path |", {
+    default: "the defaults in your Milvus version's milvus.yaml",
     example: "config { proxy.maxNameLength 128 }",
     child: "merges",
     open: entry(
-      "a key of milvus.yaml; `file secret` mounts an entry of a Secret and sets the key to its path",
+      "a milvus.yaml key. `file secret` mounts one entry of a Secret as a file, and sets the key to that " +
+        "file's path",
       `file ${secret} ENTRY:secret-key | ${secret} KEY:text | ${orOptionalEnv("VALUE:config-value…")}`,
       {
         keyword: "configuration",
@@ -297,39 +328,46 @@ export const statements = {
       },
     ),
   }),
-  "data-check": entry("whether Milvus starts only with stores that belong together", "on | off", {
-    default: "on, except with `defaults chart`",
-    example: "data-check off",
-  }),
-  authorization: entry("whether clients must log in to Milvus", "on | off", {
+  "data-check": entry(
+    "whether to check at startup that the data in etcd, the object store and the message queue matches, and " +
+      "keep Milvus from starting if it doesn't",
+    "on | off",
+    {
+      default: "on, except with `defaults chart`",
+      example: "data-check off",
+    },
+  ),
+  authorization: entry("whether clients must authenticate to Milvus", "on | off", {
     default: "`off`",
     example: 'authorization on { root secret "milvus-root" }',
     child: "merges",
     settings: {
       root: entry(
-        "password of the Milvus user root. Without KEY, the key is `password`. `apply` creates a `generated` one",
+        "the root password. KEY defaults to `password`. With `generated`, `apply` creates the password for you",
         `${secret} KEY:secret-key | ${secret} | generated ${secret} | ` +
           "env VARIABLE:variable DEFAULT:optional-text | env VARIABLE:variable",
         {
           holds: "password",
           change: [
             newValue,
-            "Run `milvusc apply --set-root-password`. Clients need the new password at once.",
+            "Run `milvusc apply --set-root-password`. Clients must switch to the new password immediately.",
           ],
         },
       ),
       management: entry(
-        "whether port 9091 accepts management requests without a password. Probes and metrics stay open",
+        "whether port 9091 accepts management requests without a password. Health probes and metrics always " +
+          "stay open",
         "open | closed",
         {
-          default: "closed, if the Milvus version can close it",
+          default: "closed, if your Milvus version supports that",
           example: "authorization on { root secret milvus-root; management open }",
         },
       ),
     },
   }),
   tls: entry(
-    "TLS for clients, with a server certificate only or also with client certificates. REST moves to port 8080",
+    "TLS for client connections, with only a server certificate or with client certificates too. The REST API " +
+      "moves to port 8080",
     "server | mutual | off",
     {
       default: "`off`",
@@ -337,31 +375,27 @@ export const statements = {
       child: "merges",
       settings: {
         certificate: entry(
-          "Secret with certificate and key of the server (`tls.crt`, `tls.key`)",
+          "Secret with the server's certificate and key (`tls.crt`, `tls.key`)",
           secret,
           { change: [changeFiles, restartMilvus("restart")] },
         ),
         ca: entry(
-          "Secret with the CA that signs client certificates, which Attu trusts too (`ca.crt`)",
+          "Secret with the CA that signs client certificates (`ca.crt`). Attu also trusts this CA",
           secret,
         ),
       },
     },
   ),
   registry: entry(
-    "your own registry for the default images; with UPSTREAM, only for images from that registry",
+    "pull the default images from your own registry. With UPSTREAM, this only applies to images from that registry",
     "UPSTREAM:host-name REGISTRY:registry | REGISTRY:registry",
     { example: 'registry "quay.io" "registry.example.com/quay"', keyBy: ["upstream"] },
   ),
-  host: entry(
-    "name of the host, or of the Kubernetes cluster, that this cluster runs on",
-    "HOST:text",
-    {
-      example: 'host "laptop"',
-    },
-  ),
+  host: entry("name of the host or Kubernetes cluster that this cluster runs on", "HOST:text", {
+    example: 'host "laptop"',
+  }),
   allow: entry(
-    "suppresses a warning, or accepts that data is left behind, with a reason",
+    "suppresses a warning, or accepts a change that leaves data behind. You must give a reason",
     "CODE:code for COMPONENT:member REASON:text | CODE:code REASON:text",
     { example: 'allow single-replica "a trial"', keyBy: ["code", "component"] },
   ),

@@ -51,7 +51,7 @@ cluster search distributed <
   },
   {
     title: "Import Helm values",
-    text: `# Paste your own values here, to see their program.
+    text: `# Paste your own values here, to convert them to a cluster file.
 image:
   all: { tag: v2.6.27 }
 queryNode:
@@ -66,7 +66,7 @@ minio:
   },
   {
     title: "Sizes from the number of vectors",
-    text: `// The sizes follow from the data.
+    text: `// milvusc calculates the sizes from your data.
 cluster search distributed <
   milvus 2.6.27
   workload { vectors 50M; dim 768; index hnsw }
@@ -76,7 +76,7 @@ cluster search distributed <
   },
   {
     title: "Development and production",
-    text: `// Both clusters have the settings of \`base\`.
+    text: `// Both clusters inherit the settings of \`base\`.
 cluster base <
   milvus 2.6.27
   config { quotaAndLimits.limits.maxCollectionNum 1000 }
@@ -102,7 +102,7 @@ cluster prod distributed extends base <
   },
   {
     title: "Existing etcd, object store and Kafka",
-    text: `// Only Milvus is new. The rest runs already.
+    text: `// Only Milvus is deployed. It connects to your existing services.
 cluster shared distributed <
   milvus 2.5.27
   external etcd "etcd.infra:2379" { root-path "search" }
@@ -116,7 +116,7 @@ cluster shared distributed <
   },
   {
     title: "With mistakes",
-    text: `// Each problem has a reason, and most have a fix.
+    text: `// milvusc explains each problem, and can fix most of them.
 cluster demo distributed <
   milvus v2.6.27
   querynodes x2

@@ -26,7 +26,7 @@ const damage = find("#damage");
 find("#stalled").remove();
 addEventListener("unhandledrejection", ({ reason }) => {
   status.textContent = isFailedDownload(reason)
-    ? "A part of the playground could not be downloaded. Check your connection, and reload the page."
+    ? "Part of the playground could not be downloaded. Check your connection, and reload the page."
     : `This is a bug in the playground: ${reason}`;
 });
 applyChosenTheme();
@@ -72,7 +72,7 @@ async function showResults(): Promise<void> {
   const isYaml = isPastedYaml(text);
   [targets.hidden, facts.hidden] = [isYaml, !isYaml];
   if (isYaml) {
-    void keepLink("There is no link to pasted YAML, because YAML may contain passwords.");
+    void keepLink("You can't create a link to pasted YAML, because it may contain passwords.");
     return await showYaml();
   }
 
@@ -98,11 +98,11 @@ async function showResults(): Promise<void> {
 
 function hintFor([main]: readonly ShownFile[], hasErrors: boolean): string {
   if (main?.copiedText)
-    return `Copy puts the data check into ${main.path}, so that it works alone.`;
+    return `Copy inlines the startup data check into ${main.path}, so the file works on its own.`;
   if (main !== undefined) return "";
   return hasErrors
-    ? "Fix the errors to get new files."
-    : "Write a cluster with the word standalone or distributed to get files.";
+    ? "Fix the errors to update the generated files."
+    : "To generate files, add a cluster marked standalone or distributed.";
 }
 
 async function showYaml(): Promise<void> {
@@ -126,7 +126,8 @@ async function showYaml(): Promise<void> {
   showFiles(shown.files, "imported");
   hint.hidden = false;
   hint.textContent =
-    "This page sees only the pasted text. For a real import, run milvusc import with all files of the deployment.";
+    "This page only sees the text that you pasted. For a real import, run milvusc import with all of the " +
+    "deployment's files.";
 }
 
 function currentContent(): Shared {
@@ -144,10 +145,14 @@ function keepDraft(): void {
 /** Returns why a text must stay out of the address, or undefined if it may be shared. */
 function findObstacleToLink(text: string, hasSecret: boolean): string | undefined {
   if (hasSecret)
-    return "There is no link to this text, because it contains a password. Use `env NAME` or `secret NAME` instead.";
+    return (
+      "You can't create a link to this text, because it contains a password. Use `env NAME` or `secret NAME` " +
+      "instead."
+    );
   return isLinkable(text)
     ? undefined
-    : "There is no link to this text, because it is not a cluster file or contains YAML, which may hold passwords.";
+    : "You can't create a link to this text, because it isn't a cluster file, or it includes YAML that may " +
+        "contain passwords.";
 }
 
 /** Puts the text into the address, even if it has errors, or else says why the page has no link to it. */

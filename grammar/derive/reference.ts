@@ -57,7 +57,7 @@ export function deriveReference(): string {
       ...settingsBlocks(name, entry, described),
     ]),
     "## Common arguments",
-    "An entry describes one of these only where it means something else.",
+    "These arguments are only described again above where they have a different meaning.",
     [...commonArguments].map(([name, type]) => `* \`${name}\`: ${type}.`).join("\n"),
     "## Changing passwords, keys and certificates",
     "See the recipes for [passwords](../operate/passwords.md) and " +
@@ -127,8 +127,8 @@ function joinedForms(forms: readonly string[]): string[] {
 
 const inChild = {
   replaces: "Replaces the parent's.",
-  merges: "A child adds to its parent's.",
-  "replaces-all": "One in a child replaces all of the parent's.",
+  merges: "A child cluster adds to its parent's.",
+  "replaces-all": "If a child cluster has one, it replaces all of the parent's.",
   "not-inherited": "Not inherited.",
 };
 

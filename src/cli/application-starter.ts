@@ -50,10 +50,12 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
   if (view === undefined || view.mode !== undefined) {
     const advice = view
       ? [
-          `${file} has a Milvus already, and \`milvusc apply\` would start a second, empty one.`,
-          `To keep its data, delete the program, and run \`milvusc import ${file} --in-place\`.`,
+          `${file} already runs Milvus, so \`milvusc apply\` would start a second, empty instance.`,
+          `To keep your data, delete cluster.mvs and run \`milvusc import ${file} --in-place\` instead.`,
         ]
-      : [`${file} cannot be read, so Milvus gets its own project. Next, run \`milvusc apply\`.`];
+      : [
+          `milvusc couldn't read ${file}, so Milvus will run in its own Compose project. Next, run \`milvusc apply\`.`,
+        ];
     return { project: `${project}-milvus`, place: { out, statements: [], settings: [] }, advice };
   }
 
@@ -65,7 +67,7 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
   const isShielded = plain.mode === "standalone" && plain.authorization;
   const entrance = plain.mode === "standalone" && !isShielded ? service : "balancer";
   const settings = [
-    `// The application connects to http://${service}:19530. The stores stay off its network.`,
+    `// Your application connects to http://${service}:19530. The data stores aren't on its network.`,
     `service-name ${role} "${service}"`,
     `network ${network} { members ${role}${isShielded ? "; ports client" : ""} }`,
     ...avoidNames(view, plain, hosts),
@@ -75,19 +77,22 @@ export function fitInto({ file, view }: Application, plain: Deployment, host: Ho
   const has = (key: string): boolean => get(view.files[0]?.documents[0], key) !== undefined;
   const advice = [
     ...(has("include")
-      ? [`To \`include\` in ${file}, add:`, `  - ${path}`]
-      : [`At the top of ${file}, add:`, `  include: [${path}]`]),
-    `In each service that connects to http://${service}:19530, add:`,
+      ? [`Add this entry to the \`include\` list in ${file}:`, `  - ${path}`]
+      : [`Add this line at the top of ${file}:`, `  include: [${path}]`]),
+    `Add this to each service that connects to http://${service}:19530:`,
     `  depends_on: {${entrance}: {condition: service_healthy}}`,
     ...(network === "default"
       ? []
-      : [`  networks: [default, ${network}]  # or add ${network} to the networks that it has`]),
+      : [
+          `  networks: [default, ${network}]  # or add ${network} to the service's existing networks`,
+        ]),
     ...printLogin(plain),
     "Then run `milvusc apply`.",
     ...(has("name")
       ? []
       : [
-          `The project is named after each checkout's folder, so ${file} needs no \`name:\`.`,
+          "Compose names the project after the folder of each checkout, so you don't need to add `name:` to " +
+            `${file}.`,
           nameCaveat,
         ]),
   ];
@@ -101,7 +106,7 @@ function printLogin(deployment: Deployment): readonly string[] {
 
   const variable = nameSecretVariables(deployment).nameOf(root.secret, root.key);
   return [
-    `  environment: {MILVUS_TOKEN: "root:\${${variable}}"}  # or add it to the variables that it has`,
+    `  environment: {MILVUS_TOKEN: "root:\${${variable}}"}  # or add it to the service's existing variables`,
   ];
 }
 
@@ -131,14 +136,17 @@ function avoidNames(view: View, plain: Deployment, hosts: Set<string>): readonly
   const settings = [...services, ...new Set(folders)];
   return settings.length === 0
     ? []
-    : ["// The application has a service or a volume of the usual name.", ...settings];
+    : [
+        "// These settings avoid service and volume names that your application already uses.",
+        ...settings,
+      ];
 }
 
 function avoidNetworks(view: View, role: string): readonly string[] {
   const declared = listKeys(view, "networks");
   if (!declared.has("backend") && !declared.has("frontend")) return [];
   return [
-    "// The application has a network `backend` or `frontend`, so Milvus' own get other names.",
+    "// Your application already has a `backend` or `frontend` network, so Milvus uses other names.",
     `network ${takeName("milvus-backend", declared)} internal { members all }`,
     `network ${takeName("milvus-frontend", declared)} { members ${role} }`,
   ];

@@ -12,7 +12,8 @@ export async function reportBug(error: unknown, host: Host): Promise<number> {
   const what = text.replace(/^this is a bug in milvusc: /, "");
   host.writeError(
     `milvusc: this is a bug in milvusc ${version}: ${what}\n` +
-      "Please report it where you got milvusc from, with the command line, the file and this stack.\n",
+      "Please report it to whoever provided milvusc, and include the command line, the file and this stack " +
+      "trace.\n",
   );
 
   if (error instanceof Error && error.stack) {

@@ -97,11 +97,12 @@ export const rootOption: Option = {
   value: "DIR",
   choices: "folders",
   summary:
-    "allow imports and `out` only in this folder (default: the current one, or the file's if it is elsewhere)",
+    "only allow imports and `out` inside this folder (default: the current folder, or the file's folder if " +
+    "the file is outside it)",
 };
 export const trackedOption: Option = {
   name: "tracked",
-  summary: "ignore the files that Git does not track, unless they are named",
+  summary: "ignore files that Git doesn't track, unless you pass them explicitly",
 };
 export const environmentOption: Option = {
   name: "as",

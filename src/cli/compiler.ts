@@ -26,7 +26,7 @@ export function optionsOf(call: Call, sources: Sources) {
 export function versionOption(call: Call, name: string): string | undefined {
   const version = call.value(name)?.replace(/^v/, "");
   if (version === undefined || /^\d+\.\d+\.\d+$/.test(version)) return version;
-  throw new UsageError(`--${name} takes a version of three numbers, not "${call.value(name)}"`);
+  throw new UsageError(`--${name} expects a version in the form X.Y.Z, not "${call.value(name)}"`);
 }
 
 /** The targets of `--target`, without duplicates, in order. */

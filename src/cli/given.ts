@@ -4,11 +4,15 @@ import type { Call, Option } from "./command.ts";
 import { versionOption } from "./compiler.ts";
 
 export const givenOptions: readonly Option[] = [
-  { name: "project", value: "NAME", summary: "the Compose project of a hand-written file" },
-  { name: "release", value: "NAME", summary: "the Helm release of hand-written values" },
-  { name: "namespace", value: "NAME", summary: "the namespace of hand-written files" },
-  { name: "chart", value: "VERSION", summary: "the Helm chart of hand-written values" },
-  { name: "milvus", value: "VERSION", summary: "the Milvus version of an image that names none" },
+  { name: "project", value: "NAME", summary: "the project name of your existing Compose file" },
+  { name: "release", value: "NAME", summary: "the release name for your existing Helm values" },
+  { name: "namespace", value: "NAME", summary: "the namespace for your existing YAML" },
+  { name: "chart", value: "VERSION", summary: "the chart version for your existing Helm values" },
+  {
+    name: "milvus",
+    value: "VERSION",
+    summary: "the Milvus version, if the image tag doesn't specify one",
+  },
 ];
 
 export function givenOf(call: Call): Given {

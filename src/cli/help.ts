@@ -36,13 +36,13 @@ export function overview(
   });
 
   return page([
-    "milvusc compiles a description of Milvus clusters (FILE.mvs) into deployment files.",
+    "milvusc turns a cluster file (FILE.mvs) into Milvus deployment files, and runs them.",
     block("Usage", ["milvusc COMMAND …", "milvusc COMMAND --help", "milvusc --version"]),
     ...sections,
     block("First steps", ["milvusc init", "milvusc apply", "milvusc doctor"]),
-    "Without FILE, a command takes cluster.mvs, or else all programs of this folder. `-` is\n" +
-      "standard input. Exit codes: 0 success, 1 errors in a file, 2 invalid command line,\n" +
-      "70 bug in milvusc.",
+    "If you omit FILE, commands use cluster.mvs, or else every cluster file in the current\n" +
+      "folder. Use `-` to read standard input.\n" +
+      "\nExit codes: 0 success, 1 errors in a file, 2 invalid command line, 70 bug in milvusc.",
   ]);
 }
 

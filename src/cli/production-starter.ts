@@ -7,34 +7,34 @@ import { stableVersion } from "../compiler/catalog/version.ts";
 
 function roleLines(mode: Mode, target: string): string {
   const sizes =
-    "  // The smallest sizes that Milvus recommends. For those of your data, see `milvusc explain sizes`.";
+    "  // These are the smallest sizes that Milvus recommends. To size for your data, see `milvusc explain sizes`.";
   if (mode === "standalone") return `${sizes}\n  standalone { cpu 2; memory 8Gi }`;
 
   // The operator always waits for a handover, and on Compose no node is left to take over.
   const needsTime = target === "k8s" || target === "helm";
   const time = needsTime ? "; stop-timeout 30m" : "";
   const timeLine = needsTime
-    ? "\n  // A stopping node serves searches until others have loaded its data, for at most 30 minutes."
+    ? "\n  // A node that is shutting down keeps serving searches for up to 30 minutes, until others load its data."
     : "";
   return `${sizes}
   mixcoord x2 { cpu 1; memory 4Gi }
   proxy x2 { cpu 1; memory 4Gi }
   datanode x2 { cpu 2; memory 8Gi }
 
-  // Each collection is loaded twice, so the data must fit one query node.
-  // A copy needs a node of both kinds, and the third ones are spares.${timeLine}
+  // Each collection has two in-memory replicas, so all loaded data must fit on one query node.
+  // Each in-memory replica needs a streaming node and a query node. The third of each is a spare.${timeLine}
   streamingnode x3 { cpu 2; memory 8Gi${time} }
   querynode x3 { cpu 2; memory 8Gi; copies 2${time} }`;
 }
 
 function goalLines(mode: Mode, target: string): string {
   if (mode === "standalone")
-    return "  // Clients wait while a process or the host is down. See `milvusc explain high-availability`.";
+    return "  // Milvus is unavailable while a process or the host is down. See `milvusc explain high-availability`.";
   if (target === "compose")
-    return `  // Compose has one host and one balancer: if either is down, so is the cluster.
-  // Replicas cover only the loss of another container. See \`milvusc explain high-availability\`.`;
+    return `  // Compose runs on one host with one load balancer. If either is down, so is the cluster.
+  // Replicas only protect against the failure of other containers. See \`milvusc explain high-availability\`.`;
 
-  return `  // Writes and searches must go on if one of three nodes is lost. Have all three before the first start.
+  return `  // Writes and searches must keep working if one of three nodes fails. Set up all three before you deploy.
   // ${target === "k8s" ? "The cluster also starts on one large node. " : ""}See \`milvusc explain high-availability\`.
   survive host
   roles { spread host }`;
@@ -42,12 +42,12 @@ function goalLines(mode: Mode, target: string): string {
 
 const taintLines = `
 
-    // Spread the stores only over the nodes that accept their pods.
+    // When spreading the data stores across nodes, ignore tainted nodes that their pods can't run on.
     tainted-nodes skip`;
 
 const pulsarLines = `
 
-    // Limit the memory of the proxy and the recovery pod that Pulsar's chart adds.
+    // Limit the memory of the proxy and recovery pods that the Pulsar chart adds.
     pulsar-limits on`;
 
 function withStoreSettings(targetBlock: string, target: string): string {
@@ -59,14 +59,14 @@ function withStoreSettings(targetBlock: string, target: string): string {
 export function productionStarter(mode: Mode, target: string, targetBlock: string): string {
   const isCompose = target === "compose";
   const expose = isCompose
-    ? `  // Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on TLS, below.
+    ? `  // Only this host can connect. To allow other hosts, remove \`127.0.0.1:\` and turn on TLS (see below).
   expose client 127.0.0.1:19530\n\n`
     : "";
 
   return `// Milvus for production, in ${mode === "standalone" ? "one process" : "several processes"}.
-// milvusc check    finds problems
-// milvusc apply    starts the cluster, and changes it after each edit of this file
-// milvusc doctor   says whether it works
+// milvusc check    finds problems in this file
+// milvusc apply    starts the cluster, or updates it after you edit this file
+// milvusc doctor   checks whether the running cluster is healthy
 cluster prod ${mode} <
   milvus ${stableVersion}
   environment production
@@ -77,17 +77,17 @@ ${roleLines(mode, target)}
 
 ${storeLines(mode, target)}
 
-  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and says how to read root's.
+  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and shows how to read the root password.
   authorization on { root generated secret milvus-root }
 
 ${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
 
-  // Remove the \`//\` before a statement to use it.
-  // TLS for clients, with your certificate:
+  // To use one of the following options, remove the \`//\` before it.
+  // Turn on TLS for clients, with your own certificate:
   // tls server { certificate secret milvus-tls }
-  // A backup each night:
+  // Make a backup every night:
   // backup "0 2 * * *" { to s3 "s3.example.com:443" { bucket backups; credentials secret backups } }
-  // Your own object store, in place of \`storage minio\`:
+  // Use your own object store instead of \`storage minio\`:
   // external s3 "s3.eu-west-1.amazonaws.com:443" { bucket vectors; credentials secret milvus-s3 }
 >
 `;
@@ -105,9 +105,9 @@ function storeLines(mode: Mode, target: string): string {
   const secret = target === "operator" ? "prod-minio" : "milvus-minio";
   const objects = ["cpu 1", "memory 4Gi", ...spread, `credentials generated secret ${secret}`];
 
-  return `  // Choose the stores and their replicas before the first start: a later change must move the data.
+  return `  // Choose the data stores and their replica counts now. Changing them later requires a data migration.
 ${queueLines(mode, target, spread)}
-  // MinIO stores data, and etcd stores metadata.
+  // MinIO stores the data, and etcd stores the metadata.
   storage ${etcd} { ${metadata.join("; ")} }
   storage ${minio} ${objectsBlock(target, objects)}`;
 }
@@ -118,11 +118,11 @@ function objectsBlock(target: string, settings: readonly string[]): string {
 
 function queueLines(mode: Mode, target: string, spread: readonly string[]): string {
   if (mode === "standalone")
-    return "  // Woodpecker is the message queue inside Milvus.\n  storage woodpecker";
+    return "  // Woodpecker is the message queue built into Milvus.\n  storage woodpecker";
 
   const queue = replicatedQueueFor([target]);
   const settings = ["cpu 1", "memory 4Gi", ...spread];
-  return `  // The message queue. Woodpecker would lose rows on a MinIO with several members.
+  return `  // The message queue. Woodpecker isn't used here, because it would lose rows on a MinIO with several servers.
   storage ${queue} { ${settings.join("; ")} }`;
 }
 
@@ -130,7 +130,7 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
 export function siloBlock(settings: readonly string[]): string {
   return printBlock([
     ...settings,
-    "// Current operators can start only Silo, a fork of MinIO.",
+    "// Current versions of the operator can only run Silo, a fork of MinIO.",
     `image "${imageOf("silo", "all")}"`,
   ]);
 }

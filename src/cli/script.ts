@@ -29,8 +29,9 @@ export function hidesCommands({ has }: Call, stream: Terminal): boolean {
 export function scriptAdvice({ value }: Call, example: string): string {
   const file = value("script");
   return file === undefined
-    ? `To get the script, run this command again with --script ${example}. Read it, then run: sh ${example}`
-    : `Read the script, then run: sh ${pathWord(file)}`;
+    ? `To generate the script, run this command again with --script ${example}. Review the script, then run: ` +
+        `sh ${example}`
+    : `Review the script, then run: sh ${pathWord(file)}`;
 }
 
 /** Returns the difference as people read it: with what its move does, and the one command that makes it. */
@@ -42,18 +43,19 @@ export function withShownMove(call: Call, difference: Difference): Difference {
   // On Kubernetes, two plain commands write and run the script.
   const ofScript =
     script.platforms.includes("kubernetes") && !call.has("script")
-      ? ["Write its script, read it, and run it:", ...commands]
+      ? ["Generate the migration script, review it, and then run it:", ...commands]
       : [scriptAdvice(call, "move.sh")];
 
   const offersApply =
     worksWithApply && resolved && !call.has("script") && !call.operands.includes("-");
   const remedy = offersApply
     ? [
-        `To make the move, run: ${moveCommand(call, resolved, difference.target, script.out)}`,
-        "With GitOps, use a script instead: see `milvusc explain scripts`.",
+        `To migrate, run: ${moveCommand(call, resolved, difference.target, script.out)}`,
+        "If you deploy with GitOps, use a script instead: see `milvusc explain scripts`.",
       ]
     : ofScript;
-  const title = "A move can make this change, and keep the data (`milvusc explain moving-data`):";
+  const title =
+    "To make this change and keep your data, migrate it (see `milvusc explain moving-data`):";
   return { ...difference, procedure: { title, commands: [...summary, "", ...remedy] } };
 }
 
@@ -91,10 +93,11 @@ export async function writeCatchUp(
   const [only, ...others] = differences.filter(({ catchUp }) => catchUp?.script);
   if (only?.catchUp === undefined) return await writeMoves(call, differences);
   if (others.length > 0)
-    return `${await writeMoves(call, [])}To replace the PVCs of a cluster, name it with --cluster.\n`;
+    return `${await writeMoves(call, [])}To replace a cluster's PVCs, select the cluster with --cluster.\n`;
   const written = await writeMoves(call, [{ ...only, procedure: only.catchUp }]);
   const lines = [
-    `The files of cluster ${only.cluster} are up to date. The script compares them with what runs.`,
+    `The generated files for cluster "${only.cluster}" are up to date. The script will compare them with the ` +
+      "running cluster.",
     ...(only.catchUp.summary ?? []),
     scriptAdvice(call, "move.sh"),
   ];
@@ -114,12 +117,15 @@ export async function writeMoves(call: Call, compared: readonly Difference[]): P
   if (moves.length === 0) {
     const hasSteps = differences.some(({ procedure }) => procedure !== undefined);
     const reason = hasSteps
-      ? "this change needs steps by hand"
-      : "there are no commands that move data";
+      ? "this change requires manual steps"
+      : "there is no data migration to run";
     return `${file} was not written: ${reason}.\n`;
   }
   if (call.operands.at(-1) === "-")
-    throw new UsageError("a script cannot build standard input again", "Save the program first.");
+    throw new UsageError(
+      "--script cannot be used with standard input, because the script needs to build the cluster file again",
+      "Save the cluster file first.",
+    );
   const change = scriptFile(call, file, joinMoves(moves));
   writeAll(call.host, [change]);
   return writtenLine(change);
@@ -149,7 +155,9 @@ export function checkScriptFile({ host, value }: Call): string | undefined {
   const text = kind === "file" ? contentOf(host, file) : undefined;
   const reason = reasonToKeep(text ?? "");
   if (reason === undefined) return text;
-  throw new HostError(`${file} exists already, not changed: ${reason}\nChoose another name.`);
+  throw new HostError(
+    `${file} already exists, and was not changed: ${reason}\nChoose another name.`,
+  );
 }
 
 /** The script for `writeAll`. Throws if another file is in its way. */

@@ -82,12 +82,14 @@ export async function withPrograms(call: Call, search: Search = {}): Promise<Cal
   if (programs.length === 0)
     throw new UsageError(
       "missing FILE: this folder has no .mvs file",
-      `Name a program, or create ${defaultName} with \`milvusc init\`.`,
+      `Pass the path of a cluster file, or create ${defaultName} with \`milvusc init\`.`,
     );
 
   if (cluster === undefined && leftOut.length > 0) {
     const names = leftOut.map(({ name, program }) => `${name} (${pathWord(program)})`);
-    call.host.writeError(`note: left out ${listed(names)}. To include a program, name its file.\n`);
+    call.host.writeError(
+      `note: skipped ${listed(names)}. To include a cluster, pass the path of its file.\n`,
+    );
   }
   return retyped(call, { operands: programs });
 }
@@ -101,7 +103,7 @@ export async function withOneProgram(typed: Call): Promise<Call> {
   if (clusters.length === 1) return retyped(call, { operands: [clusters[0].program] });
   throw new UsageError(
     `found several clusters: ${listed(clusters.map(({ name }) => name))}`,
-    "Select one with --cluster NAME, or name its file.",
+    "Select one with --cluster NAME, or pass the path of its file.",
   );
 }
 
@@ -119,7 +121,7 @@ export function selectByName<Cluster extends { readonly name: string }>(
 }
 
 export const templateHelp =
-  "Write `standalone` or `distributed` after the name of a cluster. Without a mode, it is only a template.";
+  "Add `standalone` or `distributed` after the cluster's name. A cluster without either is only a template.";
 
 /** Returns the error for `milvusc apply dev`. Undefined unless the last operand names a cluster. */
 export async function explainClusterOperand(
@@ -133,7 +135,10 @@ export async function explainClusterOperand(
   if (!readClusters(host, programs).some(({ name }) => name === cluster)) return undefined;
 
   const words = ["milvusc", command, ...files.map(pathWord), "--cluster", cluster];
-  return new UsageError(`"${cluster}" is a cluster, not a program`, `Use \`${words.join(" ")}\`.`);
+  return new UsageError(
+    `"${cluster}" is the name of a cluster, not a file`,
+    `Use \`${words.join(" ")}\`.`,
+  );
 }
 
 /** Returns cluster.mvs if the folder has it, or else all its programs. */

@@ -38,7 +38,7 @@ const modeLines = {
   standalone: {
     title: "// Milvus in one process, with etcd and MinIO.",
     roles: "",
-    sizes: `  // CPU and memory of Milvus:
+    sizes: `  // Set the CPU and memory for Milvus:
   // standalone { cpu 2; memory 2Gi..4Gi }`,
   },
   distributed: {
@@ -47,13 +47,13 @@ const modeLines = {
   querynode x2
 
 `,
-    sizes: `  // Two proxies, and CPU and memory of each:
+    sizes: `  // Run two proxies, and set the CPU and memory for each:
   // proxy x2 { cpu 1; memory 1Gi..2Gi }`,
   },
 } as const;
 
 /** The operator cannot deploy Attu. */
-const webUi = `  // The web UI:
+const webUi = `  // Add Attu, the web UI:
   // attu
   // expose attu 127.0.0.1:3000
 `;
@@ -79,23 +79,25 @@ export function starter(
     ...(isQuick ? [] : [healthCheck]),
   ];
   const production =
-    mode === "distributed" ? "\n// milvusc check --as production   checks it for production" : "";
+    mode === "distributed"
+      ? "\n// milvusc check --as production   checks whether this file is ready for production"
+      : "";
   return `${title}
-// milvusc check                   finds problems
-// milvusc apply                   starts the cluster, and changes it after each edit of this file
-// milvusc doctor                  says whether it works
-// milvusc build                   only writes ${lines.files}${production}
+// milvusc check                   finds problems in this file
+// milvusc apply                   starts the cluster, or updates it after you edit this file
+// milvusc doctor                  checks whether the running cluster is healthy
+// milvusc build                   only generates ${lines.files}${production}
 cluster dev ${mode} <
-  // The Milvus version. Without it, a newer milvusc may use another default.
+  // The Milvus version. If you remove this line, updating milvusc may change the version.
   milvus ${stableVersion}${environment === "test" ? "\n  environment test" : ""}
 
 ${roles}${lines.storage}
 
 ${[...lines.expose, lines.target, ...tuning].join("\n\n")}
 
-  // Remove the \`//\` before a statement to use it.
+  // To use one of the following options, remove the \`//\` before it.
 ${target === "operator" ? "" : webUi}${lines.authentication}
-  // Any key of milvus.yaml:
+  // Set any key from milvus.yaml:
   // config { quotaAndLimits.dml.enabled true }
 ${sizes}
 >
@@ -112,25 +114,25 @@ function composeLines(
 
   return {
     files: out === "." ? "compose.yaml and data-check.yaml" : `${out}/`,
-    storage: `  // Woodpecker is the message queue inside Milvus, etcd stores metadata, MinIO stores data.
+    storage: `  // Woodpecker is the message queue built into Milvus. etcd stores the metadata, and MinIO stores the data.
   storage woodpecker, etcd, minio`,
     expose: [
-      `  // Applications connect to this port.
-  // Only this host can connect. To let others in, remove \`127.0.0.1:\` and turn on authentication, below.
+      `  // Applications connect to this port, but only from this host.
+  // To allow other hosts, remove \`127.0.0.1:\` and turn on authentication (see below).
   expose client 127.0.0.1:19530`,
     ],
     target: `${paragraph(statements, "  ")}  target compose {
     // The folder for compose.yaml, relative to this file.
     out "${out}"
 
-    // Containers and volumes are named after the project. With another name, Milvus starts empty.
+    // Containers and volumes are named after the project. If you rename it, Milvus will start empty.
     project ${nameWord(project)}
 
-${paragraph(settings, "    ")}    // A script starts Milvus only if its stores belong together.
-    // This line puts it into data-check.yaml, so that compose.yaml stays short.
+${paragraph(settings, "    ")}    // Before Milvus starts, a script checks that the data in its data stores matches.
+    // This line puts that script in data-check.yaml, to keep compose.yaml short.
     data-check-script extends${isQuick ? `\n\n${quickStart}` : ""}
   }`,
-    authentication: `  // Authentication, with the password from the file .env:
+    authentication: `  // Turn on authentication, with the root password from the .env file:
   // authorization on { root env MILVUS_ROOT_PASSWORD }`,
   };
 }
@@ -139,25 +141,25 @@ function kubernetesLines(target: string, project: string): TargetLines {
   const namespace = nameWord(namespaceName(project));
   return {
     files: "deploy/, for Argo CD, Flux or your own commands",
-    storage: `  // MinIO stores data and etcd metadata, each in a PVC. The message queue runs inside Milvus.
-  // The top of the emitted files has the size of all disks. To change one, write \`minio { disk 10Gi }\`.
+    storage: `  // MinIO stores the data and etcd stores the metadata, each in a PVC. The message queue runs inside Milvus.
+  // The total disk size is shown at the top of the generated files. To resize a disk, use \`minio { disk 10Gi }\`.
   ${target === "operator" ? `storage etcd\n  storage minio ${siloBlock([])}` : "storage etcd, minio"}`,
     expose: [],
     target: `  target ${target} {
-    // The folder for the emitted files, relative to this file.
+    // The folder for the generated files, relative to this file.
     out "deploy"
 
-    // The PVCs are in this namespace. In another one, Milvus starts empty.
+    // The PVCs are in this namespace. If you change it, Milvus will start empty.
     namespace ${namespace}
 
-    // Only this namespace and \`kubectl port-forward\` can connect, or all namespaces if authentication is on.
-    // To choose who may connect instead, list the namespaces of your applications:
+    // Only this namespace and \`kubectl port-forward\` can connect. With authentication on, all namespaces can.
+    // To choose who can connect, list your applications' namespaces:
     // clients namespace my-app
 
-    // Without this line, the PVCs get the default StorageClass.
+    // Without this line, the PVCs use the default StorageClass.
     // storage-class standard
   }`,
-    authentication: `  // Authentication, with the password from a Secret:
+    authentication: `  // Turn on authentication, with the root password from a Secret:
   // authorization on { root secret milvus-root }`,
   };
 }

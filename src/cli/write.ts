@@ -25,7 +25,9 @@ export function writeAll(host: Host, changes: readonly FileWrite[]): void {
       const now = contentOf(host, change.path);
       // Finding the new text already on disk is not a conflict: another run may have written it.
       if (now !== change.before && now !== change.after)
-        throw new HostError(`${change.path}: changed by another program, not overwritten`);
+        throw new HostError(
+          `${change.path} was not overwritten, because another process changed it while milvusc was running`,
+        );
       const temporary = temporaries.get(change);
       if (temporary !== undefined) host.rename(temporary, change.path);
       else if (now !== undefined) host.removeFile(change.path);
@@ -35,7 +37,9 @@ export function writeAll(host: Host, changes: readonly FileWrite[]): void {
   } catch (error) {
     for (const temporary of temporaries.values()) removeQuietly(host, temporary);
     if (!(error instanceof HostError) || changed.length === 0) throw error;
-    throw new HostError(`${error.message}\nAlready changed: ${changed.join(", ")}`);
+    throw new HostError(
+      `${error.message}\nThese files were already changed: ${changed.join(", ")}`,
+    );
   }
 }
 

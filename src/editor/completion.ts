@@ -116,7 +116,12 @@ const declarations: readonly Suggestion[] = [
       snippet: `cluster $1 ${mode} <\n  $0\n>`,
     }),
   ),
-  { label: "import", kind: "keyword", detail: "clusters of another file", snippet: 'import "$0"' },
+  {
+    label: "import",
+    kind: "keyword",
+    detail: "use the clusters from another file",
+    snippet: 'import "$0"',
+  },
 ];
 
 function headSuggestions(analysis: Analysis, words: readonly string[]): Suggestion[] {

@@ -66,7 +66,7 @@ function describeKey(name: string, version: string): string | undefined {
   const key = findKey(version, name)?.key;
   if (key === undefined) return undefined;
   const defaultText = key.default === undefined ? "no default" : `default \`${key.default}\``;
-  return `Key of milvus.yaml: ${key.type}, ${defaultText}`;
+  return `milvus.yaml key: ${key.type}, ${defaultText}`;
 }
 
 function describeCode(name: string): string | undefined {
@@ -114,7 +114,7 @@ function originOf({ origins }: Resolved, { path, source }: NamedValue): string |
   switch (origin?.kind) {
     case "written": {
       const span = spanInFile(origin.span);
-      return `written in ${span.source.name}, line ${positionAt(span.source, span.start).line}`;
+      return `set in ${span.source.name}, line ${positionAt(span.source, span.start).line}`;
     }
     case "default":
       // Strip the trailing source reference in parentheses. `milvusc explain` still shows it.

@@ -47,7 +47,8 @@ export async function previewYaml(
   const warning =
     guesses.length === 0
       ? ""
-      : `Assumed: ${guesses.join(", ")}. Enter what runs before you use this program.\n`;
+      : `These values are assumptions: ${guesses.join(", ")}. Enter the real values before you use this ` +
+        "cluster file.\n";
   return {
     diagnostics,
     picture: view?.mode && (await pictureOfView(view)),

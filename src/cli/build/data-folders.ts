@@ -17,8 +17,8 @@ interface Subject {
   readonly comment: string;
 }
 
-const dataFolders: Subject = { name: "the data folders", comment: "The data of Milvus" };
-const portFile: Subject = { name: ".env", comment: "The ports of this machine" };
+const dataFolders: Subject = { name: "the data folders", comment: "Milvus data" };
+const portFile: Subject = { name: ".env", comment: "Port settings for this machine" };
 
 /** Adds `.env` to the .gitignore beside it when a port first comes from a variable, unless the team commits it. */
 export function ignorePortFile(host: Host, { resolved, target, main, states }: NewFiles): void {
@@ -97,7 +97,7 @@ function addPaths(
   host.writeError(
     tryAppend(host, file, patterns, comment)
       ? `added ${name} to ${file}\n`
-      : `note: to keep ${name} out of Git, add to ${file}: ${patterns.join(" ")}\n`,
+      : `note: to keep ${name} out of Git, add this to ${file}: ${patterns.join(" ")}\n`,
   );
 }
 

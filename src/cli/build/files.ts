@@ -18,8 +18,8 @@ export function reportRefused(host: Host, folder: string, states: readonly FileS
     host.writeError(`milvusc: ${host.paths.join(folder, path)}: ${reason}\n`);
   if (refused.some(({ reason }) => reason === editedReason))
     host.writeError(
-      "To keep the edit, move it into the program: see `milvusc explain own-settings`. " +
-        "`milvusc build --force` then replaces the file.\n",
+      "To keep your changes, move them into the cluster file (see `milvusc explain own-settings`). Then run " +
+        "`milvusc build --force` to replace the generated file.\n",
     );
   return refused.length > 0;
 }
@@ -42,8 +42,9 @@ export function reportMoved(host: Host, out: string, states: readonly FileState[
     const now = added.find((one) => one.name === name)?.folder;
     if (now === undefined || now === folder || stays.has(name)) continue;
     host.writeError(
-      `warning: the files of cluster ${name} moved from ${folder} to ${now}. Give the new path to Flux, Argo CD and ` +
-        "your scripts before you commit. `out` keeps a folder fixed: see `milvusc explain environments`\n",
+      `warning: the generated files for cluster ${name} moved from ${folder} to ${now}. Update the path in ` +
+        "Flux, Argo CD and your scripts before you commit. To keep the folder from moving, set `out`: see " +
+        "`milvusc explain environments`\n",
     );
   }
 }
@@ -70,8 +71,9 @@ export function showDifferences(
 
   if (changes.length > 0)
     host.writeError(
-      `milvusc: ${folderText(folder)} is out of date, ${counted(changes.length, "file differs", "files differ")}. ` +
-        `Run \`${command}\`, and commit the result.\n`,
+      `milvusc: ${folderText(folder)} is out of date ` +
+        `(${counted(changes.length, "file differs", "files differ")}). Run \`${command}\`, and commit the ` +
+        "result.\n",
     );
   return isRefused || changes.length > 0;
 }

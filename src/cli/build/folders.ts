@@ -28,12 +28,13 @@ import { printErrors, printLines, printPlan, printRefusal, removalLines } from "
 const notice = defineNotices({
   "left-out-file": {
     effect: "none",
-    text: message`${"name"} has errors, and was left out. \`milvusc check\` shows them`,
+    text: message`skipped ${"name"} because it has errors. Run \`milvusc check\` to see them`,
   },
   "folder-named-like-file": {
     effect: "none",
-    text: message`--out makes a folder named ${"out"}. For one file, remove that folder before the first start,
-      and run \`${"command"}\`. Only a build into a folder is compared with the earlier one.`,
+    text: message`--out creates a folder, so ${"out"} is a folder, not a file. If you wanted a single file, delete
+      that folder before you start the cluster, and run \`${"command"}\`. milvusc only compares with the
+      previous build when it writes to a folder.`,
   },
 });
 
@@ -165,10 +166,10 @@ function requireOut(request: BuildRequest): void {
   const advice = missingOutAdvice(request);
   if (advice.length === 0) return;
   throw new UsageError(
-    "missing `out`, which says where the files of a cluster go",
+    "missing `out`, which tells milvusc where to write a cluster's files",
     [
       ...advice,
-      "If the cluster has that block already, add `out` to it. `out` is not inherited.",
+      "If the cluster already has that block, add `out` to it. Child clusters don't inherit `out`.",
       "Or build with --target NAME --out DIR. The targets are:",
       targetList(),
     ].join("\n"),
@@ -197,7 +198,8 @@ export function writeFolders(host: Host, { folders }: BuildPlan): void {
     reportMoved(host, folder, states);
     if (endsConflict)
       host.writeError(
-        `resolved the merge conflict in ${folderText(folder)}. Mark its files with \`git add\`.\n`,
+        `resolved the merge conflict in ${folderText(folder)}. Run \`git add\` on its files to mark them as ` +
+          "resolved.\n",
       );
     for (const output of outputs) ignorePortFile(host, output);
     for (const output of outputs) ignoreDataFolders(host, output);

@@ -84,12 +84,13 @@ export async function nextSteps(
   );
   if (standby !== undefined) {
     const script = pathWord(join(dirname(standby.main), "standby.py"));
-    lines.push("", `When both clusters run, start the copying: python3 ${script} pair`);
+    lines.push("", `Once both clusters are running, start replication: python3 ${script} pair`);
   }
   if (areMany && added.some((output) => !findInstaller(call, output)))
     lines.push(
       "",
-      `Next: run \`milvusc apply --cluster NAME\`, or the commands at the top of each main file. See ${added[0]?.main}`,
+      "Next: run `milvusc apply --cluster NAME`, or use the commands at the top of each cluster's generated " +
+        `file, such as ${added[0]?.main}`,
     );
   return lines;
 }

@@ -37,7 +37,7 @@ export async function findProgramsToCheck(call: Call): Promise<readonly string[]
   if (programs.length === 0) return inState("without-out");
 
   for (const path of inState("without-out"))
-    host.writeError(`${path} has no \`out\`, so its files were not checked\n`);
+    host.writeError(`${path} has no \`out\` setting, so its generated files weren't checked\n`);
   return programs;
 }
 

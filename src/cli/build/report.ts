@@ -41,7 +41,7 @@ export async function printPlan(
     if (verdict === undefined) continue;
     printLines(host, [
       ...(await changeLines(call, verdict, folders.length > 1)),
-      ...(comparison?.baselines ?? []).map((baseline) => `compared with ${baseline}`),
+      ...(comparison?.baselines ?? []).map((baseline) => `Compared with ${baseline}.`),
     ]);
   }
   if (plan.isRefused) return;
@@ -76,10 +76,11 @@ async function changeLines(
   const { summarize } = await import("../../review/changes/summary.ts");
   const { gapsOf } = await import("../../review/changes/verdict.ts");
   const { describeKeptNodes } = await import("../../review/changes/kept-nodes.ts");
+  const { nameCluster } = await import("../../review/changes/headings.ts");
   const { describeTotals } = await import("../../review/changes/totals.ts");
   const { withShownMove } = await import("../script.ts");
   return differences.flatMap((difference) => {
-    const { cluster, target, changes, warnings, consents = [] } = difference;
+    const { changes, warnings, consents = [] } = difference;
     const lines: string[] = [];
     for (const { object, message, allowed } of changes)
       if (allowed !== undefined)
@@ -95,13 +96,13 @@ async function changeLines(
       );
       // With too little room, the restart is what interrupts Milvus.
       if (restarts.length > 0 && changes.every(({ code }) => code !== "too-little-room"))
-        lines.push(`changes that do not interrupt Milvus: ${summarize(restarts)}`);
+        lines.push(`These changes won't interrupt Milvus: ${summarize(restarts)}`);
       lines.push(...gapsOf(changes).map((gap) => `not checked: ${renderNotice(gap)}`));
       lines.push(...describeKeptNodes(difference.keptNodes), ...describeTotals(difference.size));
       for (const { title, commands } of consents) lines.push(title, "", ...commands, "");
     }
     const needsHeading = lines.length > 0 && (differences.length > 1 || hasOtherFolders);
-    return needsHeading ? [`${cluster}, ${target}:`, ...lines] : lines;
+    return needsHeading ? [`${nameCluster(difference)}:`, ...lines] : lines;
   });
 }
 
@@ -110,7 +111,7 @@ export async function printRefusal(call: Call, { folders }: BuildPlan): Promise<
   for (const { folder, states } of folders) reportRefused(host, folder, states);
   if (folders.some(({ states }) => states.some(isFromNewerRelease))) {
     printLines(host, [
-      "No files were written. Update milvusc, or use --force to go back to the output of this release.",
+      "No files were written. Update milvusc, or use --force to replace the files with this older release's output.",
     ]);
     return;
   }
@@ -127,8 +128,9 @@ export async function printRefusal(call: Call, { folders }: BuildPlan): Promise<
 
 export function removalLines({ folder, stamp, steps }: RemovedCluster): readonly string[] {
   return [
-    `warning: ${folderText(folder)} has the files of cluster ${stamp.cluster}, which the program no longer has. ` +
-      "See `milvusc explain removing`. If you moved it to another program, build that one with --force.",
+    `warning: ${folderText(folder)} still contains the generated files for cluster "${stamp.cluster}", which ` +
+      "is no longer in the cluster file. To remove the cluster, see `milvusc explain removing`. If you moved it " +
+      "to another cluster file, build that file with --force.",
     ...steps.flatMap(({ title, commands }) => ["", title, "", ...commands]),
   ];
 }

@@ -24,8 +24,8 @@ export async function writeOutput(
   const others = rest.map(({ path }) => path).join(", ");
   const files =
     rest.length > 0
-      ? `not written: ${others}. Use --out DIR to write all files.`
-      : "add --out DIR to write into a folder, and to see how to start the cluster.";
+      ? `${others} ${rest.length === 1 ? "was" : "were"} not written. Use --out DIR to write all files.`
+      : "to write the files into a folder and see how to start the cluster, add --out DIR.";
   const lines = [
     accessLine(target.reach(resolved, "stream"), resolved.deployment),
     ...(target.prerequisites?.(resolved) ?? []),

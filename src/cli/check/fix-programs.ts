@@ -40,6 +40,8 @@ export function writeFixed(
   const verb = call.has("diff") ? "would fix" : "fixed";
   if (fixed.count > 0) host.writeError(`${verb} ${problems} in ${places}\n`);
   if (fixed.warnings.length > 0)
-    host.writeError("After the edit, `milvusc diff` shows what it does to a running cluster.\n");
+    host.writeError(
+      "After the fixes are applied, run `milvusc diff` to see how they will affect a running cluster.\n",
+    );
   return fixed.diagnostics;
 }

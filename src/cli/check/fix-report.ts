@@ -40,7 +40,9 @@ export function renderFixReport(
       : `${verb} ${counted(applied.length, "problem")} in ${counted(files.length, "YAML file")}`,
     ...restarts.map(describeRestart),
     ...(leftImages.length > 0
-      ? [`${counted(leftImages.length, "withdrawn image is", "withdrawn images are")} left:`]
+      ? [
+          `${counted(leftImages.length, "withdrawn image was", "withdrawn images were")} not replaced:`,
+        ]
       : []),
     ...[...groupBy(leftImages, ({ chart }) => chart)].flatMap(([chart, images]) =>
       chart && images.length > 2 ? describeChart(chart, images) : images.map(describeLeftImage),
@@ -52,7 +54,7 @@ export function renderFixReport(
 /** A copied chart has the images of all its options, and most of them never run. */
 function describeChart(chart: string, images: readonly LeftImage[]): string {
   const names = new Set(images.map(({ image }) => image));
-  return `  ${chart}: ${images.length} in this chart, which your values may not use: ${[...names].join(", ")}`;
+  return `  ${chart}: ${images.length} in this chart, though your values may not use them: ${[...names].join(", ")}`;
 }
 
 function describeLeftImage({ image, at: { source, start }, reason }: LeftImage): string {
@@ -61,10 +63,10 @@ function describeLeftImage({ image, at: { source, start }, reason }: LeftImage):
 }
 
 function describeRestart({ deployment, replaced, dependents, isOutage }: Restart): string {
-  if (replaced.length === 0) return `deploying ${deployment} restarts nothing`;
+  if (replaced.length === 0) return `deploying ${deployment} won't restart anything`;
 
-  const further = dependents.length > 0 ? `; Compose may also replace ${listed(dependents)}` : "";
-  return `deploying ${deployment} restarts ${listed(replaced)}${isOutage ? ", with an outage" : ""}${further}`;
+  const further = dependents.length > 0 ? `; Compose may also recreate ${listed(dependents)}` : "";
+  return `deploying ${deployment} will restart ${listed(replaced)}${isOutage ? " and cause an outage" : ""}${further}`;
 }
 
 /** Returns a patch for `git apply` in the current folder. A file elsewhere is named from the top of its repository. */

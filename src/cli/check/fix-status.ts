@@ -36,14 +36,16 @@ export async function fixStatusOf(
     if (fix.obstacle) return skippedStatus(fix.obstacle);
     const flags = optionsFor(fix);
     if (flags === undefined)
-      return hasFixed ? skippedStatus("it may not be what you mean or what runs") : undefined;
+      return hasFixed
+        ? skippedStatus("it may not match what you intended, or what is running")
+        : undefined;
     if (!fix.edits.every(({ span }) => files.has(span.source)))
-      return "--fix changes only the files that you name";
+      return "--fix only changes the files that you pass on the command line";
 
     const hasFailed = fix.safe
       ? remaining?.has(keyOf(diagnostic))
       : hasFixed && call.has("unsafe-fixes");
-    if (hasFailed) return skippedStatus("it runs into another error");
+    if (hasFailed) return skippedStatus("it would lead to another error");
     return fix.safe && remaining ? `applied by ${flags}` : `try ${flags}`;
   };
 }

@@ -24,8 +24,11 @@ export function oldFindingsLine(
   ].join(" ");
 
   const risky = old.filter(({ harm }) => harm === "data").length;
-  const risk = risky > 0 ? ` (${risky} can lose data)` : "";
-  return `already in ${call.value("against")}: ${summaryText(old)}${risk}. See \`${command}\``;
+  const risk = risky > 0 ? ` (${risky} may cause data loss)` : "";
+  return (
+    `not shown because they already exist in ${call.value("against")}: ${summaryText(old)}${risk}. To see ` +
+    `them, run \`${command}\``
+  );
 }
 
 /** A hook may name thousands of files. */

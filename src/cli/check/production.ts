@@ -7,13 +7,13 @@ import type { CheckOutcome } from "../../review/check/check.ts";
 import type { Call } from "../command.ts";
 
 export const starterAdvice =
-  "For a new cluster, `milvusc init --as production` writes a complete program.\n";
+  "If this is a new cluster, `milvusc init --as production` creates a complete cluster file.\n";
 
 /** Returns no text if the patch would also change a cluster that this run does not check for production. */
 export function adviseProduction(call: Call, { diagnostics, clusters = [] }: CheckOutcome): string {
   const patched = clusters.filter((cluster) => !namesOtherEnvironment(cluster));
   if (call.value("as") === "production" && clusters.length > 0 && patched.length === 0)
-    return `The patch for production leaves alone a cluster that names another \`environment\`.\n${starterAdvice}`;
+    return `The fixes for production don't change clusters that set a different \`environment\`.\n${starterAdvice}`;
 
   const isProduction = patched.every(
     ({ deployment }) => (call.value("as") ?? deployment.environment) === "production",

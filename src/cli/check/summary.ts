@@ -7,10 +7,10 @@ import type { FixOffer } from "../../review/fix/preview.ts";
 
 /** The notes about something that a program does not show, each with the question that stays open. */
 const openQuestions: Readonly<Record<string, string>> = {
-  "assumed-survival": "what `survive` assumes",
-  "expiring-queue": "whether rows are flushed in time",
-  "short-stop-timeout": "whether handovers end in time",
-  "unchecked-statement": "the file of `passwords`",
+  "assumed-survival": "the assumptions behind `survive`",
+  "expiring-queue": "whether rows are flushed before the message queue deletes them",
+  "short-stop-timeout": "whether nodes can hand off their data within the grace period",
+  "unchecked-statement": "the file listed in `passwords`",
 };
 
 export function summaryOf(
@@ -22,7 +22,7 @@ export function summaryOf(
   const { programs, deployments, files, unchecked, foreign, excluded, skipped } = tally;
   const { lacksCluster, templates = [], leftOut = [], open = 0, closed, partly = 0 } = tally;
   const checked = [
-    programs > 0 && counted(programs, "program") + (lacksCluster ? " with no cluster" : ""),
+    programs > 0 && counted(programs, "cluster file") + (lacksCluster ? " with no cluster" : ""),
     deployments > 0 && `${counted(deployments, "deployment")} in ${counted(files, "YAML file")}`,
   ].filter(Boolean);
   const questions = new Set(
@@ -31,17 +31,17 @@ export function summaryOf(
   const found = summaryText(diagnostics) || (checked.length > 0 && "no problems");
   return [
     [`checked ${checked.join(" and ") || "nothing"}`, found].filter(Boolean).join(": "),
-    leftOut.length > 0 && `--cluster leaves out ${listed(leftOut)}`,
+    leftOut.length > 0 && `skipped ${listed(leftOut)} because of --cluster`,
     templates.length > 0 &&
-      `not checked: ${listed(templates)} (without \`standalone\` or \`distributed\`, a cluster is a template)`,
+      `not checked: ${listed(templates)} (a cluster without \`standalone\` or \`distributed\` is only a template)`,
     open > 0 &&
-      `${counted(open, "cluster is", "clusters are")} open to other hosts without a login`,
+      `${counted(open, "cluster is", "clusters are")} open to other hosts without authentication`,
     questions.size > 0 && `not checked: ${listed([...questions])}`,
-    partly > 0 && `${counted(partly, "deployment")} checked only in part`,
+    partly > 0 && `${counted(partly, "deployment")} could only be partly checked`,
     unchecked > 0 && `${counted(unchecked, "file")} could not be checked`,
     closed > 0 && `${counted(closed, "folder")} could not be read`,
-    foreign > 0 && `${counted(foreign, "file has", "files have")} no Milvus`,
-    excluded > 0 && `the project file excludes ${counted(excluded, "file")}`,
+    foreign > 0 && `${counted(foreign, "file doesn't", "files don't")} deploy Milvus`,
+    excluded > 0 && `.milvusc.yaml excludes ${counted(excluded, "file")}`,
     skipped > 0 && `add --all to check ${counted(skipped, "YAML deployment")} too`,
     diagnostics.length > 0 && describeFixes(offer),
     failsForGap && describeStrictFailure(tally),
@@ -54,8 +54,8 @@ function describeStrictFailure({ missed = [] }: Tally): string {
   const files = [...new Set(missed.map(({ primary }) => primary.source.name))];
   const named = files.length > 3 ? [...files.slice(0, 2), `${files.length - 2} more`] : files;
   return files.length > 0
-    ? `--strict fails, because ${listed(named)} went unchecked: see \`milvusc explain partly-checked\``
-    : "--strict fails without that, unless .milvusc.yaml has `all: false`";
+    ? `--strict fails because ${listed(named)} couldn't be checked: see \`milvusc explain partly-checked\``
+    : "--strict fails unless you add --all, or set `all: false` in .milvusc.yaml";
 }
 
 /** Says "up to", because a file that was not checked may use a checked one, and stand against a fix. */
@@ -63,7 +63,7 @@ function describeFixes({ fixes, isCertain }: FixOffer): string | undefined {
   const safeCount = fixes.filter(({ safe }) => safe).length;
   if (fixes.length === 0) return undefined;
   if (!isCertain)
-    return `--fix-yaml ${safeCount === 0 ? "--unsafe-fixes " : ""}--diff shows what can be fixed`;
+    return `add --fix-yaml ${safeCount === 0 ? "--unsafe-fixes " : ""}--diff to see what can be fixed`;
   if (safeCount === 0) return `--fix-yaml --unsafe-fixes can fix up to ${fixes.length}`;
 
   const withUnsafe = safeCount < fixes.length ? `, or ${fixes.length} with --unsafe-fixes` : "";

@@ -7,36 +7,45 @@ import { failOnOption } from "../diff/fail-on.ts";
 
 export const apply: Command = {
   name: "apply",
-  summary: "install a cluster, or change it to what the program says",
+  summary: "install a cluster, or update it to match the cluster file",
   usage: ["[FILE…]", "[FILE…] --dry-run", "[FILE…] --target NAME --out DIR"],
   about: [
-    "Builds one cluster, reads what is installed, and shows the changes. If you agree, it makes them with your " +
-      "own docker, podman, kubectl and helm, and removes what has left the program, except for data. It waits " +
-      "until Milvus and its stores are ready, and ends with what the doctor finds.",
-    "Even with --yes, it refuses data at risk, an older Milvus, a change that needs a step which it cannot run, " +
-      "a locked cluster, a missing Secret, and objects that Argo CD or Flux own. The exit code is 0 if the " +
-      "cluster runs as the program says, or if --dry-run finds nothing to refuse, 130 after Ctrl-C, and otherwise 1.",
+    "Builds one cluster, compares it with what is installed, and shows the changes. After you confirm, it " +
+      "applies them using your own docker, podman, kubectl and helm. It also removes anything that is no longer " +
+      "in the cluster file, except for data. It then waits until Milvus and its data stores are ready, and runs " +
+      "the checks of `milvusc doctor`.",
+    "Even with --yes, apply refuses to continue if the change puts data at risk, downgrades Milvus or needs a " +
+      "step that apply can't run, if the cluster is locked, if a Secret is missing, or if Argo CD or Flux " +
+      "manages the objects. The exit code is 0 if the running cluster matches the cluster file, or if --dry-run " +
+      "finds no reason to refuse. It is 130 after Ctrl-C, and 1 otherwise.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
-    { name: "dry-run", summary: "only show the changes and the steps" },
-    { name: "yes", summary: "do not ask; without a terminal, nothing changes otherwise" },
-    { name: "no-prune", summary: "keep what has left the program, and name it" },
+    { name: "dry-run", summary: "show the changes and steps without applying them" },
+    {
+      name: "yes",
+      summary: "don't ask for confirmation; required to change anything without a terminal",
+    },
+    {
+      name: "no-prune",
+      summary: "keep and list the resources that are no longer in the cluster file",
+    },
     {
       name: "set-root-password",
-      summary: "give root the password that the program's secret has now",
+      summary: "change the root password to the current value of the secret in the cluster file",
     },
     {
       name: "fix",
       summary:
-        "add the statements to FILE that keep an existing cluster as it is after defaults have changed",
+        "if milvusc's defaults have changed, add the statements to FILE that keep your existing cluster unchanged",
     },
     {
       name: "allow",
       value: "CODE",
       many: true,
       choices: Object.keys(outageRefusals),
-      summary: "go ahead with a change that is refused because it would take Milvus down",
+      summary:
+        "apply a change that milvusc would otherwise refuse because it would take Milvus down",
     },
     failOnOption,
     formatOption(["pretty", "json", "markdown"]),
@@ -45,19 +54,21 @@ export const apply: Command = {
     {
       name: "token-env",
       value: "NAME",
-      summary: "let the doctor log in with the USER:PASSWORD in this environment variable",
+      summary:
+        "environment variable with the USER:PASSWORD that the final checks use to log in to Milvus",
     },
     environmentOption,
     rootOption,
   ],
   examples: {
-    "install or change the cluster of this folder": "milvusc apply",
-    "see what would change, and whether somebody has changed the cluster":
-      "milvusc apply --dry-run",
+    "install or update the cluster in this folder": "milvusc apply",
+    "preview the changes, and check the cluster for drift": "milvusc apply --dry-run",
     "fail a nightly job if the cluster has drifted": "milvusc apply --dry-run --fail-on restart",
-    "apply only what does not interrupt clients": "milvusc apply --yes --fail-on outage",
-    "after you have edited the version, upgrade with a way back": "milvusc apply --upgrade copy",
-    "in CI": "milvusc apply --cluster prod --context prod --yes",
+    "apply the changes only if they won't interrupt clients":
+      "milvusc apply --yes --fail-on outage",
+    "after changing the Milvus version, upgrade and keep a rollback copy":
+      "milvusc apply --upgrade copy",
+    "apply from a CI job": "milvusc apply --cluster prod --context prod --yes",
   },
   run: async (call) => {
     const { applyProgram } = await import("../apply/run.ts");

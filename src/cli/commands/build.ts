@@ -22,7 +22,7 @@ import { withPrograms } from "../selection.ts";
 
 export const build: Command = {
   name: "build",
-  summary: "write deployment files",
+  summary: "generate deployment files from a cluster file",
   usage: [
     "[FILE…]",
     "[FILE…] --check",
@@ -31,18 +31,20 @@ export const build: Command = {
     "[FILE…] --emit PHASE",
   ],
   about: [
-    'Writes each cluster for each of its `target` blocks that has `out "DIR"`, into that folder. Without FILE, ' +
-      "it takes cluster.mvs, or else all programs of this folder, or else those with `out` in its subfolders. " +
-      "build starts nothing: " +
-      "`milvusc apply` builds and installs.",
-    "--target ignores the program's `out`. One cluster for one target is then written to standard output. " +
-      "With --out, files are written to DIR. If there are several clusters or targets, each gets a subfolder: " +
-      "DIR/CLUSTER/TARGET/.",
-    "build replaces or removes only unedited files that it wrote for the same .mvs file, cluster and target. " +
-      "--force also overwrites other files. The file .env is never changed; .env.example shows what it must contain.",
-    "build compares the new files with the earlier ones, and reports how they affect a running cluster. If the " +
-      "folder lacks the earlier files, it looks in Git and in other folders, and says what it found. A change that " +
-      "leaves data behind is an error, even with --force: see `milvusc explain data-left-behind`.",
+    'Generates the deployment files for every `target` block that has `out "DIR"`, and writes them into that ' +
+      "folder. If you omit FILE, build uses cluster.mvs, or else every cluster file in the current folder, or " +
+      "else the cluster files with `out` in its subfolders. build doesn't start anything. To build and install " +
+      "in one step, run `milvusc apply`.",
+    "With --target, build ignores `out` in the cluster file, and writes one cluster for one target to " +
+      "standard output. Add --out to write the files to DIR instead. If there are several clusters or targets, " +
+      "each goes into its own subfolder, DIR/CLUSTER/TARGET/.",
+    "build only replaces or removes files that it generated for the same cluster file, cluster and target, " +
+      "and that you haven't edited. Use --force to overwrite other files too. build never changes .env; see " +
+      ".env.example for the variables that you need to set there.",
+    "build compares the new files with the previous build, and reports how the changes will affect a running " +
+      "cluster. If the previous build isn't in the output folder, build searches Git and other folders for it, " +
+      "and tells you what it found. A change that would cut Milvus off from its data is an error, even with " +
+      "--force. See `milvusc explain data-left-behind`.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
@@ -51,29 +53,32 @@ export const build: Command = {
     { name: "out", value: "DIR", choices: "folders", summary: "write files into this folder" },
     {
       name: "check",
-      summary: "only show differences to the files on the disk; exit code 1 if there are any",
+      summary: "show how the files on disk differ, without writing; exit with code 1 if they do",
     },
     {
       name: "force",
-      summary: "also overwrite files that were edited or that milvusc did not write",
+      summary: "also overwrite files that were edited, or that milvusc didn't generate",
     },
     {
       name: "new-cluster",
       summary:
-        "the cluster has never run: do not look for earlier files in Git or in other folders",
+        "declare that the cluster has never run, so build doesn't search Git or other folders for a previous build",
     },
     {
       name: "fix",
       summary:
-        "add the statements to FILE that keep an existing cluster as it is after defaults have changed",
+        "if milvusc's defaults have changed, add the statements to FILE that keep your existing cluster unchanged",
     },
     {
       name: "stage",
       value: "OTHER",
       choices: "folders",
-      summary: "with --out: leave DIR as it is, and write its new files into this empty folder",
+      summary:
+        "with --out: leave DIR unchanged, and write the new files into this empty folder instead",
     },
-    scriptOption("if data must move for this change, write the commands to this file"),
+    scriptOption(
+      "if the change requires a data migration, write the migration script to this file",
+    ),
     {
       name: "emit",
       value: "PHASE",
@@ -84,13 +89,12 @@ export const build: Command = {
     rootOption,
   ],
   examples: {
-    "write the files of all clusters, or update them without losing data": "milvusc build",
-    "after a change that moves data, write the script that does it":
-      "milvusc build --script move.sh",
+    "generate or safely update the files of all clusters": "milvusc build",
+    "write the migration script for a change that needs one": "milvusc build --script move.sh",
     "check in CI that the committed files are up to date": "milvusc build --check",
-    "write compose.yaml for a program that has no `out`":
+    "generate compose.yaml from a cluster file that has no `out`":
       "milvusc build cluster.mvs --target compose --out .",
-    "write manifests for Argo CD or Flux": "milvusc build cluster.mvs --target k8s --out deploy",
+    "generate manifests for Argo CD or Flux": "milvusc build cluster.mvs --target k8s --out deploy",
     "compile standard input":
       "echo 'cluster dev standalone < >' | milvusc build - --target compose",
   },
@@ -130,8 +134,8 @@ function checkOptions(call: Call, isPlain: boolean): void {
     call.has(name),
   );
   if (mode === "fix" || mode === "stage" || mode === "script") {
-    if (other !== undefined) throw new UsageError(`--${mode} does not work with --${other}`);
-    if (!hasFolder) throw new UsageError(`--${mode} needs a folder`, "Add --out DIR.");
+    if (other !== undefined) throw new UsageError(`--${mode} cannot be combined with --${other}`);
+    if (!hasFolder) throw new UsageError(`--${mode} needs an output folder`, "Add --out DIR.");
   }
   if (mode === "fix" && call.operands.includes("-"))
     throw new UsageError("--fix cannot change standard input");

@@ -53,14 +53,14 @@ export const check: Command = {
   summary: "check files and suggest fixes",
   usage: ["[FILE or DIR…]", "-"],
   about: [
-    "Checks all files together, to find conflicts between clusters such as shared host ports. " +
-      "Without an argument, it checks the current folder. " +
-      "In a folder, it checks all .mvs files. If there are none, it finds the deployments in YAML files.",
-    "A Compose file, manifests, Helm values and the operator's resource are recognised by their content. " +
-      "A JSON file from `build --emit ir` of any release is checked too.",
-    "The project file .milvusc.yaml can leave out paths and accept findings: see `milvusc explain checking-yaml`.",
-    "The pretty format goes to standard error, all others to standard output. The exit code is 1 if there are " +
-      "errors. `milvusc explain CODE` describes a diagnostic.",
+    "Checks all files together, so it also finds conflicts between clusters, such as a shared host port. If " +
+      "you give no argument, it checks the current folder. In a folder, it checks every cluster file (.mvs). If " +
+      "there are none, it checks the Milvus deployments in your YAML files instead.",
+    "It recognizes Compose files, Kubernetes manifests, Helm values and Milvus Operator resources by their " +
+      "content. It also accepts a JSON file that `build --emit ir` wrote in any release of milvusc.",
+    "To exclude paths or accept findings, use the project file .milvusc.yaml. See `milvusc explain checking-yaml`.",
+    "The pretty format is written to standard error, and all other formats to standard output. The exit code " +
+      "is 1 if there are errors. To learn more about a finding, run `milvusc explain CODE`.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE or DIR" },
   options: [
@@ -68,45 +68,51 @@ export const check: Command = {
     { name: "fix", summary: "apply all safe fixes to the .mvs files" },
     {
       name: "fix-yaml",
-      summary: "apply all safe fixes to Compose files, Helm values and the operator's resource",
+      summary: "apply all safe fixes to Compose files, Helm values and Milvus Operator resources",
     },
     {
       name: "unsafe-fixes",
       summary:
-        "also replace withdrawn images, change versions and close ports. " +
-        "With --fix: also add the replicas and the healing that `survive` needs, and each missing `root-path`, " +
-        "which makes a cluster with data start empty. Also admit each `clients` that has no effect. " +
-        "With --fix and --as production: also write the stores, logins and sizes that production needs",
+        "also replace withdrawn images, change versions and close ports. With --fix, also add the replicas " +
+        "and healing that `survive` needs, make each ineffective `clients` statement take effect, and add any " +
+        "missing `root-path` (a cluster that already has data will then start empty). With --fix and --as " +
+        "production, also add the data stores, credentials and sizes that production needs",
     },
     {
       name: "diff",
       summary:
-        "print the fixes of --fix-yaml (default) or --fix as a patch, and write nothing. " +
-        "Exit with code 1 if there are any",
+        "print the fixes from --fix-yaml (the default) or --fix as a patch, without changing any file; exit " +
+        "with code 1 if there are fixes",
     },
     {
       name: "strict",
-      summary: "exit with code 1 on warnings too, and if a deployment was not checked at all",
+      summary:
+        "also exit with code 1 if there are warnings, or if a deployment couldn't be checked at all",
     },
     {
       name: "fail-on",
       value: "RISK",
       choices: ["data", "start"],
-      summary: "exit with code 1 on warnings that can lose `data`, or also stop the `start`",
+      summary:
+        "exit with code 1 on warnings about data loss (`data`), or about data loss and startup failures (`start`)",
     },
     {
       name: "against",
       value: "REV",
-      summary: "only count the warnings that this Git commit has too, unless they fail the run",
+      summary:
+        "hide warnings that already exist in this Git commit and only count them, unless they make the check fail",
     },
-    { name: "related", summary: "check the whole YAML deployments that the named files belong to" },
+    {
+      name: "related",
+      summary: "check every file of the YAML deployments that the given files belong to",
+    },
     trackedOption,
-    { name: "all", summary: "in a folder with .mvs files, check the YAML deployments too" },
+    { name: "all", summary: "also check YAML deployments in folders that have cluster files" },
     {
       name: "verbose",
-      summary: "show all findings in full, and also the notes that ask for nothing",
+      summary: "show every finding in full, including notes that need no action",
     },
-    { name: "no-render", summary: "never start kustomize or helm to check an overlay or a chart" },
+    { name: "no-render", summary: "never run kustomize or helm to render an overlay or a chart" },
     {
       name: "cluster",
       value: "NAME",
@@ -119,22 +125,26 @@ export const check: Command = {
     {
       name: "milvus",
       value: "VERSION",
-      summary: "for YAML: the Milvus version, if the file names none",
+      summary: "for YAML: the Milvus version, if the file doesn't specify one",
     },
-    { name: "chart", value: "VERSION", summary: "for Helm values: the version of the chart" },
-    { name: "merge", summary: "read the YAML files as one deployment, as repeated -f does" },
+    { name: "chart", value: "VERSION", summary: "for Helm values: the chart version" },
+    {
+      name: "merge",
+      summary: "merge the YAML files into one deployment, like passing -f several times",
+    },
     rootOption,
   ],
   examples: {
     "check one file": "milvusc check cluster.mvs",
     "check all deployments in a repository": "milvusc check",
-    "check a file that you already have": "milvusc check docker-compose.yml",
-    "see what your edits have added": "milvusc check --against HEAD",
-    "see the fixes for that file": "milvusc check --fix-yaml --diff docker-compose.yml",
-    "fix all programs in this folder": "milvusc check --fix .",
+    "check your existing Compose file": "milvusc check docker-compose.yml",
+    "see which findings your changes have introduced": "milvusc check --against HEAD",
+    "preview the fixes for a Compose file": "milvusc check --fix-yaml --diff docker-compose.yml",
+    "fix all cluster files in this folder": "milvusc check --fix .",
     "check a cluster for production": "milvusc check --as production cluster.mvs",
-    "see the patch that it needs": "milvusc check --as production --fix --unsafe-fixes --diff",
-    "report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
+    "preview the changes that production needs":
+      "milvusc check --as production --fix --unsafe-fixes --diff",
+    "write a report for code scanning": "milvusc check --format sarif . > milvusc.sarif",
   },
   run: checkFiles,
 };
@@ -196,7 +206,7 @@ function refuseWrongOptions(call: Call): void {
   if (call.has("unsafe-fixes") && !fixOption && !call.has("diff"))
     throw new UsageError("--unsafe-fixes needs --fix or --fix-yaml");
   if (call.has("diff") && (call.value("format") ?? "pretty") !== "pretty")
-    throw new UsageError("--diff prints a patch, so it takes no --format");
+    throw new UsageError("--diff prints a patch, so it cannot be combined with --format");
 
   const option = [...changeOptions, "diff"].find((name) => call.has(name));
   if (option && readsInput) throw new UsageError(`--${option} needs files, not standard input`);

@@ -22,11 +22,11 @@ export const compare: Command = {
   summary: "show two clusters side by side",
   usage: ["FILE[#CLUSTER] FILE[#CLUSTER]"],
   about: [
-    "Shows CPU, memory and disk, how many vectors fit, what happens if a process, a node or a zone fails, open " +
-      "ports, versions, and configuration that differs.",
-    "Vector capacity is estimated from memory and disk, for each cluster's own `workload`. A cluster without " +
-      "one is measured with that of the other, or with 768 dimensions and HNSW.",
-    "Failures are judged as for `survive`: see `milvusc explain high-availability`.",
+    "Compares CPU, memory and disk, how many vectors fit, what happens if a process, node or zone fails, open " +
+      "ports, versions, and any configuration that differs.",
+    "Vector capacity is estimated from memory and disk, using each cluster's `workload`. If a cluster has no " +
+      "`workload`, the estimate uses the other cluster's, or else assumes 768 dimensions and an HNSW index.",
+    "Failures are evaluated the same way as for `survive`. See `milvusc explain high-availability`.",
   ],
   operands: { least: 2, most: 2, choices: "files", what: "FILE" },
   options: [
@@ -35,7 +35,7 @@ export const compare: Command = {
     rootOption,
   ],
   examples: {
-    "compare two clusters of one file": "milvusc compare cluster.mvs#dev cluster.mvs#prod",
+    "compare two clusters in the same file": "milvusc compare cluster.mvs#dev cluster.mvs#prod",
     "write a table for a wiki":
       "milvusc compare small.mvs large.mvs --target k8s --format markdown",
   },
@@ -85,7 +85,7 @@ function sideOf(call: Call, operand: Operand, resolved: readonly Resolved[]): Si
     const names = found.map((one) => one.deployment.name).join(", ");
     throw new UsageError(
       `${operand.file} has several clusters: ${names}`,
-      `Name one of them: ${operand.file}#${deployment.name}`,
+      `Select one of them, for example: ${operand.file}#${deployment.name}`,
     );
   }
   const [target] = namedTargets(call);

@@ -8,23 +8,26 @@ export const destroy: Command = {
   summary: "remove a cluster, and keep its data",
   usage: ["[FILE…]", "[FILE…] --dry-run"],
   about: [
-    "Shows what `apply` has installed for one cluster, and removes that if you agree. Volumes, PVCs, Secrets, " +
-      "backups and the namespace stay, so a later `apply` brings the rows back. The commands that delete the " +
-      "data are only printed.",
-    "Even with --yes, it refuses a locked cluster, and data that would be deleted with a container, a pod, a " +
-      "release or the operator's resource.",
+    "Shows what `apply` installed for one cluster, and removes it after you confirm. Volumes, PVCs, Secrets, " +
+      "backups and the namespace are kept, so a later `apply` brings your data back. It prints the commands " +
+      "that delete the data, but never runs them.",
+    "Even with --yes, it refuses to remove a locked cluster, or one whose data would be deleted along with a " +
+      "container, a pod, the Helm release or the Milvus Operator resource.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
-    { name: "dry-run", summary: "only show what would be removed" },
-    { name: "yes", summary: "do not ask; without a terminal, nothing changes otherwise" },
+    { name: "dry-run", summary: "show what would be removed, without removing it" },
+    {
+      name: "yes",
+      summary: "don't ask for confirmation; required to change anything without a terminal",
+    },
     ...clusterOptions,
     environmentOption,
     rootOption,
   ],
   examples: {
-    "remove the cluster of this folder": "milvusc destroy",
-    "see what would be removed, and what stays": "milvusc destroy --dry-run",
+    "remove the cluster in this folder": "milvusc destroy",
+    "see what would be removed, and what is kept": "milvusc destroy --dry-run",
   },
   run: async (call) => {
     const { destroyProgram } = await import("../apply/run.ts");

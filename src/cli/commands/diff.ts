@@ -44,53 +44,57 @@ import { withShownMove, writeMoves } from "../script.ts";
 
 export const diff: Command = {
   name: "diff",
-  summary: "show what a change does to a running cluster",
+  summary: "show how a change will affect a running cluster",
   usage: ["[FILE]", "OLD NEW", "FILE --against REF", "[DIR] --against REF"],
   about: [
-    "Compares the deployment files of two versions and ranks each change: no interruption, rolling restart, " +
-      "outage, refused (by the platform or by `apply`) or data at risk (Milvus would not find its data). " +
-      "Where data can be moved, it prints the commands.",
-    "With only a program, or nothing, it shows what `milvusc build` would change: it compares the program with the " +
-      "files in its `out` folders.",
-    "Each side is a .mvs file, a YAML file (Compose, Helm values, the operator's resource, manifests), or a folder " +
-      "of such files, for example from `milvusc build --out`. OLD can also be git:REF:FILE. --against REF compares " +
-      "a file with its version in a Git commit, branch or tag, also after a rename; its imports come from there too. " +
-      "A branch counts from where your checkout left it.",
-    "With a folder, --against compares each deployment that `milvusc check --all DIR` finds on either side, also " +
-      "those of Flux and Argo CD. A deleted deployment is data at risk. So is an edit of an overlay, of " +
-      "Terraform or of another input whose effect is unknown: see `milvusc explain unexplained-change`.",
+    "Compares two versions of a deployment, and reports the impact of each change: no interruption, rolling " +
+      "restart, outage, refused (by the platform or by `apply`) or data at risk (Milvus would no longer find " +
+      "its data). If the data can be migrated, it prints the commands.",
+    "If you pass only a cluster file, or no argument, it shows what `milvusc build` would change, by " +
+      "comparing the cluster file with the generated files in its `out` folders.",
+    "OLD and NEW can each be a cluster file, a YAML file (Compose, Helm values, a Milvus Operator resource or " +
+      "manifests), or a folder of such files, for example from `milvusc build --out`. OLD can also be " +
+      "git:REF:FILE. With --against REF, a file is compared with its version in a Git commit, branch or tag, " +
+      "even if it was renamed, and the old version's imports are read from there too. For a branch, diff uses " +
+      "the commit where your checkout branched off.",
+    "If you pass a folder, --against compares every deployment that `milvusc check --all DIR` finds in either " +
+      "version, including those managed by Flux and Argo CD. Deleting a deployment counts as data at risk. So " +
+      "does changing an overlay, a Terraform file or any other input whose effect milvusc can't determine. See " +
+      "`milvusc explain unexplained-change`.",
   ],
   operands: { least: 0, most: 2, choices: "files", what: "OLD and NEW" },
   options: [
     {
       name: "against",
       value: "REF",
-      summary: "compare with the files as they are in this Git commit, branch or tag",
+      summary: "compare with the files in this Git commit, branch or tag",
     },
     trackedOption,
     targetsOption(
-      "compare for this output format (default: those with `out`, or each block, or compose)",
+      "the output format to compare (default: the `target` blocks with `out`, or else all `target` blocks, or " +
+        "else compose)",
     ),
     { name: "cluster", value: "NAME", summary: "compare only this cluster" },
     failOnOption,
     {
       name: "no-render",
-      summary: "never start kustomize or helm to find out what an edit does",
+      summary: "never run kustomize or helm to determine the effect of a change",
     },
     formatOption(["pretty", "json", "markdown"]),
-    scriptOption("write the commands that move data to this file"),
+    scriptOption("write the data migration script to this file"),
     ...givenOptions,
     rootOption,
   ],
   examples: {
     "see what the next build would do": "milvusc diff",
-    "stop what `apply` would refuse": "milvusc diff . --against main --fail-on refused",
-    "also stop a change that opens Milvus to more people":
+    "fail on changes that `apply` would refuse": "milvusc diff . --against main --fail-on refused",
+    "also fail on changes that open Milvus to more people":
       "milvusc diff . --against main --fail-on refused,access",
-    "stop a pull request that would leave data behind":
+    "fail a pull request that puts data at risk":
       "milvusc diff cluster.mvs --against main --fail-on data",
     "compare with the files in a folder": "milvusc diff deploy cluster.mvs",
-    "protect a hand-written file": "milvusc diff docker-compose.yml --against main --fail-on data",
+    "protect the data of your existing Compose deployment":
+      "milvusc diff docker-compose.yml --against main --fail-on data",
     "compare two files for Kubernetes": "milvusc diff old.mvs new.mvs --target k8s",
   },
   run: (call) => (call.has("tracked") ? diffTracked(call) : diffFiles(call)),
@@ -106,7 +110,7 @@ async function diffTracked(call: Call): Promise<number> {
   const isWhole = operands.join() === "." && !call.has("cluster") && !call.has("script");
   const isHook = isPretty && isInHook(host);
   if (isUnborn(host, ref)) {
-    host.writeError("there is no commit yet, so nothing was compared\n");
+    host.writeError("the repository has no commits yet, so nothing was compared\n");
     return exitCodes.success;
   }
 
@@ -114,7 +118,7 @@ async function diffTracked(call: Call): Promise<number> {
   if (emptyRun !== undefined) host.writeError(`${emptyRun}\n`);
 
   if (ref === "HEAD" && isPretty && isWhole && isUnrelatedCommit(host) && !isMerging(host)) {
-    if (!isHook) host.writeOutput("nothing changes: no deployment reads the changed files\n");
+    if (!isHook) host.writeOutput("nothing changes: no deployment uses the changed files\n");
     return exitCodes.success;
   }
 

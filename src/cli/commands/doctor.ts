@@ -38,85 +38,92 @@ const liveOptions = [
 
 export const doctor: Command = {
   name: "doctor",
-  summary: "find out why a cluster does not work, and whether it is what its files say",
+  summary: "diagnose a running cluster, and check that it matches its files",
   usage: ["[FILE… or DIR]", "--cluster NAME", "--namespace NAME", "--from FILE"],
   about: [
-    "Looks at the containers or pods of a deployment with your own docker, podman or kubectl, and names the cause " +
-      "of a fault with its evidence and its remedy. Before the first start, it checks the host. On Docker and " +
-      "Podman, it also compares the containers with the files. It says that Milvus is ready only if Milvus has " +
-      "answered the requests of a client. Without --write, it only reads.",
-    "Without an argument, it looks for the deployment of this folder. The exit code is 0 if it finds no error, " +
-      "1 if it does, and 2 if there is nothing to look at, or if --write could not try its steps. " +
-      "In a script, use --strict: the exit code is then 0 only if the doctor saw a ready cluster without warnings. " +
-      "--before-drain does the same, but ignores warnings that do not concern a drain, such as those about " +
-      "isolation. Both ask each loaded collection, and not a sample.",
+    "Inspects a deployment's containers or pods using your own docker, podman or kubectl. For each problem, " +
+      "it reports the cause, the evidence and the fix. If the cluster has never been started, it checks the " +
+      "host. On Docker and Podman, it also compares the containers with the deployment files. It only reports " +
+      "that Milvus is ready after Milvus has answered client requests. It changes nothing unless you pass " +
+      "--write.",
+    "If you give no argument, it inspects the deployment in the current folder. The exit code is 0 if it " +
+      "finds no errors, 1 if it does, and 2 if there is nothing to inspect or --write couldn't run its test. In " +
+      "scripts, use --strict, which only exits with 0 if the cluster is ready and there are no warnings. " +
+      "--before-drain does the same, but ignores warnings that don't affect a node drain, such as those about " +
+      "network isolation. Both options query every loaded collection instead of a sample.",
   ],
   operands: { least: 0, most: Infinity, choices: "files", what: "FILE" },
   options: [
-    { name: "cluster", value: "NAME", summary: "look at this cluster of the programs" },
+    { name: "cluster", value: "NAME", summary: "inspect this cluster from your cluster files" },
     {
       name: "engine",
       value: "NAME",
       choices: ["docker", "podman"],
-      summary: "docker or podman (default: the one that has the containers)",
+      summary: "docker or podman (default: whichever has the containers)",
     },
     {
       name: "project",
       value: "NAME",
-      summary: "the Compose project, or a container that `docker run` started",
+      summary: "the Compose project to inspect, or a container started with `docker run`",
     },
-    { name: "namespace", value: "NAME", summary: "look at this namespace of Kubernetes" },
+    { name: "namespace", value: "NAME", summary: "inspect this Kubernetes namespace" },
     {
       name: "release",
       value: "NAME",
-      summary: "look only at this Helm release or Milvus resource",
+      summary: "inspect only this Helm release or Milvus resource",
     },
     {
       name: "context",
       value: "NAME",
-      summary: "the context of kubectl or Docker, or the connection of Podman",
+      summary: "the kubectl context, Docker context or Podman connection to use",
     },
     {
       name: "write",
-      summary: "also create a scratch collection, insert, flush, load, search, and drop it",
+      summary:
+        "also test writes: create a temporary collection, then insert, flush, load, search and drop it",
     },
     {
       name: "token-env",
       value: "NAME",
       summary: "log in to Milvus with the USER:PASSWORD in this environment variable",
     },
-    { name: "strict", summary: "exit with code 0 only for a ready cluster without warnings" },
+    {
+      name: "strict",
+      summary: "exit with code 0 only if the cluster is ready and there are no warnings",
+    },
     {
       name: "before-drain",
-      summary: "exit with code 0 only if the cluster is whole, so that a node may be drained",
+      summary:
+        "exit with code 0 only if the cluster is healthy and fully loaded, so a node can be drained",
     },
     {
       name: "timeout",
       value: "TIME",
-      summary: "how long the doctor may look (default: 24s, and more to ask each collection)",
+      summary:
+        "time limit for the inspection (default: 24s, or longer when querying every collection)",
     },
     {
       name: "save",
       value: "FILE",
       choices: "files",
-      summary: "also write the observations to a file, without passwords",
+      summary: "also save the collected observations to a file, with passwords removed",
     },
     {
       name: "from",
       value: "FILE",
       choices: "files",
-      summary: "analyse a file of --save, and look at nothing else",
+      summary: "analyze a file written by --save instead of a running cluster",
     },
     formatOption(["pretty", "json"]),
     rootOption,
   ],
   examples: {
-    "look at the deployment of this folder": "milvusc doctor",
-    "decide whether the next node may be drained": "milvusc doctor --before-drain --timeout 5m",
-    "also try a write, with credentials": "milvusc doctor --write --token-env MILVUS_TOKEN",
-    "look at a namespace, whichever installer was used": "milvusc doctor --namespace search",
-    "keep what was seen, to send it to somebody": "milvusc doctor --save observations.json",
-    "analyse it on another host": "milvusc doctor --from observations.json",
+    "inspect the deployment in this folder": "milvusc doctor",
+    "check whether it is safe to drain the next node": "milvusc doctor --before-drain --timeout 5m",
+    "also test writes, using your credentials": "milvusc doctor --write --token-env MILVUS_TOKEN",
+    "inspect a namespace, however Milvus was installed": "milvusc doctor --namespace search",
+    "save the observations to share them": "milvusc doctor --save observations.json",
+    "analyze saved observations on another host": "milvusc doctor --from observations.json",
   },
   run: examine,
 };
@@ -131,8 +138,8 @@ async function examine(call: Call): Promise<number> {
   const before = save === undefined ? undefined : contentOf(host, save);
   if (before && !before.includes('"observationsVersion"'))
     throw new UsageError(
-      `${save} exists and holds no observations`,
-      "Name another file for --save.",
+      `${save} already exists, and wasn't written by --save`,
+      "Choose a different file name for --save.",
     );
   const clear = (): void => {
     if (from === undefined && host.errors.isTerminal) host.showProgress("");
@@ -142,7 +149,7 @@ async function examine(call: Call): Promise<number> {
     if (!isJson) host.writeOutput(headline(subject, style));
   };
   const onProgress = (done: number, all: number): void => {
-    if (host.errors.isTerminal) host.showProgress(`${done} of ${all} commands have answered`);
+    if (host.errors.isTerminal) host.showProgress(`${done} of ${all} commands have finished`);
   };
   const seen =
     from === undefined
@@ -168,13 +175,18 @@ async function examine(call: Call): Promise<number> {
   // In a folder with all environments, a plain `doctor` takes the one on Compose, which says nothing about a node.
   const reachesGate = verdict.outcome === "passed" || objection !== undefined;
   if (call.has("before-drain") && reachesGate && leftOut !== "" && !isKubernetes)
-    throw new UsageError("--before-drain has not looked at Kubernetes", "Add --cluster NAME.");
+    throw new UsageError(
+      "--before-drain didn't inspect any Kubernetes cluster",
+      "Add --cluster NAME.",
+    );
 
   if (objection !== undefined) {
     if (isKubernetes && findObjection(diagnosis, "before-drain") === undefined)
-      host.writeError("To ask only whether a node may be drained, use --before-drain instead.\n");
+      host.writeError(
+        "If you only want to know whether a node can be drained, use --before-drain instead.\n",
+      );
     host.writeError(
-      `--${gate} fails, because ${printable(renderNotice(objection), style.ascii)}.\n`,
+      `--${gate} fails because ${printable(renderNotice(objection), style.ascii)}.\n`,
     );
   }
   return exitCodeOf(verdict);

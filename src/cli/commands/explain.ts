@@ -28,16 +28,16 @@ export const explain: Command = {
     "[FILE] CLUSTER.SETTING",
   ],
   about: [
-    "Without arguments, lists the pages of the manual. For a name of both a statement and a page, such as " +
-      "data-check, prints both. For other words, lists the recipes, headings and settings that have them " +
-      "or a synonym. For a line of a log or the error of a client, names the cause and the next step. " +
-      "That text can also be in a file, or come from standard input with -.",
-    "With a file and a path, shows the value and whether it is written in the file, a default " +
-      "or derived from other values.",
-    "Settings of a component: replicas (or members), cpu, memory, disk, gpu, image, " +
-      "spread, alias, variables, healthcheck, logging, stop-timeout, ports, restart. Of a cluster: mode, " +
-      "milvus, environment, storage, expose, network, authorization, tls, registry, host, " +
-      "workload, config. A shorter path lists all values below it.",
+    "With no argument, lists the pages of the manual. If a name is both a statement and a page, such as " +
+      "data-check, prints both. For any other words, lists the recipes, headings and settings that mention them " +
+      "or a synonym. For a log line or a client error, explains the cause and what to do next. You can also " +
+      "pass a file that contains the error, or - to read it from standard input.",
+    "With a cluster file and a path, shows that value and where it comes from: the file itself, a default, or " +
+      "other values.",
+    "A component has these settings: replicas (or members), cpu, memory, disk, gpu, image, spread, alias, " +
+      "variables, healthcheck, logging, stop-timeout, ports, restart. A cluster has these: mode, milvus, " +
+      "environment, storage, expose, network, authorization, tls, registry, host, workload, config. A partial " +
+      "path lists all values under it.",
   ],
   operands: { least: 0, most: Infinity, choices: "topics", what: "NAME" },
   options: [
@@ -45,11 +45,11 @@ export const explain: Command = {
     rootOption,
   ],
   examples: {
-    "show the form, settings and default of a statement": "milvusc explain storage",
+    "show a statement's syntax, settings and default": "milvusc explain storage",
     "show what can be set for Docker Compose": "milvusc explain target compose",
     "explain one code, with examples": "milvusc explain duplicate-host-port",
-    "find what the manual says about a word": "milvusc explain password",
-    "look up a line of a log": "milvusc explain 'etcdserver: mvcc: database space exceeded'",
+    "search the manual for a word": "milvusc explain password",
+    "look up a log line": "milvusc explain 'etcdserver: mvcc: database space exceeded'",
     "read a page of the manual": "milvusc explain backups | less",
     "show why a query node has this much memory":
       "milvusc explain cluster.mvs prod.querynode.memory",
@@ -70,7 +70,10 @@ async function explainOperands(call: Call): Promise<number> {
   };
   if (first === undefined) return print(call.has("all") ? topicList() : overview());
   if (call.has("all"))
-    throw new UsageError("--all takes no name", `Use \`milvusc explain ${first}\`.`);
+    throw new UsageError(
+      "--all cannot be combined with a name",
+      `Use \`milvusc explain ${first}\`.`,
+    );
   const line = operands.join(" ");
   const ofLogLine = explainWithdrawnImage(line) ?? explainLogLine(line);
   if (ofLogLine !== undefined) return print(ofLogLine);
@@ -97,25 +100,25 @@ async function explainOperands(call: Call): Promise<number> {
     );
   if (log !== undefined)
     throw new UsageError(
-      `milvusc knows none of the errors in ${first === "-" ? "standard input" : first}`,
-      "Run `milvusc doctor` in the folder of the deployment. To explain a value of a cluster file, add its path, " +
-        `as in \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
+      `milvusc doesn't recognize any of the errors in ${first === "-" ? "standard input" : first}`,
+      "Run `milvusc doctor` in the deployment's folder. To explain a value in a cluster file, add the value's " +
+        `path, as in \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
     );
   if (isFile)
     throw new UsageError(
-      "missing path of a value",
+      "missing path of the value to explain",
       `Use \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
     );
   if (operands.join(" ").split(/\s+/).length > longestName)
     throw new UsageError(
-      "neither the doctor nor the manual knows this message",
-      "Run `milvusc doctor` in the folder of the deployment, or search with fewer words.",
+      "milvusc doesn't recognize this message, and the manual doesn't mention it",
+      "Run `milvusc doctor` in the deployment's folder, or search with fewer words.",
     );
   throw unknownName(
     "name",
     operands.join(" "),
     topicNames(),
-    "The manual does not have it either. Run `milvusc explain --all` for a list of names.",
+    "The manual doesn't mention it either. Run `milvusc explain --all` for a list of names.",
   );
 }
 

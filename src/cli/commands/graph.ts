@@ -26,19 +26,20 @@ const formats = ["text", "svg", "mermaid", "dot", "json"] as const;
 
 export const graph: Command = {
   name: "graph",
-  summary: "show components, their connections and their start order",
+  summary: "show components, their connections and their startup order",
   usage: ["[FILE]", "[FILE] --target NAME", "[FILE] --format mermaid"],
   about: [
-    "Shows the connections that Milvus and its dependencies need. A target may allow more, for " +
-      "example because Docker does not filter connections inside a network. For the program's own target, or " +
-      "that of --target, graph also shows those, who else is let in and out, and what is blocked.",
-    "The first lines show the CPU, memory and disk of all containers together, except load balancers and jobs. " +
+    "Shows the connections that Milvus and its dependencies need. A target may allow more than that, for " +
+      "example because Docker doesn't filter connections within a network. For the cluster's own target, or the " +
+      "one you pass with --target, graph also shows these extra connections, what other traffic is allowed in " +
+      "and out, and what is blocked.",
+    "The first lines show the total CPU, memory and disk of all containers, except load balancers and jobs. " +
       "Containers without a limit can use more.",
   ],
   operands: { least: 0, most: 1, choices: "files", what: "FILE" },
   options: [
     { name: "cluster", value: "NAME", summary: "show only this cluster" },
-    targetOption("show this target in place of the program's own"),
+    targetOption("show this target instead of the one in the cluster file"),
     formatOption(formats),
     rootOption,
   ],

@@ -39,27 +39,28 @@ export const images: Command = {
   usage: ["[FILE…]", "[FILE…] --target NAME", "[FILE…] --mirror"],
   about: [
     "Lists all images, including load balancers and jobs. Without --target, it covers all targets.",
-    "With `registry`, a cluster gets its images from your own registry. --mirror prints each " +
-      "original image with its copy there, one pair per line.",
-    "The Milvus operator is installed separately, so its image is not listed.",
+    "If a cluster sets `registry`, it pulls its images from your own registry. --mirror prints each original " +
+      "image followed by its name in your registry, one pair per line.",
+    "The Milvus Operator is installed separately, so its image isn't listed.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [
     targetsOption("list only the images for this output format"),
     { name: "cluster", value: "NAME", summary: "list only the images of this cluster" },
-    { name: "mirror", summary: "print the original image and the one in your registry" },
+    { name: "mirror", summary: "print each original image and its name in your registry" },
     {
       name: "format",
       value: "FORMAT",
       choices: formats,
-      summary: "lines (the default), or skopeo: original images, as a file for `skopeo sync`",
+      summary:
+        "lines (the default), or skopeo to list the original images in a file for `skopeo sync`",
     },
     rootOption,
   ],
   examples: {
-    "download all images before the first start":
+    "download all images in advance":
       "milvusc images cluster.mvs --target compose | xargs -n 1 docker pull",
-    "fill your own registry":
+    "copy the images to your own registry":
       "milvusc images a.mvs --mirror | " +
       "while read a b; do skopeo copy docker://$a docker://$b; done",
   },
@@ -100,8 +101,8 @@ interface Images {
 
 function incompleteLine({ name }: Deployment, keys: readonly string[]): string {
   return (
-    `milvusc: the list may lack images that the charts choose for ${listed(keys)} of cluster ${name}. ` +
-    "`helm template` shows them.\n"
+    `milvusc: this list may be missing images that the Helm charts choose for ${listed(keys)} in cluster ` +
+    `"${name}". Run \`helm template\` to see them.\n`
   );
 }
 
@@ -167,8 +168,8 @@ function printPairs(call: Call, originals: readonly Images[], used: readonly Ima
       lines.map((pair) => pair.join(" ")),
     );
   throw new UsageError(
-    "all images come from their original registry",
-    'Write `registry "HOST/PATH"` into the cluster to use copies in your own one.',
+    "there is nothing to mirror, because all images come from their original registries",
+    'To pull from your own registry, add `registry "HOST/PATH"` to the cluster.',
   );
 }
 

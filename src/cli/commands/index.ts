@@ -26,7 +26,7 @@ export const commands = {
 
 /** The sections of `milvusc --help`. */
 export const commandGroups: Readonly<Record<string, readonly (keyof typeof commands)[]>> = {
-  "Compile a program": ["init", "check", "build", "fmt", "graph", "compare", "images"],
+  "Work with cluster files": ["init", "check", "build", "fmt", "graph", "compare", "images"],
   "Review existing files": ["diff", "import"],
   "Operate a cluster": ["apply", "status", "logs", "doctor", "stop", "destroy", "upgrade"],
   "Help and editors": ["explain", "lsp", "completion"],

@@ -12,24 +12,27 @@ const fileName = "cluster.mvs";
 
 export const init: Command = {
   name: "init",
-  summary: `create a starter ${fileName} with comments`,
+  summary: `create a commented starter file, ${fileName}`,
   usage: ["[--target NAME] [--as production]", "distributed [--target NAME] [--as production]"],
   about: [
-    `Creates ${fileName} in the current folder, unless it exists. \`standalone\` runs Milvus in ` +
-      "one process, `distributed` runs one process for each role.",
-    "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. " +
-      "Milvus is published on 127.0.0.1 only. `milvusc apply` starts it.",
-    "The starter for development has `quick-start on`, unless your engine is Podman or a Docker before 25.",
-    "Beside a Compose file, the starter joins that project, and `init` prints the lines to add to the file.",
-    "With --target k8s, helm or operator, the starter is for Kubernetes. Its namespace is named after the folder " +
-      "too, such as `shop-milvus`, and its files go into deploy/.",
+    `Creates ${fileName} in the current folder, unless the file already exists. A \`standalone\` cluster runs ` +
+      "Milvus in one process, and a `distributed` cluster runs a separate process for each role.",
+    "The Compose project is named after the folder: `shop` in shop/, and `shop-milvus` in shop/milvus/. The " +
+      "Milvus port is only published on 127.0.0.1. To start the cluster, run `milvusc apply`.",
+    "The starter file for development includes `quick-start on`, unless you use Podman or a Docker version " +
+      "before 25.",
+    "If the folder already has a Compose file, Milvus joins that project, and `init` prints the lines that " +
+      "you need to add to your Compose file.",
+    "With --target k8s, helm or operator, the starter file deploys to Kubernetes. The namespace is also named " +
+      "after the folder, such as `shop-milvus`, and the generated files go into deploy/.",
   ],
   operands: { least: 0, most: 1, choices: starterModes, what: "kind" },
   options: [
-    targetOption("the format that the starter builds (default: compose)"),
+    targetOption("the output format to set up (default: compose)"),
     {
       ...environmentOption,
-      summary: "`production` adds authentication, generated passwords, sizes and replicas",
+      summary:
+        "use `production` to add authentication, generated passwords, resource sizes and replicas",
     },
   ],
   examples: {
@@ -46,7 +49,7 @@ async function writeProgram(call: Call): Promise<number> {
   const { host, operands } = call;
   const path = host.paths.join(host.cwd, fileName);
   if (host.kindOf(path) !== "nothing") {
-    host.writeError(`milvusc: ${fileName} exists already, not changed\n`);
+    host.writeError(`milvusc: ${fileName} already exists, and was not changed\n`);
     host.writeError("Edit it, or run `milvusc init` in an empty folder.\n");
     return exitCodes.errors;
   }

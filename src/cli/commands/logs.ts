@@ -8,8 +8,8 @@ export const logs: Command = {
   summary: "print the logs of Milvus, or of one component",
   usage: ["[COMPONENT] [FILE…]", "[COMPONENT] [FILE…] --follow"],
   about: [
-    "Prints the logs that Docker, Podman or kubectl has for the cluster. Without COMPONENT, it shows all roles of " +
-      "Milvus, but not etcd, the object store or the message queue. COMPONENT is a name from `milvusc status`, " +
+    "Prints the cluster's logs from Docker, Podman or kubectl. If you omit COMPONENT, it shows all Milvus " +
+      "roles, but not etcd, the object store or the message queue. COMPONENT is a name from `milvusc status`, " +
       "or the name of one service, container or pod.",
     "The logs are passed through unchanged, so milvusc does not hide passwords in them.",
   ],

@@ -6,14 +6,14 @@ export const lsp: Command = {
   summary: "start the language server for editors",
   usage: [""],
   about: [
-    "Shows problems while you type, completes names and values, and explains them. Editors start " +
-      "it and speak the Language Server Protocol over standard input and output. " +
-      "`milvusc explain editors` has the settings for Neovim, Helix and Emacs.",
+    "Shows problems as you type, completes names and values, and explains them on hover. Your editor starts " +
+      "this command and talks to it over standard input and output, using the Language Server Protocol. For the " +
+      "Neovim, Helix and Emacs settings, see `milvusc explain editors`.",
   ],
   operands: { least: 0, most: 0, choices: [], what: "nothing" },
-  options: [{ name: "stdio", summary: "does nothing: some editors always pass it" }],
+  options: [{ name: "stdio", summary: "ignored; accepted because some editors always pass it" }],
   examples: {
-    "wait for an editor": "milvusc lsp",
+    "start the server (your editor usually does this)": "milvusc lsp",
   },
   run: start,
 };

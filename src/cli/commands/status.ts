@@ -11,8 +11,8 @@ export const status: Command = {
     "Shows whether the cluster is running, starting, unhealthy, stopped with its data, or not installed. It lists " +
       "each component with its ready replicas, version and restarts, followed by the address to connect to and " +
       "the time and commit of the last `milvusc apply`.",
-    "It only asks Docker, Podman or Kubernetes, and changes nothing. To test Milvus itself, run `milvusc doctor`. " +
-      "The exit code is 0 in every state, and 1 if the state could not be read.",
+    "It only queries Docker, Podman or Kubernetes, and changes nothing. To test Milvus itself, run `milvusc " +
+      "doctor`. The exit code is 0 in every state, and 1 if the state could not be read.",
   ],
   operands: { least: 0, most: Number.POSITIVE_INFINITY, choices: "files", what: "FILE" },
   options: [formatOption(["pretty", "json"]), ...selectionOptions, rootOption],

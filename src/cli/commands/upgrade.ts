@@ -60,37 +60,46 @@ export const upgrade: Command = {
     "[FILE] --to X.Y.Z --script FILE",
   ],
   about: [
-    "Prints the steps for a cluster with data: the versions on the way, what to change in FILE, and the commands. " +
-      "Each step says how to check it and how to roll it back. Printing a plan runs nothing, and writes no file. The " +
-      "exit code is 1 if there is no upgrade path, or no rollback.",
-    "The usual plan stops Milvus. With --rolling, the plan for a distributed cluster on Kubernetes replaces the " +
-      "roles while Milvus runs. Its rollback is to restore a backup.",
-    "The plan starts from the version in FILE, which must be the version that runs now. Without a plan, edit the " +
-      "version and run `milvusc apply --upgrade copy`, which runs the same script.",
+    "Prints the steps to upgrade a cluster that has data: any intermediate versions, what to change in FILE, " +
+      "and the commands to run. Each step explains how to verify it and how to roll it back. Printing a plan " +
+      "doesn't run anything or write any file. The exit code is 1 if there is no upgrade path, or no way to " +
+      "roll back.",
+    "By default, the plan stops Milvus during the upgrade. With --rolling, a distributed cluster on " +
+      "Kubernetes keeps running while its roles are replaced. To roll back a rolling upgrade, you restore a " +
+      "backup.",
+    "The plan starts from the version in FILE, which must be the version that is running now. If you don't " +
+      "need a printed plan, change the version and run `milvusc apply --upgrade copy`, which runs the same " +
+      "script.",
   ],
   operands: { least: 0, most: 1, choices: "files", what: "FILE" },
   options: [
-    { name: "to", value: "X.Y.Z", summary: "the Milvus version that you want" },
-    { name: "rolling", summary: "replace the roles one by one while Milvus runs" },
+    { name: "to", value: "X.Y.Z", summary: "the Milvus version to upgrade to" },
+    { name: "rolling", summary: "replace the roles one at a time while Milvus keeps running" },
     { name: "cluster", value: "NAME", summary: "the cluster to upgrade, if there are several" },
     targetOption(
-      "how it was deployed (default: the `target` block with `out`, or the only one, or else compose)",
+      "how the cluster was deployed (default: the `target` block with `out`, or else the only `target` block, " +
+        "or else compose)",
     ),
     {
       name: "out",
       value: "DIR",
       choices: "folders",
       summary:
-        "the folder that `build --out` wrote to (default: that of `out`, else the current one)",
+        "the folder that `build --out` wrote to (default: the `out` folder, or else the current folder)",
     },
-    scriptOption("write the script that the plan runs"),
-    { name: "context", value: "NAME", summary: "the context of kubectl or Docker for the script" },
+    scriptOption("write the plan's upgrade script to this file"),
+    {
+      name: "context",
+      value: "NAME",
+      summary: "the kubectl or Docker context that the script uses",
+    },
     formatOption(formats),
     rootOption,
   ],
   examples: {
     "plan the upgrade of a cluster": "milvusc upgrade --to 2.6.27",
-    "plan it without a stop": "milvusc upgrade cluster.mvs --to 2.6.27 --target k8s --rolling",
+    "plan an upgrade that doesn't stop Milvus":
+      "milvusc upgrade cluster.mvs --to 2.6.27 --target k8s --rolling",
     "write the plan as a checklist":
       "milvusc upgrade cluster.mvs --to 3.0.6 --target helm --format markdown",
   },
@@ -112,7 +121,8 @@ async function writeScript(call: Call, plan: Plan): Promise<number> {
 async function printUpgrade(call: Call): Promise<number> {
   const { host, operands } = call;
   const to = wantedVersion(call.value("to"));
-  if (operands.includes(standardInput)) throw new UsageError("cannot plan for standard input");
+  if (operands.includes(standardInput))
+    throw new UsageError("cannot plan an upgrade from standard input");
   const opened = new Sources(host, call.value("root"));
   const { sources, load } = openProgram(opened, operands);
   const first = (await compilerFor(load, [], call.value("cluster")))(sources);
@@ -193,11 +203,14 @@ async function editedAlready(
   const words = [...call.operands.map(pathWord), ...selectionOptions(call), `--upgrade ${method}`];
   const canApply = gitOpsOf(deployment, target.name) === undefined;
   return {
-    reason: `the program has Milvus ${to} already`,
+    reason: `the cluster file already specifies Milvus ${to}`,
     help:
-      (obstacle ? `There is no rolling upgrade: ${obstacle.reason}.\n` : "") +
-      (canApply ? `To upgrade the cluster to it, run: milvusc apply ${words.join(" ")}\n` : "") +
-      "With GitOps, undo the edit, and run this command again: its plan starts from the version that runs.",
+      (obstacle ? `A rolling upgrade isn't possible: ${obstacle.reason}.\n` : "") +
+      (canApply
+        ? `To upgrade the running cluster to that version, run: milvusc apply ${words.join(" ")}\n`
+        : "") +
+      "If you deploy with GitOps, revert the version change and run this command again, because the plan must " +
+      "start from the running version.",
   };
 }
 
@@ -236,8 +249,8 @@ function locate(
   const found = layouts.find(({ folder }) => hasFiles(folder, target));
   if (found === undefined && call.has("out"))
     throw new UsageError(
-      `${out} has no files of cluster ${cluster} for ${target}`,
-      "Name the folder that you give to `milvusc build --out`.",
+      `${out} has no generated files for cluster "${cluster}" and target ${target}`,
+      "Pass the same folder that you use with `milvusc build --out`.",
     );
   const { parent, folder } = found ?? { parent: "", folder: "" };
   const all = targetEntries.map(({ name }) => name);
@@ -256,19 +269,20 @@ function difference(before: string, after: string, file: string): string {
 
 function wantedVersion(text: string | undefined): string {
   const newest = lines.map((line) => line.newest).join(", ");
-  if (text === undefined) throw new UsageError("missing --to X.Y.Z", `Such as: ${newest}.`);
+  if (text === undefined) throw new UsageError("missing --to X.Y.Z", `For example: ${newest}.`);
   const { kind, releases } = readVersion(text);
   const [release] = releases;
   if (kind === "version" && release !== undefined) return release;
-  const help = release === undefined ? `Use one such as: ${newest}.` : `Use --to ${release}.`;
+  const help =
+    release === undefined ? `Use a released version, such as ${newest}.` : `Use --to ${release}.`;
   throw new UsageError(`"${text}" is not a released version`, help);
 }
 
 function unknownSeries(version: string): Refusal {
   const known = lines.map(({ name }) => name).join(", ");
   return {
-    reason: `Milvus ${lineName(version)} is unknown, so there is no plan for it`,
-    help: isNewerSeries(version) ? "Update milvusc." : `Known are ${known}.`,
+    reason: `milvusc doesn't know Milvus ${lineName(version)}, so it can't plan this upgrade`,
+    help: isNewerSeries(version) ? "Update milvusc." : `The supported minor versions are ${known}.`,
   };
 }
 
@@ -285,7 +299,7 @@ async function reportErrors({ host }: Call, all: readonly Diagnostic[]): Promise
   };
   if (errors.some(isOld))
     host.writeError(
-      `milvusc: upgrades start at Milvus ${oldest}. From 2.1, first migrate its metadata: ` +
+      `milvusc: upgrade plans require Milvus ${oldest} or later. If you run 2.1, migrate its metadata first: ` +
         "milvus.io/docs/v2.2.x/upgrade_milvus_standalone-docker.md\n",
     );
   return errors.length > 0;
@@ -308,8 +322,8 @@ function selectTarget(call: Call, resolved: Resolved): TargetEntry {
   const [name, ...others] = candidates.find((names) => names.length > 0) ?? [];
   if (others.length > 0)
     throw new UsageError(
-      `cluster ${deployment.name} has several targets`,
-      `Select the one that runs with --target: ${[name, ...others].join(", ")}.`,
+      `cluster "${deployment.name}" has several targets`,
+      `Use --target to select the one that is running: ${[name, ...others].join(", ")}.`,
     );
   if (name === undefined)
     call.host.writeError(

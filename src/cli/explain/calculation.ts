@@ -79,13 +79,14 @@ function describeHolders(deployment: Deployment): readonly string[] {
   const memory = memoryOfNode(component);
   const size = Number.isFinite(memory)
     ? `${nodes} × ${formatAmount(memory)} = ${formatAmount(nodes * memory)}`
-    : `${nodes}, without a limit of memory`;
+    : `${nodes} with no memory limit`;
   return [
-    "What must hold the data:",
+    "Memory needed to load the data:",
     ...rows,
-    `the least that loads it: ${least}, because each node also needs room to load a segment, and Milvus stops at 90%`,
-    `Milvus' sizing tool recommends: ${margin}${scalars} = ${formatGib(loadingBytes)}`,
-    `${component.name} has: ${size}${copies > 1 ? `, for each of ${copies} copies` : ""}`,
+    `minimum: ${least}, because each node also needs spare memory to load a segment, and Milvus stops loading ` +
+      "at 90%",
+    `the Milvus sizing tool recommends: ${margin}${scalars} = ${formatGib(loadingBytes)}`,
+    `${component.name} has: ${size}${copies > 1 ? `, for each of ${copies} in-memory replicas` : ""}`,
   ];
 }
 
@@ -94,8 +95,9 @@ function describeBuilders(deployment: Deployment): readonly string[] {
   if (builders === undefined) return [];
 
   return [
-    "What only builds indexes sooner:",
-    `${builders.role} holds no loaded data. Write \`${builders.statement}\` to save ${describeSaving(builders)}.`,
-    "A bulk load then waits longer for its indexes.",
+    "Resources that only speed up index builds:",
+    `${builders.role} doesn't keep loaded data in memory. To save ${describeSaving(builders)}, use ` +
+      `\`${builders.statement}\`.`,
+    "Indexes will then take longer to build after a bulk load.",
   ];
 }

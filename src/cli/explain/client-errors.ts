@@ -4,8 +4,8 @@ import { clientErrors } from "../../compiler/catalog/clients/errors.ts";
 import type { ClientMatch } from "../../compiler/catalog/clients/match.ts";
 
 export const applicationAdvice =
-  "`milvusc doctor` judges each application's container, and prints the edit: " +
-  "see misdirected-client and failing-client.\n";
+  "`milvusc doctor` checks each application container and tells you what to change. See the codes " +
+  "misdirected-client and failing-client.\n";
 
 /** Milvus is a client of its stores, and passes their errors on. The port tells whose error it is. */
 export function whoseError(line: string): "client" | "server" | "either" {
@@ -23,7 +23,7 @@ export function describeClientError({ kind, text }: ClientMatch): string {
 
   return [
     `"${text.replace(/[:[. ]+$/, "")}" means that ${fact}.\n`,
-    ...(list ? [`The causes, each with its test:\n${list}`] : []),
+    ...(list ? [`Possible causes, and how to check each one:\n${list}`] : []),
     `${help}\n`,
   ].join("\n");
 }

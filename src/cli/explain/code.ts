@@ -23,7 +23,7 @@ export function codeLists(): string[] {
       return block(`Diagnostic codes, ${group}`, table(rows));
     }),
     block(
-      "Kinds of change, diff",
+      "Kinds of change that diff reports",
       table(allChanges.map(({ code, rank, summary }) => [code, rank, summary])),
     ),
     block(
@@ -32,7 +32,7 @@ export function codeLists(): string[] {
     ),
     ...[...groupBy(refusalKinds, ({ group }) => group)].map(([group, kinds]) =>
       block(
-        `Refusals of apply and destroy, ${group}`,
+        `Reasons why apply and destroy refuse to run, ${group}`,
         table(kinds.map(({ code, summary }) => [code, summary])),
       ),
     ),
@@ -63,7 +63,7 @@ export function explainCode(name: string): string | undefined {
 
 function refusalText({ code, summary, why, help }: RefusalKind): string {
   return page([
-    `${code} (a refusal of \`milvusc apply\` or \`destroy\`)\n${summary}`,
+    `${code} (a reason why \`milvusc apply\` or \`destroy\` refuses to run)\n${summary}`,
     `Why: ${why}`,
     `Help: ${help}`,
   ]);
@@ -88,7 +88,7 @@ function yamlBlocks({ yaml }: Code): string[] {
 
 function changeText({ code, rank, summary, why, help, example, source }: ChangeKind): string {
   return page([
-    `${code} (rank ${rank}, found by \`milvusc diff\`)\n${summary}`,
+    `${code} (impact: ${rank}, reported by \`milvusc diff\`)\n${summary}`,
     `Why: ${why}`,
     help ? `Help: ${help}` : "",
     exampleBlock(
@@ -103,10 +103,10 @@ function changeText({ code, rank, summary, why, help, example, source }: ChangeK
 function faultText({ code, severity, summary, symptoms, why, help, source }: SystemRule): string {
   const texts = signatures.flatMap((one) => (one.code === code ? `"${one.text}"` : []));
   return page([
-    `${code} (${severity}, found by \`milvusc doctor\`)\n${summary}`,
+    `${code} (${severity}, reported by \`milvusc doctor\`)\n${summary}`,
     `Why: ${why}`,
     `Help: ${help}`,
-    block("Shows as", [...symptoms, ...texts]),
+    block("Symptoms", [...symptoms, ...texts]),
     `Source: ${source}`,
   ]);
 }

@@ -16,9 +16,9 @@ export function explainWithdrawnImage(line: string): string | undefined {
     `${image} was withdrawn: ${findWithdrawal(image)?.because}.`,
     "",
     ...(hasRelease(image) ? [adviseSuccessor(image, 1)] : []),
-    "`milvusc check` reports it as unavailable-image, and names an image that reads your data.",
-    "To replace it in YAML files, run `milvusc check --fix-yaml`. In a program, run `milvusc check --fix`.",
-    "If there is no copy of the same release, make a backup and add --unsafe-fixes.",
+    "`milvusc check` reports it as unavailable-image, and suggests an image that can read your data.",
+    "To replace it in YAML files, run `milvusc check --fix-yaml`. In a cluster file, run `milvusc check --fix`.",
+    "If the same release isn't available from another source, make a backup and add --unsafe-fixes.",
     "",
   ].join("\n");
 }

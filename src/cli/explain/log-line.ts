@@ -8,7 +8,7 @@ import { type ReportedLine, reportedLines } from "./reported-lines.ts";
 import { findRequestErrors } from "./request-errors.ts";
 
 const doctorAdvice =
-  "`milvusc doctor` looks at the cluster, and prints the remedy with its names.\n";
+  "Run `milvusc doctor` to inspect your cluster and get the exact steps for it.\n";
 
 /** Returns the faults whose texts the line contains, causes first. The line is not repeated: it may hold a secret. */
 export function explainLogLine(line: string): string | undefined {
@@ -26,7 +26,11 @@ export function explainLogLine(line: string): string | undefined {
   const owner = mayBeOfServer(words, match.text) ? whoseError(words) : "client";
   if (owner === "client" || ofServer === undefined) return ofClient;
   if (owner === "server") return ofServer;
-  return `From a client of Milvus:\n\n${describeClientError(match)}\nFrom Milvus or a store:\n\n${ofServer}`;
+  return (
+    `If this came from a Milvus client:\n\n${describeClientError(match)}\n` +
+    "If it came from Milvus or a data store:\n" +
+    `\n${ofServer}`
+  );
 }
 
 /** Whether Milvus or a store logs a part of these words too. `clientText` is the part that a client prints. */
@@ -70,14 +74,16 @@ function explainServerLine(words: string): string | undefined {
   }
 
   const answers = harmless
-    ? [`A healthy cluster also logs "${trim(harmless)}", so this line alone shows no fault.\n`]
+    ? [
+        `A healthy cluster also logs "${trim(harmless)}", so this line alone doesn't indicate a problem.\n`,
+      ]
     : signs.map(describeSign);
   const parts = [...answers, ...reported.map(describe)];
   return parts.length > 0 ? [...parts, doctorAdvice].join("\n") : undefined;
 }
 
 function describeSign({ code, text }: Symptom): string {
-  return `"${trim(text)}" is a sign of:\n\n${explainCode(code)}`;
+  return `"${trim(text)}" is a symptom of:\n\n${explainCode(code)}`;
 }
 
 function describe({ text, meaning, help }: ReportedLine): string {

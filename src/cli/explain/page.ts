@@ -40,7 +40,7 @@ export function overview(): string {
       ["milvusc explain PAGE", "prints a page, such as how-to"],
       ["milvusc explain NAME", "describes a statement or a code, such as storage"],
       ["milvusc explain WORD", "finds recipes and settings, such as disk"],
-      ["milvusc explain changelog", "prints what is new, and how to update"],
+      ["milvusc explain changelog", "prints what's new, and how to update"],
       ["milvusc explain --all", "lists all statements, codes and pages"],
     ]).join("\n"),
   ]);
@@ -77,7 +77,7 @@ function successorText(name: string, successor: Successor): string {
 
   return section === undefined
     ? `The page ${name} is now part of ${successor.page}.\n\n${text}`
-    : `${section}The whole page: milvusc explain ${successor.page}\n`;
+    : `${section}To read the whole page: milvusc explain ${successor.page}\n`;
 }
 
 /** The last line of a statement's explanation, or "" if no page treats the statement. */

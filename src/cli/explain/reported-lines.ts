@@ -14,26 +14,29 @@ export const reportedLines: readonly ReportedLine[] = [
   // milvus-io/milvus#39538, #40311
   {
     text: "bad resolver state",
-    meaning: "means that a role of Milvus knows no address of a coordinator or a streaming node.",
+    meaning:
+      "means that a Milvus role doesn't know the address of any coordinator or streaming node.",
     help:
-      "That is harmless during a start. If the line repeats for minutes, check that those roles run, " +
-      "and that etcd does not advertise 127.0.0.1: see `milvusc explain advertised-loopback`.",
+      "This is harmless during startup. If the line keeps repeating for minutes, check that those roles are " +
+      "running, and that etcd doesn't advertise 127.0.0.1. See `milvusc explain advertised-loopback`.",
   },
   // minio/minio#15999
   {
     text: "found backend type fs",
-    meaning: `means that MinIO's disk has a format that releases since ${minioWithoutFiles} cannot read.`,
+    meaning: `means that MinIO's disk uses an old format, which MinIO ${minioWithoutFiles} and later can't read.`,
     help:
-      "The data is intact, so do not empty the disk: go back to the image that ran before. To update MinIO, " +
-      "stop Milvus, and copy the bucket to a new server with `mc mirror`.",
+      "Your data is intact, so don't wipe the disk. Go back to the image that you ran before. To update " +
+      "MinIO, stop Milvus and copy the bucket to a new server with `mc mirror`.",
   },
   // milvus-io/milvus#16894, #17007
   {
     text: "bad member ID arg",
     meaning:
-      "means that a script of the chart's etcd cannot find the ID of its member, usually after a restart.",
+      "means that a script in the Helm chart's etcd pod can't find the ID of its etcd member, usually after a " +
+      "restart.",
     help:
-      "If most members of etcd are healthy, replace this one: see `milvusc explain lost-etcd-member`. " +
-      "Otherwise copy their volumes first, and delete none: with an empty etcd, Milvus deletes its segments.",
+      "If a majority of etcd members are healthy, replace this one: see `milvusc explain lost-etcd-member`. " +
+      "Otherwise, copy all of their volumes first, and don't delete any of them. If Milvus starts with an " +
+      "empty etcd, it will delete its data files.",
   },
 ];

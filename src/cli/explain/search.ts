@@ -42,13 +42,13 @@ export function searchText(typed: readonly string[], pages = manual): string | u
   );
   const settings = settingsWith(matches);
   const lists = [
-    block("In a program", translationLines(words.join(" "))),
-    block("Faults with this symptom", faultRows(words.join(" "))),
+    block("In a cluster file", translationLines(words.join(" "))),
+    block("Problems with this symptom", faultRows(words.join(" "))),
     block("Recipes", pageRows(recipes)),
     block("Headings", pageRows(headings)),
     block("Settings", table(settings.map(([path, { summary }]) => [path, summary]))),
     block(
-      "Keys of milvus.yaml, for `config`",
+      "milvus.yaml keys, which you can set in `config`",
       shortList(keyNames(lineName(stableVersion)).filter(matches)),
     ),
     block("Codes", shortList(codes.filter(matches))),
@@ -72,7 +72,11 @@ export function searchText(typed: readonly string[], pages = manual): string | u
     settings[0]?.[0] ??
     mentions[0]?.page ??
     (lists[0] ? "dictionary" : "configuration");
-  return page([...lists, mentioned, `Read on with, for example, \`milvusc explain ${example}\`.`]);
+  return page([
+    ...lists,
+    mentioned,
+    `To read more, run for example \`milvusc explain ${example}\`.`,
+  ]);
 }
 
 export function isForeignWord(word: string): boolean {

@@ -87,8 +87,8 @@ function unknownPath(deployment: Deployment, [first = "", ...rest]: readonly str
     const below = valuesAt(deployment, [first]).map(({ name }) => name);
     if (below.length > 0 || own(statements, first) !== undefined)
       return new UsageError(
-        `no value to show for ${[deployment.name, first, ...rest].join(".")}`,
-        (below.length > 0 ? `There are: ${below.join(", ")}.\n` : "") +
+        `there is no value at ${[deployment.name, first, ...rest].join(".")}`,
+        (below.length > 0 ? `Available values: ${below.join(", ")}.\n` : "") +
           `\`milvusc explain ${first}\` shows the settings and their defaults.`,
       );
     return unknownName("component or setting", first, [...new Set(heads), "config"]);
@@ -115,10 +115,12 @@ function describe(
   const origin = resolved.origins.get(path);
   const near = ["because of:", ...excerptLines(resolved.origins.placeOf(path), style)];
   if (origin === undefined)
-    return source === undefined ? ["not set: built-in value", ...near] : [`not set: ${source}`];
+    return source === undefined
+      ? ["not set, so the built-in value applies", ...near]
+      : [`not set: ${source}`];
   switch (origin.kind) {
     case "written":
-      return ["written here:", ...excerptLines(origin.span, style)];
+      return ["set here:", ...excerptLines(origin.span, style)];
     case "default":
       return [`default: ${origin.source}`, ...near];
     case "derived": {

@@ -16,7 +16,7 @@ import { findRange } from "./range.ts";
 const notice = defineNotices({
   "undone-by-merge": {
     effect: "none",
-    text: message`this merge undoes an edit of the other side, MERGE_HEAD`,
+    text: message`this merge reverts a change from the branch being merged (MERGE_HEAD)`,
   },
 });
 

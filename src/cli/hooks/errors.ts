@@ -18,5 +18,5 @@ export async function reportOnce(host: Host, diagnostics: readonly Diagnostic[])
     diagnostics.filter((finding) => !checkedFiles.includes(fileOf(finding))),
   );
   for (const name of checkedFiles)
-    host.writeError(`${name} has errors: see \`milvusc check ${pathWord(name)}\`\n`);
+    host.writeError(`${name} has errors. Run \`milvusc check ${pathWord(name)}\` to see them.\n`);
 }

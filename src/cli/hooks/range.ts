@@ -50,8 +50,8 @@ export function findRange(host: Host): Range | undefined {
   const base = pushed === undefined ? mergeBaseOf(host, start, tip) : start;
   if (base === undefined && isShallow(host))
     throw new GitError(
-      `nothing was compared: this clone is too shallow to have the merge base of ${from} and ${to}. ` +
-        "Run `git fetch --unshallow`, or give actions/checkout `fetch-depth: 0`.",
+      `nothing was compared, because this shallow clone doesn't contain the merge base of ${from} and ${to}. ` +
+        "Run `git fetch --unshallow`, or set `fetch-depth: 0` for actions/checkout.",
     );
   return { base: base ?? start, tip };
 }

@@ -155,7 +155,7 @@ function groupItems(report: BindReport, written: ast.Entry, entry: Entry): reado
     report("invalid-arguments", "list", {
       at: (items[1] as ast.Item).span,
       params: { name: written.name.text },
-      help: entry.keyBy ? "Repeat the statement for each item." : "Write only one value.",
+      help: entry.keyBy ? "Repeat the statement for each item." : "Use a single value.",
     });
   const used = entry.list === "values" ? items : items.slice(0, 1);
   const block = used.find((item) => item.block)?.block;
@@ -257,7 +257,7 @@ function evaluate(
   const { request = 0, limit = request } =
     typeof read === "object" && read.kind === "range" ? read : {};
   if (request > limit) {
-    const help = "Write the smaller value first: `REQUEST..LIMIT`.";
+    const help = "Put the smaller value first: `REQUEST..LIMIT`.";
     report("invalid-value", "range", { at: value.span, params: { found: text }, help });
     return undefined;
   }

@@ -15,13 +15,15 @@ export function keyClients(report: BindReport, body: Body, later: Bound): Bound 
   if (hasFurtherLabel(earlier, later) && hasFurtherLabel(later, earlier))
     report("duplicate-statement", "labels", {
       at: later.words,
-      see: [{ span: earlier.words, message: "first here" }],
+      see: [{ span: earlier.words, message: "the first block is here" }],
       severity: "warning",
-      help: "To admit both groups, add `to client` to this block. Otherwise, write the labels in one block.",
+      help:
+        "To allow both groups of pods, add `to client` to this block. If a pod should need both labels, put " +
+        "them in one block.",
       fixes: [
         {
-          ...unsafeFix("admit both groups", ...addToBlock(later.words, "to client")),
-          warning: "A pod then needs the labels of only one block.",
+          ...unsafeFix("allow both groups", ...addToBlock(later.words, "to client")),
+          warning: "A pod will then only need the labels from one of the blocks.",
         },
       ],
     });

@@ -9,14 +9,15 @@ export const bindCodes = defineCodes({
   "unknown-statement": {
     severity: "error",
     summary: "a statement, setting or target does not exist",
-    background: "An unknown setting would have no effect, and the cluster would run without it.",
+    background:
+      "milvusc can't apply a setting that it doesn't know, so the cluster would run without it.",
     messages: {
       statement: message`unknown statement "${"name"}"`,
       setting: message`"${"owner"}" has no setting "${"name"}"`,
-      block: message`"${"owner"}" has no settings`,
+      block: message`"${"owner"}" doesn't accept a block of settings`,
       target: message`unknown target "${"name"}"`,
-      section: message`configuration keys cannot be nested, write "${"example"}"`,
-      replicas: message`write the number of replicas after the name: "${"example"}"`,
+      section: message`configuration keys cannot be nested; use "${"example"}" instead`,
+      replicas: message`the replica count goes after the name, as in "${"example"}"`,
     },
     examples: {
       wrong: "cluster a distributed < milvus 2.6.27; queryonde x2 >",
@@ -25,19 +26,19 @@ export const bindCodes = defineCodes({
   },
   "invalid-arguments": {
     severity: "error",
-    summary: "a statement has missing, unexpected or wrong arguments",
-    background: "A missing argument cannot be guessed, and an extra one would have no effect.",
+    summary: "a statement has missing, unexpected or invalid arguments",
+    background: "milvusc can't guess a missing argument, and an extra one would have no effect.",
     messages: {
       missing: message`incomplete "${"name"}": expected ${"usages"}`,
-      address: message`"${"name"}" needs an address, because no parent of the cluster gives it one`,
+      address: message`"${"name"}" needs an address, and doesn't inherit one from a parent cluster`,
       surplus: message`unexpected argument "${"found"}": expected ${"usages"}`,
-      guess: message`unexpected argument "${"found"}" of "${"name"}"`,
+      guess: message`unexpected argument "${"found"}" for "${"name"}"`,
       word: message`expected ${"words"}, found "${"found"}"`,
       items: message`missing "," between the items of "${"name"}"`,
       nameless: message`missing "${"name"}" before this list`,
-      list: message`"${"name"}" does not take a list`,
-      either: message`"${"name"}" takes either "${"first"}" or "${"second"}"`,
-      setting: message`"${"name"}" needs the setting "${"setting"}"`,
+      list: message`"${"name"}" doesn't accept a list`,
+      either: message`"${"name"}" accepts "${"first"}" or "${"second"}", but not both`,
+      setting: message`"${"name"}" is missing the required setting "${"setting"}"`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; environment >",
@@ -53,7 +54,7 @@ export const bindCodes = defineCodes({
     messages: {
       missing: message`missing ";" before "${"found"}"`,
       comma: message`use ";" instead of "," before "${"found"}"`,
-      end: message`remove the "," at the end of this statement`,
+      end: message`unexpected "," at the end of this statement`,
     },
     examples: {
       wrong: "cluster a distributed < milvus 2.6.27; proxy x2 querynode x2 >",
@@ -64,20 +65,20 @@ export const bindCodes = defineCodes({
     severity: "error",
     summary: "a value has the wrong type or format",
     background:
-      "Sizes are written as in Kubernetes, durations as in Go. One wrong letter can change a " +
-      "size by a factor of a billion: `4096m` is about 4 bytes, `4096Mi` is 4 GiB.",
+      "Sizes use the Kubernetes format, and durations use the Go format. One wrong letter can change a size " +
+      "by a factor of a billion: `4096m` is about 4 bytes, but `4096Mi` is 4 GiB.",
     messages: {
       wrong: message`expected ${"expected"}, found "${"found"}"`,
       wide: message`use "${"meant"}", not the full-width "${"found"}"`,
-      parentheses: message`"${"name"}" takes no number in parentheses`,
+      parentheses: message`"${"name"}" doesn't accept a number in parentheses`,
       zero: message`"${"name"}" cannot have 0 replicas`,
-      count: message`write the number of replicas as x${"count"}`,
-      members: message`write the number of replicas as "${"example"}"`,
-      unit: message`"${"found"}" means thousandths of a byte, use "${"meant"}" for mebibytes`,
-      bytes: message`"${"found"}" means bytes, use "${"meant"}" for gibibytes`,
-      inside: message`write only the host port, without the container port in "${"found"}"`,
+      count: message`the replica count must be written as x${"count"}`,
+      members: message`the replica count must be written as "${"example"}"`,
+      unit: message`"${"found"}" means thousandths of a byte; for mebibytes, use "${"meant"}"`,
+      bytes: message`"${"found"}" has no unit, so it means bytes; for gibibytes, use "${"meant"}"`,
+      inside: message`"${"found"}" includes a container port, but only the host port is allowed here`,
       range: message`the request in "${"found"}" is larger than the limit`,
-      out: message`the output cannot go into this folder: ${"problem"}`,
+      out: message`this folder cannot be used for the generated files: ${"problem"}`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; standalone { memory 4096m } >",
@@ -86,10 +87,11 @@ export const bindCodes = defineCodes({
   },
   "invalid-name": {
     severity: "error",
-    summary: "a name has characters other than lower-case letters, digits and `-`, or is too long",
+    summary:
+      "a name contains characters other than lower-case letters, digits and `-`, or is too long",
     why: "The name becomes part of host names and Kubernetes object names.",
     messages: {
-      upper: message`the name "${"found"}" has upper-case letters`,
+      upper: message`the name "${"found"}" must not contain upper-case letters`,
       form: message`invalid name "${"found"}": ${"why"}`,
     },
     examples: {
@@ -100,17 +102,20 @@ export const bindCodes = defineCodes({
   "invalid-version": {
     severity: "error",
     summary: "the Milvus version is not a known release",
-    background: "Roles, queues, configuration keys and defaults depend on the version.",
-    help: "Write an exact release, as three numbers, and none that is older than the one that runs.",
+    background:
+      "The available roles, message queues, configuration keys and defaults all depend on the version.",
+    help:
+      "Use an exact version in the form X.Y.Z. If the cluster is already running, don't choose an older " +
+      "version than it has now.",
     messages: {
-      prefix: message`write the version without "v"`,
-      short: message`"${"found"}" is not a full version`,
+      prefix: message`the version must not start with "v"`,
+      short: message`"${"found"}" is not a full version number`,
       floating: message`"${"found"}" is not a fixed version`,
       prerelease: message`"${"found"}" is a pre-release`,
-      image: message`"${"found"}" names an image, not a version`,
+      image: message`"${"found"}" is an image name, not a version`,
       form: message`"${"found"}" is not a version`,
-      line: message`Milvus ${"line"} is not supported, only ${"known"}`,
-      newer: message`Milvus ${"line"} is newer than ${"known"}, the newest release series that milvusc knows`,
+      line: message`Milvus ${"line"} is not supported; the supported versions are ${"known"}`,
+      newer: message`Milvus ${"line"} is newer than ${"known"}, the latest minor version that milvusc knows`,
     },
     examples: {
       wrong: "cluster a standalone < milvus v2.6.27 >",
@@ -119,11 +124,13 @@ export const bindCodes = defineCodes({
   },
   "duplicate-cluster": {
     severity: "error",
-    summary: "two clusters of a file and its imports have the same name",
-    background: "`extends` finds a cluster by name, and its volumes and objects have that name.",
+    summary: "two clusters in a file or its imports have the same name",
+    background:
+      "Cluster names must be unique, because `extends` finds a cluster by name, and volumes and objects are " +
+      "named after it.",
     messages: {
       twice: message`duplicate cluster "${"name"}"`,
-      imported: message`an imported file already has a cluster "${"name"}"`,
+      imported: message`an imported file already defines a cluster named "${"name"}"`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27 >\ncluster a standalone < milvus 2.6.26 >",
@@ -132,15 +139,15 @@ export const bindCodes = defineCodes({
   },
   "duplicate-statement": {
     severity: "error",
-    summary: "one setting is written twice, with different values",
+    summary: "a setting appears twice with different values",
     background:
-      "Repeated blocks are merged, but it is unclear which of two values applies. A cluster with " +
-      "`extends` may repeat a statement of its parent to replace it.",
+      "Repeated blocks are merged, so milvusc can't tell which of the two values you want. A cluster with " +
+      "`extends` can repeat one of its parent's statements to override it.",
     messages: {
-      twice: message`"${"name"}" is written twice, with different values`,
-      kind: message`a cluster can have only one ${"kind"}, found ${"first"} and ${"second"}`,
-      either: message`"${"first"}" and "${"second"}" set the same value`,
-      labels: message`both "clients" are read as one, so a pod needs the labels of both`,
+      twice: message`"${"name"}" is set twice with different values`,
+      kind: message`a cluster can have only one ${"kind"}, but this one has ${"first"} and ${"second"}`,
+      either: message`"${"first"}" and "${"second"}" both control the same setting`,
+      labels: message`these two "clients" blocks are merged, so a pod can only connect if it has the labels from both`,
       endpoint: message`"${"name"}" is exposed twice`,
     },
     examples: {
@@ -150,8 +157,8 @@ export const bindCodes = defineCodes({
   },
   "unknown-parent": {
     severity: "error",
-    summary: "`extends` names an unknown cluster or forms a cycle",
-    background: "A cluster inherits the statements of its parent and is incomplete without them.",
+    summary: "`extends` refers to an unknown cluster or forms a cycle",
+    background: "A cluster inherits its parent's statements, and is incomplete without them.",
     messages: {
       unknown: message`unknown cluster "${"name"}"`,
       cycle: message`cluster "${"name"}" extends itself: ${"path"}`,
@@ -165,13 +172,13 @@ export const bindCodes = defineCodes({
     severity: "error",
     summary: "an imported file cannot be read, is outside the root folder or imports itself",
     background:
-      "Imports may only read files below the root folder, so that a program from elsewhere " +
-      "cannot read other files of this host. `--root` sets another folder.",
+      "Imports can only read files inside the root folder, so that an untrusted cluster file can't read other " +
+      "files on this host. Use `--root` to choose a different folder.",
     messages: {
       missing: message`cannot read ${"file"}: ${"problem"}`,
       outside: message`${"file"} is outside the root folder "${"root"}"`,
       cycle: message`${"file"} imports itself: ${"path"}`,
-      deep: message`${"file"} is imported through more than 64 files`,
+      deep: message`${"file"} is nested more than 64 imports deep`,
     },
     examples: {
       wrong: 'import "nowhere.mvs"\ncluster a standalone < milvus 2.6.27 >',
@@ -180,12 +187,13 @@ export const bindCodes = defineCodes({
   },
   "unknown-product": {
     severity: "error",
-    summary: "`storage` or `external` names an unsupported product",
-    background: "The compiler must know how a product is started and how Milvus connects to it.",
+    summary: "`storage` or `external` specifies an unsupported product",
+    background:
+      "milvusc can only use a product if it knows how to start it and how Milvus connects to it.",
     messages: {
       unknown: message`"${"statement"}" does not support "${"name"}"`,
-      external: message`"${"name"}" cannot be deployed, use "external ${"name"}"`,
-      inside: message`"${"name"}" runs inside Milvus, so it takes no number of replicas`,
+      external: message`milvusc cannot deploy "${"name"}"; to connect to an existing one, use "external ${"name"}"`,
+      inside: message`"${"name"}" runs inside Milvus, so it can't have a replica count`,
       elsewhere: message`use \`external s3\` for an existing "${"name"}"`,
     },
     examples: {
@@ -195,12 +203,12 @@ export const bindCodes = defineCodes({
   },
   "unknown-component": {
     severity: "error",
-    summary: "a statement names a component or endpoint that the cluster does not have",
-    background: "The statement would have no effect, for example a port would not be published.",
+    summary: "a statement refers to a component or endpoint that the cluster doesn't have",
+    background: "The statement would have no effect. For example, a port wouldn't be published.",
     messages: {
       unknown: message`this cluster has no component "${"name"}"`,
-      assumption: message`"survive" has no assumption "${"name"}"`,
-      endpoint: message`"${"component"}" has no endpoint "${"name"}", only ${"known"}`,
+      assumption: message`"survive" makes no assumption named "${"name"}"`,
+      endpoint: message`"${"component"}" has no endpoint "${"name"}"; it only has ${"known"}`,
       none: message`"${"component"}" has no endpoint to expose`,
       rest: message`"${"component"}" has no separate port for REST`,
     },
@@ -211,14 +219,15 @@ export const bindCodes = defineCodes({
   },
   "invalid-primary": {
     severity: "error",
-    summary: "`standby-of` does not name one other cluster of the same file",
-    background: "The files of each cluster in a pair depend on the other cluster.",
+    summary: "`standby-of` doesn't refer to another cluster in the same file",
+    background:
+      "The generated files for a primary and its standby each depend on the other cluster.",
     messages: {
       unknown: message`this file has no cluster "${"name"}"`,
       itself: message`a cluster cannot be its own standby`,
       template: message`"${"name"}" is neither standalone nor distributed, so it cannot be a primary or a standby`,
-      taken: message`"${"name"}" is already part of a pair`,
-      address: message`"${"name"}" is not part of this pair`,
+      taken: message`"${"name"}" is already part of another primary and standby pair`,
+      address: message`"${"name"}" is neither this standby nor its primary`,
     },
     examples: {
       wrong:
@@ -232,10 +241,10 @@ export const bindCodes = defineCodes({
     severity: "error",
     summary: "a statement is only allowed in the other cluster mode",
     background:
-      "A standalone cluster runs all roles in one process, a distributed one runs them separately.",
+      "A standalone cluster runs all roles in one process, while a distributed cluster runs them separately.",
     messages: {
-      standalone: message`"${"name"}" exists only in a distributed cluster`,
-      distributed: message`"standalone" exists only in a standalone cluster`,
+      standalone: message`"${"name"}" can only be used in a distributed cluster`,
+      distributed: message`"standalone" can only be used in a standalone cluster`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; querynode x2 >",
@@ -245,17 +254,17 @@ export const bindCodes = defineCodes({
   "invalid-config": {
     severity: "error",
     summary: "`config` sets an unknown key or an invalid value",
-    background: "Milvus ignores unknown keys and invalid values without a warning.",
+    background: "Milvus silently ignores unknown keys and invalid values.",
     messages: {
       key: message`Milvus ${"line"} has no configuration key "${"key"}"`,
-      newer: message`"${"key"}" is misspelt, or newer than the keys of Milvus ${"line"} that milvusc knows`,
-      former: message`Milvus ${"line"} no longer has the key "${"key"}", which was last in ${"last"}`,
+      newer: message`"${"key"}" is either misspelled, or was added to Milvus ${"line"} after this release of milvusc`,
+      former: message`Milvus ${"line"} no longer has the key "${"key"}", which last existed in ${"last"}`,
       management: message`"${"key"}" does not protect port 9091 in Milvus ${"line"}`,
       type: message`"${"key"}" must be ${"expected"}, found "${"found"}"`,
-      map: message`"${"key"}" is a group of keys and has no value of its own`,
+      map: message`"${"key"}" is a group of keys, so you can't give it a value`,
       decided: message`"${"key"}" is ${"written"} here, but milvusc ${"decided"}`,
-      data: message`"${"key"}" says where the data is, so it cannot be in the block of \`config file\``,
-      file: message`${"file"} is not a Milvus configuration: ${"problem"}`,
+      data: message`"${"key"}" controls where data is stored, so it cannot be set inside a \`config file\` block`,
+      file: message`${"file"} is not a valid Milvus configuration file: ${"problem"}`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; config { proxy.maxNameLength long } >",
@@ -264,10 +273,11 @@ export const bindCodes = defineCodes({
   },
   "invalid-own-values": {
     severity: "error",
-    summary: "the file of `values` or the text of `set` cannot be read",
-    background: "Overrides are merged into the output, so they must be one plain YAML document.",
+    summary: "the file in `values` or the YAML in `set` cannot be read",
+    background:
+      "Helm overrides are merged into the generated files, so they must be a single plain YAML document.",
     messages: {
-      unreadable: message`cannot read the Helm values of "values" or "set": ${"problem"}`,
+      unreadable: message`cannot read the Helm overrides in "values" or "set": ${"problem"}`,
     },
     examples: {
       wrong: 'cluster a standalone < milvus 2.6.27; target helm { set labels "{team: search" } >',
@@ -276,20 +286,23 @@ export const bindCodes = defineCodes({
   },
   "unused-setting": {
     severity: "warning",
-    summary: "a setting has no effect, because other words of the program decide",
-    background: "The setting seems to apply, but the output does not have its value.",
+    summary: "a setting has no effect, because something else in the cluster file overrides it",
+    background:
+      "The setting looks like it applies, but its value doesn't end up in the generated files.",
     messages: {
-      overridden: message`"${"key"}" has no effect: another \`config\` overrides it`,
-      configured: message`"${"name"}" has no effect: "${"key"}" overrides it`,
-      groups: message`"copies" has no effect: each group with "default" gets one copy`,
-      management: message`"management" has no effect, because authorization is off`,
-      stop: message`"stop-timeout" is shorter than ${"key"}, so ${"time"} is used`,
-      login: message`"${"name"}" has no effect: user and password come from the Secret "${"secret"}"`,
-      claim: message`"${"name"}" has no effect: the PVC "${"claim"}" exists already`,
-      rootPath: message`"root-path" has no effect: it applies only to \`external\` stores, and none uses it`,
-      removal: message`"${"name"}" removes nothing: no parent has that ${"keyword"}`,
-      keys: message`"keys" has no effect: "credentials" names no Secret`,
-      reference: message`the variable in "${"name"}" has no effect: text in quotes is used as it is`,
+      overridden: message`"${"key"}" has no effect because another \`config\` statement overrides it`,
+      configured: message`"${"name"}" has no effect because "${"key"}" overrides it`,
+      groups: message`"copies" has no effect because Milvus loads one in-memory replica into each group marked
+        "default"`,
+      management: message`"management" has no effect because authorization is off`,
+      stop: message`"stop-timeout" is shorter than ${"key"}, so the grace period will be ${"time"} instead`,
+      login: message`"${"name"}" has no effect because the user name and password come from the Secret "${"secret"}"`,
+      claim: message`"${"name"}" has no effect because the existing PVC "${"claim"}" is used`,
+      rootPath: message`"root-path" has no effect: it only applies to \`external\` data stores, and none in this
+        cluster uses it`,
+      removal: message`"${"name"}" has no effect because no parent cluster has that ${"keyword"} to remove`,
+      keys: message`"keys" has no effect because "credentials" doesn't specify a Secret`,
+      reference: message`the variable in "${"name"}" won't be expanded, because quoted strings are used literally`,
     },
     examples: {
       wrong:
@@ -299,11 +312,11 @@ export const bindCodes = defineCodes({
   },
   "unavailable-setting": {
     severity: "error",
-    summary: "this release of Milvus cannot do what a setting asks for",
-    background: "The cluster would run without the setting, although the program has it.",
+    summary: "a setting isn't supported by this Milvus version",
+    background: "The cluster would run without the setting, even though it is in the cluster file.",
     messages: {
-      later: message`"${"name"}" requires Milvus ${"since"} or newer, not ${"version"}`,
-      management: message`Milvus ${"version"} cannot protect the management port 9091`,
+      later: message`"${"name"}" requires Milvus ${"since"} or later, but this cluster uses ${"version"}`,
+      management: message`Milvus ${"version"} cannot require a password on the management port 9091`,
     },
     examples: {
       wrong:
@@ -314,8 +327,8 @@ export const bindCodes = defineCodes({
   },
   "unknown-code": {
     severity: "error",
-    summary: "`allow` names an unknown diagnostic code",
-    background: "The warning that it should suppress would still be reported.",
+    summary: "`allow` specifies an unknown diagnostic code",
+    background: "The warning that you meant to suppress would still be reported.",
     messages: { unknown: message`unknown diagnostic code "${"code"}"` },
     examples: {
       wrong: 'cluster a standalone < allow pinned-version "a trial"; milvus 2.6.27 >',

@@ -112,6 +112,6 @@ export function describeUsages(name: string, entry: Entry): string {
   const block = entry.settings || entry.open ? "{ … }" : "";
   const texts = entry.forms.map(describeForm).map((text) => `${name} ${text || block}`.trimEnd());
   // The last form is the plain one.
-  if (texts.length > 6) return `\`${texts.at(-1)}\` (\`milvusc explain\` has more forms)`;
+  if (texts.length > 6) return `\`${texts.at(-1)}\` (see \`milvusc explain\` for other forms)`;
   return [...new Set(texts)].map((text) => `\`${text}\``).join(" or ");
 }

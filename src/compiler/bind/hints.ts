@@ -28,11 +28,11 @@ export const webUiName = /^web-?ui$/i;
 
 export function webUiHint(role: string): string {
   return (
-    `The WebUI is on the port of the metrics: write \`expose ${role}.metrics 127.0.0.1:9091\`. ` +
-    "See `milvusc explain connecting`."
+    `The Milvus WebUI is served on the metrics port. To publish it, add \`expose ${role}.metrics ` +
+    "127.0.0.1:9091`. See `milvusc explain connecting`."
   );
 }
 
 export const literalKafkaUser =
-  "To keep Kafka's user in the program, set `kafka.saslUsername` in `config`: " +
-  "see `milvusc explain security`.";
+  "To keep the Kafka user name in the cluster file, set `kafka.saslUsername` in `config`. See `milvusc " +
+  "explain security`.";

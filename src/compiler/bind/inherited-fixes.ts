@@ -67,7 +67,7 @@ function confineFixes(finding: Diagnostic, owner: BoundCluster, family: Family):
 
   // Whoever follows the help by hand must know it too.
   const bystander = finding.fixes[0] && family.findBystander(code, finding.fixes[0]);
-  const message = `a fix for ${owner.name} would also change ${bystander?.name}`;
+  const message = `fixing this for "${owner.name}" would also change cluster "${bystander?.name}"`;
   const added = bystander ? [{ span: bystander.nameSpan, message }] : [];
   return { ...finding, fixes, labels: [...labels, ...added] };
 }
@@ -85,7 +85,7 @@ function moveInto(cluster: BoundCluster, fix: Fix): Fix | undefined {
   ];
 
   const hasSameEffect = summary !== "" && effectOf(edits, cluster).summary === summary;
-  return hasSameEffect ? { ...fix, title: `${fix.title} in the child`, edits } : undefined;
+  return hasSameEffect ? { ...fix, title: `${fix.title} in the child cluster`, edits } : undefined;
 }
 
 /** Knows who inherits from whom, and which fixes each cluster asks for. */
@@ -181,7 +181,7 @@ function joinEqualFindings(diagnostics: readonly Diagnostic[]): readonly Diagnos
       const isSame = apart.every(({ title }) => title === fix.title);
       return {
         ...fix,
-        title: isSame ? fix.title : `${fix.title}, and likewise for the other children`,
+        title: isSame ? fix.title : `${fix.title}, and do the same for the other child clusters`,
         edits: uniqueBy(
           apart.flatMap(({ edits }) => edits),
           keyOfEdit,

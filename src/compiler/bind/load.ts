@@ -99,13 +99,13 @@ export function reportUnreadable(
 }
 
 const outsideHelp =
-  "Imports may only read files in the root folder. `--root DIR` selects another one.";
+  "Imports can only read files inside the root folder. To choose a different folder, pass `--root DIR`.";
 
 /** Offers to change `import "base"` to `import "base.mvs"` if that file exists. */
 function withExtension({ file }: ast.Import, source: SourceFile, read: Load): readonly Fix[] {
   const meant = `${file.text}.mvs`;
   if (file.text.endsWith(".mvs") || "problem" in read(meant, source)) return [];
-  return [safeFix(`write \`"${meant}"\``, { span: file.span, text: `"${meant}"` })];
+  return [safeFix(`use \`"${meant}"\``, { span: file.span, text: `"${meant}"` })];
 }
 
 /** Adds a label at the import that loaded the file. */

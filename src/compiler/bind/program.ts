@@ -121,7 +121,7 @@ function reportTwice(
 ): void {
   const params = { name: name.text };
   const first = (earlier.cluster.name as ast.Text).span;
-  const see = [{ span: first, message: "first here" }];
+  const see = [{ span: first, message: "first defined here" }];
   const importSpan = earlier.via?.span ?? via?.span;
   if (importSpan !== undefined) see.push({ span: importSpan, message: "imported here" });
   report("duplicate-cluster", importSpan ? "imported" : "twice", { at: name.span, see, params });

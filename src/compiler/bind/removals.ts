@@ -13,10 +13,11 @@ export function reportUnusedRemovals(report: BindReport, inherited: Body, own: B
       report("unused-setting", "removal", {
         at: removal.words,
         params: { name: textOfSpan(removal.words), keyword },
-        see: kept.map(({ words }) => ({ span: words, message: "this one stays" })),
+        see: kept.map(({ words }) => ({ span: words, message: "this is still inherited" })),
         // With nothing left to remove, the cluster is as intended.
         ...(kept.length === 0 && { severity: "note" }),
-        help: kept.length === 0 ? "Remove it." : `Write ${listRemovals(kept)}, or remove it.`,
+        help:
+          kept.length === 0 ? "Remove it." : `Use ${listRemovals(kept)}, or remove this statement.`,
       });
   }
 }
@@ -27,5 +28,5 @@ function listRemovals(statements: readonly Bound[]): string {
   );
   return removals.length === 1
     ? `\`${removals[0]}\``
-    : `each that you mean of \`${removals.join("; ")}\``;
+    : `whichever of \`${removals.join("; ")}\` you meant`;
 }

@@ -98,23 +98,23 @@ const vectorSettings: readonly string[] = ["vectors", "dim", "index"];
 function reportSecondWorkload(report: BindReport, earlier: Bound, later: Bound): void {
   report("duplicate-statement", "twice", {
     at: later.words,
-    see: [{ span: earlier.words, message: "first here" }],
-    label: "and again here, with other values",
+    see: [{ span: earlier.words, message: "first set here" }],
+    label: "set again here, with different values",
     params: { name: later.name },
     help:
-      "For several collections, give each workload its own name, as in `workload images { … }`: they add up. " +
-      "Otherwise keep one of the two.",
+      "To describe several collections, give each workload its own name, as in `workload images { … }`. Their " +
+      "sizes are added together. Otherwise, keep only one of the two.",
   });
 }
 
 function reportConflict(report: BindReport, earlier: Bound, later: Bound): void {
-  const places = { at: later.words, see: [{ span: earlier.words, message: "first here" }] };
+  const places = { at: later.words, see: [{ span: earlier.words, message: "first set here" }] };
   const [group = "", kind = ""] = later.key.split(":");
-  const label = "and again here";
+  const label = "set again here";
 
   if (group === "dependency") {
     const help =
-      "Remove one of them. If the cluster has data, see `milvusc explain moving-data` first.";
+      "Remove one of them. If the cluster already has data, read `milvusc explain moving-data` first.";
     const nameStore = (store: Bound): string =>
       earlier.keyword === later.keyword
         ? productName(store)
@@ -143,8 +143,8 @@ function reportConflict(report: BindReport, earlier: Bound, later: Bound): void 
       label,
       params: { name: later.name },
       help: vectorSettings.includes(later.keyword)
-        ? "For a second vector field, write a second workload, as in `workload images { … }`: they add up. " +
-          "Otherwise keep one of the two values."
-        : "Keep one of the two values.",
+        ? "To describe a second vector field, add a second workload, as in `workload images { … }`. Their " +
+          "sizes are added together. Otherwise, keep only one of the two values."
+        : "Keep only one of the two values.",
     });
 }

@@ -65,7 +65,7 @@ export function reportWrongValue(
     );
     const written = gapBefore(at) + (isQuoted ? quoted(meant) : meant);
     const safe = type.isAmbiguous?.(text) !== true;
-    fixes.push({ title: `write \`${meant}\``, safe, edits: [{ span: replaced, text: written }] });
+    fixes.push({ title: `use \`${meant}\``, safe, edits: [{ span: replaced, text: written }] });
   }
   if (argument.type === "endpoint" && fixes.length === 0 && /[.:]/.test(text)) {
     const addresses = correctAddresses(text, ownValues(statement)[0] as string);
@@ -77,7 +77,7 @@ export function reportWrongValue(
     report("invalid-value", "bytes", {
       at,
       params: { found: text, meant: `${text}Gi` },
-      fixes: [unsafeFix(`write \`${text}Gi\``, { span: at, text: `${text}Gi` })],
+      fixes: [unsafeFix(`use \`${text}Gi\``, { span: at, text: `${text}Gi` })],
     });
   else if (argument.type === "host-port" && meant !== undefined)
     report("invalid-value", "inside", { at, params: { found: text }, fixes });
@@ -192,9 +192,10 @@ function suggestWord(found: string, words: readonly string[]): Suggestion | unde
 }
 
 function surplusHelp(name: string, entry: Entry, { values }: Group): string | undefined {
-  if (entry === statements.network) return "List the members in a block, e.g. `{ members all }`.";
+  if (entry === statements.network)
+    return "List the members in a block, such as `{ members all }`.";
   if (/^(?:access|secret)-key$/.test(name) && values[0]?.text.text === "secret")
-    return `Put user and password into one Secret, and write \`credentials secret NAME\`. ${literalKafkaUser}`;
+    return `Put the user name and password in one Secret, and use \`credentials secret NAME\`. ${literalKafkaUser}`;
   return exampleOf(entry);
 }
 

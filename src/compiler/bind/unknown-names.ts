@@ -47,14 +47,14 @@ export function reportUnknown(report: BindReport, written: ast.Entry, scope: Sco
   const fixes = nearestFix(span, near).map((fix) => (other === undefined ? fix : tentative(fix)));
   if (isProduct && near === undefined && translated === undefined)
     fixes.push(
-      tentative(safeFix(`write \`storage ${text}\``, { span: before(span), text: "storage " })),
+      tentative(safeFix(`use \`storage ${text}\``, { span: before(span), text: "storage " })),
     );
   const help =
     translated?.help ??
     (near !== undefined
       ? undefined
       : isProduct
-        ? `List dependencies in \`storage\`, e.g. \`storage ${text}\`.`
+        ? `List dependencies in a \`storage\` statement, such as \`storage ${text}\`.`
         : `${knownHere(scope.known)} ${isTooMany ? ownSettings : describeOtherWays(text, scope)}`);
   report("unknown-statement", scope.owner === undefined ? "statement" : "setting", {
     at: span,
@@ -85,7 +85,10 @@ const ownSettings = "To set anything else, see `milvusc explain own-settings`.";
 function describeOtherWays(word: string, { surroundings }: Scope): string {
   const block = blockKindOf({ ...surroundings, word });
   if (block === "storage")
-    return `The product's own settings go into \`variables { NAME "VALUE" }\`. ${ownSettings}`;
+    return (
+      'To configure the data store itself, put its environment variables in `variables { NAME "VALUE" }`. ' +
+      `${ownSettings}`
+    );
 
   const isAboutMilvus = ["cluster", "role", "external"].includes(block);
   const keys = isAboutMilvus ? describeKeysWith(word, lineName(stableVersion)) : undefined;
@@ -160,7 +163,7 @@ export function reportSection(report: BindReport, written: ast.Entry): boolean {
         ? []
         : [
             tentative(
-              safeFix("write keys with dots", { span: written.span, text: keys.join("; ") }),
+              safeFix("write the keys with dots", { span: written.span, text: keys.join("; ") }),
             ),
           ],
   });
@@ -205,6 +208,6 @@ function reportReplicas(
   report("unknown-statement", "replicas", {
     at: written.span,
     params: { example: `${owner} x${count}` },
-    fixes: hasCount || !isOnlyCount ? [] : [safeFix(`write \`${owner} x${count}\``, ...edits)],
+    fixes: hasCount || !isOnlyCount ? [] : [safeFix(`use \`${owner} x${count}\``, ...edits)],
   });
 }

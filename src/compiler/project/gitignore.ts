@@ -37,4 +37,4 @@ export function printIgnoring(envFile: string): string {
 
 /** Belongs to each advice to run `git rm --cached`. */
 export const untrackingCaveat =
-  "The next pull deletes the file in other checkouts, so save a copy in each of them first.";
+  "The next `git pull` will delete the file from other checkouts, so save a copy in each of them first.";

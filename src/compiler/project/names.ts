@@ -22,4 +22,4 @@ export function fileOptions(path: string | undefined): readonly string[] {
 
 /** Belongs to each advice to add `name:`. */
 export const nameCaveat =
-  "`name:` counts in every checkout: one that ran under another name gets empty volumes for all its services.";
+  "`name:` applies to every checkout, so one that ran under a different name will start with empty volumes.";

@@ -188,7 +188,7 @@ function reportEscapes({ source, report }: Context, written: IToken): void {
     at: spanOf(source, start, start + first[0].length),
     params: { found: first[1] as string },
     fixes: [{ title: "escape each `\\`", safe: !isMixed && !mayBeControl, edits }],
-    help: 'Write `\\\\` for a backslash and `\\"` for a quote.',
+    help: 'Use `\\\\` for a backslash and `\\"` for a quote.',
   });
 }
 

@@ -13,12 +13,12 @@ export const syntaxCodes = defineCodes({
   "invalid-encoding": {
     severity: "error",
     summary: "a file is not UTF-8 text",
-    why: "Text in another encoding cannot be read reliably, and `--fix` would damage it.",
+    why: "milvusc can't reliably read text in other encodings, and `--fix` would corrupt it.",
     help: "Save the file as UTF-8.",
     messages: {
       bytes: message`this file is not UTF-8 text`,
-      name: message`the name of this file is not UTF-8, skipped the file`,
-      folder: message`the name of this folder is not UTF-8, skipped the folder`,
+      name: message`skipped this file because its name is not valid UTF-8`,
+      folder: message`skipped this folder because its name is not valid UTF-8`,
     },
     examples: {
       wrong: "// le nuage, l\ufffd\ncluster a standalone < milvus 2.6.27 >",
@@ -28,12 +28,12 @@ export const syntaxCodes = defineCodes({
   "file-too-large": {
     severity: "error",
     summary:
-      "a file has more than 4 MiB, 500,000 tokens, 64 levels of blocks or 10,000 syntax errors",
+      "a file exceeds 4 MiB, 500,000 tokens, 64 levels of nested blocks or 10,000 syntax errors",
     why: "Compiling the rest would take too much time and memory.",
     help: "Split the file and use `import`.",
     messages: {
-      bytes: message`this file has ${"count"} bytes, more than 4 MiB`,
-      tokens: message`this file has ${"count"} tokens, more than 500,000`,
+      bytes: message`this file is ${"count"} bytes, which exceeds the limit of 4 MiB`,
+      tokens: message`this file has ${"count"} tokens, which exceeds the limit of 500,000`,
       depth: message`blocks are nested more than 64 levels deep`,
       errors: message`this file has more than 10,000 syntax errors`,
     },
@@ -44,12 +44,12 @@ export const syntaxCodes = defineCodes({
   },
   "unclosed-bracket": {
     severity: "error",
-    summary: "a bracket or comment is not closed, or closed by the wrong bracket",
-    background: "The following statements would belong to the wrong cluster or block.",
+    summary: "a bracket or comment is not closed, or is closed with the wrong bracket",
+    background: "The statements after it would end up in the wrong cluster or block.",
     messages: {
-      body: message`the body of this cluster is not closed`,
-      block: message`this block is not closed`,
-      comment: message`this comment is not closed`,
+      body: message`this cluster is missing its closing ">"`,
+      block: message`this block is missing its closing "}"`,
+      comment: message`this comment is missing its closing "*/"`,
       surplus: message`${"found"} has no matching opening bracket`,
       wrong: message`use ">" to close the body of a cluster, not "${"found"}"`,
       wrongBlock: message`use "}" to close a block, not ">"`,
@@ -62,9 +62,10 @@ export const syntaxCodes = defineCodes({
   },
   "invalid-body": {
     severity: "error",
-    summary: "the body of a cluster is missing or not in `< >`",
-    background: "`< >` marks the body of a cluster, `{ }` the settings of one statement.",
-    help: "Write the statements of the cluster between `<` and `>`.",
+    summary: "a cluster's body is missing, or is not enclosed in `< >`",
+    background:
+      "`< >` encloses the body of a cluster, and `{ }` encloses the settings of a statement.",
+    help: "Put the cluster's statements between `<` and `>`.",
     messages: {
       braces: message`use < > for the body of a cluster, not { }`,
       missing: message`this cluster has no body`,
@@ -82,7 +83,7 @@ export const syntaxCodes = defineCodes({
       stray: message`expected "cluster" or "import", found ${"found"}`,
       misspelt: message`expected "${"name"}", found "${"found"}"`,
       import: message`"import" needs a file name`,
-      inside: message`"import" is not allowed in a cluster`,
+      inside: message`"import" is not allowed inside a cluster`,
     },
     examples: {
       wrong: "clustr a standalone < milvus 2.6.27 >",
@@ -92,14 +93,15 @@ export const syntaxCodes = defineCodes({
   "invalid-cluster-head": {
     severity: "error",
     summary: "a cluster does not start with `cluster NAME [MODE] [extends NAME]`",
-    background: "Volumes and objects are named after the cluster; its mode decides its components.",
-    help: "Write `cluster NAME standalone` or `cluster NAME distributed`, then optionally `extends PARENT`.",
+    background:
+      "Volumes and objects are named after the cluster, and its mode determines which components it has.",
+    help: "Start with `cluster NAME standalone` or `cluster NAME distributed`, optionally followed by `extends PARENT`.",
     messages: {
       name: message`this cluster has no name`,
       word: message`unexpected "${"found"}" before the body of a cluster`,
       misspelt: message`expected "${"name"}", found "${"found"}"`,
       parent: message`"extends" needs the name of a cluster`,
-      order: message`write the mode before "extends"`,
+      order: message`"standalone" or "distributed" must come before "extends"`,
       mode: message`missing cluster name before the mode "${"mode"}"`,
     },
     examples: {
@@ -111,10 +113,11 @@ export const syntaxCodes = defineCodes({
     severity: "error",
     summary:
       "a name and its values, or list items, are separated by an unexpected character such as `=`",
-    background: "A statement is a name and its values. Only list items are separated, by `,`.",
+    background:
+      "A statement is a name followed by its values, separated by spaces. List items are separated by `,`.",
     messages: {
       sign: message`unexpected "${"sign"}" between "${"name"}" and its value`,
-      list: message`write lists without brackets`,
+      list: message`lists are written without brackets`,
       item: message`separate list items with ",", not "-"`,
       lines: message`missing ${"brackets"} around the indented lines`,
       comma: message`unexpected ","`,
@@ -126,13 +129,13 @@ export const syntaxCodes = defineCodes({
   },
   "unquoted-text": {
     severity: "error",
-    summary: "a text with spaces or special characters is not in double quotes",
+    summary: "a string with spaces or special characters is not in double quotes",
     background:
-      "Text needs double quotes if it has characters other than ASCII letters, digits, `.`, `_` and `-`.",
+      "A string needs double quotes if it contains anything other than ASCII letters, digits, `.`, `_` and `-`.",
     messages: {
       bare: message`${"found"} must be quoted`,
-      quotes: message`use double quotes`,
-      range: message`write the range ${"found"} with ".."`,
+      quotes: message`strings must use double quotes`,
+      range: message`the range ${"found"} must be written with ".."`,
       variable: message`use "env ${"name"}" to read an environment variable`,
       open: message`missing closing quote`,
       escape: message`invalid escape sequence "\\${"found"}"`,
@@ -148,7 +151,8 @@ export const syntaxCodes = defineCodes({
     severity: "error",
     summary: "punctuation, a digit, a letter or a space is full-width instead of ASCII",
     background:
-      "Chinese and Japanese input methods type these characters. Texts in quotes and comments may contain them.",
+      "Chinese and Japanese input methods produce these characters. They are allowed in quoted strings and " +
+      "comments.",
     messages: {
       characters: message`use "${"ascii"}", not the full-width "${"found"}"`,
       space: message`use an ASCII space, not the full-width space U+3000`,
@@ -160,9 +164,9 @@ export const syntaxCodes = defineCodes({
   },
   "wrapped-statement": {
     severity: "note",
-    summary: "a statement goes on with a word in the next line",
+    summary: "a statement continues with a word on the next line",
     background:
-      "A line break usually ends a statement, so the word looks like the name of the next one.",
+      "A line break usually ends a statement, so the word looks like the start of a new one.",
     messages: { word: message`"${"found"}" is read as part of the statement on the line above` },
     examples: {
       wrong: "cluster a standalone <\n  milvus\n    2.6.27\n>",
@@ -182,7 +186,7 @@ export const syntaxCodes = defineCodes({
   "unexpected-punctuation": {
     severity: "error",
     summary: "parentheses, a block or other punctuation is in the wrong place",
-    background: "A name is probably missing before them.",
+    background: "Usually, a name is missing before the punctuation.",
     messages: {
       members: message`parentheses must contain one number and follow a name, as in "minio(4)"`,
       block: message`missing name before this block`,

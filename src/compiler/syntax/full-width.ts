@@ -87,7 +87,9 @@ function reportCharacters({ source, report }: Reporter, meant: string): void {
     const span = spanOf(source, index, index + found.length);
     const ascii = meant.slice(span.start, span.end);
     const gap = found === "×" && /\w/.test(meant[index - 1] ?? "") ? " " : "";
-    const title = /\w/.test(ascii) ? "write it in ASCII" : `write \`${ascii}\` for \`${found}\``;
+    const title = /\w/.test(ascii)
+      ? "replace it with ASCII characters"
+      : `replace \`${found}\` with \`${ascii}\``;
     report("full-width-character", "characters", {
       at: span,
       params: { found, ascii },
@@ -109,6 +111,6 @@ function reportSpaces({ source, report }: Reporter, tokens: IToken[]): void {
   report("full-width-character", "space", {
     at: edits[0].span,
     severity: "note",
-    fixes: [{ title: "write ASCII spaces", safe: true, edits }],
+    fixes: [{ title: "use ASCII spaces", safe: true, edits }],
   });
 }

@@ -34,8 +34,8 @@ export function reportLimits(
   else if (first !== undefined && diagnostics.length > errorLimit)
     report("file-too-large", "errors", {
       at: first.primary,
-      label: `the first one: ${first.message}`,
-      help: "Check that this is the right file. `milvusc init` writes an example of a program.",
+      label: `the first error: ${first.message}`,
+      help: "Check that this is the right file. To see an example of a cluster file, run `milvusc init`.",
     });
   else return false;
   return true;
@@ -46,7 +46,8 @@ export function reportStray({ source, report }: Reporter, token: IToken): void {
     at: tokenSpan(source, token),
     params: { found: describe(token) },
     help: /\.ya?ml$/.test(source.name)
-      ? "This is YAML. `milvusc check` and `milvusc diff` read it, and `milvusc import` makes a program of it."
+      ? "This is a YAML file, not a cluster file. You can pass it to `milvusc check` or `milvusc diff`, or " +
+        "convert it with `milvusc import`."
       : "Put statements inside a cluster: `cluster NAME standalone < … >`.",
   });
 }
@@ -61,7 +62,7 @@ export function reportMisspelt({ source, report }: Reporter, token: IToken, name
 export function reportReserved({ source, report }: Reporter, token: IToken): void {
   const at = tokenSpan(source, token);
   const fixes = [safeFix("add quotes", { span: at, text: quoted(token.image) })];
-  const help = "Without quotes, it starts a new declaration.";
+  const help = "Without quotes, this word starts a new declaration.";
   report("unquoted-text", "reserved", { at, params: { found: token.image }, fixes, help });
 }
 
@@ -116,7 +117,7 @@ function adviseOnRoleList({ source: { text }, start }: Span): string | undefined
   if (first === undefined || others === undefined) return undefined;
 
   const statements = `${first}${others}`.split(/, ?/).map((role) => `${role} ${count}`);
-  return `Give each role a statement with its own count: \`${statements.join("; ")}\`.`;
+  return `Put each role in its own statement, with its own replica count: \`${statements.join("; ")}\`.`;
 }
 
 /**
@@ -150,7 +151,7 @@ export function reportItem(
   const edits = [{ span, text: isItem ? separator : "" }];
   report("unexpected-sign", "item", {
     at: tokenSpan(source, dash),
-    fixes: [{ title: "write `,` between items", safe, edits }],
+    fixes: [{ title: "separate the items with `,`", safe, edits }],
   });
 }
 
@@ -192,7 +193,7 @@ export function reportBrackets(
   const written = edits.map(({ text }) => text.trim()).join(" ");
   // Indented lines, and a pair of the other kind of brackets, show both ends of the block.
   const isTentative = opener.tokenType !== Sign && (edits.length < 2 || closer === undefined);
-  const fix = { title: `write \`${written}\``, safe: isClear, isTentative, edits };
+  const fix = { title: `use \`${written}\``, safe: isClear, isTentative, edits };
   const place = { at, fixes: [fix] };
   if (opener.tokenType === Sign)
     report("unexpected-sign", "lines", { ...place, params: { brackets: `${left} ${right}` } });

@@ -92,7 +92,7 @@ function replaced(
   const isWord = variant === "localhost" || variant === "range";
   const text = isWord ? meant : quoted(meant);
   const fix = isGuess(variant, meant) ? unsafeFix : safeFix;
-  const title = variant === "quotes" ? "use double quotes" : `write \`${text}\``;
+  const title = variant === "quotes" ? "use double quotes" : `use \`${text}\``;
   const place = {
     at: span,
     params: { found: quoteTruncated(token.image, 40) },
@@ -105,7 +105,7 @@ function replaced(
 function helpFor(variant: Variant, text: string): string | undefined {
   if (variant === "localhost") return "Use `127.0.0.1` for this host.";
   if (variant === "bare" && text.endsWith("\\"))
-    return "A backslash does not continue a line. A list continues after a `,` without it.";
+    return "A backslash doesn't continue a line. To continue a list on the next line, just end the line with `,`.";
   return undefined;
 }
 
@@ -136,7 +136,7 @@ function unterminated({ source, report }: Reporter, token: IToken): IToken[] {
     const text = quoted(folder.replaceAll("\\\\", "\\"));
     report("unquoted-text", "open", {
       at,
-      why: "A backslash before a quote makes the quote a part of the text.",
+      why: "The backslash escapes the quote, so the quote becomes part of the string instead of closing it.",
       fixes: [writeFix(at, text, false)],
     });
     return [retyped(token, Text, text)];
@@ -163,7 +163,7 @@ function variable({ source, report }: Reporter, token: IToken): IToken[] {
   report("unquoted-text", "variable", {
     at: span,
     params: { name },
-    help: "Write `env NAME` without quotes. Only some settings can read a variable, and only on Compose.",
+    help: "Use `env NAME` without quotes. Only some settings can read an environment variable, and only on Compose.",
     fixes: [writeFix(span, text, isName && isWholeValue)],
   });
   const end = part(token, token.image.length, token.image.length);

@@ -161,7 +161,7 @@ class Recovery implements Reporter {
     if (!isTextual(file) || isOther) {
       this.report("unexpected-declaration", "import", {
         at: this.#span(token),
-        help: 'Write a path relative to this file in quotes: `import "base.mvs"`.',
+        help: 'Add the file\'s path in quotes, relative to this file: `import "base.mvs"`.',
       });
       return;
     }
@@ -312,7 +312,7 @@ class Recovery implements Reporter {
       this.#index += 1;
       this.report("unexpected-declaration", "inside", {
         at: joinSpans(this.#span(token), this.#span(next)),
-        help: "Move it above the first cluster.",
+        help: "Move the import above the first cluster.",
       });
     } else {
       reportReserved(this, token);

@@ -161,6 +161,6 @@ function reportWrap({ source, report }: Reporter, before: IToken, word: IToken):
     params: { found: word.image },
     fixes: /\S/.test(textOfSpan(span))
       ? []
-      : [safeFix("write it on one line", { span, text: " " })],
+      : [safeFix("put the statement on one line", { span, text: " " })],
   });
 }

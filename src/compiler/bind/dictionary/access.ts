@@ -5,8 +5,8 @@ import type { Term } from "./term.ts";
 const ingress = 'target TARGET > ingress "HOST"';
 
 export const publicByDefault =
-  "A load balancer accepts all addresses, unless it has `source-ranges` or the annotation that makes it internal: " +
-  "see `milvusc explain kubernetes`.";
+  "The load balancer accepts connections from any address, unless you set `source-ranges` or add your cloud's " +
+  "annotation for internal load balancers. See `milvusc explain kubernetes`.";
 
 /** The rows for `labels` and `annotations` in the block of one kind of object. */
 function metadataTerms(block: string, subject: string): readonly Term[] {
@@ -25,8 +25,8 @@ export const accessTerms: readonly Term[] = [
     words: "| service serviceType ingress gateway loadBalancer nodePort",
     in: "attu storage monitor grafana",
     note:
-      "`service`, `ingress` and `gateway` of a `target` block are only for Milvus. For another component, write " +
-      "`expose COMPONENT PORT`, which gives it a Service, and add an Ingress of your own.",
+      "In a `target` block, `service`, `ingress` and `gateway` only apply to Milvus. For another component, " +
+      "add `expose COMPONENT PORT` to give it a Service, and create your own Ingress.",
   },
   ...metadataTerms("ingress", "ingress CLIENT"),
   ...metadataTerms("service", "service CLIENT"),
@@ -58,13 +58,13 @@ export const accessTerms: readonly Term[] = [
   {
     words: "| internal scheme",
     in: "service ingress",
-    note: "Each cloud has an annotation for it: see `milvusc explain kubernetes`.",
+    note: "Each cloud has its own annotation for this. See `milvusc explain kubernetes`.",
   },
   {
     words: "| ports containerPort targetPort",
     in: "role service target storage attu",
     write: "expose client 19530",
-    note: "For another port, name its component in place of `client`.",
+    note: "To publish a different endpoint, put its component's name instead of `client`.",
   },
   { words: "ingressClassName | ingressClass className", write: `${ingress} > class $CLASS` },
   { words: "| secretName secret", in: "ingress", write: `${ingress} > tls secret $NAME` },
@@ -72,8 +72,8 @@ export const accessTerms: readonly Term[] = [
     words: "| secret secretName issuer clusterIssuer cert-manager",
     in: "tls",
     note:
-      "Name the Secret that has the certificate: `tls server { certificate secret NAME }` for Milvus itself, " +
-      "or `tls secret NAME` in `ingress`.",
+      "Specify the Secret that contains the certificate: `tls server { certificate secret NAME }` for Milvus " +
+      "itself, or `tls secret NAME` inside `ingress`.",
   },
   { words: "| tlsSecret", write: `${ingress} > tls secret $NAME` },
   {
@@ -84,13 +84,15 @@ export const accessTerms: readonly Term[] = [
   {
     words: "| grpc protocol backendProtocol paths pathType",
     in: "ingress gateway",
-    note: 'Remove it. All paths of this host name go to Milvus as gRPC. For REST, add `rest "HOST"`.',
+    note:
+      "Remove this setting. The Ingress sends every path on this host name to Milvus as gRPC. For REST, add " +
+      '`rest "HOST"`.',
   },
   {
     words: "cert-manager | clusterIssuer issuer",
     write: 'target TARGET > annotate ingress CLIENT "cert-manager.io/cluster-issuer" $ISSUER',
     fields: { ISSUER: "clusterIssuer issuer name" },
-    note: "cert-manager fills the Secret that `tls secret NAME` in `ingress` names.",
+    note: "cert-manager stores the certificate in the Secret that you specify with `tls secret NAME` inside `ingress`.",
   },
   {
     words: "GRPCRoute | HTTPRoute parentRefs",
@@ -104,6 +106,8 @@ export const accessTerms: readonly Term[] = [
   {
     words: "NetworkPolicy | allowFrom namespaceSelector ipBlock",
     write: 'target TARGET > clients namespace NAMESPACE { address "RANGE" }',
-    note: "milvusc writes the policies: `egress` adds a destination, and `network-policies off` leaves them out.",
+    note:
+      "milvusc generates the NetworkPolicies. Use `egress` to allow another destination, or `network-policies " +
+      "off` to generate none.",
   },
 ];

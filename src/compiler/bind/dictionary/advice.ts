@@ -1,5 +1,5 @@
 /** Puts the statements and notes of an answer into one help. */
-import { groupBy } from "../../../base/text/lists.ts";
+import { groupBy, listed } from "../../../base/text/lists.ts";
 import { locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
 import type { Question } from "./question.ts";
@@ -15,6 +15,11 @@ export interface Translation extends Advice {
   readonly inPlace?: string;
 }
 
+/** Returns the sentence that lists what the user wrote and the advised statement leaves out. */
+export function describeOmitted(words: readonly string[]): string {
+  return `This suggestion omits ${listed(words.map((word) => `\`${word}\``))} from what you wrote.`;
+}
+
 export function adviceFor(answer: Answer, question: Question): Translation {
   const notes = new Set(answer.notes);
   const complete = withRootPassword(answer.paths, question);
@@ -26,20 +31,26 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   if (paths.length === 0) return { help: [...notes].join(" ") };
   const shared = Math.min(...paths.map((path) => sharedBlocks(path, question)));
   for (const path of shared === 0 ? paths : []) {
-    if (isForAllTargets(path)) notes.add("Helm and the operator read `target k8s` too.");
+    if (isForAllTargets(path))
+      notes.add("`target k8s` settings also apply to Helm and the operator.");
     const block = /^target (helm|operator)$/.exec(path[0] ?? "")?.[1];
     if (block && question.targets.includes("k8s") && !question.targets.includes(block))
-      notes.add(`That works only with \`--target ${block}\`: the manifests of \`k8s\` ignore it.`);
+      notes.add(
+        `This only works with \`--target ${block}\`, and has no effect on the \`k8s\` manifests.`,
+      );
 
     const hasOnlyKubernetes = question.targets.length > 0 && !question.targets.includes("compose");
-    if (path[0] === "target compose" && hasOnlyKubernetes) notes.add("That works only on Compose.");
+    if (path[0] === "target compose" && hasOnlyKubernetes) notes.add("This only works on Compose.");
   }
   const statement = merged(paths.map((path) => path.slice(shared)));
   const rest = [`\`${statement}\`.`, ...notes].join(" ");
   if (shared === question.around.length)
-    return { help: `Write ${rest}`, advisedStatement: statement, inPlace: statement };
-  const block = shared === 0 ? "the cluster" : `\`${paths[0]?.[shared - 1]}\``;
-  return { help: `Directly in ${block}, write ${rest}`, advisedStatement: statement };
+    return { help: `Use ${rest}`, advisedStatement: statement, inPlace: statement };
+  const block =
+    shared === 0
+      ? "At the top level of the cluster"
+      : `Directly inside \`${paths[0]?.[shared - 1]}\``;
+  return { help: `${block}, use ${rest}`, advisedStatement: statement };
 }
 
 /** An answer that turns authorization on needs `root` to compile, unless another answer supplies the password. */

@@ -73,8 +73,8 @@ export function adviseOnArguments(written: ast.Entry): Advice | undefined {
   if (word === "credentials" && /^(?:iam|irsa|role|(?:workload-)?identity)\b/i.test(values))
     return {
       help:
-        "Remove `credentials`. Without them, Milvus uses the cloud identity of its pod or host. " +
-        'To give the pods an IAM role, write `target k8s { identity aws "ROLE" }`.',
+        "Remove `credentials`. Milvus will then use the cloud identity of its pod or host. To give the pods " +
+        'an IAM role, add `target k8s { identity aws "ROLE" }`.',
     };
   if (word === "survive" && /^(?:node|machine)s?\b/.test(values))
     return advise(`survive ${values.replace(/^\w+/, "host")}`);
@@ -91,6 +91,6 @@ export function adviseOnArguments(written: ast.Entry): Advice | undefined {
 }
 
 function advise(statement: string, notes: readonly string[] = []): Advice {
-  const help = `Write \`${statement}\`.`;
+  const help = `Use \`${statement}\`.`;
   return { help: [help, ...notes].join(" "), advisedStatement: statement };
 }

@@ -8,13 +8,13 @@ import { orderNote } from "./topics/order.ts";
 export const composeTerms: readonly Term[] = [
   {
     words: "| volumes data",
-    note: 'Remove it, or set a folder with `target compose { data all "./volumes" }`.',
+    note: 'Remove this setting, or choose a data folder with `target compose { data all "./volumes" }`.',
   },
   {
     words: "| container_name",
     in: "role storage attu",
     write: 'ROLE > alias "$NAME"',
-    note: "That is a host name. `container-name` in `target compose` names the container.",
+    note: "This adds a host name. To name the container itself, use `container-name` in `target compose`.",
   },
   { words: "| hostname", in: "role storage attu", write: 'ROLE > alias "$NAME"' },
   {
@@ -25,47 +25,51 @@ export const composeTerms: readonly Term[] = [
   {
     words: "| start_period startPeriod initialDelaySeconds",
     in: "healthcheck",
-    note: "Write `start`, as in `start 90s`.",
+    note: "Use `start`, as in `start 90s`.",
   },
   {
     words: "| test command path port httpGet disable",
     in: "healthcheck",
-    note: `Remove it. ${healthNote}`,
+    note: `Remove this setting. ${healthNote}`,
   },
   {
     words: "| driver options",
     in: "logging",
-    note: "The driver is `json-file`. Write its options directly: `logging { max-size 100m; max-file 3 }`.",
+    note: "The log driver is always `json-file`. Set its options directly: `logging { max-size 100m; max-file 3 }`.",
   },
   { words: "| level", in: "logging", write: "config > log.level $LEVEL" },
   {
     words: "| internal",
     in: "network",
-    note: "Write it after the name: `network backend internal { members all }`.",
+    note: "Put it after the network's name: `network backend internal { members all }`.",
   },
   {
     words: "| driver driver_opts",
     in: "network",
-    note: "Remove it. The driver is `bridge`, and `mtu 9000` sets its MTU.",
+    note: "Remove this setting. The driver is always `bridge`. To set the MTU, use `mtu 9000`.",
   },
   { words: "| subnet ipam", in: "network", note: subnetNote },
   {
     words: "| env_file dotenv",
     write: "ROLE > variables > NAME env NAME",
-    note: "Name each variable. Compose takes its value from `.env`, or from the file in `--env-file`.",
+    note:
+      "List each variable separately. Compose reads their values from `.env`, or from the file that you pass " +
+      "with `--env-file`.",
   },
   {
     words:
       "| entrypoint ulimits shm_size " +
       "security_opt cap_add cap_drop extra_hosts tmpfs platform network_mode",
-    note: "milvusc has no setting for it. Set it in `compose.override.yaml`: see `milvusc explain own-settings`.",
+    note:
+      "milvusc has no setting for this. Set it in `compose.override.yaml` instead. See `milvusc explain " +
+      "own-settings`.",
   },
   { words: "| profiles", write: "target compose > profiles COMPONENT $NAME" },
   { words: "| mem_limit", write: "ROLE > memory ..AMOUNT" },
   {
     words: "| networks",
     in: "role storage attu",
-    note: "List the members in the network: `network backend { members all }`.",
+    note: "List the components in the network's own block: `network backend { members all }`.",
   },
   {
     words: "| external",
@@ -73,7 +77,7 @@ export const composeTerms: readonly Term[] = [
     write: "target compose > join NETWORK { members CLIENT }",
     convert: ({ around, client }) =>
       `join ${asValue(around.at(-1)?.values[0]?.text.text ?? "NETWORK")} { members ${client} }`,
-    note: "`join` uses a network that exists. Remove this `network`, which would create another one.",
+    note: "`join` connects to an existing network. Remove this `network` statement, which would create a new one.",
   },
 ];
 

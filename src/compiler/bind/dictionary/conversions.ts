@@ -20,7 +20,7 @@ function fieldValue({ written }: Question, names: string): string | undefined {
 }
 
 export const everyEffect =
-  "`tolerate` covers every effect, unless you add one: `{ effect no-schedule }`.";
+  "`tolerate` matches every taint effect unless you specify one, as in `{ effect no-schedule }`.";
 
 /** A list of tolerations, each as `dedicated=milvus:NoSchedule` or with its fields. */
 export function toleration(question: Question): string | undefined {
@@ -93,7 +93,7 @@ export function chartMonitor(question: Question): string | undefined {
   }).flatMap(([key, value]) =>
     value ? `set metrics.serviceMonitor.${key} ${asValue(value)}` : [],
   );
-  return `For the chart's own ServiceMonitor, write \`target helm { ${settings.join("; ")} }\` instead.`;
+  return `To use the Helm chart's ServiceMonitor instead, add \`target helm { ${settings.join("; ")} }\`.`;
 }
 
 /** `resources { requests { cpu 1 }; limits { cpu 2 } }`, or one of the two inner blocks. */

@@ -14,25 +14,27 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| datatype dtype precision",
     in: "workload",
-    note: "Write `type`, as in `type float16`.",
+    note: "Use `type`, as in `type float16`.",
   },
   { words: "| metadata payload", in: "workload", write: "workload > scalars $SIZE" },
   {
     words: "| replicas copies",
     in: "workload",
     write: "querynode > copies $COUNT",
-    note: "Milvus then loads each collection that many times.",
+    note: "Milvus will then load that many in-memory replicas of each collection.",
   },
   {
     words: "| partitions shards tenants growth latency metric topk inserts writes",
     in: "workload",
-    note: "Remove it. The sizes follow from the vectors, their index and `scalars`: see `milvusc explain sizes`.",
+    note:
+      "Remove this setting. milvusc calculates the sizes from the vectors, their index and `scalars`. See " +
+      "`milvusc explain sizes`.",
   },
   {
     words: "| mmap",
     in: `${general} workload`,
     write: "config > queryNode.mmap.vectorField true; queryNode.mmap.vectorIndex true",
-    note: "For the disk that this needs, see `milvusc explain sizes`.",
+    note: "To see how much disk space this needs, run `milvusc explain sizes`.",
   },
   {
     words: "| tracing traces otlp opentelemetry otel jaeger",
@@ -44,37 +46,43 @@ export const featureTerms: readonly Term[] = [
     words: "| rateLimit throttle",
     in: general,
     write: "config > quotaAndLimits.dql.enabled true; quotaAndLimits.dql.searchRate.max COUNT",
-    note: "That limits the vectors that are searched per second. `milvusc explain quotaAndLimits` lists other limits.",
+    note:
+      "This limits how many vectors are searched per second. For other limits, see `milvusc explain " +
+      "quotaAndLimits`.",
   },
   {
     words: "| rbac",
     in: "cluster",
     write: "authorization on > root generated secret milvus-root",
-    note: "Create other users and their roles with a client: see `milvusc explain passwords`.",
+    note: "Create other users and their roles with a Milvus client. See `milvusc explain passwords`.",
   },
   {
     words: "| users roles rbac grant",
     in: "authorization",
     note:
-      "Remove it. A program sets only root's password. " +
-      "Create other users with a client: see `milvusc explain passwords`.",
+      "Remove this setting. A cluster file can only set the root password. Create other users with a Milvus " +
+      "client. See `milvusc explain passwords`.",
   },
   {
     words: "| databases collections schema partitions",
     in: "cluster",
-    note: "Remove it, and create it with a client. For sizes, state your data: `workload { vectors 10M; dim 768 }`.",
+    note:
+      "Remove this, and create it with a Milvus client instead. To size the cluster, describe your data: " +
+      "`workload { vectors 10M; dim 768 }`.",
   },
   {
     words: "| encryption encrypt",
     in: `${general} storage external`,
     note:
-      "`tls server { certificate secret NAME }` encrypts clients' connections. " +
-      "Encrypt stored data in the disks or the bucket.",
+      "`tls server { certificate secret NAME }` encrypts client connections. To encrypt stored data, turn on " +
+      "encryption for the disks or the bucket.",
   },
   {
     words: "| upgrade update rollout",
     in: general,
-    note: "Remove it. To upgrade, change the version in `milvus`: see `milvusc explain upgrades`.",
+    note:
+      "Remove this setting. To upgrade, change the version in the `milvus` statement. See `milvusc explain " +
+      "upgrades`.",
   },
   {
     words: "| ephemeral temporary inMemory",
@@ -84,19 +92,21 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| ephemeral temporary inMemory",
     in: "cluster",
-    note: "To keep no data, write `disk off` in the block of each store, and of `standalone`.",
+    note: "To run without persisting any data, add `disk off` to the block of each data store and of `standalone`.",
   },
   {
     words: "| extends inherits base like include",
     in: "cluster",
     note:
-      "Name the parent before the body: `cluster NAME distributed extends PARENT <`. " +
-      '`import "FILE"` above it reads another file.',
+      "Put the parent in the cluster's first line: `cluster NAME distributed extends PARENT <`. If the parent " +
+      'is in another file, put `import "FILE"` above the cluster.',
   },
   {
     words: "| replication replicate replicaOf failover",
     in: "cluster",
-    note: "For a second cluster, see `milvusc explain standby`. For copies in one cluster, write `survive host`.",
+    note:
+      "To replicate to a second cluster, see `milvusc explain standby`. For redundancy within one cluster, " +
+      "add `survive host`.",
   },
   {
     words: "| prefix path root folder topicPrefix topics keyPrefix",
@@ -109,7 +119,9 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| securityProtocol protocol",
     in: "external",
-    note: "The protocol follows from two settings: `tls on`, and for Kafka's login `sasl PLAIN`.",
+    note:
+      "The protocol is determined by two settings: `tls on` for encryption, and `sasl PLAIN` for Kafka " +
+      "authentication.",
   },
   {
     words: "| pathStyle forcePathStyle",
@@ -124,24 +136,28 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| provider cloudProvider",
     in: "external",
-    note: "Remove it. The product and its address decide that: see `milvusc explain object-stores`.",
+    note:
+      "Remove this setting. milvusc works it out from the product and its address. See `milvusc explain " +
+      "object-stores`.",
   },
   {
     words: "| token jwt",
     in: "external",
     write: "config > pulsar.authPlugin token; pulsar.authParams secret NAME params",
-    note: "That is for Pulsar, and the key `params` of that Secret has `token:TOKEN`. Other stores take `credentials`.",
+    note:
+      "This is for Pulsar, and the Secret's `params` key must contain `token:TOKEN`. Other data stores use " +
+      "`credentials`.",
   },
   {
     words: "| every interval frequency at time hourly daily nightly weekly",
     in: "backup",
-    note: 'Write the schedule before the block, as for cron: `backup "0 2 * * *" { … }` runs each night at two.',
+    note: 'Put a cron schedule before the block. For example, `backup "0 2 * * *" { … }` runs every day at 02:00.',
   },
   {
     words: "| durability durable fsync",
     in: "cluster",
     write: "environment production",
-    note: "`check` then reports each store that can lose writes in a power cut.",
+    note: "`milvusc check` will then report every data store that can lose writes in a power failure.",
   },
   { words: "| fsync durable durability", in: "storage", write: "storage PRODUCT > sync on" },
   {
@@ -153,37 +169,37 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| restore snapshots",
     in: "cluster backup",
-    note: "Remove it. `backup` makes the copies, and `milvusc explain backups` says how to restore one.",
+    note: "Remove this setting. Use `backup` to make backups, and see `milvusc explain backups` for how to restore one.",
   },
   {
     words: "| embedding rerank openai",
     in: general,
-    note: "Providers of models are keys in `config`: see `milvusc explain embedding`.",
+    note: "Model providers are configured with keys in `config`. See `milvusc explain embedding`.",
   },
   {
     words: "| createNamespace",
     in: "target",
-    note: "Remove it. In `target k8s`, `namespace NAME existing` uses a namespace without creating it.",
+    note: "Remove this setting. To use a namespace without creating it, put `namespace NAME existing` in `target k8s`.",
   },
   {
     words: "| quantization indexType",
     in: "workload",
-    note: "Name it in `index`: see `milvusc explain workload index`.",
+    note: "Specify it in `index`. See `milvusc explain workload index`.",
   },
-  { words: "| keep", in: "logging", note: "Write `max-file`, as in `max-file 3`." },
+  { words: "| keep", in: "logging", note: "Use `max-file`, as in `max-file 3`." },
   {
     words: "| file path folder",
     in: "logging",
-    note: "Files of logs have a statement of their own: see `milvusc explain log-files`.",
+    note: "Log files have their own statement. See `milvusc explain log-files`.",
   },
   {
     words: "| heap jvm",
     in: "storage",
-    note: "Set `memory`, or the product's own variable in `variables`.",
+    note: "Set `memory`, or set the data store's own environment variable in `variables`.",
   },
   {
     words: "| token apiKey",
     in: "authorization",
-    note: "Remove it. A client's token is `root:PASSWORD`, and `root` sets that password.",
+    note: "Remove this setting. Clients use the token `root:PASSWORD`, and you set that password with `root`.",
   },
 ];

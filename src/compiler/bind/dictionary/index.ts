@@ -7,7 +7,7 @@ import { suggest } from "../../../base/diagnostics/suggest.ts";
 import { groupBy } from "../../../base/text/lists.ts";
 import { locate } from "../../syntax/find.ts";
 import { accessTerms } from "./access.ts";
-import { type Answer, adviceFor, type Translation } from "./advice.ts";
+import { type Answer, adviceFor, describeOmitted, type Translation } from "./advice.ts";
 import { rightHead } from "./arguments.ts";
 import { composeTerms, dockerLabels } from "./compose.ts";
 import { entryAt, isOwnWord, statementElsewhere, statementWithArgument } from "./elsewhere.ts";
@@ -206,6 +206,6 @@ export function settingsOf(path: StatementPath, outer: Question): readonly Answe
     }
     const answer = answerTo(question) ?? answerTo({ ...question, word: nearestWord(word) ?? word });
     if (answer?.paths.length) return answer;
-    return { paths: [], notes: [`That leaves out \`${word}\`.`, ...(answer?.notes ?? [])] };
+    return { paths: [], notes: [describeOmitted([word]), ...(answer?.notes ?? [])] };
   });
 }

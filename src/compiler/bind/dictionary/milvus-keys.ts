@@ -17,5 +17,8 @@ export function describeKeysWith(word: string, line: string): string | undefined
 
   const shown = keys.slice(0, mostKeys).map((key) => `\`${key}\``);
   const more = keys.length > mostKeys ? `, and ${keys.length - mostKeys} more` : "";
-  return `\`config { KEY VALUE }\` takes these keys with that word: ${shown.join(", ")}${more}.`;
+  return (
+    "These Milvus settings contain that word, and can be set with `config { KEY VALUE }`: " +
+    `${shown.join(", ")}${more}.`
+  );
 }

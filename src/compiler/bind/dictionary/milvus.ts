@@ -15,44 +15,46 @@ export const milvusTerms: readonly Term[] = [
     write: "monitor { from NAMESPACE; label KEY VALUE }",
     convert: monitorSettings,
     note:
-      "That writes PodMonitors and alerts. In its block, `from` names Prometheus' namespace, " +
-      "and `label` the label by which it selects them.",
+      "This generates PodMonitors and alerts. In its block, `from` is the namespace that Prometheus runs in, " +
+      "and `label` is the label that Prometheus selects them by.",
     alternative: chartMonitor,
   },
   { words: "| uid gid user-id non-root", note: userIdNote },
   {
     words: "| ipv6 dual-stack",
     note:
-      "On Compose, write an IPv6 address in brackets: `expose client [::1]:19530`. " +
-      "On Kubernetes, see `milvusc explain ipFamilyPolicy`.",
+      "On Compose, put an IPv6 address in brackets: `expose client [::1]:19530`. On Kubernetes, see `milvusc " +
+      "explain ipFamilyPolicy`.",
   },
   {
     words: "| bulk-insert bulk-import bulk-load BulkWriter",
     note:
-      "A bulk import needs no setting, but the client must upload its files to Milvus' bucket. " +
-      "On Compose, `expose minio 127.0.0.1:9000` opens that store to the host.",
+      "Bulk import needs no setting, but the client must upload its files to the Milvus bucket. On Compose, " +
+      "`expose minio 127.0.0.1:9000` makes MinIO reachable from the host.",
   },
   {
     words: "schedule | CronJob cron",
     write: 'backup "$SCHEDULE" { … }',
-    note: 'Its block needs a place, such as `to s3 "HOST:PORT" { bucket BUCKET }`, or on Compose `to "./backups"`.',
+    note:
+      'Its block needs a destination, such as `to s3 "HOST:PORT" { bucket BUCKET }`, or `to "./backups"` on ' +
+      "Compose.",
   },
   { words: "| retention retain", in: "backup", write: "backup > keep $COUNT" },
   {
     words: "extraConfigFiles | customConfigMap user.yaml extraConfig",
     write: 'config file "user.yaml"',
-    note: "Or set single keys: `config { KEY VALUE }`.",
+    note: "You can also set individual keys with `config { KEY VALUE }`.",
   },
   {
     words: "| log logLevel",
     write: "config > log.level $LEVEL",
-    note: "For files that outlast the pods, see `milvusc explain log-files`.",
+    note: "To keep log files after the pods are gone, see `milvusc explain log-files`.",
   },
   {
     words: "externalS3",
     write: 'external s3 "$ENDPOINT" { bucket $BUCKET }',
     fields: { ENDPOINT: "host endpoint", BUCKET: "bucketName bucket" },
-    note: "The address needs its port, such as `:443`.",
+    note: "The address must include a port, such as `:443`.",
   },
   { words: "| externalGcs", write: 'external gcs "storage.googleapis.com:443" { bucket BUCKET }' },
   { words: "| externalEtcd", write: 'external etcd "$ENDPOINT"' },
@@ -72,7 +74,7 @@ export const milvusTerms: readonly Term[] = [
   {
     words: "| host port address endpoints brokers brokerList",
     in: "external",
-    note: 'Write addresses after the product: `external s3 "HOST:PORT" { … }`.',
+    note: 'Put the address after the product: `external s3 "HOST:PORT" { … }`.',
   },
   {
     words: "| existingSecret secretRef secretName secret password rootPassword key",
@@ -85,7 +87,7 @@ export const milvusTerms: readonly Term[] = [
     write: "authorization on",
     convert: authorizationSwitch,
     keepsBlock: true,
-    note: "In its block, `root` names the Secret or the variable with the password.",
+    note: "In its block, `root` specifies the Secret or environment variable that contains the root password.",
   },
   {
     words: "| rootPassword defaultRootPassword rootPasswordSecret rootSecret",
@@ -96,20 +98,26 @@ export const milvusTerms: readonly Term[] = [
     words: "| existingSecret secretRef secret user username password auth accessKey secretKey",
     in: "external storage to",
     note:
-      'Set user and password with `credentials secret NAME { keys "USER_KEY" "PASSWORD_KEY" }`, ' +
-      "or on Compose with `credentials { access-key env U; secret-key env P }`.",
+      'Set the user name and password with `credentials secret NAME { keys "USER_KEY" "PASSWORD_KEY" }`, or ' +
+      "on Compose with `credentials { access-key env U; secret-key env P }`.",
   },
   {
     words: "ExternalSecret existingSecret | SealedSecret secretStoreRef",
     note:
-      'Let your tool create the Secret, and name it in `credentials secret NAME` or `root secret NAME "KEY"`: ' +
-      "see `milvusc explain other-tools`.",
+      "Let your own tool create the Secret, and refer to it with `credentials secret NAME` or `root secret " +
+      'NAME "KEY"`. See `milvusc explain other-tools`.',
   },
   { words: "messageQueue | msgStreamType", write: "storage $PRODUCT" },
   { words: "| pulsarv3", write: "storage pulsar(3)" },
-  { words: "| streaming streamingMode", note: "Remove it. The version in `milvus` decides it." },
+  {
+    words: "| streaming streamingMode",
+    note: "Remove this setting. It is determined by the Milvus version.",
+  },
   { words: "| replicaResourceGroups resourceGroups", write: "group NAME > querynode x2" },
-  { words: "| cdc", note: "A standby cluster gets this role: see `milvusc explain standby`." },
+  {
+    words: "| cdc",
+    note: "milvusc adds this role automatically when you set up a standby cluster. See `milvusc explain standby`.",
+  },
   ...["mix", "root", "data", "query", "index"].map((kind) => ({
     words: `| ${kind}Coordinator`,
     write: `${kind}coord { … }`,
@@ -119,13 +127,16 @@ export const milvusTerms: readonly Term[] = [
   {
     words: "| mode",
     in: "cluster target",
-    note: "Write the mode after the name: `cluster NAME distributed <`.",
+    note: "Put the mode after the cluster's name: `cluster NAME distributed <`.",
   },
   {
     words: "| name",
     in: "cluster",
-    note: "Write the name after `cluster`: `cluster NAME distributed <`.",
+    note: "Put the name after `cluster`: `cluster NAME distributed <`.",
   },
-  { words: "| all", in: "cluster", note: "Write settings for all Milvus roles in `roles { … }`." },
-  { words: "| components workers", note: "Write each component as a statement: `proxy x2`." },
+  { words: "| all", in: "cluster", note: "Put settings for all Milvus roles in `roles { … }`." },
+  {
+    words: "| components workers",
+    note: "Give each component its own statement, such as `proxy x2`.",
+  },
 ];

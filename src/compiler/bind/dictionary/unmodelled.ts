@@ -95,8 +95,9 @@ export const operatorKeys: Readonly<Record<string, string>> = {
 
 /** Settings that do a part of a field's job. */
 const alternatives: Readonly<Record<string, string>> = {
-  affinity: "`place` chooses nodes by their labels, and `spread` keeps replicas apart.",
-  securityContext: "On OpenShift, write `user-ids assigned` in the `target` block.",
+  affinity:
+    "`place` selects nodes by their labels, and `spread` keeps replicas on different nodes or zones.",
+  securityContext: "On OpenShift, add `user-ids assigned` to the `target` block.",
 };
 
 let fieldsByWord: ReadonlyMap<string, string> | undefined;
@@ -130,7 +131,7 @@ export function helpForUnmodelled(question: Question): string | undefined {
       ? way
       : `With ${toolNames[target]}, ${way.replace(/^./, (first) => first.toLowerCase())}`;
   });
-  const help = `milvusc has no setting for it. ${ways.join(". ")}: see \`milvusc explain own-settings\`.`;
+  const help = `milvusc has no setting for this. ${ways.join(". ")}. See \`milvusc explain own-settings\`.`;
   return [help, alternatives[field] ?? []].flat().join(" ");
 }
 
@@ -151,22 +152,22 @@ function wayToSet(
   target: string,
   question: Question,
 ): string {
-  if (target === "compose") return "Set Compose's field in `compose.override.yaml`";
+  if (target === "compose") return "Set the equivalent Compose field in `compose.override.yaml`";
   const component = componentOf(question) ?? "all";
   const role = roleNames.find((name) => component.startsWith(name));
   const path = `${group?.path}.${field.replace("containerSecurity", "security")}`;
   const patch = `Patch \`${path}\` of the ${group?.object}`;
   if (target !== "helm" && target !== "operator") return `${patch} with Kustomize`;
-  const ownFile = `in own.yaml, and write \`target ${target} { values "own.yaml" }\``;
+  const ownFile = `in own.yaml, and add \`target ${target} { values "own.yaml" }\``;
   if (role === undefined && component !== "all" && component !== "roles")
-    return `If the chart has a value for it below ${component}, set that ${ownFile}`;
+    return `If the Helm chart has a value for it under ${component}, set that value ${ownFile}`;
   const key = (target === "helm" ? chartKeys : operatorKeys)[field];
   if (key === undefined) {
     if (target === "helm")
-      return `${patch} in a post-renderer, because the chart has no value for it`;
+      return `${patch} in a post-renderer, because the Helm chart has no value for it`;
     return group?.object === "Service"
       ? `${patch} in services.yaml with Kustomize`
-      : "The resource has no such field, but the manifests of `target k8s` take any patch";
+      : "The Milvus resource has no such field, but with `target k8s` you can patch any part of the manifests";
   }
   const section = (role ?? question.client)
     .replace(/node$/, "Node")
@@ -178,8 +179,9 @@ function wayToSet(
     const ownKey = role === undefined ? whole.replace(`.${section}.`, ".") : whole;
     const scope =
       role !== undefined && key.startsWith("image.all") ? ", which applies to all roles" : "";
-    return `Write \`target ${target} { set ${ownKey} ${asValue(value)} }\`${scope}`;
+    return `Use \`target ${target} { set ${ownKey} ${asValue(value)} }\`${scope}`;
   }
-  const others = role === undefined && key.includes("ROLE") ? ", and that of each other role," : "";
+  const others =
+    role === undefined && key.includes("ROLE") ? ", and the same value for each other role," : "";
   return `Set \`${whole}\`${others} ${ownFile}`;
 }

@@ -32,7 +32,7 @@ export const workloadTerms: readonly Term[] = [
     write: `${place} { … }`,
     convert: placeHead,
     keepsBlock: true,
-    note: `\`place\` takes ${listed(placeKeywords.map((keyword) => `\`${keyword}\``))}.`,
+    note: `\`place\` accepts ${listed(placeKeywords.map((keyword) => `\`${keyword}\``))}.`,
   },
   { words: "| label selector", in: "place", write: `${place} > node-label $KEY $VALUE` },
   {
@@ -50,7 +50,9 @@ export const workloadTerms: readonly Term[] = [
       "topologySpreadConstraints podAntiAffinity | topologySpread topologyKey antiAffinity zones",
     write: "ROLE > spread host",
     convert: spreadKind,
-    note: "`spread` takes `host` or `zone`. It is strict: a pod stays pending rather than make the spread uneven.",
+    note:
+      "`spread` accepts `host` or `zone`. It is a strict constraint, so a pod stays pending if scheduling it " +
+      "would make the spread uneven.",
   },
   {
     words: "resources | requests limits reservations",
@@ -63,7 +65,7 @@ export const workloadTerms: readonly Term[] = [
     words: "hpa | HorizontalPodAutoscaler autoscaling autoscale autoscaler minReplicas maxReplicas",
     write: "querynode x2..8",
     convert: replicaRange,
-    note: "The autoscaler aims at 70 % of the requested CPU.",
+    note: "The autoscaler targets 70% of the requested CPU.",
   },
   {
     words: "env extraEnv | extraEnvVars envVars environment",
@@ -73,14 +75,14 @@ export const workloadTerms: readonly Term[] = [
     words: "envFrom | secretKeyRef valueFrom",
     write: 'ROLE > variables > VARIABLE secret $SECRET "$KEY"',
     fields: { SECRET: "name secret" },
-    note: "Name each variable.",
+    note: "List each variable separately.",
   },
   {
     words: "volumeMounts | volumes extraVolumes extraVolumeMounts",
     in: "role target cluster",
     write: 'ROLE > mount "$PATH" { configmap NAME }',
     fields: { PATH: "mountPath path" },
-    note: "That mounts a ConfigMap. For data, set `disk`.",
+    note: "This mounts a ConfigMap. To store data, set `disk` instead.",
   },
   {
     words: "persistence | size storage pvc volumeClaimTemplates persistentVolumeClaim",
@@ -88,14 +90,14 @@ export const workloadTerms: readonly Term[] = [
     write: "ROLE > disk $SIZE",
     fields: { SIZE: "size storage" },
     separateField: "storageClass storageClassName",
-    note: "`disk off` keeps no data.",
+    note: "With `disk off`, no data is persisted.",
   },
   {
     words: "| disk persistence pvc",
     in: "cluster target",
     write: "storage minio > disk $SIZE",
     separateField: "storageClass storageClassName",
-    note: "Each store and each role has a `disk` of its own.",
+    note: "Each data store and each role has its own `disk` setting.",
   },
   {
     words: "storageClassName | storageClass",
@@ -130,45 +132,50 @@ export const workloadTerms: readonly Term[] = [
     write: 'target TARGET > identity aws "ROLE_ARN"',
     convert: cloudIdentity,
     note:
-      "`identity` also takes `gcp` and `azure`, and applies to stores without `credentials`. milvusc chooses the " +
-      "names of the ServiceAccounts. `annotate serviceaccount roles KEY VALUE` annotates them.",
+      "`identity` also accepts `gcp` and `azure`, and applies to data stores without `credentials`. milvusc " +
+      "chooses the ServiceAccount names, and you can annotate them with `annotate serviceaccount roles KEY " +
+      "VALUE`.",
   },
   { words: "podLabels", write: "target TARGET > label pod COMPONENT $KEY $VALUE" },
   { words: "podAnnotations", write: "target TARGET > annotate pod COMPONENT $KEY $VALUE" },
   {
     words: "labels | commonLabels additionalLabels extraLabels",
     write: "target TARGET > label object COMPONENT $KEY $VALUE",
-    note: "In place of `object`, you can name one kind, such as `pod` or `service`.",
+    note: "Instead of `object`, you can specify one kind, such as `pod` or `service`.",
   },
   {
     words: "annotations | annotate commonAnnotations",
     write: "target TARGET > annotate pod COMPONENT $KEY $VALUE",
-    note: "In place of `pod`, you can name another kind, such as `service`, or `object` for all kinds.",
+    note: "Instead of `pod`, you can specify another kind, such as `service`, or `object` for all kinds.",
   },
   {
     words: "PodDisruptionBudget | pdb disruptionBudget minAvailable maxUnavailable",
     note:
-      "Each component with several pods gets a PodDisruptionBudget with `maxUnavailable: 1`. " +
-      "A store that can lose more replicas allows more: for example, `minio(6)` allows 2.",
+      "milvusc generates a PodDisruptionBudget with `maxUnavailable: 1` for each component that has several " +
+      "pods. Data stores that tolerate more failures allow more. For example, `minio(6)` allows 2.",
   },
   {
     words: "ResourceQuota | quota LimitRange",
-    note: "Write this object yourself, from the line `Quota:` in the output's header: see `milvusc explain sizes`.",
+    note:
+      "Create this object yourself, using the `Quota:` line at the top of the generated files. See `milvusc " +
+      "explain sizes`.",
   },
   {
     words: "| activeStandby",
     write: "mixcoord x2",
-    note: "The second coordinator is a standby.",
+    note: "The second coordinator runs as a standby.",
   },
   {
     words: "| enabled",
-    note: "Remove it. A statement turns its feature on, and the mode of the cluster decides which roles run.",
+    note:
+      "Remove this setting. Adding a statement is enough to turn its feature on, and the cluster's mode " +
+      "determines which roles run.",
   },
   { words: "| openshift scc", write: "target TARGET > user-ids assigned" },
   {
     words: "| podSecurity",
     write: "target k8s > namespace NAMESPACE dedicated",
-    note: "That enforces the level `restricted`. The pods of the chart meet only `baseline`.",
+    note: "This enforces the `restricted` Pod Security level. The Helm chart's pods only meet `baseline`.",
   },
   { words: "| ephemeral-storage emptyDir", in: "role", write: "ROLE > disk $SIZE" },
   {
@@ -186,7 +193,9 @@ export const workloadTerms: readonly Term[] = [
   {
     words: "| name",
     in: "role storage target service ingress",
-    note: "milvusc names objects after their components, with Helm's `release` in front. `alias` adds a host name.",
+    note:
+      "milvusc names objects after their components, prefixed with the `release` name on Helm. To add a host " +
+      "name, use `alias`.",
   },
-  { words: "| restartPolicy", note: "Remove it. Kubernetes always restarts these pods." },
+  { words: "| restartPolicy", note: "Remove this setting. Kubernetes always restarts these pods." },
 ];

@@ -12,7 +12,7 @@ import { findBlock } from "../dictionary/topics/topic.ts";
 import type { Phrase, Reading } from "./phrases.ts";
 import { type BindPlainly, correctValues } from "./trial.ts";
 
-export const partialAnswerNote = "That leaves out a part of this statement.";
+export const partialAnswerNote = "This suggestion omits part of what you wrote.";
 
 /** Returns valid statements that say what the guess says. Undefined if none of it is understood, apart from counts. */
 export function answerReading(

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
 import { listed } from "../../../base/text/lists.ts";
 import { textOfSpan } from "../../../base/text/source.ts";
 import type * as ast from "../../syntax/ast.ts";
-import type { Answer } from "../dictionary/advice.ts";
+import { type Answer, describeOmitted } from "../dictionary/advice.ts";
 import { settingsOf } from "../dictionary/index.ts";
 import { innerEntries, plainWord, valueText } from "../dictionary/question.ts";
 import { partialAnswerNote } from "./answers.ts";
@@ -43,7 +43,7 @@ export function withWholeHelp(error: Diagnostic, { written, scope }: Statement):
   if (dropped.length === 0) return { ...error, help, fixes };
 
   const rest = help.replace(` ${partialAnswerNote}`, "");
-  return { ...error, fixes, help: `${rest} That leaves out ${listed(dropped)}.` };
+  return { ...error, fixes, help: `${rest} ${describeOmitted(dropped)}` };
 }
 
 /** Only Compose reads `env NAME`. A cluster without `targets` may inherit them. */
@@ -51,7 +51,9 @@ function forTargets(help: string, written: ast.Entry, targets: readonly string[]
   const [, before, statement] = /^(.*?`)([^`]*\benv \w[^`]*)`/.exec(help) ?? [];
   if (statement === undefined || targets.join() === "compose") return help;
   if (targets.length === 0)
-    return help.includes("Kubernetes") ? help : `${help} Only Compose can read a variable.`;
+    return help.includes("Kubernetes")
+      ? help
+      : `${help} Environment variables can only be read on Compose.`;
 
   const replaced = statement
     .replace(/credentials \{ (?:(?:access|secret)-key env \w+;? )+\}/, "credentials secret NAME")
@@ -63,7 +65,7 @@ function forTargets(help: string, written: ast.Entry, targets: readonly string[]
   const variables = [...statement.matchAll(/\benv (\w+)/g)]
     .map(([, name]) => name as string)
     .filter((name) => textOfSpan(written.span).includes(name));
-  return `${before}${replaced}\`. Only Compose can read ${listed(variables) || "a variable"}.`;
+  return `${before}${replaced}\`. Only Compose can read ${listed(variables) || "values"} from the environment.`;
 }
 
 /** Returns addresses, numbers, namespaces and the names of settings. Any other value may be a password. */
@@ -88,7 +90,7 @@ function listDropped(written: ast.Entry, help: string): readonly string[] {
     .filter((entry) => !isKeptIn(help, entry) && !hasPlaceholder(help, entry));
 
   const names = [...droppedValues.map(valueText), ...droppedSettings.map(({ name }) => name.text)];
-  return names.map((name) => `\`${name}\``).filter((name) => !help.includes(`out ${name}`));
+  return names.filter((name) => !help.includes(describeOmitted([name])));
 }
 
 /** Whether the help has the setting, and leaves its value to the user, as in `vectors COUNT`. */

@@ -56,8 +56,11 @@ export function answerPorts(clause: Clause): Answer | undefined {
     const label = ports.length > 1 ? values[values.indexOf(text) - 1] : values.join(" ");
     const endpoint = nameEndpoint(clause, `${word} ${label}`, inner);
     if (endpoint === undefined) {
-      const note = `Clients connect only to ${client}, whose host port is set by \`expose client PORT\`.`;
-      return { paths: [], notes: [`The ports between the roles are fixed. ${note}`] };
+      const note = `Clients only connect to ${client}, and \`expose client PORT\` sets its host port.`;
+      return {
+        paths: [],
+        notes: [`The ports that the roles use to reach each other can't be changed. ${note}`],
+      };
     }
 
     // All other endpoints let strangers read or change the data.
@@ -99,7 +102,7 @@ interface Network {
 }
 
 export const subnetNote =
-  "Set the subnet in `compose.override.yaml`: see `milvusc explain subnet`.";
+  "Set the subnet in `compose.override.yaml`. See `milvusc explain subnet`.";
 
 const closes = /^(?:internal|isolat\w+|private)$/;
 const namesNoNetwork =
@@ -133,7 +136,10 @@ function answerNetworks(clause: Clause): Answer {
   });
 
   if (isDefault)
-    return { paths, notes: ["These are the default networks, which keep the stores private."] };
+    return {
+      paths,
+      notes: ["These are the default networks, which keep the data stores private."],
+    };
   const hasAll = paths.some(([, setting]) => setting?.startsWith("members all"));
   const note =
     "Components that connect to each other must share a network, such as one with `members all`.";
@@ -161,8 +167,9 @@ function readNetworks(values: readonly string[]): Network[] {
 }
 
 export const userIdNote =
-  "milvusc chooses the user of each container. On Compose, set `user` in `compose.override.yaml`, with the group 0 " +
-  "before Milvus 3.0, and give the data folders to that user. On Kubernetes, see `milvusc explain runAsUser`.";
+  "milvusc chooses the user that each container runs as. To change it on Compose, set `user` in " +
+  "`compose.override.yaml` (with group 0 before Milvus 3.0), and make that user the owner of the data " +
+  "folders. On Kubernetes, see `milvusc explain runAsUser`.";
 
 /** Only the names of variables and Secrets are repeated, because any other value may be the password. */
 function answerLogin({ word, values, component, block }: Clause): Answer {
@@ -178,11 +185,11 @@ function answerLogin({ word, values, component, block }: Clause): Answer {
     if (word.includes("user") && values.length === 1)
       return {
         paths: [["authorization on"]],
-        notes: ["The user is root, and `root` in this block sets its password."],
+        notes: ["The user name is always root. Set its password with `root` in this block."],
       };
 
     const { password } = readLogin(words);
-    const note = `That ${password ? "variable" : "Secret"} has the password of Milvus' user root.`;
+    const note = `Put the Milvus root password in that ${password ? "environment variable" : "Secret"}.`;
     return { paths: [["authorization on", `root ${password ?? secret}`]], notes: [note] };
   }
 
@@ -193,7 +200,8 @@ function answerLogin({ word, values, component, block }: Clause): Answer {
   return {
     paths: [[...store, `credentials ${secret}`]],
     notes: [
-      "On Compose, `credentials { access-key env U; secret-key env P }` reads two variables instead.",
+      "On Compose, you can read them from two environment variables instead, with `credentials { access-key " +
+        "env U; secret-key env P }`.",
     ],
   };
 }

@@ -58,7 +58,10 @@ function answerImage({ values, component, block }: Clause): Answer | undefined {
     image === undefined ||
     /^(?:docker\.io\/)?(?:milvusdb\/)?milvus(?::(?:v?[\d.]+|latest))?$/.test(image);
   const paths = [[`milvus ${version ?? "VERSION"}`], ...(isOfficial ? [] : [setImage(image)])];
-  return { paths, notes: isOfficial ? ["The exact release selects the image of all roles."] : [] };
+  return {
+    paths,
+    notes: isOfficial ? ["The Milvus version determines the image for all roles."] : [],
+  };
 }
 
 function answerVariables({ word, values, component, block }: Clause): Answer {
@@ -103,7 +106,8 @@ const healthSettings = {
   start: /^(?:start|initial|delay|grace)/i,
 };
 
-export const healthNote = "Each component has its health check already. Only the times can be set.";
+export const healthNote =
+  "Every component already has a health check, and you can only change its timing.";
 
 function answerHealth({ values, component, block }: Clause): Answer {
   const settings = Object.entries(healthSettings).flatMap(([name, words]) => {
@@ -131,6 +135,6 @@ function answerLogs({ values, component, block }: Clause): Answer | undefined {
     ...(size ? [[...logging, `max-size ${size.toLowerCase().replace(/i?b?$/, "")}`]] : []),
     ...(count ? [[...logging, `max-file ${count.replace(/x/i, "")}`]] : []),
   ];
-  const notes = level && component ? ["The level applies to all Milvus roles."] : [];
+  const notes = level && component ? ["The log level applies to all Milvus roles."] : [];
   return paths.length > 0 ? { paths, notes } : undefined;
 }

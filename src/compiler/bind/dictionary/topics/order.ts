@@ -4,7 +4,7 @@ import type { Answer } from "../advice.ts";
 import { type Clause, findBlock, isStore, type Topic } from "./topic.ts";
 
 export const orderNote =
-  "`after` adds to the start order that milvusc derives, in which Milvus waits until its stores are ready.";
+  "`after` adds to the automatic startup order, in which Milvus waits until its data stores are ready.";
 
 export const orderTopic: Topic = {
   words:
@@ -40,10 +40,14 @@ function answerOrder(clause: Clause): Answer | undefined {
   );
   if (paths.length > 0) return { paths, notes: [orderNote] };
 
-  const derived = "milvusc derives the start order: Milvus waits until its stores are ready.";
+  const derived =
+    "milvusc works out the startup order automatically, so Milvus already waits until its data stores are ready.";
   return {
     paths,
-    notes: [derived, `For any other wait, write \`${clause.client} { after COMPONENT }\`.`],
+    notes: [
+      derived,
+      `To wait for another component, add \`${clause.client} { after COMPONENT }\`.`,
+    ],
   };
 }
 

@@ -19,8 +19,8 @@ export const serviceTopics: readonly Topic[] = [
         ? {
             paths: [["monitor"]],
             notes: [
-              "On Compose, that sets up Prometheus and Grafana, with a dashboard and alerts. " +
-                "On Kubernetes, it writes objects for the Prometheus operator, which you install yourself.",
+              "On Compose, this sets up Prometheus and Grafana, with a dashboard and alerts. On Kubernetes, " +
+                "it generates objects for the Prometheus Operator, which you install yourself.",
             ],
           }
         : undefined,
@@ -33,7 +33,9 @@ export const serviceTopics: readonly Topic[] = [
         ? undefined
         : {
             paths: [],
-            notes: ["Choose the format in the command: `milvusc build --target TARGET`."],
+            notes: [
+              "Choose the output format on the command line: `milvusc build --target TARGET`.",
+            ],
           },
   },
   {
@@ -87,7 +89,7 @@ function answerDisable({ component }: Clause): Answer | undefined {
   if (isStore(component))
     return {
       paths: [],
-      notes: ["Name the product that replaces it, in `storage` or in `external`."],
+      notes: ["Specify the product to use instead, in `storage` or `external`."],
     };
   return { paths: [[`${findBlock(component)[0]} off`]], notes: [] };
 }
@@ -114,7 +116,7 @@ function answerBackup({ values, target }: Clause): Answer | undefined {
   const place = hasBucket ? writeBucket(values) : quoted(folder);
   const notes = [
     ...(schedule === "SCHEDULE"
-      ? ['The schedule is as for cron: "0 2 * * *" is each night at two.']
+      ? ['The schedule uses cron syntax. For example, "0 2 * * *" means every day at 02:00.']
       : []),
     ...(hasBucket || target ? [] : [`Kubernetes needs \`to ${writeBucket([])}\` instead.`]),
   ];

@@ -37,7 +37,8 @@ export const sizeTopics: readonly Topic[] = [
         ? [writeCount(component, component === "minio" ? "4" : isStore(component) ? "3" : "2")]
         : [],
       notes: [
-        "With `survive host`, `check` says what the cluster lacks: see `milvusc explain high-availability`.",
+        "With `survive host`, `milvusc check` tells you what the cluster needs to survive a host failure. See " +
+          "`milvusc explain high-availability`.",
       ],
     }),
   },
@@ -79,7 +80,7 @@ function answerResources({ word, values, block }: Clause): Answer | undefined {
 }
 
 export const rangeNote =
-  "A range is `REQUEST..LIMIT`, so a request and its limit share one setting.";
+  "The request and the limit go in one setting, written as `REQUEST..LIMIT`.";
 
 /** Compose's `8G` is our `8Gi`. */
 function inBinaryUnit(size: string): string {
@@ -94,12 +95,12 @@ function answerCount({ word, values, component = "querynode", block }: Clause): 
 
   if (Number(least) === 0) return { paths: [], notes: [zeroReplicas] };
   if (!isStore(component) && !roleNames.includes(component))
-    return { paths: [block], notes: ["It always has one replica."] };
+    return { paths: [block], notes: ["This component always has one replica."] };
   return { paths: [writeCount(component, most ? `${least}..${most}` : least)], notes: [] };
 }
 
 export const zeroReplicas =
-  "The minimum is 1, because Milvus needs each of its components. To stop a cluster, see `milvusc explain stopping`.";
+  "The minimum is 1, because Milvus needs all of its components. To stop a cluster, see `milvusc explain stopping`.";
 
 function writeCount(component: string, count: string): readonly string[] {
   return [isStore(component) ? `storage ${component}(${count})` : `${component} x${count}`];
@@ -115,7 +116,7 @@ function answerDisk({ word, values, component, block, client }: Clause): Answer 
       ? { paths: [[...block, `disk ${amount}`]], notes: [] }
       : {
           paths: [["storage minio", `disk ${amount}`]],
-          notes: ["Each store and each role has a `disk` of its own."],
+          notes: ["Each data store and each role has its own `disk` setting."],
         };
 
   const [source, target] = values.flatMap((value) => (value.includes("/") ? value.split(":") : []));
@@ -130,20 +131,22 @@ function answerDisk({ word, values, component, block, client }: Clause): Answer 
   if (target !== undefined && !isStore(owner) && !isMilvusData)
     return {
       paths: [[...block, `mount ${quoted(target)}`, `from ${quoted(source)}`]],
-      notes: ["It is read-only."],
+      notes: ["The mount is read-only."],
     };
   if (word === "mount" && !isStore(owner)) return undefined;
 
   if (owner === undefined && !source.includes("/"))
     return {
       paths: [],
-      notes: ["Remove it. The stores have all data, each in a volume of its own."],
+      notes: [
+        "Remove this setting. All data is kept in the data stores, each of which has its own volume.",
+      ],
     };
 
   // A folder for Milvus alone would leave the rows in the volumes of its stores.
   const meansAllData = owner === undefined || (owner === "standalone" && !isMilvusData);
   return {
     paths: [["target compose", `data ${meansAllData ? "all" : owner} ${quoted(source)}`]],
-    notes: ["Without it, each store gets a volume of its own."],
+    notes: ["If you don't set this, each data store uses its own Docker volume."],
   };
 }

@@ -4,12 +4,14 @@ import type { ValueRow } from "./row.ts";
 
 const admits = "allow allowFrom permit access clients restrict firewall only";
 const policies = "network networkPolicy isolate isolation";
-const otherClients = "`clients` keeps all others out. On Compose, see `milvusc explain security`.";
-const joins = "`join` uses a Docker network that exists, and `network` would create another one.";
+const otherClients =
+  "`clients` blocks all other clients. On Compose, see `milvusc explain security`.";
+const joins =
+  "`join` connects to an existing Docker network, whereas `network` would create a new one.";
 
 export const certificateNote =
-  "The Secret has `tls.crt` and `tls.key`. On Compose, put these two files into `secrets/NAME/`. " +
-  "milvusc creates no certificates.";
+  "The Secret must contain `tls.crt` and `tls.key`. On Compose, put these two files in `secrets/NAME/`. " +
+  "milvusc doesn't create certificates.";
 
 const ingress = {
   write: 'target TARGET > ingress "$1"',
@@ -21,7 +23,8 @@ const ingress = {
 };
 
 const publicUntilAnnotated =
-  "It is public until it has your cloud's annotation for internal ones: see `milvusc explain kubernetes`.";
+  "The load balancer is public until you add your cloud's annotation for internal load balancers. See " +
+  "`milvusc explain kubernetes`.";
 
 export const accessRows: readonly ValueRow[] = [
   {
@@ -34,7 +37,7 @@ export const accessRows: readonly ValueRow[] = [
     words: "expose",
     when: /\b(?:ingress|host) ([a-z][a-z\d-]*\.[a-z\d.-]+) .*issuer ([a-z][a-z\d-]*)/i,
     ...ingress,
-    note: 'For cert-manager, add `annotate ingress all "cert-manager.io/cluster-issuer" $2` beside `ingress`.',
+    note: 'For cert-manager, add `annotate ingress all "cert-manager.io/cluster-issuer" $2` next to `ingress`.',
   },
   {
     words: `${admits} ${policies} expose from`,
@@ -48,21 +51,23 @@ export const accessRows: readonly ValueRow[] = [
     in: "cluster target role network",
     when: /^(?!.*annotat).*(?:\.\d+|::)\/\d+/,
     write: "target TARGET > clients > address $RANGES",
-    note: `Behind a load balancer, write \`source-ranges $RANGES\` in its \`service\`. ${otherClients}`,
+    note:
+      "If clients connect through a load balancer, add `source-ranges $RANGES` to its `service` block. " +
+      `${otherClients}`,
   },
   {
     words: admits,
     in: "cluster target role network",
     when: /^(?:(?:clients?|only) )?(?:from|only|namespaces?)\b|\u2192/,
     write: "target TARGET > clients namespace NAMESPACE",
-    note: `In its block, \`pod-label KEY VALUE\` selects pods. ${otherClients}`,
+    note: `To allow only certain pods, put \`pod-label KEY VALUE\` in its block. ${otherClients}`,
   },
   {
     words: "network",
     in: "cluster target",
     when: /^polic(?:y|ies) (on|off)$/,
     write: "target TARGET > network-policies $1",
-    note: "`clients namespace NAMESPACE` in the same block says who may connect.",
+    note: "To choose who can connect, put `clients namespace NAMESPACE` in the same block.",
   },
   ...[
     { words: "network join attach", when: /^([\w.-]+_default)\b/ },
@@ -79,13 +84,15 @@ export const accessRows: readonly ValueRow[] = [
     words: "expose",
     when: /^(attu|grafana|prometheus|minio)\b.* (?:ingress|load-?balancer|node-?port|[\w-]+(?:\.[a-z][\w-]*)+)/i,
     write: "expose $1 PORT",
-    note: "On Kubernetes, that gives $1 a Service. Add an Ingress of your own, because `ingress` is only for Milvus.",
+    note:
+      "On Kubernetes, this gives $1 a Service. Create your own Ingress for it, because `ingress` only applies " +
+      "to Milvus.",
   },
   {
     words: "expose",
     when: /^(?:client |proxy )?(?:internal|private|local|loopback)(?: only)?$/,
     write: "expose client 127.0.0.1:19530",
-    note: "Only this host can then connect, or on Kubernetes only the pods of Milvus' namespace.",
+    note: "Only this host will be able to connect, or on Kubernetes only pods in the cluster's namespace.",
   },
   {
     words: "expose",
@@ -102,7 +109,7 @@ export const accessRows: readonly ValueRow[] = [
     words: "expose",
     when: /^(?:client|proxy|ingress) (?:\w+ )*([a-z][a-z\d-]*(?:\.[a-z][a-z\d-]*)+)(?::\d+)?(?: |$)/,
     ...ingress,
-    note: "On Compose, `expose` takes only an IP address and a port.",
+    note: "On Compose, `expose` only accepts an IP address and a port.",
   },
   {
     words: "ingress",
@@ -152,14 +159,14 @@ export const accessRows: readonly ValueRow[] = [
     words: "expose",
     when: /\bcluster-?ip\b/i,
     write: "expose client 19530",
-    note: "On Kubernetes, that is a Service of the type ClusterIP.",
+    note: "On Kubernetes, this creates a ClusterIP Service.",
   },
   { words: "expose", when: /^client (\d+(?:\.\d+){3})$/, write: "expose client $1:19530" },
   {
     words: "expose",
     when: /^([a-z.]+) (?:env |\$\{?)([A-Z][A-Z\d_]*)\}?$/,
     write: "expose $1 env $2 PORT",
-    note: "The last word is the port that applies if the variable is not set.",
+    note: "PORT is the default port, which is used if the variable isn't set.",
   },
   {
     words: "tls",
@@ -193,7 +200,7 @@ export const accessRows: readonly ValueRow[] = [
     in: "tls",
     when: /^(?!secret )/,
     write: "HERE > ca secret NAME",
-    note: "The Secret has `ca.crt`. On Compose, that is the file `secrets/NAME/ca.crt`.",
+    note: "The Secret must contain `ca.crt`. On Compose, use the file `secrets/NAME/ca.crt`.",
   },
   {
     words: "root",
@@ -206,7 +213,7 @@ export const accessRows: readonly ValueRow[] = [
     in: "authorization",
     when: /^(?!.*\$|(?:password )?(?:env|secret|generated) )/,
     write: "HERE > root env MILVUS_ROOT_PASSWORD",
-    note: "The password then comes from that variable. On Kubernetes, write `root secret NAME` instead.",
+    note: "The password is then read from that environment variable. On Kubernetes, use `root secret NAME` instead.",
   },
   {
     words: "credentials",
@@ -231,8 +238,8 @@ export const accessRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^/,
     note:
-      "Name a Secret where it is used, as in `credentials secret NAME` or `root secret NAME`. " +
-      "`milvusc explain security` says how to fill it.",
+      "Refer to the Secret where it is needed, as in `credentials secret NAME` or `root secret NAME`. To " +
+      "create it, see `milvusc explain security`.",
   },
   {
     words: "tls ssl useSSL secure https",
@@ -245,7 +252,9 @@ export const accessRows: readonly ValueRow[] = [
     in: "external",
     when: /^(?:ca )?secret |\.(?:pem|crt)\b|^mutual/,
     write: "HERE > tls on > ca secret NAME",
-    note: "That Secret has the authority's `ca.crt`. etcd also needs `certificate secret NAME` beside it.",
+    note:
+      "The Secret must contain the CA's `ca.crt`. For etcd, you also need `certificate secret NAME` in the " +
+      "same block.",
   },
   ...[
     { words: "tls", in: "storage", when: /^/ },
@@ -253,8 +262,8 @@ export const accessRows: readonly ValueRow[] = [
   ].map((row) => ({
     ...row,
     note:
-      "`tls` is for clients and for `external` stores. " +
-      "For the traffic within the cluster, see `milvusc explain security`.",
+      "`tls` applies to client connections and to `external` data stores. For traffic within the cluster, see " +
+      "`milvusc explain security`.",
   })),
   ...Object.entries({
     "access-key": "user username access id accessKeyId",
@@ -272,14 +281,14 @@ export const accessRows: readonly ValueRow[] = [
     words: "password user admin credentials",
     in: "grafana monitor",
     when: /^/,
-    note: "Remove it. This Grafana is read-only, and has no login.",
+    note: "Remove this setting. The Grafana that milvusc deploys is read-only, and has no login.",
   },
   {
     words: "proxy httpProxy httpsProxy",
     in: "cluster",
     when: /^https?:\/\//,
     write: 'roles > variables > HTTPS_PROXY "URL"',
-    note: "`check` then names the hosts for NO_PROXY.",
+    note: "`milvusc check` will then list the hosts to put in NO_PROXY.",
   },
   {
     words: "firewall deny restrict",

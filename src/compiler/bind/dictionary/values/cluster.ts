@@ -2,11 +2,11 @@
 import type { ValueRow } from "./row.ts";
 
 const oneLoss =
-  "`survive` means the loss of one of three. For another total, add it, as in `of 5`.";
+  "By default, `survive` assumes that one out of three fails. For a different total, add it, as in `of 5`.";
 
 const oneClusterEach =
-  "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put what they " +
-  "share into `cluster base < … >`. See `milvusc explain environments`.";
+  "Give each environment its own cluster, as in `cluster dev standalone extends base < … >`, and put the " +
+  "shared settings in `cluster base < … >`. See `milvusc explain environments`.";
 
 export const clusterRows: readonly ValueRow[] = [
   {
@@ -25,13 +25,13 @@ export const clusterRows: readonly ValueRow[] = [
   {
     words: "survive",
     when: /\b(?:region|site|cluster)/,
-    note: "A second cluster covers that loss: see `milvusc explain standby`.",
+    note: "To survive that kind of failure, you need a second cluster. See `milvusc explain standby`.",
   },
   {
     words: "survive",
     when: /\bpower/,
     write: "environment production",
-    note: "`check` then reports each store that can lose writes in a power cut.",
+    note: "`milvusc check` will then report every data store that can lose writes in a power failure.",
   },
   { words: "vectors", when: /^([\d.]+) million$/, write: "workload > vectors $1M" },
   { words: "vectors", when: /^([\d.]+) billion$/, write: "workload > vectors $1G" },
@@ -51,7 +51,9 @@ export const clusterRows: readonly ValueRow[] = [
     words: "dim",
     in: "workload",
     when: /^\d+\W+(\d+)/,
-    note: "Write a named workload for each field, as in `workload images { vectors 5M; dim $1 }`. They add up.",
+    note:
+      "Add a named workload for each vector field, as in `workload images { vectors 5M; dim $1 }`. Their " +
+      "sizes are added together.",
   },
   { words: "nbits", in: "index", when: /^(\d+)$/, write: "HERE > bits $1" },
   { words: "sqType", in: "index", when: /^"?(?:SQ|FP|BF)(\d+)U?"?$/i, write: "HERE > bits $1" },
@@ -59,41 +61,45 @@ export const clusterRows: readonly ValueRow[] = [
     words: "refine",
     in: "index",
     when: /^(?:true|on)$/i,
-    note: "Write the bits of the index's `refine_type`, as in `refine 16` for FP16. Milvus' default is `refine 32`.",
+    note:
+      "Give the number of bits in the index's `refine_type`, as in `refine 16` for FP16. The Milvus default " +
+      "is `refine 32`.",
   },
   {
     words: "sparse",
     in: "workload",
     when: /^bm25\b/i,
     write: "HERE > bm25 on",
-    note: "That is full-text search. Also write the size of a row's text, as in `scalars 1Ki`.",
+    note: "This is for full-text search. Also give the size of each row's text, as in `scalars 1Ki`.",
   },
   {
     words: "collection field",
     in: "workload",
     when: /^([a-z][a-z\d-]*) (?:vectors|dim)\b/,
-    note: "Write a named workload for each, as in `workload $1 { … }`, with these settings. They add up.",
+    note:
+      "Put these settings in a separate named workload, as in `workload $1 { … }`. The sizes of all workloads " +
+      "are added together.",
   },
   {
     words: "collection",
     in: "cluster",
     when: /^([a-z][a-z\d-]*) vectors (\d+[kMG]?) dim (\d+)\b/,
     write: "workload $1 > vectors $2; dim $3",
-    note: "That sizes the cluster. Create the collection itself with a client.",
+    note: "This only sizes the cluster. Create the collection itself with a Milvus client.",
   },
   {
     words: "collection",
     in: "cluster",
     when: /^([a-z][a-z\d-]*) (?:vectors|dim)\b/,
     write: "workload $1 > vectors COUNT; dim COUNT",
-    note: "That sizes the cluster. Create the collection itself with a client.",
+    note: "This only sizes the cluster. Create the collection itself with a Milvus client.",
   },
   {
     words: "gpu",
     in: "role",
     when: /\b(?:device|device[_-]?ids?|ids?|index) (\d+)$/i,
     write: 'HERE > gpu devices "$1"',
-    note: "Only Compose can choose a device.",
+    note: "You can only choose a specific device on Compose.",
   },
   { words: "gpu", in: "role", when: /^(?:|on|true|yes|all|nvidia)$/, write: "HERE > gpu 1" },
   {
@@ -106,7 +112,7 @@ export const clusterRows: readonly ValueRow[] = [
     words: "arch architecture platform",
     when: /\b(arm64|amd64)$/,
     write: 'target TARGET > place COMPONENT > node-label "kubernetes.io/arch" $1',
-    note: "On Compose, Docker chooses the host's architecture, unless `compose.override.yaml` sets `platform`.",
+    note: "On Compose, Docker uses the host's architecture, unless `compose.override.yaml` sets `platform`.",
   },
   {
     words: "image",
@@ -126,7 +132,7 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^(?:eks|gke|aks|aws|gcp|azure|k3s|kind|minikube)\b/i,
     write: "target k8s",
-    note: "For what a cloud needs, see `milvusc explain kubernetes`.",
+    note: "For cloud-specific settings, see `milvusc explain kubernetes`.",
   },
   { words: "version", in: "helm", when: /^([3-9]\.\d+\.\d+)$/, write: "HERE > chart $1" },
   { words: "name", in: "helm", when: /^([a-z][a-z\d-]*)$/, write: "HERE > release $1" },
@@ -141,7 +147,9 @@ export const clusterRows: readonly ValueRow[] = [
     in: "helm operator",
     when: /^(?!file )\S+ /,
     write: "HERE > set KEY VALUE",
-    note: 'Repeat that for each key, with dots between its parts. `values "own.yaml"` reads a file.',
+    note:
+      "Repeat this for each key, using dots for nested keys. To read the values from a file, use `values " +
+      '"own.yaml"`.',
   },
   { words: "restart", when: /^(?:|on|true|yes)$/, write: "target compose > restart always" },
   {
@@ -159,7 +167,7 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster monitor",
     when: /https?:\/\/|^(?:on|true|slack|e?mail|webhook)\b/,
     write: "monitor > alert env ALERT_URL",
-    note: "That variable has the URL of a webhook: see `milvusc explain monitoring`.",
+    note: "Set that environment variable to your webhook URL. See `milvusc explain monitoring`.",
   },
   {
     words: "environment environments env profile stage overlay when if",
@@ -189,14 +197,16 @@ export const clusterRows: readonly ValueRow[] = [
     words: "copies",
     in: "querynode streamingnode group",
     when: /^[1-9]$/,
-    note: "With groups, write `default` in each group that should hold a copy: see `milvusc explain groups`.",
+    note:
+      "If you use resource groups, put `default` in each group that should load an in-memory replica. See " +
+      "`milvusc explain groups`.",
   },
   {
     words: "size profile preset tier",
     in: "cluster",
     when: /^(?:tiny|minimal|small|medium|large)$/,
     write: "workload > vectors COUNT; dim COUNT",
-    note: "milvusc derives the sizes from your data.",
+    note: "milvusc calculates the sizes from your data.",
   },
   {
     words: "workload",
@@ -206,14 +216,14 @@ export const clusterRows: readonly ValueRow[] = [
   {
     words: "querynode datanode proxy",
     when: /^auto(?:scal\w+)?$/,
-    note: "A range of replicas, such as `x2..8`, adds an autoscaler on Kubernetes.",
+    note: "On Kubernetes, a replica range such as `x2..8` adds an autoscaler.",
   },
   {
     words: "querynode",
     in: "cluster",
     when: /^(?:group )?(?!replica|scale|count|auto|gpu|with)([a-z]{3,}) (x[1-9]\d*)\b/,
     write: "group $1 > querynode $2",
-    note: "That is a resource group. The node's block goes into it too.",
+    note: "This creates a resource group. Move the node's settings into the group too.",
   },
   {
     words: "group resourceGroup",
@@ -250,7 +260,7 @@ export const clusterRows: readonly ValueRow[] = [
     in: "role storage cluster",
     when: /^([a-z][a-z\d-]+)(?<!^x\d+)$/,
     write: "target TARGET > place COMPONENT > node-label KEY $1",
-    note: "`kubectl get nodes --show-labels` shows the key that has the name of the pool.",
+    note: "To find the label key that contains the pool name, run `kubectl get nodes --show-labels`.",
   },
   {
     words: "instance instanceType machine machineType",
@@ -268,15 +278,15 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster",
     when: /\blabels? ([a-z][\w./-]*) (\w[\w.-]*)/,
     write: 'monitor > label "$1" "$2"',
-    note: "That writes PodMonitors and alerts with this label: see `milvusc explain monitoring`.",
+    note: "This generates PodMonitors and alerts with that label. See `milvusc explain monitoring`.",
   },
   {
     words: "security hardening",
     in: "cluster role",
     when: /non-?root|run-?as|read-?only/i,
     note:
-      "Remove it. The pods of `target k8s` do not run as root, and meet Pod Security `restricted`. " +
-      "For other user IDs, see `milvusc explain own-settings`.",
+      "Remove this setting. With `target k8s`, the pods already run as non-root and meet the `restricted` Pod " +
+      "Security level. To use other user IDs, see `milvusc explain own-settings`.",
   },
   {
     words: "namespace",
@@ -288,19 +298,21 @@ export const clusterRows: readonly ValueRow[] = [
     words: "tenant",
     in: "cluster",
     when: /^/,
-    note: "Give each tenant a cluster or a `group`: see `milvusc explain environments` and `milvusc explain groups`.",
+    note:
+      "Give each tenant its own cluster or `group`. See `milvusc explain environments` and `milvusc explain " +
+      "groups`.",
   },
   {
     words: "roles",
     in: "cluster",
     when: /^x[1-9]\d*\b/,
-    note: "Remove the number, and give each role its own, as in `proxy x2; querynode x3`.",
+    note: "Remove the number, and set a replica count on each role instead, as in `proxy x2; querynode x3`.",
   },
   {
     words: "min max",
     in: "role",
     when: /^\d+$/,
-    note: "Write both numbers after the role's name, as in `querynode x2..8`.",
+    note: "Put the minimum and maximum after the role's name, as in `querynode x2..8`.",
   },
   {
     words: "output outDir dir folder",

@@ -2,7 +2,7 @@
 import { schedules } from "../topics/services.ts";
 import type { ValueRow } from "./row.ts";
 
-const login = "`credentials secret NAME` beside it names the login.";
+const login = "Set the user name and password with `credentials secret NAME` in the same block.";
 
 export const storeRows: readonly ValueRow[] = [
   ...[
@@ -12,7 +12,9 @@ export const storeRows: readonly ValueRow[] = [
   ].map((row) => ({
     ...row,
     write: "storage embedded-etcd",
-    note: "It takes the place of `etcd`, and only in a standalone. `storage local` does the same for MinIO.",
+    note:
+      "This replaces `etcd`, and only works in a standalone cluster. `storage local` replaces MinIO in the " +
+      "same way.",
   })),
   {
     words: "storage",
@@ -25,21 +27,21 @@ export const storeRows: readonly ValueRow[] = [
     in: "storage role",
     when: /^(\d+[MGT]i) (?!class$)([a-z][a-z\d-]*)$/,
     write: "HERE > disk $1",
-    note: "The kind of disk is a StorageClass: `target k8s { storage-class $2 }`.",
+    note: "To choose the type of disk, set a StorageClass: `target k8s { storage-class $2 }`.",
   },
   {
     words: "disk volumes data",
     in: "standalone",
     when: /^([.~]*\/[\w./-]+)$/,
     write: 'target compose > data all "$1"',
-    note: "`all` includes the stores, which have the rows.",
+    note: "`all` includes the data stores, which is where your rows are kept.",
   },
   {
     words: "disk volumes data",
     in: "storage role compose",
     when: /^([.~]*\/[\w./-]+)$/,
     write: 'target compose > data COMPONENT "$1"',
-    note: "Without it, each store gets a volume of its own.",
+    note: "If you don't set this, each data store uses its own Docker volume.",
   },
   {
     words: "external",
@@ -57,7 +59,7 @@ export const storeRows: readonly ValueRow[] = [
     in: "backup",
     when: /^(?:external )?(?:s3 )?([\w.-]+:\d+) bucket ([a-z\d.-]+)/,
     write: 'HERE > to s3 "$1" > bucket $2',
-    note: "`credentials secret NAME` in its block names the login.",
+    note: "Set the credentials with `credentials secret NAME` in its block.",
   },
   {
     words: "to destination target path folder dir directory",
@@ -71,14 +73,14 @@ export const storeRows: readonly ValueRow[] = [
     in: "backup",
     when: /^[^:]*$/,
     write: 'HERE > to s3 "HOST:PORT" > bucket BUCKET',
-    note: 'On Compose, `to "./backups"` names a folder instead.',
+    note: 'On Compose, you can back up to a folder with `to "./backups"` instead.',
   },
   {
     words: "keep retention retain",
     in: "backup",
     when: /^(?:last )?(\d+) ?(?:d|days?|backups?|copies)$/,
     write: "HERE > keep $1",
-    note: "That is a number of backups, and not of days.",
+    note: "This is a number of backups, not a number of days.",
   },
   ...["SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"].map((mechanism) => ({
     words: "sasl auth authentication",
@@ -105,32 +107,36 @@ export const storeRows: readonly ValueRow[] = [
     in: "storage",
     when: /^x?([1-9]\d?)$/,
     write: "storage COMPONENT($1)",
-    note: "milvusc derives the store's processes and copies from that number.",
+    note: "milvusc derives the data store's processes and replication factor from that number.",
   },
   {
     words: "account accountName storageAccount",
     in: "external",
     when: /^([a-z\d]{3,24})$/,
-    note: 'Remove it. On Azure, the account is part of the address: `external azure "$1.blob.core.windows.net:443"`.',
+    note:
+      "Remove this setting. On Azure, the account name is part of the address: `external azure " +
+      '"$1.blob.core.windows.net:443"`.',
   },
   {
     words: "sync fsync heal",
     in: "external",
     when: /^/,
-    note: "Remove it. milvusc does not configure an external store, so set that in the store itself.",
+    note: "Remove this setting. milvusc doesn't configure external data stores, so set it on the data store itself.",
   },
   {
     words: "quota quotaBackendBytes",
     in: "storage",
     when: /^\d/,
-    note: 'For etcd, write `variables { ETCD_QUOTA_BACKEND_BYTES "BYTES" }`. The size of a volume is `disk`.',
+    note:
+      'To set etcd\'s quota, use `variables { ETCD_QUOTA_BACKEND_BYTES "BYTES" }`. To set the volume size, ' +
+      "use `disk`.",
   },
   {
     words: "storage",
     in: "target",
     when: /^(\d+[GT]i)$/,
     write: "storage minio > disk $1",
-    note: "Each store has a `disk` of its own.",
+    note: "Each data store has its own `disk` setting.",
   },
   {
     words: "bucket",
