@@ -77,7 +77,8 @@ ${roleLines(mode, target)}
 
 ${storeLines(mode, target)}
 
-  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}, and shows how to read the root password.
+  // \`apply\` generates the passwords once, ${isCompose ? "in .env" : "as Secrets"}.
+  // It also shows how to read the root password.
   authorization on { root generated secret milvus-root }
 
 ${expose}${mode === "distributed" && !isCompose ? withStoreSettings(targetBlock, target) : targetBlock}
@@ -122,7 +123,7 @@ function queueLines(mode: Mode, target: string, spread: readonly string[]): stri
 
   const queue = replicatedQueueFor([target]);
   const settings = ["cpu 1", "memory 4Gi", ...spread];
-  return `  // The message queue. Woodpecker isn't used here, because it would lose rows on a MinIO with several servers.
+  return `  // The message queue. Woodpecker isn't used, because it would lose rows on a MinIO with several servers.
   storage ${queue} { ${settings.join("; ")} }`;
 }
 

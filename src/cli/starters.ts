@@ -114,7 +114,7 @@ function composeLines(
 
   return {
     files: out === "." ? "compose.yaml and data-check.yaml" : `${out}/`,
-    storage: `  // Woodpecker is the message queue built into Milvus. etcd stores the metadata, and MinIO stores the data.
+    storage: `  // Woodpecker is the message queue built into Milvus. etcd stores metadata, and MinIO stores data.
   storage woodpecker, etcd, minio`,
     expose: [
       `  // Applications connect to this port, but only from this host.
@@ -141,7 +141,7 @@ function kubernetesLines(target: string, project: string): TargetLines {
   const namespace = nameWord(namespaceName(project));
   return {
     files: "deploy/, for Argo CD, Flux or your own commands",
-    storage: `  // MinIO stores the data and etcd stores the metadata, each in a PVC. The message queue runs inside Milvus.
+    storage: `  // MinIO stores data and etcd stores metadata, each in a PVC. The message queue runs inside Milvus.
   // The total disk size is shown at the top of the generated files. To resize a disk, use \`minio { disk 10Gi }\`.
   ${target === "operator" ? `storage etcd\n  storage minio ${siloBlock([])}` : "storage etcd, minio"}`,
     expose: [],

@@ -6,7 +6,6 @@ import {
   type Fix,
   type Harm,
 } from "../../base/diagnostics/diagnostic.ts";
-import type { Host } from "../../base/host/host.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { check as checkSources } from "../../index.ts";
@@ -21,6 +20,7 @@ import type { Sources } from "../../review/repository/files/sources.ts";
 import { fixProgramFiles, type Write, writeFixed } from "../check/fix-programs.ts";
 import { oldFindingsLine } from "../check/old-findings.ts";
 import { adviseProduction, starterAdvice } from "../check/production.ts";
+import { createProgress } from "../check/progress.ts";
 import { hasGaps, summaryOf } from "../check/summary.ts";
 import {
   type Call,
@@ -378,27 +378,4 @@ async function finish(
   }
   if (old.length > 0) host.writeError(`${oldFindingsLine(call, old, outcome)}\n`);
   return exitCodeOf(verdict);
-}
-
-const [delayMilliseconds, intervalMilliseconds, barColumns] = [1000, 100, 30];
-
-/** A progress bar, shown only on a terminal and after one second. */
-function createProgress(host: Host, total: number) {
-  const start = host.now();
-  let shown = 0;
-  return {
-    step: (done: number) => {
-      const now = host.now();
-      if (now - start <= delayMilliseconds || now - shown <= intervalMilliseconds) return;
-      if (!host.errors.isTerminal) return;
-      const filled = Math.round((done / Math.max(1, total)) * barColumns);
-      const [full, empty] = host.utf8 ? ["█", "░"] : ["#", "."];
-      const bar = full.repeat(filled) + empty.repeat(barColumns - filled);
-      host.showProgress(`${bar} ${done}/${total} files`);
-      shown = now;
-    },
-    end: () => {
-      if (shown !== 0) host.showProgress("");
-    },
-  };
 }

@@ -95,7 +95,7 @@ export const syntaxCodes = defineCodes({
     summary: "a cluster does not start with `cluster NAME [MODE] [extends NAME]`",
     background:
       "Volumes and objects are named after the cluster, and its mode determines which components it has.",
-    help: "Start with `cluster NAME standalone` or `cluster NAME distributed`, optionally followed by `extends PARENT`.",
+    help: "Use `cluster NAME standalone` or `cluster NAME distributed`, optionally followed by `extends PARENT`.",
     messages: {
       name: message`this cluster has no name`,
       word: message`unexpected "${"found"}" before the body of a cluster`,
