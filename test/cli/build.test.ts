@@ -227,7 +227,7 @@ describe("--out", () => {
     isFailing = true;
     const ran = await milvuscOn(host, out);
     expect(ran.exit).toBe(1);
-    expect(ran.errors).toContain("Already changed: /work/deploy/dev/compose.yaml\n");
+    expect(ran.errors).toContain("changed: /work/deploy/dev/compose.yaml\n");
     expect(ran.files["deploy/dev/compose.yaml"]).toContain("Milvus 2.6.27");
     expect(ran.files["deploy/test/compose.yaml"]).toBe(before["deploy/test/compose.yaml"]);
     expect(Object.keys(ran.files)).toEqual(Object.keys(before));
@@ -295,7 +295,7 @@ describe("--out", () => {
     });
     const ran = await milvuscOn(host, out);
     expect(ran).toMatchObject({ exit: 1, files: { "a.mvs": dev, "deploy/compose.yaml": mine } });
-    expect(ran.errors).toContain("changed by another program, not overwritten\n");
+    expect(ran.errors).toContain("was not overwritten");
   });
 
   test.each([

@@ -156,11 +156,11 @@ describe("a folder with programs", () => {
 
   test("names --all on a terminal, and in a pipe", async () => {
     expect((await milvusc(["check", "."], { files, ...terminal })).errors).toBe(
-      "checked 1 program: no problems; add --all to check 1 YAML deployment too\n",
+      "checked 1 cluster file: no problems; add --all to check 1 YAML deployment too\n",
     );
     expect(await milvusc(["check", "."], { files })).toMatchObject({
       exit: 0,
-      errors: "checked 1 program: no problems; add --all to check 1 YAML deployment too\n",
+      errors: "checked 1 cluster file: no problems; add --all to check 1 YAML deployment too\n",
       output: "",
     });
   });
@@ -171,7 +171,7 @@ describe("a folder with programs", () => {
     });
     const both = await milvusc(["check", ".", "--all"], { files: built.files });
     expect(both.errors).toContain(
-      "checked 1 program and 1 deployment in 1 YAML file: 1 warning; --fix-yaml --unsafe-fixes can fix up to 1\n",
+      "checked 1 cluster file and 1 deployment in 1 YAML file: 1 warning; --fix-yaml --unsafe-fixes can fix up to 1\n",
     );
     expect(await found({ ...files, ".milvusc.yaml": "all: true" })).toHaveLength(1);
   });

@@ -121,7 +121,7 @@ describe("the hook milvusc-build", () => {
     host.writeFile(path, `${built[path]}# mine\n`);
 
     const { errors } = await milvuscOn(host, ["build", "--check"]);
-    expect(errors).toContain("move it into the program");
+    expect(errors).toContain("milvusc explain own-settings");
 
     await milvuscOn(host, /`milvusc (build.*)`/.exec(errors)[1].split(" "));
     expect((await milvuscOn(host, ["build", "--check"])).exit).toBe(0);

@@ -26,7 +26,7 @@ describe("exclude", () => {
     const files = { ".milvusc.yaml": "exclude: old", "a.mvs": unpinned, "old/b.mvs": old };
     const ran = await milvusc(["check", "--fix", ".", "old/b.mvs"], { files, isTerminal: true });
     expect(ran.files["old/b.mvs"]).toBe(old);
-    expect(ran.errors).toMatch(/checked 1 program: .*; the project file excludes 1 file/);
+    expect(ran.errors).toMatch(/checked 1 cluster file: .*; .milvusc.yaml excludes 1 file/);
   });
 });
 

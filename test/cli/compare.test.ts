@@ -59,7 +59,11 @@ describe("as text", () => {
   });
 
   test.each([
-    [["a.mvs", "a.mvs#b"], 2, "a.mvs has several clusters: a, b\nName one of them: a.mvs#a"],
+    [
+      ["a.mvs", "a.mvs#b"],
+      2,
+      "a.mvs has several clusters: a, b\nSelect one of them, for example: a.mvs#a",
+    ],
     [["a.mvs#a", "a.mvs#c"], 2, 'unknown cluster "c"'],
     [["a.mvs#a"], 2, "missing FILE"],
     [["a.mvs#a", "template.mvs"], 2, "no cluster in template.mvs"],

@@ -38,8 +38,5 @@ test.each([
     files: { "cluster.mvs": program(settings), ".gitignore": own },
   });
   const { files, exit } = await milvusc(["build"], { files: first.files });
-  expect([exit, files[".gitignore"]]).toEqual([
-    0,
-    own + (lines && `\n# The data of Milvus\n${lines}`),
-  ]);
+  expect([exit, files[".gitignore"]]).toEqual([0, own + (lines && `\n# Milvus data\n${lines}`)]);
 });

@@ -226,7 +226,7 @@ describe("build --out", () => {
       /changes that do not interrupt Milvus: attu: new\nsize before: .*\nsize after: /,
     );
     expect(errors).toContain(
-      "\ncompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
+      "\nCompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
     );
   });
 });

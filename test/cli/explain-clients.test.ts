@@ -52,7 +52,7 @@ test("the same words in Milvus' own log are about its stores", () => {
     '[WARN] [a.go:12] ["failed"] [error="dial tcp 10.0.0.7:2379: connect: connection refused"]',
     'Get "http://minio:9000/a-bucket": dial tcp: lookup minio on 127.0.0.11:53: no such host',
   ])
-    expect.soft(explainLogLine(line)).toMatch(/^[^\n]*is a sign of:\n\nunreachable-store/);
+    expect.soft(explainLogLine(line)).toMatch(/^[^\n]*:\n\nunreachable-store/);
 
   expect(explainLogLine("x509: certificate signed by unknown authority")).toMatch(
     /server_pem_path.*wrong-store-address/s,

@@ -24,7 +24,7 @@ describe("a word that is no name", () => {
       Also mentioned in:
         how-to, farm
 
-      Read on with, for example, \`milvusc explain zoo\`.
+      To read more, run for example \`milvusc explain zoo\`.
       "
     `);
   });
@@ -103,7 +103,7 @@ describe("a word that is no name", () => {
       const names = lists.join("").match(/(?<=^ {2})\S.*?(?= {2})/gm);
       for (const name of new Set(names)) {
         const { exit, output } = await explain(...name.split(" "));
-        expect([exit, output.includes("Read on with")], name).toEqual([0, false]);
+        expect([exit, output.includes("To read more, run")], name).toEqual([0, false]);
       }
     },
   );

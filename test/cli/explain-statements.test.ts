@@ -25,7 +25,7 @@ test("explains every statement and setting", async () => {
 
 test("explains a whole statement", async () => {
   expect((await milvusc(["explain", "target", "operator"])).output).toContain(`\
-target operator: settings for the Milvus operator
+target operator: settings for the Milvus Operator
 
 Usage:
   target operator { … }

@@ -88,7 +88,7 @@ test.each([
   ['backup { to "s3://dumps" }', /invalid-value/],
   ["backup { to s3 }", /invalid-arguments\] incomplete "to"/],
   ['backup { to minio "x:9000" }', /invalid-arguments.*«minio»/],
-  ["backup", /needs the setting "to"/],
+  ["backup", /invalid-arguments.*"to"/],
   ['backup { to "./b"; memory 1Gi }', /has no setting "memory"/],
   ['backup { to "./b" { bucket dumps } }', /has no setting "bucket"/],
   [`${folder}; external s3 "s3.example.com:443" { bucket vectors }`, /cannot copy the external s3/],

@@ -85,7 +85,7 @@ quay.io:
   });
 
   test.each([
-    [["plain.mvs", "--mirror"], 2, "all images come from their original registry"],
+    [["plain.mvs", "--mirror"], 2, '`registry "HOST/PATH"`'],
     [
       ["a.mvs", "--mirror", "--format", "skopeo"],
       2,

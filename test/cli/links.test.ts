@@ -241,7 +241,7 @@ describe("a link is followed", () => {
     moveOutside("a.mvs");
     const refused = await milvusc("check .");
     expect(refused.exit).toBe(2);
-    expect(refused.text).toContain("keep it out of Git with .gitignore, or add `--root ..`");
+    expect(refused.text).toMatch(/\.gitignore.*`--root \.\.`/);
     expect((await milvusc("check a.mvs")).exit).toBe(0);
     expect((await milvusc("check . --root ..")).exit).toBe(0);
 
@@ -282,7 +282,7 @@ test.each([
   for (const [path, target] of Object.entries(links)) link(path, target);
 
   for (const { text } of [await milvusc("check ."), await milvusc("check repo", home)]) {
-    expect(text).toContain("a.mvs leads out of the checkout");
+    expect(text).toContain("a.mvs points outside the checkout");
     expect(text).not.toContain(marker);
   }
 });
@@ -363,8 +363,8 @@ test.each([
     write(join(top, folder, name), `#!/bin/sh\n: >"${outside}/ran"\n`, 0o755);
   vi.stubEnv("PATH", `${searched}:${tools}`);
 
-  expect((await milvusc("diff . --against HEAD")).text).toContain("git is not started");
-  expect((await milvusc("doctor --engine docker")).text).toContain("docker is not started");
+  expect((await milvusc("diff . --against HEAD")).text).toMatch(/won't run \S*git,/);
+  expect((await milvusc("doctor --engine docker")).text).toMatch(/won't run \S*docker,/);
   await milvusc("apply --target helm --dry-run");
   await milvusc("check repo", home);
   expect(fs.existsSync(join(outside, "ran"))).toBe(false);

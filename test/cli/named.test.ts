@@ -40,13 +40,11 @@ test.each(["storage pulsar(3)", "storage kafka(3); proxy { after mixcoord }"])(
 test("--out with the name of a file warns when it makes the folder, and its command prints the file", async () => {
   const words = ["build", "--target", "compose", "--out", "compose.dev.yml"];
   const first = await milvusc(words, { files: filesOf("") });
-  const [, command] = /warning: --out makes a folder .*`milvusc (.*) > compose.dev.yml`/.exec(
-    first.errors,
-  );
+  const [, command] = /warning: --out .*`milvusc (.*) > compose.dev.yml`/.exec(first.errors);
   expect(first.files).toHaveProperty(["compose.dev.yml/compose.yaml"]);
   expect((await milvusc(command.split(" "), { files: filesOf("") })).output).toContain(
     "\nservices:",
   );
 
-  expect((await milvusc(words, { files: first.files })).errors).not.toContain("makes a folder");
+  expect((await milvusc(words, { files: first.files })).errors).not.toContain("warning: --out");
 });

@@ -31,7 +31,7 @@ test.each(['out "compose.yaml"', 'out "~/deploy"', 'out "d" }; target k8s { out 
     };
     expect((await milvusc(["build"], { files })).exit).toBe(1);
     expect((await milvusc(["check"], { files })).errors).toMatch(
-      /^warning.*the output cannot go into this folder/,
+      /^warning.*this folder cannot be used/,
     );
   },
 );
@@ -74,5 +74,5 @@ test.each([
   const { errors } = await milvusc(["upgrade", "--to", "2.6.27", "--rolling"], { files });
 
   expect(errors).toContain(`--upgrade ${method}`);
-  expect(errors.includes("There is no rolling upgrade")).toBe(method === "copy");
+  expect(errors.includes("A rolling upgrade isn't possible")).toBe(method === "copy");
 });

@@ -68,7 +68,7 @@ describe("--cluster dev", () => {
     "attu; expose attu 19530",
   ])("names prod, which has %s", async (mistake) => {
     const { errors, files } = await run("build --cluster dev", layouts["one file"](mistake));
-    expect(errors).toContain("prod has errors, and was left out");
+    expect(errors).toMatch(/^warning: .*\bprod\b.*`milvusc check`/m);
     expect(builtIn(files)).toEqual(["dev"]);
   });
 

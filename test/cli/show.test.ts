@@ -22,7 +22,7 @@ describe("explain", () => {
   test("lists all codes, each once", async () => {
     const { exit, output } = await milvusc(["explain", "--all"]);
     expect(exit).toBe(0);
-    const [list] = output.split("Refusals of apply");
+    const [list] = output.split("Reasons why apply");
     const codes = [...list.matchAll(/^ {2}([a-z0-9-]+) /gm)].map(([, code]) => code);
     expect(codes).toContain("duplicate-host-port");
     expect(codes).toContain("invalid-body");
@@ -51,7 +51,7 @@ Source: the language: milvusc explain language
       exit: 0,
       errors: "",
       output: `prod.querynode.memory = 4Gi..8Gi
-  written here:
+  set here:
     ┌─ a.mvs:6:18
   6 │   querynode x2 { memory 4Gi..8Gi };
     │                  ━━━━━━━━━━━━━━━
@@ -60,7 +60,7 @@ Source: the language: milvusc explain language
   });
 
   test("a value from a parent is shown at the parent", async () => {
-    expect((await explain("prod.milvus")).output).toContain("written here:\n    ┌─ a.mvs:2:3");
+    expect((await explain("prod.milvus")).output).toContain("set here:\n    ┌─ a.mvs:2:3");
   });
 
   test("a default with its source", async () => {
@@ -70,7 +70,7 @@ Source: the language: milvusc explain language
 
   test("configuration keys, written or not", async () => {
     const written = await explain("prod.config.quotaAndLimits.dml.enabled");
-    expect(written.output).toMatch(/ = true\n {2}written here:\n/);
+    expect(written.output).toMatch(/ = true\n {2}set here:\n/);
     const left = await explain("prod.config.quotaAndLimits.ddl.enabled");
     expect(left.output).toBe(
       "prod.config.quotaAndLimits.ddl.enabled = false\n" +
@@ -89,7 +89,7 @@ Source: the language: milvusc explain language
   });
 
   test("members are explained by the dependency", async () => {
-    expect((await explain("prod.etcd.members")).output).toMatch(/= 3\n {2}written here:\n/);
+    expect((await explain("prod.etcd.members")).output).toMatch(/= 3\n {2}set here:\n/);
   });
 
   test("a value of every kind can be explained", async () => {
@@ -101,7 +101,7 @@ Source: the language: milvusc explain language
     for (const path of byKind.values()) {
       const { exit, output } = await explain(path);
       expect({ path, exit }).toEqual({ path, exit: 0 });
-      expect(output).toMatch(/\n {2}(?:written here|not set|default|derived):/);
+      expect(output).toMatch(/\n {2}(?:set here|not set|default|derived):/);
     }
   });
 });

@@ -38,7 +38,7 @@ test("each equation below a derived size is true, and the nodes have at least wh
 
 test("the line that buys fewer builders saves what it says, and keeps the room for the data", async () => {
   const text = (await explained(large, "workload")).replace(/\s+/g, " ");
-  const [, statement, cores] = /Write `(.*?)` to save (\d+) cores/.exec(text);
+  const [, cores, statement] = /(\d+) cores[^`]*`(.*?)`/.exec(text);
   const [before, after] = await compared(large, `${large}; ${statement}`);
 
   expect(before.size.cpuMillicores.request - after.size.cpuMillicores.request).toBe(cores * 1000);

@@ -109,7 +109,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
   test("from Milvus 2.1", async () => {
     const errors = await refused(one.replace("2.5.27", "2.1.4"), "2.6.27");
     expect(errors).toContain("error[invalid-version]: Milvus 2.1 is not supported");
-    expect(errors).toContain("first migrate its metadata");
+    expect(errors).toContain("milvus.io/docs/v2.2.x/");
   });
 
   test("for a queue that the new version does not support", async () => {
@@ -294,5 +294,5 @@ test("a plan finds the files among those of other clusters and targets", async (
   );
   expect(script).toContain("cd deploy/a/k8s\n");
   expect(script).toContain(`(cd "$home" && milvusc ${build} "$@")`);
-  expect((await plan("helm")).errors).toContain("deploy has no files of cluster a for helm");
+  expect((await plan("helm")).errors).toMatch(/^milvusc: deploy .*"a".* helm$/m);
 });

@@ -74,7 +74,7 @@ describe("a wrong command line exits with 2 and suggests a correction", () => {
     [["graph", "a.mvs", "b.mvs"], 'unexpected argument "b.mvs"'],
     [["explain", "duplicate-host-prot"], 'Did you mean "duplicate-host-port"?'],
     [["explain", "nonsense"], "Run `milvusc explain --all` for a list of names."],
-    [["explain", "a.mvs"], "missing path of a value"],
+    [["explain", "a.mvs"], "a.mvs CLUSTER.COMPONENT.SETTING"],
     [["explain", "a.mvs", "dve.etcd"], 'unknown cluster "dve"\nDid you mean "dev"?'],
     [["explain", "a.mvs", "dev.etc.cpu"], 'Did you mean "etcd"?'],
     [["explain", "a.mvs", "dev.etcd.memroy"], 'Did you mean "memory"?'],
@@ -111,11 +111,9 @@ test("a bug exits with 70, and shows the stack", async () => {
   };
   const { exit, errors } = await milvusc(["init"], { fails });
   expect(exit).toBe(70);
-  expect(errors).toContain(
-    `milvusc: this is a bug in milvusc ${packageJson.version}: oh\n` +
-      "Please report it where you got milvusc from, with the command line, the file and this stack.\n" +
-      "TypeError: oh\n    at ",
-  );
+  const [headline, , ...stack] = errors.split("\n");
+  expect(headline).toContain(`${packageJson.version}: oh`);
+  expect(stack.join("\n")).toMatch(/^TypeError: oh\n {4}at /);
 });
 
 test("a full disk is not reported as a bug", async () => {

@@ -83,7 +83,7 @@ withOracle("playground", findBrowser, (command) => {
 
   test("Copy gives a compose.yaml that needs no other file", async () => {
     const page = await open(address);
-    await page.getByText("so that it works alone").waitFor();
+    await page.getByText("so the file works on its own").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     const source = { name: "cluster.mvs", text: examples[0].text };
     const { files } = await build([source], { targets: ["compose"], form: "stream" });

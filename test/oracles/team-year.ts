@@ -19,7 +19,7 @@ export const goodEdits = [
 
 /** Each also has what the hook must print. */
 export const mistakes = [
-  ["a misspelt key", "maxFieldNum", "maxFeildNum", /"proxy.maxFeildNum" is misspelt/],
+  ["a misspelt key", "maxFieldNum", "maxFeildNum", /invalid-config.*"proxy.maxFeildNum"/],
   ["another bucket", "bucket vectors;", "bucket other;", /prod.*data at risk/],
   ["a root path", start("prod"), "$&  root-path shop\n", /prod.*data at risk/],
   ["three members of etcd", start("dev"), "$&  storage etcd(3)\n", /dev.*data at risk/],

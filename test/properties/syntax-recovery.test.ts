@@ -105,5 +105,5 @@ test("a safe fix of a syntax error removes its diagnostic, and the number of dia
 test("the `>` for a body is no safe fix while a block with `<` is open", () => {
   const { diagnostics } = parse({ name: "a.mvs", text: "cluster dev < proxy < cpu 2" });
   const safe = diagnostics.flatMap((diagnostic) => safeFixOf(diagnostic)?.title ?? []);
-  expect([diagnostics.length, safe]).toEqual([2, ["write `{ }`"]]);
+  expect([diagnostics.length, safe]).toEqual([2, ["use `{ }`"]]);
 });

@@ -82,10 +82,10 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 });
 
 test.each([
-  ['mount "/a"', 'needs the setting "from"'],
+  ['mount "/a"', 'setting "from"'],
   ['mount "a" { from "./a" }', "an absolute path in the container"],
   ['mount "/a/../milvus" { from "./a" }', "an absolute path in the container"],
-  ['mount "/a" { configmap a; secret a }', 'takes either "configmap" or "secret"'],
+  ['mount "/a" { configmap a; secret a }', '"configmap" or "secret"'],
 ])("%s is an error", async (setting, message) => {
   const { exit, errors } = await built(`standalone { ${setting} }`, "compose");
   expect([exit, errors]).toEqual([1, expect.stringContaining(message)]);

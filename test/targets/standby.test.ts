@@ -56,8 +56,14 @@ describe("the pair", () => {
       `cluster east < >\n${west()}`,
       '"east" is neither standalone nor distributed, so it cannot be a primary or a standby «east»',
     ],
-    [east("standby-of west") + west(), '"east" is already part of a pair «standby-of east»'],
-    [east() + west("", '{ address est "http://e:1" }'), '"est" is not part of this pair «est»'],
+    [
+      east("standby-of west") + west(),
+      '"east" is already part of another primary and standby pair «standby-of east»',
+    ],
+    [
+      east() + west("", '{ address est "http://e:1" }'),
+      '"est" is neither this standby nor its primary «est»',
+    ],
   ])("%s", (text, problem) => {
     expect(described(compileText(text))).toBe(`error[invalid-primary] ${problem}`);
   });

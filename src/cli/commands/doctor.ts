@@ -186,7 +186,7 @@ async function examine(call: Call): Promise<number> {
         "If you only want to know whether a node can be drained, use --before-drain instead.\n",
       );
     host.writeError(
-      `--${gate} fails because ${printable(renderNotice(objection), style.ascii)}.\n`,
+      `--${gate} fails, because ${printable(renderNotice(objection), style.ascii)}.\n`,
     );
   }
   return exitCodeOf(verdict);

@@ -230,28 +230,32 @@ test.each([
 });
 
 test.each([
-  ['tolerations "a=b:NoSchedule"', "covers every effect"],
-  ["namespace n", "Helm and the operator read `target k8s` too"],
-  ["etcd { size 1Gi; colour red }", "leaves out `colour`"],
-  ["storage minio; minio { size 1Gi }", "Write `storage minio { disk 1Gi }`."],
-  ['root-password "hunter2"', "root secret NAME"],
-])("%s says: %s", (body, words) => expect(answerTo(body).help).toContain(words));
+  'tolerations "a=b:NoSchedule"',
+  "namespace n",
+  "etcd { size 1Gi; colour red }",
+  "storage minio; minio { size 1Gi }",
+  'root-password "hunter2"',
+  'attu { ingress "a.example.com" }',
+])("the help for %s", (body) => expect(answerTo(body).help).toMatchSnapshot());
 
 test("only the first thousand words are translated, and all are reported", () => {
   const errors = errorsIn("namespace n;".repeat(1001));
-  expect(errors.slice(999).map(({ help }) => help.split(" ")[0])).toEqual(["Write", "Use"]);
+  expect(errors.slice(999).map(({ help }) => help.includes("{ namespace n }"))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test("an answer names the standalone, and never gives Milvus' Ingress to Attu", () => {
   expect(answerTo("serviceAnnotations { a b }", "standalone").help).toContain(
     "service standalone a b",
   );
-  expect(answerTo('attu { ingress "a.example.com" }').help).toContain("only for Milvus");
+  expect(answerTo('attu { ingress "a.example.com" }').help).not.toMatch(/`[^`]*ingress "/);
 });
 
 test.each(["monitor { interval 30s }", "querynode { class fast }", "storage etcd { gpu 1 }"])(
   "%s is not sent to an unrelated block",
-  (body) => expect(answerTo(body).help ?? "").not.toMatch(/write `/i),
+  (body) => expect(answerTo(body).help ?? "").not.toMatch(/(?:^Use|, use) `/),
 );
 
 const samples = {
@@ -310,8 +314,8 @@ test.each(["claims { existing standalone old }", "existingClaim old"])(
   "the answer to `%s` says that manifests would ignore it",
   (setting) => {
     const helpBeside = (other) => answerTo(`target k8s { ${setting} }; ${other}`).help;
-    expect(helpBeside("")).toContain("only with `--target helm`");
-    expect(helpBeside("target helm { }")).not.toContain("only with");
+    expect(helpBeside("")).toContain("`--target helm`");
+    expect(helpBeside("target helm { }")).not.toContain("--target");
   },
 );
 

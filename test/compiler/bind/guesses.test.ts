@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { isError } from "../../../src/base/diagnostics/diagnostic.ts";
 import { applyFixes } from "../../../src/base/diagnostics/fix.ts";
 import { topics } from "../../../src/compiler/bind/dictionary/topics/index.ts";
+import { partialAnswerNote } from "../../../src/compiler/bind/guesses/answers.ts";
 import { phaseOf } from "../../../src/review/program-codes.ts";
 import { patience, runs } from "../../generator/runs.ts";
 import { compileSources } from "../../support/compile.ts";
@@ -47,10 +48,10 @@ test("each whole answer compiles", () => {
 
 test.each([
   ["querynode x0", "The minimum is 1"],
-  ["depends_on etcd, minio", "derives the start order"],
+  ["depends_on etcd, minio", "{ after COMPONENT }"],
   ["querynode, datanode x2", "`querynode x2; datanode x2`"],
-  ["proxy x2; proxy needs querynode", "Write `proxy { after querynode }`."],
-  ["querynode quick memory 8Gi", "leaves out"],
+  ["proxy x2; proxy needs querynode", "`proxy { after querynode }`"],
+  ["querynode quick memory 8Gi", partialAnswerNote],
   ["expose metrics 9091", "`proxy.metrics`"],
   ['roles { image "milvusdb/milvus:v2.4.0" }', "`milvus 2.4.0`"],
   ["proxy x2 logging { max-file 3 }", "`proxy x2 { logging { max-file 3 } }`"],
@@ -66,7 +67,7 @@ test.each([
   "etcd url https://root:hunter2@e:2379",
 ])("the answer to %s does not repeat the password", (guess) => {
   const [{ message, help }] = findErrors(guess);
-  expect(help).toContain("Write `");
+  expect(help).toMatch(/`.+`/);
   expect(message + help).not.toContain("hunter2");
 });
 

@@ -1,5 +1,6 @@
 /** Helps that must not lead to a smaller cluster, or to a promise that the target does not keep. */
 import { expect, test } from "vitest";
+import { describeOmitted } from "../../../src/compiler/bind/dictionary/advice.ts";
 import { compileText } from "../../support/compile.ts";
 
 function reportOf(statement) {
@@ -9,19 +10,21 @@ function reportOf(statement) {
     .join("\n");
 }
 
+test.each(["monitoring prometheus", "config { common.retentionDuration 86400 }"])(
+  "the report on %s",
+  (statement) => expect(reportOf(statement)).toMatchSnapshot(),
+);
+
 test.each([
-  ["workload { vectors 8M; dim 768; dim 512 }", /write a second workload/],
-  ["workload { collection docs { vectors 4M; dim 8 } }", /`workload docs .* add up\. \(0 fixes\)/],
+  ["workload { vectors 8M; dim 768; dim 512 }", /`workload images /],
+  ["workload { collection docs { vectors 4M; dim 8 } }", /`workload docs .* \(0 fixes\)/],
   ['expose client ingress "milvus.example.com"', /^unexpected argument "milvus.example.com"/],
-  ["monitoring prometheus", /On Kubernetes, .* which you install yourself/],
-  [
-    "config { common.retentionDuration 86400 }",
-    /^Milvus 2.6 no longer has the key .* last in 2\.\d/,
-  ],
 ])("%s", (statement, report) => {
   expect(reportOf(statement)).toMatch(report);
 });
 
 test("a setting whose value the user must fill in is not left out", () => {
-  expect(reportOf("collection docs { dim 768; vectors 10M }")).not.toContain("leaves out");
+  expect(reportOf("collection docs { dim 768; vectors 10M }")).not.toContain(
+    describeOmitted(["vectors"]),
+  );
 });

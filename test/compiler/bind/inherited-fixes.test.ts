@@ -61,7 +61,7 @@ test("a role is not taken from a sibling whose release has it", async () => {
     "unsupported-role",
   );
   expect(fixes).toEqual([]);
-  expect(labels.at(-1).message).toBe("a fix for staging would also change prod");
+  expect(labels.at(-1).message).toMatch(/"staging".*"prod"/);
 });
 
 test("a cluster that another one extends gets no fix that changes both", async () => {

@@ -5,7 +5,7 @@ function findingsOf(parent, child) {
   const text = `cluster base < milvus 2.6.27; ${parent} >\ncluster a distributed extends base < ${child} >`;
   return compileText(text, { rules: [] })
     .diagnostics.filter(({ code }) => code === "unused-setting")
-    .map(({ severity, message, help }) => `${severity}: ${message}. ${help}`);
+    .map(({ severity, params, help }) => [severity, params?.name, /`(.*)`/.exec(help)?.[1]]);
 }
 
 const size = "{ vectors 1M; dim 8 }";
@@ -14,23 +14,15 @@ test.each([
   [
     `workload text ${size}; workload images ${size}`,
     "workload off",
-    'warning: "workload off" removes nothing: no parent has that workload. Write each that you mean of `workload text off; workload images off`, or remove it.',
+    ["warning", "workload off", "workload text off; workload images off"],
   ],
   [
     `workload text ${size}; workload images ${size}`,
     "workload text off; workload image off",
-    'warning: "workload image off" removes nothing: no parent has that workload. Write `workload images off`, or remove it.',
+    ["warning", "workload image off", "workload images off"],
   ],
-  [
-    "group hot { querynode x2 }",
-    "group cold off",
-    'warning: "group cold off" removes nothing: no parent has that group. Write `group hot off`, or remove it.',
-  ],
-  [
-    "",
-    "workload off",
-    'note: "workload off" removes nothing: no parent has that workload. Remove it.',
-  ],
+  ["group hot { querynode x2 }", "group cold off", ["warning", "group cold off", "group hot off"]],
+  ["", "workload off", ["note", "workload off", undefined]],
 ])("below `%s`, `%s` is reported", (parent, child, finding) => {
   expect(findingsOf(parent, child)).toEqual([finding]);
 });

@@ -165,7 +165,7 @@ test.each([
   ["workload { vectors 1M; dim 768, 512 }", "`workload images { vectors 5M; dim 512 }`"],
   ["workload { vectors 1M; dim 8; index SPARSE_INVERTED_INDEX }", "`bm25 on`"],
   ["workload { vectors 1M; dim 8; index hnsw_sq { refine true } }", "`refine 16`"],
-  ["workload { vectors 1M; dim 8 }; workload { vectors 2M; dim 16 }", "they add up"],
+  ["workload { vectors 1M; dim 8 }; workload { vectors 2M; dim 16 }", "`workload images {"],
 ])("%s gets one error, whose help has %s", (body, help) => {
   const errors = compileText(program(body), { rules: [] }).diagnostics.filter(
     ({ severity }) => severity === "error",

@@ -98,7 +98,7 @@ test("more mistakes are reported than a call takes as arguments", async () => {
   const input = `cluster a <\n${"a\n".repeat(130_000)}>`;
   const { exit, errors } = await milvusc(["check", "-"], { input });
   expect(exit).toBe(1);
-  expect(errors).toMatch(/\nchecked 1 program: 130000 errors\n$/);
+  expect(errors).toMatch(/\nchecked 1 cluster file: 130000 errors\n$/);
 }, 60_000);
 
 const cluster = `/* a */ cluster a distributed < // big

@@ -43,7 +43,7 @@ test("a mode written as a setting is left for the user to move", () => {
     [
       [
         "unknown statement "mode"",
-        "Write the mode after the name: \`cluster NAME distributed <\`.",
+        "Put the mode after the cluster's name: \`cluster NAME distributed <\`.",
       ],
     ]
   `);
@@ -54,8 +54,8 @@ test("each count in parentheses is reported and fixed", () => {
   expect(errors.map(({ message }) => message)).toMatchInlineSnapshot(`
     [
       "use < > for the body of a cluster, not { }",
-      "write the number of replicas as x2",
-      "write the number of replicas as x4",
+      "the replica count must be written as x2",
+      "the replica count must be written as x4",
     ]
   `);
   expect(workspaceOf(text)).toEqual(workspaceOf(swift.meant));

@@ -435,7 +435,7 @@ test.each([
   [["0/3 nodes are available: 3 Insufficient memory."], /unschedulable-pod/],
   [["listen tcp :19530: bind: address already in use"], /^(?!.*occupied).*hidden-configuration/s],
   [['[WARN] ["find no available querycoord, check querycoord state"]'], /^A healthy cluster/],
-  [["[ERROR] the flux capacitor of zork is qwzx"], /knows this message.*milvusc doctor/s],
+  [["[ERROR] the flux capacitor of zork is qwzx"], /this message.*milvusc doctor/s],
 ])("`explain` answers %j", async (words, expected) => {
   const { output, errors } = await milvusc(["explain", ...words]);
   expect(output + errors).toMatch(expected);

@@ -84,8 +84,8 @@ test("a later build leaves the script alone", async () => {
 });
 
 test.each([
-  [program("standalone { memory 8Gi }"), 0, "there are no commands that move data"],
-  [program("storage minio(4)", "b"), 1, "this change needs steps by hand"],
+  [program("standalone { memory 8Gi }"), 0, "there is no data migration to run"],
+  [program("storage minio(4)", "b"), 1, "this change requires manual steps"],
 ])("without commands there is no script: %s", async (text, exit, reason) => {
   const ran = await scripted(before, text);
   expect([ran.exit, ran.files["move.sh"]]).toEqual([exit, undefined]);

@@ -150,7 +150,7 @@ withOracle("vscode", findEditor, (command) => {
       await page.keyboard.press("F8");
       return (await page.locator(".marker-widget").allInnerTexts()).join();
     };
-    await expect.poll(nextProblem, patience).toContain('write the version without "v"');
+    await expect.poll(nextProblem, patience).toContain('the version must not start with "v"');
 
     // On a busy machine, the menu does not always open at the first try.
     const offersFix = async () => {

@@ -102,6 +102,6 @@ test.each(["build", "graph", "images"])(
     const flags = name === "build" ? ["--target", "helm"] : [];
     const { errors } = await milvusc([name, "values.yaml", ...flags], { files });
     expect(errors.match(/^error\[/gm)).toHaveLength(1);
-    expect(errors).toContain("`milvusc import` makes a program of it");
+    expect(errors).toContain("convert it with `milvusc import`");
   },
 );

@@ -12,7 +12,7 @@ const check = async (files: Files, ...words: string[]): Promise<string> =>
 
 async function expectTrueCount(files: Files): Promise<void> {
   const offer = (await check(files, "--verbose")).trimEnd().split("\n").at(-1) ?? "";
-  if (offer.includes("shows what can be fixed")) return;
+  if (offer.includes("--diff")) return;
 
   const safe = /--fix-yaml can fix up to (\d+)/.exec(offer)?.[1] ?? "0";
   const all = /(\d+)(?: with --unsafe-fixes)?$/.exec(offer)?.[1] ?? "0";

@@ -99,6 +99,6 @@ test("the images of a copied chart and its subcharts share one line", async () =
   }
 
   expect(lastLines(await fix(files))).toBe(
-    "  chart: 4 in this chart, which your values may not use: bitnami/kafka, minio/mc\n",
+    "  chart: 4 in this chart, though your values may not use them: bitnami/kafka, minio/mc\n",
   );
 });

@@ -158,7 +158,7 @@ describe("a program that moves into a subfolder, and is built there", () => {
     async (steps) => {
       expect(await buildInSubfolder(steps, shop(grown))).toMatch(/^1 .*data-left-behind/s);
       expect(await buildInSubfolder(steps, shop())).toMatch(
-        /^0 .*compared with the earlier files in \.\.\/deploy/s,
+        /^0 .*Compared with the earlier files in \.\.\/deploy/s,
       );
     },
   );
@@ -258,9 +258,9 @@ describe("the build says what it compared with", () => {
       return said.match(/(?:compared|first build of) .*/g).join("\n");
     };
     expect(first).toContain("first build of shop\n");
-    expect(await lineAfter("commit", 9)).toBe("compared with the earlier files in deploy");
+    expect(await lineAfter("commit", 9)).toBe("Compared with the earlier files in deploy");
     expect(await lineAfter("rm -r deploy", 10)).toBe(
-      "compared with the earlier files of deploy, as Git has them",
+      "Compared with the earlier files of deploy, as Git has them",
     );
     expect(await lineAfter("rm -r deploy; commit", 11)).toMatch(
       /as Git has them in commit \w{10}$/,

@@ -66,9 +66,7 @@ describe("images", () => {
     });
 
   test("names a value whose image only the chart knows", async () => {
-    expect((await images("tei: { enabled: true }")).errors).toContain(
-      "the charts choose for tei of cluster p",
-    );
+    expect((await images("tei: { enabled: true }")).errors).toContain('for tei in cluster "p"');
   });
 
   test("lists an own image, and says nothing of values that start no container", async () => {

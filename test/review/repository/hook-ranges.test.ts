@@ -154,7 +154,7 @@ describe("a merge in progress", () => {
     commit(scale);
     moveMainOn(bucket);
     git("merge", "--no-commit", "--strategy", "ours", "main");
-    expect(await runHook("diff")).toMatch(/^1 .*data at risk.*undoes an edit of the other side/s);
+    expect(await runHook("diff")).toMatch(/^1 .*data at risk.*MERGE_HEAD/s);
   });
 
   test("passes with a move that our side has made earlier", async () => {

@@ -155,7 +155,7 @@ test("own values are checked through their program", async () => {
     "own.yaml": "log: { level: warn }\n",
   });
   stage({ "own.yaml": "log: [\n" });
-  expect(await runHook("check-yaml")).toMatch(/^1 .*checked 1 program/s);
+  expect(await runHook("check-yaml")).toMatch(/^1 .*checked 1 cluster file/s);
 });
 
 test("--merge leaves out the other files of the commit", async () => {
@@ -175,7 +175,7 @@ test("a branch counts from where the checkout left it, and an unknown one is an 
 
 test("the hook diff stops a renamed data folder", async () => {
   stage({ "compose.yaml": compose });
-  expect(await runHook("diff")).toMatch(/^0 there is no commit yet/);
+  expect(await runHook("diff")).toMatch(/^0 the repository has no commits yet/);
 
   repository.commit();
   repository.write("scratch.mvs", "cluster <");
@@ -287,7 +287,9 @@ test("with `pass_filenames: false`, the YAML hook checks all deployments", async
 
 test("the hook names a program's open client port without any other finding", async () => {
   stage({ "cluster.mvs": "cluster a standalone < milvus 2.6.27; expose client 19530 >" });
-  expect(await runHook("check")).toContain("1 cluster is open to other hosts without a login");
+  expect(await runHook("check")).toContain(
+    "1 cluster is open to other hosts without authentication",
+  );
 });
 
 describe("a file that Git ignores", () => {
@@ -481,7 +483,7 @@ test.each([
 });
 
 describe("a commit of notes and source code", () => {
-  const shortcut = "0 nothing changes: no deployment reads the changed files\n";
+  const shortcut = "0 nothing changes: no deployment uses the changed files\n";
   // Only outside of pre-commit does the command tell that it took the shortcut.
   const runDiff = () => {
     vi.stubEnv("PRE_COMMIT", "");

@@ -37,7 +37,7 @@ test("check reports at its lines, and never takes it for a deployment", async ()
   edit("own-values.yaml", "annotations", "anotations");
   for (const words of [["cluster.mvs"], ["own-values.yaml"], ["--all"]])
     expect(await milvusc("check", ...words)).toMatch(
-      /unknown-chart-key.*\n.* own-values.yaml:2:3\n.*checked 1 program: 1 warning/s,
+      /unknown-chart-key.*\n.* own-values.yaml:2:3\n.*checked 1 cluster file: 1 warning/s,
     );
 });
 
