@@ -73,7 +73,7 @@ def run_milvusc(installation: Installation, *words: str) -> tuple[int, str]:
 def read_promise(installation: Installation) -> tuple[str, bool]:
     """Returns the rank of the plan, and whether the plan says that searches can fail."""
     plan = installation.milvusc("apply", "--dry-run").stdout
-    rank = re.search(r"^bench, \w+: (.*)", plan, re.MULTILINE)
+    rank = re.search(r'^Cluster "bench" \(.*?\): (.*)', plan, re.MULTILINE)
     if rank is None:
         raise Failure(f"the plan has no rank: {plan}")
     return rank[1], "outage" in rank[1]

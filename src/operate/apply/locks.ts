@@ -85,7 +85,7 @@ export function lockRefusal(place: string, procedure: Procedure, run: string | u
   if (isUnfinished)
     return {
       code: "unfinished-procedure",
-      reason: `${place} is locked because an earlier ${name} hasn't finished`,
+      reason: `"${place}" is locked because an earlier ${name} hasn't finished`,
       remedy: [
         ...details,
         `If it's still running, wait for it. Otherwise, to finish it: ${command ?? "run its script again"}`,
@@ -93,7 +93,7 @@ export function lockRefusal(place: string, procedure: Procedure, run: string | u
     };
   return {
     code: "locked-cluster",
-    reason: `${place} is locked because another ${name} is running`,
+    reason: `"${place}" is locked because another ${name} is running`,
     remedy: [
       ...details,
       "Wait for it to finish. If it was killed or its machine is gone, set the environment " +

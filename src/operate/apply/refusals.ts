@@ -56,7 +56,7 @@ export function joinRefusals(
 export function downgradeRefusal(downgrade: string): Refusal {
   return {
     code: "older-milvus",
-    reason: `the cluster file has an older Milvus version than the cluster: ${downgrade}`,
+    reason: `the cluster file has an older Milvus version than the cluster. If you apply it, ${downgrade}`,
     remedy: [
       "Set the installed version in the cluster file, or pull the commit that has that version.",
     ],

@@ -347,7 +347,7 @@ test("a list of pods that the doctor does not get is unknown, and no outage", as
     0,
     expect.stringContaining("couldn't tell whether Milvus is serving"),
   ]);
-  expect(said).not.toMatch(/stopped-container|undo/);
+  expect(said).not.toMatch(/stopped-container|revert/);
 });
 
 test("an `allow` accepts data at risk", async () => {

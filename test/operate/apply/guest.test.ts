@@ -97,7 +97,7 @@ test("a quota must hold the growth of all the operator's PVCs", async () => {
 
   world.edit(program("operator", "storage woodpecker, minio(4) { sync on; heal on; disk 20Gi }"));
   const { errors, changed } = await world.apply();
-  expect([errors, changed]).toEqual([expect.stringContaining("then needs 80Gi"), []]);
+  expect([errors, changed]).toEqual([expect.stringContaining("80Gi"), []]);
 });
 
 test.each([

@@ -26,7 +26,7 @@ test.each(targets)("the plans for %s", async (target) => {
   const { world, output } = await install(program(target, base, { version }));
   // The tools in memory have neither nodes nor networks.
   const planIn = (text) =>
-    /^shop, .*?(?=\nSteps, in)/ms
+    /^Cluster .*?(?=\nSteps )/ms
       .exec(text)?.[0]
       .replace(/^(?:warning:| {2}\+ Network) .*\n/gm, "") ?? text;
 

@@ -132,7 +132,9 @@ test("destroy names the copy that it keeps", async () => {
   });
 
   const { exit, said } = await world.destroy(["--dry-run"]);
-  expect(said).toMatch(/--delete-copy.*Kept:.*data-etcd-0-2-6-26: the copy of Milvus 2.6.26/s);
+  expect(said).toMatch(
+    /--delete-copy.*kept:.*data-etcd-0-2-6-26: the rollback copy of Milvus 2.6.26/s,
+  );
   expect(exit).toBe(0);
 });
 

@@ -129,6 +129,6 @@ test.each(targets)("%s: no failed read lets a changed bucket through", async (ta
   for (const index of [...world.calls.keys()]) {
     world.fault = (_, at) => (at === index ? "refused" : undefined);
     const { exit, changed, output } = await world.apply(words);
-    expect([exit, changed, output.includes(`${target}: new\n`)]).toEqual([1, [], false]);
+    expect([exit, changed, output.includes("new cluster\n")]).toEqual([1, [], false]);
   }
 });

@@ -165,7 +165,7 @@ describe.each(targets)("%s", (target) => {
         version: "2.5.27",
       }),
     );
-    expect((await succeed(world)).output).toContain(`${target}: new`);
+    expect((await succeed(world)).output).toContain("this is a new cluster");
     expect(readRecord(world)).not.toContain("k3y");
   });
 

@@ -186,7 +186,7 @@ describe("under the operator, etcd's StatefulSet is never deleted", () => {
       "b.yaml": resource("{ podManagementPolicy: OrderedReady }"),
     };
     const { output } = await milvusc(["diff", "a.yaml", "b.yaml"], { files });
-    expect(output).toContain("Undo the change. Do not delete its StatefulSet");
+    expect(output).toContain("Undo the change. Don't delete its StatefulSet");
   });
 });
 

@@ -36,8 +36,10 @@ test("the data node gets the larger count and sizes", async () => {
     "",
   );
   expect(added).toContain("datanode x4 { cpu ..16; memory ..16Gi; variables { A a } }");
-  expect(notes).toContain("datanode gets from indexnode: the count and memory.");
-  expect(notes).toContain("datanode does not get from indexnode: variables.");
+  expect(notes).toContain(
+    "datanode takes over these settings from indexnode: the replica count and memory.",
+  );
+  expect(notes).toContain("weren't carried over to datanode: variables.");
 });
 
 const toleration = (key) => `{key: ${key}, operator: Exists, tolerationSeconds: 5}`;
@@ -52,7 +54,7 @@ test("the tolerations follow the pool, beside those for all roles", async () => 
   expect(added).toContain(
     `set dataNode.tolerations "[${toleration("all")}, ${toleration("pool")}]"`,
   );
-  expect(notes).toContain("does not get from indexnode: indexNode.profiling.");
+  expect(notes).toContain("weren't carried over to datanode: indexNode.profiling.");
 });
 
 test("the operator's data node gets them too", async () => {
@@ -65,7 +67,7 @@ test("a selector of the data node stays", async () => {
   const own = "indexNode: { nodeSelector: { pool: a } }\ndataNode: { nodeSelector: { pool: b } }";
   const { added, notes } = await planned("indexnode", own);
   expect(added.join()).not.toContain("nodeSelector");
-  expect(notes).toContain("does not get from indexnode: indexNode.nodeSelector.");
+  expect(notes).toContain("weren't carried over to datanode: indexNode.nodeSelector.");
 });
 
 test("an `omit` goes with what it held back", async () => {

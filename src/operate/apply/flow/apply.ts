@@ -177,7 +177,7 @@ async function keepCluster(session: Session, plan: Plan): Promise<Outcome> {
     output.print(
       "\nThe cluster doesn't need to change. Only the generated files will be updated.\n",
     );
-    if (!(await isAgreed(session, "Write the files?"))) return "declined";
+    if (!(await isAgreed(session, "Update the generated files?"))) return "declined";
     builder.writeFiles();
   }
 

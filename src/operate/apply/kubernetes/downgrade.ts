@@ -72,7 +72,7 @@ export async function readDowngrade(
     (await isFailedEdit(namespace, { upgraded, pods, isNewer }, versionIn(newer)));
   const refusals = isHarmless
     ? []
-    : [downgradeRefusal(`Milvus would be downgraded from ${versionIn(newer)} to ${wanted}`)];
+    : [downgradeRefusal(`Milvus will be downgraded from ${versionIn(newer)} to ${wanted}`)];
   return { refusals, isHarmless };
 }
 

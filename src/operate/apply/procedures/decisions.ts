@@ -94,7 +94,7 @@ export function chooseOldVersion(state: ProcedureState, to: string): string | Re
   if (from === undefined)
     return roles[0] ? refuseUnknownVersion(roles[0].image) : refuseStopped(state);
   if (compareVersions(from, to) > 0)
-    return downgradeRefusal(`Milvus would be downgraded from ${from} to ${to}`);
+    return downgradeRefusal(`Milvus will be downgraded from ${from} to ${to}`);
   if (from !== to || lock?.from === undefined) return from;
 
   return {
@@ -208,7 +208,7 @@ function refuseOtherVersion(
   possible: readonly string[],
 ): RollbackChoice {
   const statements = possible.map((old) => `\`milvus ${old}\``).join(" or ");
-  const reason = `the cluster file has Milvus ${version}, but the cluster has ${offer}`;
+  const reason = `can't roll back to Milvus ${version} (the version in the cluster file): the cluster has ${offer}`;
   const remedy = [`Revert the upgrade in the cluster file, so that it has ${statements}.`];
   return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
 }

@@ -170,7 +170,7 @@ const missingOutput: Refusal = {
     "a migration on Compose needs the compose.yaml that the cluster was started from, but this " +
     "checkout doesn't have it",
   remedy: [
-    "Revert your change and run `milvusc apply` to regenerate that compose.yaml.",
+    "Revert your change and run `milvusc apply` to regenerate the compose.yaml that the cluster runs from.",
     "Then make the change again and run `milvusc apply --move`.",
   ],
 };
@@ -224,7 +224,7 @@ function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
     "Back up the collections and restore them instead. See `milvusc explain moving-data`.";
   return toRefuse({
     code: isStep(move) && move.isEdit ? "data-left-behind" : "unscripted-move",
-    reason: isStep(move) ? reason : `${reason}, because ${move.reason}`,
+    reason: isStep(move) ? reason : `${reason}: ${move.reason}`,
     remedy: isStep(move) ? [move.title, ...move.commands.map((line) => `  ${line}`)] : [backup],
   });
 }

@@ -77,7 +77,7 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
   if (unmerged.length > 0)
     return {
       code: "skipped-merge",
-      reason: `before you upgrade to Milvus ${lineName(next)}, ${listed(unmerged)} must be replaced by mixcoord`,
+      reason: `${listed(unmerged)} must be replaced by mixcoord before you upgrade to Milvus ${lineName(next)}`,
       remedy: [
         `Set \`milvus ${from}\` again, and replace those roles with \`mixcoord\`.`,
         `Run \`${applyCommand(cluster, "")}\`, and then upgrade.`,

@@ -109,7 +109,9 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
     (store) => !members.some(({ product }) => product === store.before.product),
   );
   if (uncopied)
-    return { reason: `it has no migration script for this change to ${uncopied.before.product}` };
+    return {
+      reason: `milvusc has no migration script for this change to ${uncopied.before.product}`,
+    };
   return { files, members };
 }
 

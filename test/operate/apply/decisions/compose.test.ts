@@ -156,8 +156,8 @@ describe("leftovers", () => {
     expect(sort([create("attu"), role("standalone")], { prunes: false })).toEqual({
       stopped: ["standalone"],
       kept: [
-        "Container shop-attu-1 of attu: --no-prune",
-        "Container shop-standalone-1 of standalone: --no-prune",
+        'Container shop-attu-1 (service "attu"): you passed --no-prune',
+        'Container shop-standalone-1 (service "standalone"): you passed --no-prune',
       ],
     });
   });
@@ -335,6 +335,6 @@ test("relative folders of an included file get a warning only under podman-compo
       renderNotice,
     );
 
-  expect(warn(false, "compose.yaml")[0]).toContain(`looks for ../etcd and ${below} from`);
+  expect(warn(false, "compose.yaml")[0]).toContain(` ../etcd and ${below} `);
   expect([...warn(true, "compose.yaml"), ...warn(false, undefined)]).toEqual([]);
 });

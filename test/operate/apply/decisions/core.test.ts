@@ -145,7 +145,7 @@ test("the log of a crash is shown once, without secrets", async () => {
 });
 
 test.each([
-  ["failing", { request: "passed" }, "Milvus is serving."],
+  ["failing", { request: "passed" }, "Milvus is serving requests."],
   ["failing", { request: "passed", metadata: "failed" }, "health checks fail"],
   ["failing", { health: "failed" }, "isn't serving"],
   ["stopped", {}, "isn't serving"],

@@ -21,7 +21,7 @@ function createWorld({
   return world;
 }
 
-const sixMembers = /2 members of minio.* write `minio\(6\) \{ spread host \}`, or provide 4 nodes/;
+const sixMembers = /2 replicas of minio.*`minio\(6\) \{ spread host \}`.* 4 nodes/;
 const networkDisks = { provisioner: "pd.csi.storage.gke.io" };
 
 test.each([

@@ -64,7 +64,7 @@ describe("an object that the chart no longer renders", () => {
     expect(afterFailure(attu)).toMatchObject({ going: [attu], forgotten: [attu] });
     expect(afterFailure(attu, false)).toMatchObject({
       going: [],
-      kept: ["Deployment attu: --no-prune"],
+      kept: ["Deployment attu: you passed --no-prune"],
     });
   });
 

@@ -11,12 +11,15 @@ import {
 } from "../../../../src/operate/apply/kubernetes/checks/spread.ts";
 import { judgeResource } from "../../../../src/operate/apply/kubernetes/operator-rollout.ts";
 import { progressOf, readRunning } from "../../../../src/operate/apply/kubernetes/rollout.ts";
-import { stopIfAllStranded } from "../../../../src/operate/apply/kubernetes/unready-nodes.ts";
+import {
+  describeUnreadyNodes,
+  stopIfAllStranded,
+} from "../../../../src/operate/apply/kubernetes/unready-nodes.ts";
 import { findSame } from "../../../../src/operate/running/kubernetes/objects.ts";
 import { clock } from "../../doctor/milvus.ts";
 import { createCluster, createNode, statementsOf } from "../../doctor/nodes.ts";
 
-const obstacle = "the node node2 is not ready";
+const obstacle = describeUnreadyNodes(["node2"]);
 
 async function watch({ lists, workloads }, mayReadNodes = true) {
   for (const workload of workloads) {
@@ -90,10 +93,10 @@ const controlPlane = { taints: [{ key: "control-plane", effect: "NoSchedule" }] 
 
 test.each([
   ["host", createNode(3, {}, "zone1"), undefined],
-  ["host", createNode(3, controlPlane), /etcd.* only 2 usable nodes, and `survive host` needs 3/],
+  ["host", createNode(3, controlPlane), /`survive host` needs 3 .*etcd.* 2 usable nodes/],
   ["host", createNode(3, { unschedulable: true }), /only 2 usable nodes/],
   ["zone", createNode(3), undefined],
-  ["zone", createNode(3, {}, "zone1"), /only 2 usable zones, and `survive zone` needs 3/],
+  ["zone", createNode(3, {}, "zone1"), /`survive zone` needs 3 .* 2 usable zones/],
 ])("a first start for `survive %s`, case %#", async (unit, third, warning) => {
   const text = `cluster shop distributed < milvus 2.6.27 ${statementsOf({ unit })} >`;
   const [{ deployment }] = (await build([{ name: "a.mvs", text }], { targets: [] })).resolved;

@@ -43,10 +43,10 @@ test.each([
 });
 
 test("only the same job goes on, and only when its last run is over", () => {
-  const reason = (lock) => refuseLocked("shop", cluster([], lock), ["upgrade"])?.reason;
-  expect(reason(unfinished("upgrade", "2.6.26"))).toBeUndefined();
-  expect(reason(unfinished("upgrade", "2.6.26", false))).toContain("a running upgrade");
-  expect(reason(unfinished("move", undefined))).toContain("an unfinished move");
+  const code = (lock) => refuseLocked("shop", cluster([], lock), ["upgrade"])?.code;
+  expect(code(unfinished("upgrade", "2.6.26"))).toBeUndefined();
+  expect(code(unfinished("upgrade", "2.6.26", false))).toBe("locked-cluster");
+  expect(code(unfinished("move", undefined))).toBe("unfinished-procedure");
 });
 
 test("a rollback needs the program of its copy, and does not pass an unfinished upgrade", () => {

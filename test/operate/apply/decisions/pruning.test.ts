@@ -108,7 +108,7 @@ describe("what has left the program", async () => {
     const { removed, kept } = sort(rich, plain, false);
     expect(removed).toEqual([]);
     expect(new Set(kept)).toEqual(
-      new Set(sort(rich, plain).removed.map((title) => `${title}: --no-prune`)),
+      new Set(sort(rich, plain).removed.map((title) => `${title}: you passed --no-prune`)),
     );
   });
 

@@ -99,12 +99,17 @@ test.each([
     "applied",
     /3 collections with 511 rows$/,
   ],
-  ["fewer rows", { rows: { ...rows, books: 400 } }, "applied", /warning: .*400 of its 500 rows.*$/],
+  [
+    "fewer rows",
+    { rows: { ...rows, books: 400 } },
+    "applied",
+    /warning: .*400 rows instead of 500.*$/,
+  ],
   [
     "an empty collection",
     { rows: { books: 0, drafts: 500 } },
     "failed",
-    /other.books has 0 of its 500.*Roll back.$/s,
+    /other.books" has 0 rows instead of 500.*Roll back.$/s,
   ],
   [
     "a missing collection",

@@ -63,7 +63,7 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
 }
 
 const delays = [
-  ["a load", loading, "1 of 2 ready, waiting for the collection c (40%)"],
+  ["a load", loading, '1 of 2 ready, waiting for collection "c" (40%)'],
   ["a load with errors in the log", stuck, "unloaded-collection: it fails"],
   ["a copy", incomplete, 'waiting for an in-memory replica of collection "c"'],
   [
@@ -89,7 +89,7 @@ test.each(delays)("%s fails at the timeout, and is no reason to go back", async 
   const result = await finish(() => delay);
   expect(result).toMatchObject({ outcome: "failed", isLate: true, time: 1200 });
   expect(result.said).toMatch(/run `milvusc apply` again/);
-  expect(result.said).not.toContain("undo");
+  expect(result.said).not.toContain("revert your change to");
 });
 
 test.each([
@@ -159,7 +159,7 @@ test("a load that failed before the edit is not blamed on it, and may be cured b
   const result = await finish(() => stuck, { before: stuck });
   expect(result).toMatchObject({ outcome: "failed", time: 60 });
   expect(result.said).toContain("hadn't finished for c.");
-  expect(result.said).not.toContain("undo");
+  expect(result.said).not.toContain("revert your change to");
 
   const cured = await finish((time) => (time < 600 ? loading : ready), { before: stuck });
   expect(cured).toMatchObject({ outcome: "applied", time: 600 });
@@ -182,7 +182,7 @@ test.each([
   "while an old pod hands over, only another failure advises an undo: %s",
   async (failure, isUndo) => {
     const { outcome, said } = await finish(() => stopping, { failure });
-    expect([outcome, said.includes("undo")]).toEqual(["failed", isUndo]);
+    expect([outcome, said.includes("revert your change to")]).toEqual(["failed", isUndo]);
   },
 );
 

@@ -125,7 +125,7 @@ test.each(["json", "markdown"])("--format %s has the plan, and no secret", async
   );
   const { output } = await world.apply(["--dry-run", `--format=${format}`]);
 
-  expect(output).toMatch(format === "json" ? /^\{\n {2}"version": 1/ : /^### shop, k8s: outage/);
+  expect(output).toMatch(format === "json" ? /^\{\n {2}"version": 1/ : /^### .*"shop".*outage/);
   expect(output).toMatch(/SERVICE_TOKEN.*kubectl apply/s);
   expect(output).not.toContain("k3y");
 });

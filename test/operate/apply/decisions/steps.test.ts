@@ -47,7 +47,7 @@ test("a ConfigMap stays as long as a pod of the deleted workload runs", async ()
     ],
   );
   await expect(execute(deletionOf(live.slice(0, 2)))).rejects.toThrow(
-    "still running after 5 seconds: Pod init-1",
+    "5 seconds waiting for pods to stop: Pod init-1",
   );
   expect(world.changed).toEqual(["Job init"]);
 });

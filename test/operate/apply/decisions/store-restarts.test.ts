@@ -48,15 +48,15 @@ async function planRestart(target, product, members, status = {}) {
 }
 
 test.each([
-  ["k8s", "minio", "uurrrr", "minio-0 and minio-1 are"],
-  ["k8s", "minio", "rmtrrr", "minio-1 and minio-2 are"],
-  ["helm", "etcd", "urr", "shop-etcd-0 is"],
-  ["operator", "minio", "rurr", "shop-minio-1 is"],
+  ["k8s", "minio", "uurrrr", "minio-0 and minio-1 aren't"],
+  ["k8s", "minio", "rmtrrr", "minio-1 and minio-2 aren't"],
+  ["helm", "etcd", "urr", "shop-etcd-0 isn't"],
+  ["operator", "minio", "rurr", "shop-minio-1 isn't"],
 ])(
   "%s: %s with %s has an outage, which stays possible",
   async (target, product, members, names) => {
     const { world, exit, said } = await planRestart(target, product, members);
-    expect(said).toContain(`while ${names} not ready`);
+    expect(said).toContain(`while ${names} ready`);
     expect(exit).toBe(1);
     expect((await world.apply(["--dry-run"])).exit).toBe(0);
   },
@@ -102,7 +102,7 @@ test("a store with Woodpecker's log restarts only after the cluster has stopped"
 });
 
 test.each([
-  ["credentials generated secret minio", "all members restart together"],
+  ["credentials generated secret minio", "restart at the same time"],
   ["sync off", "refuse requests until"],
 ])("the plan for %s says: %s", async (setting, text) => {
   const world = new World(stores("k8s", "minio(4)", "4Gi"));

@@ -44,7 +44,9 @@ test("check, a broken stream, back, and a kill after the copy", long, async () =
     "sh move.sh",
     /differs from its source.*Milvus is stopped.*move.sh back/s,
   );
-  expect((await team.succeed(await checkout(), "sh move.sh back")).output).toContain("Milvus runs");
+  expect((await team.succeed(await checkout(), "sh move.sh back")).output).toContain(
+    "Milvus is running",
+  );
 
   cluster.podFault = () => undefined;
   await team.run(folder, "sh move.sh", at(/^apply -k \. /, "killed"));

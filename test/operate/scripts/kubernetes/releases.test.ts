@@ -92,7 +92,7 @@ test("an upgrade waits for an operator that calls the stopped Milvus ready", lon
     }
   });
 
-  expect(output).toContain("Milvus runs.");
+  expect(output).toContain("Milvus is running.");
   const { annotations } = cluster.get("deployment/a-milvus-standalone").metadata;
   expect(annotations).not.toHaveProperty(["milvusc/stopped-for"]);
 });

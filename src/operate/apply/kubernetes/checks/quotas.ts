@@ -79,7 +79,7 @@ function checkLimit(quota: KubeObject, key: string, situation: Situation): reado
 
   const refuse = (subject: string, amount: number): readonly Refusal[] => {
     const [allowed, needed] = [hard, amount].map((value) => formatResource(key, value));
-    const reason = `${subject} would need ${needed} of ${key}, but ${titleOf(quota)} only allows ${allowed}`;
+    const reason = `${subject} would need ${needed} of "${key}", but ${titleOf(quota)} only allows ${allowed}`;
     return [
       {
         code: "exceeded-quota",

@@ -19,7 +19,10 @@ export function chartMemberMove(
   const isResized =
     old.product === "minio" && now.product === "minio" && old.members !== now.members;
   if (!isResized || !contentCopyFor(change))
-    return { reason: "with the Helm chart, it can only change the number of MinIO replicas" };
+    return {
+      reason:
+        "with the Helm chart, milvusc can only migrate changes to the number of MinIO replicas",
+    };
   if (after.hasParent) return { reason: "MinIO is installed by a parent chart" };
   const [from, to] = [workloadOf(old), workloadOf(now)];
   const name = nameWithoutKind(to);

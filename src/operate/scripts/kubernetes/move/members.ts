@@ -52,7 +52,7 @@ export function memberMove(
     storeStatefulSetOf(workloads.find(({ name }) => store.workloads.includes(name)));
   const [from, to] = [find(before, old), find(after, now)];
   const way = contentCopyFor(change);
-  if (!way) return { reason: `it has no migration script for this change to ${old.product}` };
+  if (!way) return { reason: `milvusc has no migration script for this change to ${old.product}` };
   if (!from || !to)
     return { reason: `${old.product} isn't a StatefulSet in the generated manifests` };
   const { size, storageClass } = to;

@@ -239,7 +239,7 @@ function checkCommands(
   return [
     "",
     shellCall("begin_move", change.join("; "), ...programs),
-    shellCall("show_step", "1 of 5: check that the move can finish"),
+    shellCall("show_step", "1 of 5: check that the migration can finish"),
     "check_cluster",
     ...expectedStateChecks(comparison, copies, resized),
     ...plannedPvcs(copies),
