@@ -62,7 +62,7 @@ describe("a word that is no name", () => {
     ["scale", "scaling"],
     ["increase memory", "scaling"],
     ["renew certificate", "tls"],
-    ["unlock", "apply"],
+    ["unlock", "state"],
     ["change port", "connecting"],
     ["rotate secret", "passwords"],
     ["subnet", "compose-networks"],
@@ -85,7 +85,7 @@ describe("a word that is no name", () => {
 
   test.each([
     ["disk", /^Recipes:\n(?:.+\n)*.*Grow a disk\n/, "querynode disk"],
-    ["password", /^Recipes:\n(?:.+\n)*.*forgotten password/, "authorization root"],
+    ["password", /^Recipes:\n(?:.+\n)*.*forgotten root password/, "authorization root"],
     ["mmap", /\n {2}sizes\b/, "queryNode.mmap.mmapEnabled"],
     ["out", /target compose out /, "out-of-memory"],
   ])("finds %s in the manual", async (word, pattern, setting) => {

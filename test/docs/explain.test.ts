@@ -25,7 +25,7 @@ test.each(names)("prints %s, with its code unchanged and commands for its links"
 
 test("lists the pages, and suggests one for a misspelt name", async () => {
   expect(await explain("--all")).toMatch(
-    /Pages of the manual:\n(?:.+\n)* {2}upgrades +Upgrading Milvus\n/,
+    /Pages of the manual:\n(?:.+\n)* {2}upgrades +Upgrade and roll back\n/,
   );
   const { exit, errors } = await milvusc(["explain", "troubleshoting"]);
   expect([exit, errors]).toEqual([2, expect.stringContaining('"troubleshooting"')]);

@@ -130,21 +130,25 @@ describe("a login in .env that the store would refuse: passwords", () => {
   const secret = "{ credentials secret keys }";
 
   test.each([
-    [`minio ${secret}`, "KEYS_ACCESSKEY=milvus\nKEYS_SECRETKEY=abcde\n", "password of minio has 5"],
+    [
+      `minio ${secret}`,
+      "KEYS_ACCESSKEY=milvus\nKEYS_SECRETKEY=abcde\n",
+      "password for minio has 5",
+    ],
     [
       `rocksmq, minio(4) ${secret}`,
       "KEYS_ACCESSKEY=ab\nKEYS_SECRETKEY=12345678\n",
-      "user of minio has 2",
+      "user for minio has 2",
     ],
     [
       `silo ${secret}`,
       "KEYS_SECRETKEY=12345678\nexport KEYS_SECRETKEY='abcde' # new\n",
-      "password of silo has 5",
+      "password for silo has 5",
     ],
     [
       'minio { credentials { access-key milvus; secret-key env P "long-enough" } }',
       "P=abcde\n",
-      "password of minio has 5",
+      "password for minio has 5",
     ],
   ])("%s, %j", async (storage, variables, message) => {
     const { exit, errors } = await buildWith(storage, variables);

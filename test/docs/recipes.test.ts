@@ -38,7 +38,7 @@ async function follow(blocks, { program, files = {}, saveAs = "cluster.mvs" }) {
 const withLogin = programOf(
   "standalone",
   version,
-  recipe("passwords", "Reset a forgotten password of root")[0].text,
+  recipe("passwords", "Reset a forgotten root password")[0].text,
   compose,
 );
 
@@ -77,22 +77,22 @@ const expectations = {
     program: programOf("standalone", version, stores, k8s),
     has: {
       "statefulset-etcd.yaml": ["storage: 20Gi"],
-      said: ["Run `milvusc apply`, which resizes the PVCs"],
+      said: ["`milvusc apply`", "milvusc explain disks"],
     },
   },
   "Move the data to another disk": {
     has: { "move.sh": ["/mnt/big/shop/etcd", "shop_minio"], "compose.yaml": ["- etcd:/etcd"] },
   },
-  "Add members to etcd or MinIO, or rename a cluster": {
-    has: { "move.sh": ["etcd-2"], "compose.yaml": ["etcd(1)"] },
+  "Migrate with `apply --move`": {
+    has: { "move.sh": ["etcd-2"], "compose.yaml": ["etcd(1)/by-dev"] },
   },
   "Move from MinIO to SeaweedFS": {
     has: { "move.sh": ["copy_buckets seaweedfs 8333"], "compose.yaml": ["minio(1)"] },
   },
   "Move from MinIO to S3": {
     has: {
-      "compose.yaml": ["s3@s3.example.com:443 under my-bucket/files"],
-      said: ["minio(1)/a-bucket/files", "docker compose run --rm data-check 'rm -f /data/is'"],
+      "compose.yaml": ["s3.example.com:443 under my-bucket/files"],
+      said: ["a-bucket", "docker compose run --rm data-check 'rm -f /data/is'"],
     },
   },
   "Go from standalone to distributed": {
@@ -113,19 +113,12 @@ const expectations = {
       "statefulset-minio.yaml": ["100Gi"],
     },
   },
-  "Add replicas on Kubernetes": {
-    program: programOf("standalone", version, stores, k8s),
-    has: {
-      "move.sh": ["move_etcd etcd 3"],
-      "kustomization.yaml": ["etcd(1)"],
-    },
-  },
   "Turn on authentication": { has: { "compose.yaml": ['AUTHORIZATIONENABLED: "true"'] } },
-  "Change the password of root": {
+  "Change the root password": {
     program: withLogin,
     has: { "compose.yaml": ["{MILVUS_ROOT_PASSWORD:"] },
   },
-  "Reset a forgotten password of root": {
+  "Reset a forgotten root password": {
     program: withLogin,
     has: {
       "compose.yaml": ["DEFAULTROOTPASSWORD: $", "# Data:   metadata in etcd under by-dev; "],
@@ -150,20 +143,16 @@ const needCluster = [
   "Stop for more than a week",
   "Remove a cluster",
   "Roll back an upgrade",
-  "Delete the copy",
+  "Delete the rollback copy",
 ];
 
 /** These sections of the pages are no recipes. Neither is the first, below the title, unless it has code. */
 const background = [
-  "Limits",
   "What the queue keeps",
-  "What can be moved",
-  "Undoing a move",
-  "Where the copy is",
-  "What changes in the program",
-  "What Milvus 3.0 changes",
-  "A newer release series than milvusc knows",
-  "Release candidates",
+  "After a long stop",
+  "Before you migrate",
+  "Undo a migration",
+  "Where the rollback copy is",
 ];
 
 const recipes = [
@@ -195,4 +184,12 @@ test.each(
   const result = await follow(blocks, situation);
   for (const [name, texts] of Object.entries(has))
     for (const text of texts) expect(result[name], name).toContain(text);
+});
+
+test("the recipe for `apply --move` also works on Kubernetes", async () => {
+  const result = await follow(recipe("moving-data", "Migrate with `apply --move`"), {
+    program: programOf("standalone", version, stores, k8s),
+  });
+  expect(result["move.sh"]).toContain("move_etcd etcd 3");
+  expect(result["kustomization.yaml"]).toContain("etcd(1)");
 });

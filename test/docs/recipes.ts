@@ -7,7 +7,10 @@ export const recipePages = [
   "connecting",
   "disks",
   "moving-data",
+  "moving-hosts",
+  "moving-stores",
   "passwords",
+  "queue-disk",
   "stopping",
   "upgrades",
 ];
@@ -16,7 +19,7 @@ export const recipePages = [
 export const singleRecipes = {
   "Add query nodes": "scaling",
   "Give Milvus more memory": "scaling",
-  "Adopt the Milvus of `standalone_embed.sh`": "existing-deployments",
+  "Adopt the Milvus of `standalone_embed.sh`": "adopting",
   "Set a configuration key": "configuration",
   "Change Pulsar's retention": "queues",
   "Renew a certificate": "tls",

@@ -227,8 +227,8 @@ export function sharedNetworkPrograms(version) {
 }
 
 /** Makes the first edit of a recipe, with other words for the manual's examples. */
-function afterRecipe(program, heading, ...words) {
-  const { text } = recipe("moving-data", heading).find(({ lang }) => lang === "diff");
+function afterRecipe(program, blocks, ...words) {
+  const { text } = blocks.find(({ lang }) => lang === "diff");
   return edited(
     program,
     words.reduce((edit, [old, now]) => edit.replaceAll(old, now), text),
@@ -240,18 +240,31 @@ const queueWords = (program) => ["storage woodpecker", /storage \w+(?=,)/.exec(p
 export function recipePrograms(version, bucket = `${anyHost}:9000`) {
   // A distributed cluster cannot use RocksMQ.
   const first = withLine(starterOf("recipes", version, "development", "kafka"), shortSessions);
-  const onS3 = afterRecipe(first, "Move from MinIO to S3", queueWords(first), withBucket(bucket), [
-    "my-bucket",
-    "vectors",
-  ]);
-  const distributed = afterRecipe(first, "Go from standalone to distributed");
+  const onS3 = afterRecipe(
+    first,
+    recipe("moving-stores", "Move from MinIO to S3"),
+    queueWords(first),
+    withBucket(bucket),
+    ["my-bucket", "vectors"],
+  );
+  const distributed = afterRecipe(
+    first,
+    recipe("moving-data", "Go from standalone to distributed"),
+  );
   const [{ text }] = recipe("integration-tests", "Start a temporary Milvus in CI");
   return { first, distributed, onS3, inCi: forRelease(text, version) };
 }
 
 export function seaweedPrograms(version) {
   const first = withLine(starterOf("seaweedfs", version), shortSessions);
-  return { first, moved: afterRecipe(first, "Move from MinIO to SeaweedFS", queueWords(first)) };
+  return {
+    first,
+    moved: afterRecipe(
+      first,
+      recipe("moving-stores", "Move from MinIO to SeaweedFS"),
+      queueWords(first),
+    ),
+  };
 }
 
 export function kubernetesMovePrograms(version) {
@@ -266,8 +279,8 @@ export function kubernetesMovePrograms(version) {
   target compose { out "."; project ${name} }
 >
 `;
-  const heading = "Move from Compose to Kubernetes";
-  const onKubernetes = afterRecipe(onCompose, heading, ["127.0.0.1:19530", expose], ["shop", name]);
+  const blocks = recipe("moving-hosts", "Move from Compose to Kubernetes");
+  const onKubernetes = afterRecipe(onCompose, blocks, ["127.0.0.1:19530", expose], ["shop", name]);
   const replicated = replaced(onKubernetes, ["etcd, minio", "etcd(3), minio(4)"]);
   return { onCompose, onKubernetes, replicated };
 }
@@ -306,7 +319,7 @@ ${site("west", ports.standby + 1, "standby-of east")}
 }
 
 export function embeddedPrograms(version) {
-  const [, { text }] = recipe("existing-deployments", "Adopt the Milvus of `standalone_embed.sh`");
+  const [, { text }] = recipe("adopting", "Adopt the Milvus of `standalone_embed.sh`");
   const adopted = replaced(
     forRelease(text, version),
     ["cluster milvus", "cluster live-embedded"],

@@ -91,7 +91,7 @@ test("a new password works, and a rollback says that it has brought the old one 
 
 test("the manual resets a forgotten password, and no password is shown or stored", async () => {
   storePassword(third);
-  const [, , { text }] = recipe("passwords", "Reset a forgotten password of root");
+  const [, , { text }] = recipe("passwords", "Reset a forgotten root password");
   transcript += await cluster.shell(text.replace("milvusc apply", "$& --yes"));
   await expectOnly(third, [first, "Milvus"]);
 

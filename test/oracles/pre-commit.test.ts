@@ -177,7 +177,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 300_000);
 
   /** The blocks of the manual's page, with the address and the commit that it tells the reader to fill in. */
-  async function recipesWith(words: string, path = "docs/existing/hooks-and-ci.md") {
+  async function recipesWith(words: string, path = "docs/existing/git-hooks.md") {
     const page = readFileSync(join(root, path), "utf8")
       .replaceAll("https://git.example.com/tools/milvusc.git", `file://${milvuscRepository}`)
       .replaceAll("https://git.example.com/tools/milvusc", milvuscRepository)
@@ -374,7 +374,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
   }, 1_800_000);
 
   test("the manual's commands for CI pass after `init` and `build`", async () => {
-    const [commands] = await recipesWith("--against origin/main");
+    const [commands] = await recipesWith("--against origin/main", "docs/existing/hooks-and-ci.md");
     const { shell } = await starter("any-ci");
 
     const ran = await shell(`commit; git update-ref refs/remotes/origin/main HEAD\n${commands}`);

@@ -86,11 +86,11 @@ withOracle("site", findBrowser, (command) => {
   });
 
   test.for([
-    ["operate/lock.html", "operate/apply.html#unlock-a-cluster"],
+    ["operate/lock.html", "operate/state.html#unlock-a-cluster"],
     ["operate/", "contents.html#operate"],
     ["deploy/podman.html#selinux", "deploy/compose.html#selinux"],
     ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux"],
-    ["existing/changes.html#ranks", "existing/changes.html#the-impact-of-a-change"],
+    ["existing/changes.html#ranks", "reference/impact.html#impact-levels"],
     ["reference/compatibility.html#from-09", "changelog.html#updating-from-an-older-release"],
     ["reference/verification-reference.html#speed", "bench/index.html#speed"],
   ])(

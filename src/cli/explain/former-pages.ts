@@ -7,8 +7,7 @@ export interface Successor {
 }
 
 export const formerPages: Readonly<Record<string, Successor>> = {
-  adopting: { page: "existing-deployments", heading: "Adopt the Milvus of `standalone_embed.sh`" },
   autopilot: { page: "clouds", heading: "GKE Autopilot" },
-  lock: { page: "apply", heading: "Unlock a cluster" },
+  lock: { page: "state", heading: "Unlock a cluster" },
   removing: { page: "stopping", heading: "Remove a cluster" },
 };

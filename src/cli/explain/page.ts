@@ -14,7 +14,7 @@ const pagesOfStatements: Readonly<Record<string, string>> = {
   backup: "backups",
   config: "configuration",
   monitor: "monitoring",
-  "log-files": "monitoring",
+  "log-files": "status",
   workload: "sizes",
   "target compose": "compose",
   "target k8s": "kubernetes",
