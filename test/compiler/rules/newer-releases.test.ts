@@ -1,6 +1,6 @@
 /** What is newer than a table of milvusc is at most a warning that says so, and `--fix` leaves it alone. */
 import { expect, test } from "vitest";
-import { check, fix } from "../../../src/index.ts";
+import { build, check, fix } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 
 const program = (version, body) => ({
@@ -112,4 +112,17 @@ test.each([
     found.find(({ code }) => code === "known-vulnerability") ?? {};
   expect(message.includes("GHSA-v48h-wg8v-4qxq")).toBe(isNamed);
   expect(help.includes("port 9091")).toBe(isNamed);
+});
+
+test.each([
+  ["", false],
+  ["authorization off", false],
+  ["authorization on { root secret root }", true],
+  ["authorization on { root secret root; management open }", false],
+])("the advice about port 9091 fits a cluster with `%s`", async (body, isProtectedByUpgrade) => {
+  const found = await check([program("2.6.24", body)]);
+  expect(found.find(({ code }) => code === "known-vulnerability")?.help).toMatchSnapshot();
+
+  const upgraded = JSON.stringify(await build([program("2.6.27", body)], { targets: ["compose"] }));
+  expect(/management_?MetricsOnly/i.test(upgraded)).toBe(isProtectedByUpgrade);
 });

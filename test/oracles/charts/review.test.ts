@@ -42,7 +42,7 @@ withOracle("helm", findHelms, ([tool]) => {
     // The program has this finding under another code.
     const isAnnounced = (finding) =>
       /^unreachable-milvus: Deployment \S+-attu connects to Milvus without TLS/.test(finding) &&
-      ofProgram.some(({ message }) => message.includes("cannot give TLS settings to attu"));
+      ofProgram.some(({ message }) => /\bTLS\b.* attu\b/.test(message));
     const rendered = objects.map((object) => stringify(object, { version: "1.1" })).join("---\n");
     const findings = await check([{ name: "rendered.yaml", text: rendered }], { environment });
     return findings

@@ -12,7 +12,7 @@ const refusing = [
 const naming = [...refusing, "unknown-host", "unfilled-template"];
 
 export const saysRefused = ({ severity, code, why }) =>
-  severity === "error" && refusing.includes(code) && !/^The file is accepted/.test(why);
+  severity === "error" && refusing.includes(code) && !/^The file will be accepted/.test(why);
 
 export const findingsOf = ({ file, text, files }) => check([{ name: file, text }], { files });
 
