@@ -8,12 +8,12 @@ function build(statements: string, target: string) {
 }
 
 test.each([
-  ['monitor { alert env HOOK "https://a.example.com/{{team}}/hook" }', "must not contain braces"],
-  ['querynode { gpu devices "$GPU" }', '"$GPU" is not a valid name'],
-])("Compose refuses %s", async (statement, message) => {
+  ['monitor { alert env HOOK "https://a.example.com/{{team}}/hook" }', "HOOK"],
+  ['querynode { gpu devices "$GPU" }', '"$GPU"'],
+])("Compose refuses %s", async (statement, name) => {
   const { exit, errors } = await build(statement, "compose");
   expect(exit).toBe(1);
-  expect(errors).toContain(message);
+  expect(errors.match(/^error\[unsupported-by-compose\].*/m)?.[0]).toContain(name);
   expect(errors).toContain("a.mvs:3:");
 });
 

@@ -39,7 +39,10 @@ describe("Compose", () => {
 
   test("cannot mount only a ConfigMap", async () => {
     const { exit, errors } = await built('standalone { mount "/a" { configmap a } }', "compose");
-    expect([exit, errors]).toEqual([1, expect.stringContaining('cannot mount the ConfigMap "a"')]);
+    expect([exit, errors]).toEqual([
+      1,
+      expect.stringMatching(/^error\[unsupported-by-compose\].*ConfigMap "a"/m),
+    ]);
   });
 });
 

@@ -45,7 +45,7 @@ test.each([
     const [{ text }] = await filesOf("compose", body);
     expect(text.match(/restart: unless-stopped|driver: json-file/g)).toHaveLength(2);
     expect(Object.keys(parse(text, { merge: true })).at(-1)).toBe("services");
-    expect(text).toMatch(/^# Script: the data check.*data-check-script extends/m);
+    expect(text).toMatch(/^# Script: .*data check.*data-check-script extends/m);
   },
 );
 

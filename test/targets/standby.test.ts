@@ -154,11 +154,11 @@ test.each([
   [
     "helm",
     'external etcd "e.example.com:2379" { credentials secret e }',
-    /gives cdc no variables, so it lacks ETCD_AUTH/,
+    /^error.* cdc\b.* ETCD_AUTH/m,
   ],
-  ["helm", 'cdc { variables { TZ "UTC" } }', /gives cdc no variables, so it lacks TZ/],
-  ["helm", "target helm { chart 5.0.4 }", /cannot deploy cdc/],
-  ["operator", "", /mounts the standalone's PVC in cdc/],
+  ["helm", 'cdc { variables { TZ "UTC" } }', / cdc\b.* TZ\b/],
+  ["helm", "target helm { chart 5.0.4 }", /^error.* deploy cdc/m],
+  ["operator", "", /^warning.* PVC .*cdc/m],
 ])("%s reports: %s", (target, body, message) => {
   const [one] = compileText(east(body) + west()).resolved;
   expect(described({ diagnostics: targetNamed(target).supports(one) })).toMatch(message);

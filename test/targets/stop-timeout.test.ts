@@ -66,7 +66,7 @@ test("explain shows the variable that sets Milvus' own timeout", async () => {
 
 test("Helm's header patches each role to its own time", async () => {
   const { errors, files } = await built("querynode { stop-timeout 20m }", "helm");
-  expect(errors).toMatch(/^note.*has no value for the time that Milvus gets to stop/m);
+  expect(errors).toMatch(/^note.*grace period of Milvus/m);
   expect(files["values.yaml"]).toMatch(/patch deployment p-milvus-querynode -p .*:1200}/);
   expect(files["values.yaml"]).toMatch(/patch deployment .*p-milvus-proxy.* -p .*:60}/);
 });

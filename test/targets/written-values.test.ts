@@ -35,7 +35,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
     if (target === "k8s") expect(output).toContain("progressDeadlineSeconds: 1530");
 
     const { errors } = await milvusc(["check", "a.mvs", "--verbose"], { files });
-    expect(errors.includes("rollouts count as failed")).toBe(target === "helm");
+    expect(errors.includes("10 minutes")).toBe(target === "helm");
   });
 
   test("an annotation for scraping is reported while its port is closed", async () => {
@@ -80,7 +80,7 @@ test.each([
 ])("%s: `set %s` needs a string", async (target, key) => {
   const withValue = (value) => build(target, "storage pulsar(3)", `set ${key} "${value}"`);
   expect((await withValue("4320")).errors).toContain("`set` reads its value as YAML");
-  expect((await withValue("'4320'")).errors).not.toContain("must be text");
+  expect((await withValue("'4320'")).errors).not.toContain("malformed-value");
 });
 
 test("an own value can ask for scraping too", async () => {
@@ -118,5 +118,5 @@ test.each([
 ])("the operator's Service must follow proxy.port: %s", async (components, isReported) => {
   const text = `apiVersion: milvus.io/v1beta1\nkind: Milvus\nmetadata: {name: a}\nspec: {config: {proxy: {port: 19531}}, components: ${components}}`;
   const { errors } = await milvusc(["check", "a.yaml"], { files: { "a.yaml": text } });
-  expect(errors.includes("Service leads to port 19530")).toBe(isReported);
+  expect(/conflicting-values.*port 19530/.test(errors)).toBe(isReported);
 });

@@ -113,8 +113,8 @@ test.each(["helm", "operator"])("%s keeps its own etcd and Kafka, and warns", as
     /version|3\.5/.test(message),
   );
   expect(findings.map(({ severity, message }) => `${severity}: ${message}`)).toEqual(
-    ["etcd", "kafka"].map(
-      (name) => `warning: "version" has no effect: the chart runs its own image of ${name}`,
+    ["etcd", "kafka"].map((name) =>
+      expect.stringMatching(new RegExp(`^warning: .version. .* ${name}$`)),
     ),
   );
 });

@@ -119,7 +119,7 @@ test.each([
     const place = `place ${placed} { node-label "kubernetes.io/arch" ${processor} }`;
     const text = `cluster a distributed < storage kafka(3); target ${target} { ${place} } >`;
     const diagnostics = await check([{ name: "a.mvs", text }]);
-    expect(/^warning.*no image for arm64/m.test(described({ diagnostics }))).toBe(isWarned);
+    expect(/^warning.*Kafka.* arm64/m.test(described({ diagnostics }))).toBe(isWarned);
   },
 );
 

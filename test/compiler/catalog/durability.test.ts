@@ -173,7 +173,7 @@ test("Milvus starts although chattr fails", async () => {
 test.each(["etcd", "woodpecker"])("%s says why it has no `sync`", async (store) => {
   const files = { "a.mvs": program("compose", `${store} { sync on }`, { version: "2.6.27" }) };
   const { output, errors } = await milvusc(["check", "a.mvs"], { files });
-  expect(output + errors).toContain(`${store} has a write on disk`);
+  expect(output + errors).toContain(`\`sync\`, which ${store} `);
 });
 
 describe("hand-written files", () => {

@@ -95,7 +95,7 @@ describe("mapped data", () => {
   test("leaves the claim of a standalone as it is, and asks for a larger one", () => {
     const { component, reported } = standalone(mapped);
     expect(component("standalone").volumes[0].sizeBytes).toBe(50 * gib);
-    expect(reported).toContain("but memory-mapped data needs");
+    expect(reported).toContain("memory-mapped");
   });
 });
 

@@ -37,8 +37,8 @@ test.each([
   ["2.4.9", both, "by-dev", "has no effect", "/by-dev"],
   ["2.6.27", `${now}.cluster own; ${old}.cluster old`, "own", "has no effect", "/own"],
   ["2.6.27", `${now}.cluster own; ${old}.cluster own`, "own", "has no effect", "/own"],
-  ["2.6.27", `${old}.cluster old`, "old", "is now called", "/old"],
-  ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "is now called", "/by-dev"],
+  ["2.6.27", `${old}.cluster old`, "old", "renamed", "/old"],
+  ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "renamed", "/by-dev"],
 ])("Milvus %s with %s uses the channels %s", (version, keys, prefix, message, recorded) => {
   const { resolved, diagnostics } = compileProgram(
     `cluster a standalone < milvus ${version}; storage rocksmq; config { ${keys} } >`,

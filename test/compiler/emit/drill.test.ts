@@ -76,9 +76,7 @@ test.each(["k8s", "helm", "operator"])(
     );
     expect(output).not.toMatch(/example\.org|30530|namespace: apps/);
     expect(output).toContain("namespace: p-new");
-    expect(header).toContain(
-      "There, restore a backup. A wrong name lists all: sh restore-backup.sh p/BACKUP",
-    );
+    expect(header).toMatch(/^# +3\. .*: sh restore-backup\.sh p\/BACKUP$/m);
     expect(header).not.toContain("expose client");
   },
 );
@@ -86,9 +84,7 @@ test.each(["k8s", "helm", "operator"])(
 test.each(["compose", "k8s"])(
   "%s: the copy's header restores a backup of the original",
   (format) => {
-    expect(drill(format, "").copyHeader).toMatch(
-      /Fill: +this cluster from a backup of p: .*[ =]p\/BACKUP/,
-    );
+    expect(drill(format, "").copyHeader).toMatch(/Restore: .* "p" .*[ =]p\/BACKUP/);
   },
 );
 

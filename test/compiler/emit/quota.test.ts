@@ -11,5 +11,5 @@ test.each(quotaPrograms)("the header has the quota that the manifests need: %#",
     neededQuota(k8s.emit(resolved, "stream")[0].documents.map(plain)),
   );
   expect(text).toMatch(/^# Size: .*\n# +With autoscaling, up to /m);
-  expect(text).toMatch(/lack a CPU or memory limit: .*proxy/);
+  expect(text).toMatch(/LimitRange.*: .*proxy/);
 });

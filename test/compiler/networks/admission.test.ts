@@ -114,7 +114,7 @@ test.each([
     /^warning: "ports client" has no effect/,
   ],
   ["target compose { network frontend { ports client } }", /^error: "ports client" cannot/],
-  ['external etcd "[2001:db8::1]:2379"; target compose { }', /^warning: .* no IPv6/],
+  ['external etcd "[2001:db8::1]:2379"; target compose { }', /^warning: .* IPv6/],
   ["expose client 19530 and [::]:19530", /^error: host port 19530 is published twice/],
   ['standalone { variables { PROXY_HTTP_PORT "9091" } }', /^error: REST uses port 9091/],
   ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^warning: REST uses port 9091/],

@@ -35,17 +35,18 @@ export async function claimsOf({ target, files }: Sample): Promise<Claims> {
   const said = `${built.output}\n${built.errors}`;
   const written = Object.entries(built.files).filter(([path]) => path.startsWith("out/"));
   const headers = written.map(([, text]) => text).join("\n");
-  const [access = "", ...furtherAccess] = /^# Access: (.*)/m.exec(headers)?.[1]?.split(". ") ?? [];
+  const [access = "", ...furtherAccess] =
+    /^# Access: (?:clients can connect )?(.*)/m.exec(headers)?.[1]?.split(". ") ?? [];
   return {
     files: Object.fromEntries(written.map(([path, text]) => [path.slice("out/".length), text])),
     warnings: said.match(/^warning\[.*/gm) ?? [],
-    futileAdvice: (said.match(/(?<=help: Write `)egress (?:anywhere|namespace)/g) ?? []).filter(
+    futileAdvice: (said.match(/(?<=help: .*add `)egress (?:anywhere|namespace)/g) ?? []).filter(
       (setting) => files["main.mvs"]?.includes(setting),
     ),
     connect: said.match(/(?<=Connect: +)\S.*/g) ?? [],
     access,
     furtherAccess,
-    isOutboundClosed: said.includes("Milvus cannot reach the internet"),
+    isOutboundClosed: /Note: .*milvusc explain egress/.test(said),
     graph: JSON.parse(drawn.output).clusters[0],
   };
 }
@@ -76,6 +77,6 @@ export function blockedProblems(
 }
 
 export function loginProblems(line: string, needsLogin: boolean): readonly string[] {
-  const words = needsLogin ? "with a login" : "without authentication";
+  const words = needsLogin ? "with authentication" : "without authentication";
   return /^no /.test(line) || line.includes(words) ? [] : [`does not say "${words}": ${line}`];
 }

@@ -148,7 +148,7 @@ function connectProblems(project: Project, claims: Claims): readonly string[] {
     ),
   ];
   const addresses = [
-    ...connect.matchAll(/\/\/([\w-]+):\d+ from containers on the network ([\w-]+)/g),
+    ...connect.matchAll(/\/\/([\w-]+):\d+ from containers on network "([\w-]+)"/g),
   ].filter(([, host = "", key = ""]) => {
     const answers = answersTo(host, { names: new Map([[key, []]]) }, project);
     return answers.length === 0 || answers.some((answer) => !entries.includes(answer));

@@ -102,18 +102,18 @@ describe("who can connect", () => {
     const body =
       "authorization off; expose client 127.0.0.1:19530; target helm { service load-balancer }";
     expect((await run(body, "build --target helm")).output).toContain(
-      "# Access: from inside Kubernetes and from outside through the load balancer, without authentication. " +
-        "Unprotected: port 9091 of Milvus, etcd and minio, from inside Kubernetes\n",
+      "# Access: clients can connect from inside Kubernetes and from outside through the load balancer, without authentication. " +
+        "Not protected by a secret password: port 9091 of Milvus, etcd and minio, from inside Kubernetes\n",
     );
     expect((await run(body, "build --target helm --out .")).files["values.yaml"]).toContain(
-      "# Access: only from the namespace prod, without authentication\n",
+      "# Access: clients can connect only from the namespace prod, without authentication\n",
     );
   });
 
   test("the pods of a dedicated namespace may not connect to anything", async () => {
     const body = "expose client 127.0.0.1:19530; target k8s { namespace prod dedicated }";
     expect((await run(body, "build --target k8s --out .")).errors).toContain(
-      "only from the namespace prod if a policy of yours lets its pods out",
+      "only from the namespace prod if one of your own network policies allows",
     );
   });
 
@@ -126,8 +126,8 @@ describe("who can connect", () => {
     ["127.0.0.1:19530", "", false],
   ])("%s in a namespace with `%s` shuts out all applications: %s", async (port, rest, isShut) => {
     const body = `expose client ${port}; target k8s { namespace prod ${rest} }`;
-    const warning = "only pods of the namespace prod may connect, but `dedicated` blocks them";
-    expect((await run(body, "check")).errors.includes(warning)).toBe(isShut);
+    const warning = /^warning\[blocked-traffic\].*`dedicated`/m;
+    expect(warning.test((await run(body, "check")).errors)).toBe(isShut);
   });
 
   test("an override file can publish the client port", async () => {

@@ -102,16 +102,19 @@ test("the manifests wait at a Service of the ready pods, and open no port for it
 
 test.each(["helm", "operator"])("%s says that it cannot enforce the order", (name) => {
   const findings = findTarget(name).supports(resolve(program("proxy { after querynode }")));
-  expect(findings.map(({ severity, message }) => `${severity} ${message}`)).toContain(
-    `warning --target ${name} cannot enforce the start order in "after"`,
-  );
+  expect(findings.filter(({ message }) => message.includes("`after`"))).toMatchObject([
+    { severity: "warning", code: `unsupported-by-${name}` },
+  ]);
 });
 
 test("the manifests say that they have no monitor to wait for", () => {
   const [finding] = findTarget("k8s").supports(
     resolve(program("monitor; proxy { after grafana }")),
   );
-  expect(finding.message).toBe("the manifests have no grafana, so nothing waits for it");
+  expect(finding).toMatchObject({
+    code: "unsupported-by-k8s",
+    message: expect.stringContaining("grafana"),
+  });
 });
 
 test.each([

@@ -137,7 +137,7 @@ test.each([
   ["./my.yaml cannot be read (none)", mounting("user.yaml")],
   ["my.yaml is not valid YAML", mounting("user.yaml", "a: [")],
   [
-    "the mounted milvus.yaml has no minio.rootPath",
+    "the mounted milvus.yaml doesn't set minio.rootPath",
     mounting("milvus.yaml", "log: { level: info }"),
   ],
   [".env cannot be read (none)", overridden("", { ".env": null })],
@@ -153,7 +153,7 @@ test.each([
   ["`volumes_from` of blobs is not followed", overridden("blobs: { volumes_from: [other] }")],
   ["${S3} has no value", withVariables("MINIO_ADDRESS: $S3")],
   [
-    "second is another Milvus in the same files",
+    "second is another Milvus instance in the same files",
     overridden("second: { command: milvus run standalone }"),
   ],
 ])("the object store is unknown if %s", async (why, files) => {

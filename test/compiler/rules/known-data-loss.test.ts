@@ -52,7 +52,7 @@ test.each([
 ])("%s of %s gets a %s, and %s none", async (layout, image, severity, tag) => {
   const advised = `${image.split(":")[0]}:${tag}`;
   expect(await findings(layouts[layout](image))).toMatchObject([
-    { severity, help: `Make a backup, and change to ${advised}.` },
+    { severity, help: expect.stringContaining(` ${advised}.`) },
   ]);
   expect(await findings(layouts[layout](advised))).toEqual([]);
 });

@@ -75,9 +75,9 @@ test.each([
   const [old, found] = [await findings(known), await findings(newer)];
   expect(old.length).toBeGreaterThan(0);
   expect(found).toHaveLength(old.length);
-  for (const { message } of old) expect(message).not.toContain("newer than");
+  for (const { message } of old) expect(message).not.toContain("milvusc");
   for (const { severity, message } of found)
-    expect(`${severity}: ${message}`).toMatch(/^warning: .*newer than .*milvusc knows/);
+    expect(`${severity}: ${message}`).toMatch(/^warning: .*milvusc.* know/);
   expect((await fix([newer])).sources[0].text).toBe(newer.text);
 });
 

@@ -94,7 +94,7 @@ describe("the size", () => {
 
   test("names the own value that it cannot add", async () => {
     expect(await sizeWith("etcd: { resources: { limits: { memory: 9Gi } } }")).toBe(
-      "not summed up, because it depends on etcd.resources",
+      "unknown, because it depends on etcd.resources",
     );
   });
 });

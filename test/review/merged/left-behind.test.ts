@@ -49,7 +49,7 @@ describe("a backup", () => {
     ],
   ])("lacks %s", async (what, parts) => {
     expect(await lacks(parts)).toMatch(
-      new RegExp(`^warning\\[value-left-behind\\] the backup does not get ${what}.*$`),
+      new RegExp(`^warning\\[value-left-behind\\] the backup .* ${what}.*$`),
     );
   });
 

@@ -13,8 +13,8 @@ const variable = (name, value, role = "proxy") =>
 async function differences(parts) {
   return (await findings("shadowed-statement", parts))
     .replaceAll("[shadowed-statement]", ":")
-    .replaceAll(" in the program, but", " /")
-    .replaceAll(" in the merged values", "");
+    .replaceAll(" in the cluster file, but", " /")
+    .replaceAll(" once your overrides are merged", "");
 }
 
 describe("an error", () => {

@@ -180,8 +180,8 @@ describe("`join` in a distributed cluster", () => {
     [store, "shared-minio"],
     ['config { trace.exporter otlp; trace.otlp.endpoint "collector:4317" }', "collector"],
   ])("warns if only the balancer is beside %s", (statement, host) => {
-    expect(joining("proxy", statement).said).toContain(`"${host}" is not reachable from `);
-    expect(joining("all except etcd", statement).said).not.toContain("not reachable");
+    expect(joining("proxy", statement).said).toContain(`[unsupported-by-compose] if "${host}"`);
+    expect(joining("all except etcd", statement).said).not.toContain(`"${host}"`);
   });
 
   test("puts other components on the network themselves", () => {

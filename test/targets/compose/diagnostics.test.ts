@@ -37,11 +37,13 @@ test("settings without an effect are reported, but only if they are written", ()
     ["components", "worker", "requirements", "cpu"],
     ["components", "worker", "volumes"],
   ];
-  expect(checked(one, ...paths)).toEqual([
-    [code, "warning", 'Compose runs on one host and ignores "spread" of worker'],
-    [code, "note", "Docker Compose does not reserve CPU for worker, only the limit applies"],
-    [code, "note", "Docker volumes have no size limit, so worker may fill the disk"],
+  const found = checked(one, ...paths);
+  expect(found.map((one) => one.slice(0, 2))).toEqual([
+    [code, "warning"],
+    [code, "note"],
+    [code, "note"],
   ]);
+  expect(found.map(([, , message]) => message)).toMatchSnapshot();
 });
 
 test("a setting that changes the meaning is an error", () => {
@@ -53,13 +55,7 @@ test("a setting that changes the meaning is an error", () => {
       }),
     ],
   });
-  expect(checked(one)).toEqual([
-    [
-      code,
-      "error",
-      "the default of the environment variable B must not contain braces or line breaks",
-    ],
-  ]);
+  expect(checked(one)).toEqual([[code, "error", expect.stringMatching(/\bB\b/)]]);
 });
 
 test.each([

@@ -84,24 +84,23 @@ test("a copy leaves the networks that the original shares", () => {
 });
 
 test.each([
-  ['data etcd each "./a" "./b"', "expected 3, found 2"],
-  ['data etcd each "./a" "./b" "./a"', 'etcd-2 and etcd-0 both store their data in "./a"'],
-  ['data minio external "./a"', '"./a" is not a valid name in Docker'],
-  ["network default", "network default has no members"],
-  ['alias standalone "a b"', '"a b" is not a valid name in Docker'],
-  ["alias standalone MinIO", "several services: minio, standalone"],
-  ["alias etcd etcd-1", "several services: etcd-0, etcd-1, etcd-2"],
-])("%s is an error at these words", (setting, message) => {
-  expect(compiled(program(setting, "storage etcd(3)")).said).toContain(`${message} «${setting}»`);
+  ['data etcd each "./a" "./b"'],
+  ['data etcd each "./a" "./b" "./a"'],
+  ['data minio external "./a"'],
+  ["network default"],
+  ['alias standalone "a b"'],
+  ["alias standalone MinIO"],
+  ["alias etcd etcd-1"],
+])("%s is an error at these words", (setting) => {
+  const { said } = compiled(program(setting, "storage etcd(3)"));
+  expect(said).toContain(`«${setting}»`);
+  expect(said).toMatchSnapshot();
 });
 
 test.each([
-  ['data etcd "x" below env D; data minio "./x/" below env D', "both store their data in"],
-  [
-    "join n { members standalone }; network a { members standalone; name n }",
-    'two networks have the name "n"',
-  ],
-  ['data attu "./a"', "there is no persistent volume"],
-])("%s is reported", (settings, message) => {
-  expect(compiled(program(settings, "attu")).said).toContain(message);
+  ['data etcd "x" below env D; data minio "./x/" below env D'],
+  ["join n { members standalone }; network a { members standalone; name n }"],
+  ['data attu "./a"'],
+])("%s is reported", (settings) => {
+  expect(compiled(program(settings, "attu")).said).toMatchSnapshot();
 });

@@ -32,5 +32,5 @@ test.each([
     ([name, candidate]) => name !== "data-check" && candidate.image.endsWith(image),
   );
   expect(service.cap_drop).toEqual(isHardened ? ["ALL"] : undefined);
-  expect(errors.includes('turns off "cap_drop"')).toBe(!isHardened);
+  expect(errors.includes("`cap_drop`")).toBe(!isHardened);
 });

@@ -63,20 +63,22 @@ test("a name can be a variable with a suffix, and a store can have its data at a
 });
 
 test.each([
-  ["data etcd key one two", "expected 1, found 2"],
-  ["data etcd key minio", 'another volume has the key "minio"'],
-  ["data etcd key data-check", "another volume has the key"],
-  ["data etcd key one; data minio key one name other", "another volume has the key"],
-  ["data etcd key one; data minio key one", "shared-data-folder"],
-  ['data etcd key "./meta"', "not a valid name"],
-  ['data etcd key meta name "./meta"', "not a valid name"],
-  ['profiles all "$A"', "not a valid name"],
-  ['data-path standalone "/a"', "cannot move the data folder of standalone"],
-  ["volume-options other { driver nfs }", "creates no volume"],
-  ['volume-options etcd { option "type" "nfs" }', 'no "device"'],
-  ["profiles all data-check", "reserved"],
-])("%s is an error", async (block, words) => {
-  expect(await build(block)).toMatchObject({ exit: 1, errors: expect.stringContaining(words) });
+  ["data etcd key one two"],
+  ["data etcd key minio"],
+  ["data etcd key data-check"],
+  ["data etcd key one; data minio key one name other"],
+  ["data etcd key one; data minio key one"],
+  ['data etcd key "./meta"'],
+  ['data etcd key meta name "./meta"'],
+  ['profiles all "$A"'],
+  ['data-path standalone "/a"'],
+  ["volume-options other { driver nfs }"],
+  ['volume-options etcd { option "type" "nfs" }'],
+  ["profiles all data-check"],
+])("%s is an error", async (block) => {
+  const { exit, errors } = await build(block);
+  expect(exit).toBe(1);
+  expect(errors.match(/^error.*/gm)).toMatchSnapshot();
 });
 
 test("with a default, also an empty one, Compose needs no variable", async () => {

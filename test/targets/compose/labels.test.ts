@@ -68,7 +68,7 @@ describe("a note says once", () => {
     ['backup manual { to "./backups" }', 0],
     [`backup manual { ${s3} }`, 0],
   ])("that Compose runs no schedule: %s", (body, count) => {
-    const found = notes(standalone(body), "runs no schedule");
+    const found = notes(standalone(body), "cron");
     expect(found.map((line) => line.slice(0, 4))).toEqual(Array(count).fill("note"));
   });
 

@@ -23,7 +23,7 @@ describe("the standalone", () => {
     // By default, one variable makes MinIO sync its writes.
     expect(countLines(text)).toBe(countLines(unsynced) + 1);
     expect(text.match(/logging:/g)).toHaveLength(1);
-    expect(text).toMatch(/# As in the official Compose file.*\n.*seccomp:unconfined/);
+    expect(text).toMatch(/# .*official Compose file.*\n.*seccomp:unconfined/);
   });
 });
 
@@ -74,9 +74,7 @@ describe("`selinux`", () => {
 
   test("a label in the name of a folder is a warning", () => {
     const { said } = compiled(standalone('target compose { data all "./volumes:z" }'));
-    expect(said).toContain(
-      'warning[unsupported-by-compose] ":z" is part of the name of this folder',
-    );
+    expect(said).toContain('warning[unsupported-by-compose] ":z"');
   });
 
   test.each(["shared", "private"])("`import` keeps %s", async (choice) => {

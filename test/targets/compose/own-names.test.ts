@@ -61,17 +61,17 @@ describe("own names", () => {
   });
 
   test.each([
-    ["service-name etcd meta", "etcd does not run as a single service"],
-    ["service-name all x1", "all does not run as a single service"],
-    ["container-name proxy p1", "proxy does not run as a single container"],
-    ["service-name minio etcd-0", "several services: minio, etcd"],
-    ["service-name minio a_b; service-name proxy a-b", "several services"],
-    ["service-name minio db; container-name mixcoord DB", "several services"],
-    ["service-name minio balancer", "is reserved"],
-    ['service-name minio "a b"', "not a valid name"],
-  ])("%s is refused", async (block, message) => {
+    ["service-name etcd meta"],
+    ["service-name all x1"],
+    ["container-name proxy p1"],
+    ["service-name minio etcd-0"],
+    ["service-name minio a_b; service-name proxy a-b"],
+    ["service-name minio db; container-name mixcoord DB"],
+    ["service-name minio balancer"],
+    ['service-name minio "a b"'],
+  ])("%s is refused", async (block) => {
     const result = await build(program(block, "storage etcd(3), minio; proxy x2", "distributed"));
-    expect(said(result)).toContain(message);
+    expect(said(result)).toMatchSnapshot();
     expect(result.files["compose.yaml"]).toBeUndefined();
   });
 

@@ -118,10 +118,8 @@ test("the header names the user that must be able to read the secret files, unle
     });
     return files(deployment).get("compose.yaml")?.split("\n\n")[0];
   };
-  expect(header({})).toContain("\n# Put the secret files into ./secrets.\n");
-  expect(header({ user: { uid: 999, gid: 999 } })).toContain(
-    "\n# Put the secret files into ./secrets, readable for user 999.\n",
-  );
+  expect(header({})).toMatch(/^# .* \.\/secrets\.$/m);
+  expect(header({ user: { uid: 999, gid: 999 } })).toMatch(/^# .* \.\/secrets,.* 999\.$/m);
 });
 
 describe(".env.example", () => {

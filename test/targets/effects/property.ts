@@ -126,11 +126,13 @@ export function leftOut({ statements, cluster }, objects) {
 
 function isNamedIn(message, object) {
   const [kind, owner = ""] = object.split(" ");
-  if (object === "nothing") return message.includes("has no");
-  if (/reaches only Services|does not limit the load balancer|for each component/.test(message))
+  if (object === "nothing") return /has no|doesn't (?:create|generate)/.test(message);
+  if (
+    /only applies to Services|doesn't restrict the load balancer|for every component/.test(message)
+  )
     return true;
   // Classes and placements are about pods, and an override about all that the losing statement names.
-  const isKindImplied = !/cannot put|do not get/.test(message);
+  const isKindImplied = !/can't add|won't get/.test(message);
   const parts = message.replace(/"fx-[^"]*"/g, "").split(";");
   return parts.some(
     (part) =>

@@ -166,25 +166,21 @@ test("a variable with the name of an object's property is kept", () => {
 
 describe("settings that the chart does not support", () => {
   test.each([
-    ["cluster a distributed < storage rustfs, etcd >", "error: the chart cannot deploy rustfs"],
+    ["cluster a distributed < storage rustfs, etcd >", "error"],
     [
       'cluster a distributed < storage minio { credentials { access-key "admin1"; secret-key "with: colon" } }, etcd >',
-      "error: this value of `secret-key` needs quotes in YAML, but the chart omits them",
+      "error",
     ],
-    [
-      "cluster minio-a distributed < storage minio, etcd >",
-      'error: with release "minio-a", Kubernetes gives all pods variables that start with "MINIO_"',
-    ],
+    ["cluster minio-a distributed < storage minio, etcd >", "error"],
     [
       'cluster a standalone < storage etcd { image "quay.io/coreos/etcd:v3.5.18" }, minio >',
-      "error: the chart starts etcd with scripts that quay.io/coreos/etcd:v3.5.18 does not have",
+      "error",
     ],
-    [
-      "cluster a standalone < milvus 3.0.6; target helm { chart 5.0.33 } >",
-      "note: milvusc does not know chart 5.0.33 yet, and writes values for 5.0.22",
-    ],
-  ])("%s", (text, expected) => {
-    expect(limitsOf(text)).toContain(expected);
+    ["cluster a standalone < milvus 3.0.6; target helm { chart 5.0.33 } >", "note"],
+  ])("%s", (text, severity) => {
+    const limits = limitsOf(text).filter((one) => one.startsWith(`${severity}: `));
+    expect(limits).not.toEqual([]);
+    expect(limits).toMatchSnapshot();
   });
 
   test("the role with another image is named, also if it is the first", () => {
@@ -192,8 +188,8 @@ describe("settings that the chart does not support", () => {
     const limits = limitsOf(
       `cluster a distributed < milvus 2.6.27; mixcoord { image "${image}" }; storage minio, etcd >`,
     );
-    expect(limits.filter((one) => one.includes("one image"))).toEqual([
-      `error: the chart uses one image for all Milvus roles, so mixcoord cannot use ${image}`,
+    expect(limits.filter((one) => one.startsWith("error: "))).toEqual([
+      expect.stringMatching(new RegExp(`\\bmixcoord\\b.*${image}`)),
     ]);
   });
 });

@@ -28,7 +28,7 @@ test("the class of a component wins over that of all, in any order", () => {
 test("the operator, which cannot stop a node first, says so", async () => {
   const files = { "a.mvs": program("") };
   const { errors } = await milvusc(["check", "a.mvs", "--target", "operator"], { files });
-  expect(errors).toContain("needs free GPUs");
+  expect(errors).toContain("spare GPUs");
 });
 
 test("diff names a new class", async () => {

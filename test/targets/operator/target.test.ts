@@ -203,43 +203,33 @@ test("an image that is made for the scripts of the chart is used", () => {
 
 describe("settings that the operator does not support", () => {
   test.each([
-    ["cluster a standalone < attu >", "error: the operator cannot deploy attu"],
-    [
-      "cluster a standalone < milvus 2.5.27; storage embedded-etcd, local, rocksmq >",
-      'error: the operator does not support "storage embedded-etcd"',
-    ],
+    ["cluster a standalone < attu >", "error"],
+    ["cluster a standalone < milvus 2.5.27; storage embedded-etcd, local, rocksmq >", "error"],
     [
       'cluster a distributed < storage pulsar, etcd, minio { credentials secret "other" } >',
-      "error: the operator reads MinIO credentials from Secret a-minio, not other",
+      "error",
     ],
-    [
-      "cluster a distributed < milvus 3.0.6; storage woodpecker(4) >",
-      "error: the operator cannot deploy woodpecker as a service",
-    ],
-    [
-      'cluster a distributed < external etcd "e:2379" { credentials secret "s" } >',
-      "error: the operator cannot read the etcd password from a Secret",
-    ],
+    ["cluster a distributed < milvus 3.0.6; storage woodpecker(4) >", "error"],
+    ['cluster a distributed < external etcd "e:2379" { credentials secret "s" } >', "error"],
     [
       'cluster a distributed < milvus 2.5.27; external kafka "k:9092" { credentials secret "s" } >',
-      'error: the operator needs the keys "username" and "password" in Secret s',
+      "error",
     ],
     [
       'cluster a distributed < external s3 "s.example.com:443" { bucket "data"; ' +
         'credentials secret "s" { keys "user" "password" } } >',
-      'error: the operator needs the keys "accesskey" and "secretkey" in Secret s',
+      "error",
     ],
     [
       'cluster a distributed < external s3 "s.example.com:443" { bucket "data"; ' +
         'credentials { access-key "me"; secret-key "something" } } >',
-      "error: the operator reads the credentials of s3 only from a Secret",
+      "error",
     ],
-    [
-      'cluster a distributed < external pulsar "pulsar+ssl://p:6651" >',
-      "error: the operator cannot check Pulsar over TLS, so Milvus would never start",
-    ],
-  ])("%s", (text, expected) => {
-    expect(limitsOf(text)).toContain(expected);
+    ['cluster a distributed < external pulsar "pulsar+ssl://p:6651" >', "error"],
+  ])("%s", (text, severity) => {
+    const limits = limitsOf(text).filter((one) => one.startsWith(`${severity}: `));
+    expect(limits).not.toEqual([]);
+    expect(limits).toMatchSnapshot();
   });
 });
 

@@ -75,7 +75,7 @@ test("an upgrade passes the passwords each time", async () => {
 test.each([
   ["authorization on;", "", "COMMON_SECURITY_AUTHORIZATIONENABLED in the pods of proxy"],
   ["warn", "error", "the old configuration in the pods"],
-  ["etcd(3)", "etcd(5)", "the old list of etcd's members"],
+  ["etcd(3)", "etcd(5)", "etcd members"],
   ["{ cpu 1 }", "", 'set spec.dependencies.etcd.inCluster.values "{}"'],
 ])("diff says what the operator makes of an edit of %s", async (old, now, expected) => {
   const { edit, milvusc } = await builtRepository(`cluster p distributed <

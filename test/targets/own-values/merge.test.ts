@@ -73,7 +73,7 @@ describe("neither side hides the other", () => {
 
   test("`config` replaces a key of user.yaml, and says so", async () => {
     const { all, values } = await built("config { log.level warn }", userFile("log.level: info\n"));
-    expect(all).toContain("warning[own-value-conflict] log.level is set here, but the program");
+    expect(all).toMatch(/^warning\[own-value-conflict\] .*log\.level/m);
     expect(parse(values.extraConfigFiles["user.yaml"])).toEqual({ log: { level: "warn" } });
   });
 

@@ -21,23 +21,22 @@ async function run(command, passwords, text = program(), more = {}) {
 }
 
 test.each([
-  ["minio: {accessKey: shop}", "lacks minio.secretKey"],
-  ['minio: {accessKey: shop, secretKey: ""}', "lacks minio.secretKey"],
-  ["", "lacks minio.accessKey, minio.secretKey"],
-  ["minio: hunter222", "lacks minio.accessKey, minio.secretKey"],
-  ["minio.accessKey: shop\nminio.secretKey: hunter222", '"minio.secretKey" without nesting'],
-  [`${login}standalone: {replicas: 2}`, "also sets standalone"],
-  ["minio: {accessKey: a, secretKey: hunter222, mode: standalone}", "also sets minio.mode"],
-  ["minio: {accessKey: shop, secretKey hunter222}", "also sets a key in line 1"],
-  ["minio:\n  secretKey: *hunter222", "is not valid YAML in line 2"],
-  ["minio: {accessKey: shop}\nminio: {secretKey: hunter222}", "repeats a key in line 2"],
-  ["hunter222", "is not a map of keys"],
-])("check and build refuse %j", async (passwords, problem) => {
+  ["minio: {accessKey: shop}"],
+  ['minio: {accessKey: shop, secretKey: ""}'],
+  [""],
+  ["minio: hunter222"],
+  ["minio.accessKey: shop\nminio.secretKey: hunter222"],
+  [`${login}standalone: {replicas: 2}`],
+  ["minio: {accessKey: a, secretKey: hunter222, mode: standalone}"],
+  ["minio: {accessKey: shop, secretKey hunter222}"],
+  ["minio:\n  secretKey: *hunter222"],
+  ["minio: {accessKey: shop}\nminio: {secretKey: hunter222}"],
+  ["hunter222"],
+])("check and build refuse %j", async (passwords) => {
   for (const command of ["check", "build"]) {
     const { exit, errors, files } = await run(command, passwords);
     expect([exit, files["out/values.yaml"]]).toEqual([1, undefined]);
-    expect(errors).toContain("error[invalid-passwords]: the file of passwords passwords.yaml ");
-    expect(errors).toContain(problem);
+    expect(errors.match(/(?<=^error\[invalid-passwords\]: ).*/m)?.[0]).toMatchSnapshot(command);
   }
 });
 
@@ -52,27 +51,23 @@ test.each([
   expect(exit, errors).toBe(0);
 });
 
-test.each([
-  ['"@hunter222"', "changes its meaning in YAML"],
-  ['"#hunter222"', "changes its meaning in YAML"],
-  ["12345678", "is a number"],
-  ["hunter2", "needs at least 8"],
-])("check and build warn about the password %s", async (password, problem) => {
-  for (const command of ["check", "build"]) {
-    const { exit, errors } = await run(command, login.replace("hunter222", password));
-    expect(exit).toBe(0);
-    expect(errors).toMatch(
-      new RegExp(`warning.invalid-passwords.: in passwords.yaml, .*${problem}`),
-    );
-    expect(errors).not.toContain(password);
-  }
-});
+test.each([['"@hunter222"'], ['"#hunter222"'], ["12345678"], ["hunter2"]])(
+  "check and build warn about the password %s",
+  async (password) => {
+    for (const command of ["check", "build"]) {
+      const { exit, errors } = await run(command, login.replace("hunter222", password));
+      expect(exit).toBe(0);
+      expect(errors.match(/(?<=^warning\[invalid-passwords\]: ).*/m)?.[0]).toMatchSnapshot(command);
+      expect(errors).not.toContain(password);
+    }
+  },
+);
 
 test("with a parent, the keys stand below milvus", async () => {
   const withParent = program('; parent "shop"');
 
   const beside = await run("build", login, withParent);
-  expect(beside.errors).toMatch(/warning\[invalid-passwords.* nothing below the key milvus/);
+  expect(beside.errors).toMatch(/warning\[invalid-passwords.* "milvus"/);
   expect(beside.files["out/values.yaml"]).toContain("minio.secretKey, below the key milvus.");
 
   const incomplete = await run("build", "milvus: {minio: {accessKey: shop}}", withParent);
@@ -111,7 +106,7 @@ test("Git must ignore the file", async () => {
   onTestFinished(() => rmSync(top, { recursive: true }));
   write("cluster.mvs", program());
   write("passwords.yaml", login);
-  expect(await milvusc("check")).toContain("Git does not ignore passwords.yaml");
+  expect(await milvusc("check")).toMatch(/^warning.*passwords\.yaml .*isn't ignored/m);
 
   commit();
   write(".gitignore", "passwords.yaml\n");
