@@ -45,7 +45,7 @@ const notesOnCharts = [
 ];
 
 /** The chart has no value for it either, so Helm alone needs a patch. */
-const noteOnStop = "note: --target helm has no value for the time that Milvus gets to stop";
+const noteOnStop = "note: `--target helm` has no setting for the grace period of Milvus";
 
 test.each(targets)(
   "the starters for $name have no finding that a program can avoid",

@@ -32,12 +32,12 @@ export function objectStoreValues(component: Component, layout: Installation): Y
 
 /** Returns the warning for the header and for the end of a build, which cannot know the operator's version. */
 export function warnOfSilo(layout: Installation): readonly string[] {
-  const warning = `Warning: with operator ${firstSiloOperator} and later, a new object store`;
+  const warning = `Warning: operator ${firstSiloOperator} and later install a new object store with Silo's chart`;
   return slotsOf(layout, "objects").flatMap(({ component }) => {
     if (!isSiloImage(component.image))
-      return `${warning} needs Silo's image: see \`milvusc explain operator\`.`;
+      return `${warning}, which needs Silo's image instead of MinIO's. See \`milvusc explain operator\`.`;
     return layout.options.pullSecrets.length > 1
-      ? `${warning} accepts only one \`pull-secret\`.`
+      ? `${warning}, which accepts only one \`pull-secret\`.`
       : [];
   });
 }

@@ -87,7 +87,7 @@ describe.each(releases)("an edited IR of %s", (release) => {
     ['expected one of kind "queue", found 0', '"dependencies"', (one) => one.dependencies.pop()],
     ["mode: is missing", "{", (one) => delete one.mode],
     [
-      "a cycle keeps etcd, standalone",
+      "etcd, standalone",
       /"waits"|"startDependencies"/,
       (one) =>
         (one.waits ?? one.startDependencies).push({

@@ -185,9 +185,9 @@ describe.each([helm, operator])("$name", (target) => {
       'annotate serviceaccount proxy "a/b" "c"; annotate serviceaccount datanode "a/b" "d"',
       /share one ServiceAccount/,
     ],
-    ["", "claims { existing etcd old }", /^error: etcd cannot use the existing PVC old/],
+    ["", "claims { existing etcd old }", /^error: etcd .*PVC "old"/],
     ["", "claims { journal 1Gi }", /^warning: .*has no Pulsar/],
-    ['storage minio { variables { A secret s "k" } }', "", /^warning: .*variable A of minio/],
+    ['storage minio { variables { A secret s "k" } }', "", /^warning: .*variable A .*minio/],
   ])("reports %s %s", (body, block, report) => {
     expect(built(target, body, block).reports).toMatch(report);
   });

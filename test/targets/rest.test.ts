@@ -35,7 +35,7 @@ test("without `tls`, the error says where REST is", async () => {
   const { exit, errors } = await built("standalone", "expose standalone.rest 8080", "compose");
   expect(exit).toBe(1);
   expect(errors).toContain('"standalone" has no separate port for REST');
-  expect(errors).toContain("without `tls`, the client port also serves REST");
+  expect(errors).toContain("the client port also serves REST");
   expect((await built("standalone", "expose standalone.rest off", "compose")).exit).toBe(0);
 });
 

@@ -40,9 +40,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 
   test("an annotation for scraping is reported while its port is closed", async () => {
     const annotation = 'annotate pod proxy "prometheus.io/scrape" "true"';
-    expect((await build(target, "", annotation)).errors).toContain(
-      "scraping of proxy on port 9091",
-    );
+    expect((await build(target, "", annotation)).errors).toContain("proxy on port 9091");
     expect((await build(target, "monitor", annotation)).errors).not.toContain("scraping");
     expect((await build(target, "", `${annotation}; network-policies off`)).errors).not.toContain(
       "scraping",
@@ -79,7 +77,7 @@ test.each([
   ["operator", "spec.components.podAnnotations.a"],
 ])("%s: `set %s` needs a string", async (target, key) => {
   const withValue = (value) => build(target, "storage pulsar(3)", `set ${key} "${value}"`);
-  expect((await withValue("4320")).errors).toContain("`set` reads its value as YAML");
+  expect((await withValue("4320")).errors).toMatch(/malformed-value.*`set` .* YAML/s);
   expect((await withValue("'4320'")).errors).not.toContain("malformed-value");
 });
 
@@ -89,14 +87,14 @@ test("an own value can ask for scraping too", async () => {
     "",
     `set queryNode.annotations "{prometheus.io/scrape: 'true'}"`,
   );
-  expect(errors).toContain("scraping of querynode on port 9091");
+  expect(errors).toContain("querynode on port 9091");
 });
 
 test.each(["helm", "operator"])("%s: `claims` gives Pulsar the written sizes", async (target) => {
   const disks = "storage pulsar(3) { disk 200Gi; journal-disk 100Gi }";
-  expect((await build(target, disks)).errors).toContain("ledgers get 240Gi");
+  expect((await build(target, disks)).errors).toContain("ledgers will be 240Gi");
   expect((await build(target, disks, "claims { ledgers 50Gi }")).errors).toContain(
-    '"claims" overrides "disk"',
+    "`claims` overrides `disk`",
   );
   expect(
     (await build(target, disks, "claims { ledgers 200Gi; journal 100Gi }")).errors,

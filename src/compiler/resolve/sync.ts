@@ -61,7 +61,7 @@ export function withSyncSwitches(
     record.writtenOr(
       ["components", planned.name, "variables", name],
       bound?.settings.get("sync")?.words,
-      "with `sync on`, the store writes to disk before it acknowledges a write",
+      "the store saves each write to disk before it acknowledges it, unless you set `sync off`",
     );
   return { ...planned, variables: [...planned.variables, ...variables] };
 }

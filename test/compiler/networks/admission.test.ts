@@ -73,8 +73,8 @@ describe("clients", () => {
     const body = `${loopback}; attu; expose attu 127.0.0.1:3000
       target k8s { clients namespace shop { to client }; clients namespace admin { to attu } }`;
     expect([await admitted(body), await admitted(body, 3000)]).toEqual([["shop"], ["admin"]]);
-    expect((await run(body, "build --target compose")).output).toContain(
-      "Access: only from this machine,",
+    expect((await run(body, "build --target compose")).output).toMatch(
+      /^# Access: .*only from this machine,/m,
     );
   });
 });
@@ -85,7 +85,7 @@ test("`monitor` admits another scraper in place of Prometheus", async () => {
 });
 
 test.each([
-  ["target k8s { clients namespace a { to cilent } }", /^warning: "to" names cilent/],
+  ["target k8s { clients namespace a { to cilent } }", /^warning: `to` .*cilent/],
   [
     "expose minio 127.0.0.1:9000; target k8s { clients namespace a { to minio } }",
     /^warning: client is exposed, but no/,
@@ -111,16 +111,16 @@ test.each([
   ],
   [
     'target compose { join "apps" { members minio; ports client } }',
-    /^warning: "ports client" has no effect/,
+    /^warning: `ports client` .*standalone/,
   ],
-  ["target compose { network frontend { ports client } }", /^error: "ports client" cannot/],
+  ["target compose { network frontend { ports client } }", /^error: `ports client` .*"frontend"/],
   ['external etcd "[2001:db8::1]:2379"; target compose { }', /^warning: .* IPv6/],
   ["expose client 19530 and [::]:19530", /^error: host port 19530 is published twice/],
-  ['standalone { variables { PROXY_HTTP_PORT "9091" } }', /^error: REST uses port 9091/],
-  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^warning: REST uses port 9091/],
+  ['standalone { variables { PROXY_HTTP_PORT "9091" } }', /^error: .*REST.* 9091/],
+  ['standalone { variables { PROXY_HTTP_PORT env PORT "9091" } }', /^warning: .*REST.* 9091/],
   [
     "cluster prod distributed < milvus 2.6.27; storage kafka; expose proxy.metrics 127.0.0.1:9091; target k8s { } >",
-    /^note: the WebUI shows kafka/,
+    /^note: .*web UI.* kafka/,
   ],
 ])("one finding: %s", async (body, expected) => {
   const shown = (await findings(body)).filter(
@@ -147,7 +147,7 @@ test.each([
     "helm",
     "target helm { }",
     "target helm { set etcd.networkPolicy.enabled true }",
-    "everybody gains access to etcd, on port 2379",
+    /^anyone .*"etcd".* 2379$/m,
   ],
   [
     "helm",
@@ -159,12 +159,12 @@ test.each([
     "compose",
     'target compose { join "apps" { members standalone; ports client } }',
     'target compose { join "apps" { members standalone } }',
-    "apps gains access to standalone on its internal ports",
+    /^apps .*standalone.* internal ports/m,
   ],
 ])("`diff` on %s, from %s", async (target, before, after, line) => {
   const { differences } = await diff(sources(before), sources(after), { targets: [target] });
   const { changes } = differences[0];
-  expect(changes.map(({ object, message }) => `${object} ${message}`).join("\n")).toContain(line);
+  expect(changes.map(({ object, message }) => `${object} ${message}`).join("\n")).toMatch(line);
   expect(changes.map(({ rank }) => rank)).not.toContain("data");
 });
 

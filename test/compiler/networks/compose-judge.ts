@@ -140,11 +140,7 @@ function connectProblems(project: Project, claims: Claims): readonly string[] {
     ["Access: and other hosts", isOpen, claims.access.includes("any host")],
     ...Object.keys(project.networks).map(
       (key) =>
-        [
-          `Connect: and ${key}`,
-          shared.has(key),
-          connect.includes(`on the network ${key}`),
-        ] as const,
+        [`Connect: and ${key}`, shared.has(key), connect.includes(`on network "${key}"`)] as const,
     ),
   ];
   const addresses = [

@@ -148,7 +148,7 @@ describe("who can connect", () => {
       "graph --target compose",
       files,
     );
-    expect(output).toContain("; of the application: shop");
+    expect(output).toContain("; application services: shop");
   });
 });
 
@@ -162,9 +162,7 @@ test("graph says what the target does not enforce", async () => {
 describe("a way in without authentication", () => {
   const warnings = ({ output, errors }) =>
     `${output}${errors}`.match(/(?<=\[missing-authorization\]: ).*/g) ?? [];
-  const outside = (door: string) => [
-    `authorization is off, and ${door} lets clients in from outside`,
-  ];
+  const outside = (door: string) => [expect.stringContaining(` ${door} `)];
 
   test.each([
     ["target k8s { service node-port 30530 }", outside("the node port")],
@@ -216,7 +214,7 @@ test.each([
   const { output, errors } = await milvusc(["check", "compose.yaml"], {
     files: { "compose.yaml": text },
   });
-  expect(`${output}${errors}`.match(/other hosts can reach the client port/g) ?? []).toHaveLength(
+  expect(`${output}${errors}`.match(/\[missing-authorization\].* client port/g) ?? []).toHaveLength(
     count,
   );
 });

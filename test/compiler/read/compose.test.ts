@@ -150,7 +150,10 @@ test.each([
     "the command of milvus runs a script",
     overridden('milvus: { command: [sh, -c, "MINIO_BUCKETNAME=x milvus run standalone"] }'),
   ],
-  ["`volumes_from` of blobs is not followed", overridden("blobs: { volumes_from: [other] }")],
+  [
+    'milvusc doesn\'t follow `volumes_from` in service "blobs"',
+    overridden("blobs: { volumes_from: [other] }"),
+  ],
   ["${S3} has no value", withVariables("MINIO_ADDRESS: $S3")],
   [
     "second is another Milvus instance in the same files",

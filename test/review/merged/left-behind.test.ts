@@ -74,8 +74,8 @@ describe("another target", () => {
 
   test("names the settings of Milvus that it lacks", async () => {
     expect(await findings("value-left-behind", { own, statements })).toBe(
-      "warning[value-left-behind] target compose does not get proxy.maxFieldNum and log.format " +
-        "from your overrides for helm «target compose»",
+      "warning[value-left-behind] target compose won't get proxy.maxFieldNum and log.format, " +
+        "which you only set in your overrides for helm «target compose»",
     );
   });
 

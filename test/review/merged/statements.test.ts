@@ -33,7 +33,7 @@ describe("an error", () => {
     ],
     [
       { statements: s3, settings: "omit externalS3.useSSL true" },
-      "TLS to s3 is on / off «omit externalS3.useSSL true»",
+      "TLS for the connection to s3 is on / off «omit externalS3.useSSL true»",
     ],
     [
       { settings: 'omit image.all.tag "v2.6.27"', own: "image: { all: { tag: v2.6.20 } }" },
@@ -44,7 +44,7 @@ describe("an error", () => {
         statements: "expose client off; authorization off",
         own: "service: { type: LoadBalancer }",
       },
-      "the type of the Service is ClusterIP / LoadBalancer «type»",
+      "the Service type is ClusterIP / LoadBalancer «type»",
     ],
     [
       {
@@ -61,7 +61,7 @@ describe("an error", () => {
         settings: "ingress off",
         own: "spec: { components: { proxy: { ingress: { hosts: [a.example.com] } } } }",
       },
-      "the host of the Ingress is not set / [a.example.com] «hosts»",
+      "the Ingress host is not set / [a.example.com] «hosts»",
     ],
     [
       { statements: s3, settings: "omit externalS3.bucketName data" },
@@ -69,7 +69,7 @@ describe("an error", () => {
     ],
     [
       { statements: "storage kafka(3)", settings: "omit kafka.enabled true" },
-      /^error: the queue is kafka \/ .* «omit kafka.enabled true»$/,
+      /^error: the message queue is kafka \/ .* «omit kafka.enabled true»$/,
     ],
     [
       { own: "queryNode: { extraEnv: [{ name: ETCD_ROOTPATH, value: other }] }" },
@@ -81,7 +81,7 @@ describe("an error", () => {
         settings: "omit etcd.persistence.enabled true",
         own: "etcd: { persistence: { enabled: false } }",
       },
-      /^error: the disk of etcd is 20Gi \/ not set/,
+      /^error: the disk size for etcd is 20Gi \/ not set/,
     ],
   ])("%j", async (parts, expected) => {
     const text = await differences(parts);
@@ -112,7 +112,7 @@ test.each([
   ],
   [
     { statements: "querynode x2", settings: "omit queryNode.replicas 2" },
-    "the count of querynode is 2 / 1 «omit queryNode.replicas 2»",
+    "the replica count for querynode is 2 / 1 «omit queryNode.replicas 2»",
   ],
   [
     {
@@ -120,7 +120,7 @@ test.each([
       settings: "omit queryNode.resources.limits.memory 8Gi",
       own: "queryNode: { resources: { limits: { memory: 4096Mi } } }",
     },
-    "the memory limit of querynode is 8Gi / 4Gi «4096Mi»",
+    "the memory limit for querynode is 8Gi / 4Gi «4096Mi»",
   ],
 ])("a warning: %j", async (parts, expected) => {
   expect(await differences(parts)).toBe(`warning: ${expected}`);
@@ -148,6 +148,6 @@ test("what only the file of passwords could settle is not checked", async () => 
   };
   expect(await differences(parts)).toBe("");
   expect(await findings("unchecked-statement", parts)).toContain(
-    "note[unchecked-statement] not checked: authorization, TLS and the place of the data, because p.yaml",
+    "note[unchecked-statement] couldn't check authorization, TLS and where the data is stored, because p.yaml",
   );
 });

@@ -166,7 +166,7 @@ describe("`join` in a distributed cluster", () => {
 
   test("is an error that names the roles if it names only some", () => {
     expect(joining("proxy, querynode").said).toMatch(
-      /querynode cannot join network infra without (?=.*mixcoord)(?=.*datanode)(?=.*streamingnode)/,
+      /error.* querynode .*"infra"(?=.*mixcoord)(?=.*datanode)(?=.*streamingnode)/,
     );
   });
 

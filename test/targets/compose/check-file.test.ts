@@ -77,7 +77,7 @@ test("standard output is one file all the same", async () => {
   const printed = async (block) => await milvusc(toOutput, { files: { "a.mvs": program(block) } });
   expect(await printed(setting)).toMatchObject({
     output: (await printed("")).output,
-    errors: expect.stringMatching(/^Access: .*\nFiles: +add --out .*\n$/),
+    errors: expect.stringMatching(/^Access: .*\nFiles: .*--out .*\n$/),
   });
 });
 
@@ -138,7 +138,7 @@ test("with `data-check off`, there is no file, and the setting is reported", asy
   expect(files["data-check.sh"]).toBeUndefined();
 
   const { errors } = await milvusc(["check", "a.mvs", "--verbose"], { files });
-  expect(errors).toContain('"data-check-script" has no effect');
+  expect(errors).toContain("note[unsupported-by-compose]: `data-check-script`");
 });
 
 test("the file also runs with the line ends of Windows", async () => {

@@ -78,9 +78,7 @@ describe("own names", () => {
   test("a store without a disk is not renamed", async () => {
     const body = "storage etcd { disk off }, minio { disk off }; standalone { disk off }";
     const { files } = await build(program("", body));
-    expect(said(await build(program(names, body), files))).toContain(
-      "has no disk and is recreated",
-    );
+    expect(said(await build(program(names, body), files))).toContain("error[data-left-behind]");
   });
 });
 
@@ -96,7 +94,7 @@ describe("host ports", () => {
     expect((await servicesOf("", body, "distributed")).balancer.ports).toEqual(ports);
 
     const manifests = await run("check --target k8s --verbose", program("", body));
-    expect(said(manifests)).toContain("standalone.client gets 19530");
+    expect(said(manifests)).toMatch(/unsupported-by-kubernetes.*standalone\.client .* 19530$/m);
   });
 
   test.each([
@@ -136,8 +134,8 @@ describe("an HTTP proxy", () => {
   });
 
   test("an own list needs localhost, for the health check", async () => {
-    expect(said(await run("check", program("", proxied('; NO_PROXY "minio"'))))).toContain(
-      "lacks localhost",
+    expect(said(await run("check", program("", proxied('; NO_PROXY "minio"'))))).toMatch(
+      /proxied-peers.* NO_PROXY .*localhost/,
     );
   });
 });

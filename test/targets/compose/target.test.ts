@@ -22,9 +22,7 @@ describe.each(Object.entries(fixtures))("%s", (fixture, deployment) => {
 
   test("has only the expected diagnostics, and two runs give the same bytes", () => {
     expect(compose.supports(input(deployment)).map(({ message }) => message)).toEqual(
-      fixture === "extended"
-        ? ["network backend is not internal: mixcoord connects to external s3"]
-        : [],
+      fixture === "extended" ? [expect.stringMatching(/"backend".* mixcoord .* s3$/)] : [],
     );
     expect(files(deployment)).toEqual(files(Deployment.parse(structuredClone(deployment))));
   });

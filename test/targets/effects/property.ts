@@ -150,7 +150,7 @@ export function breaches({ statements }, { messagesAt }, missed) {
       return messages
         .filter(
           (one) =>
-            /cannot put|do not get|no field|does not limit/.test(one) &&
+            /can't add|won't get|can't set|doesn't restrict/.test(one) &&
             !text.startsWith("service"),
         )
         .map((one) => `${text}: false alarm: ${one}`);

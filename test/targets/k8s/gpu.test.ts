@@ -51,6 +51,6 @@ queryNode: {runtimeClassName: nvidia, resources: {limits: {nvidia.com/gpu: 1}}}`
   ])
     expect(program).toContain(words);
   // The commands at the end name the keys whose values they may show.
-  const [findings] = report.split("To compare the program");
+  const [findings] = report.split("To compare ");
   expect(findings).not.toMatch(/ClassName|strategy/);
 });

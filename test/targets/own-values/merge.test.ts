@@ -83,7 +83,7 @@ describe("neither side hides the other", () => {
       "nodeSelector: { pool: a }",
       'place proxy { node-label "zone" "b" }',
     );
-    expect(all).toContain("nodeSelector.pool does not apply to proxy");
+    expect(all).toMatch(/own-value-conflict\] nodeSelector\.pool .* proxy\b/);
   });
 });
 

@@ -71,7 +71,7 @@ test("with a parent, the keys stand below milvus", async () => {
   expect(beside.files["out/values.yaml"]).toContain("minio.secretKey, below the key milvus.");
 
   const incomplete = await run("build", "milvus: {minio: {accessKey: shop}}", withParent);
-  expect(incomplete.errors).toMatch(/error\[invalid-passwords.* lacks milvus.minio.secretKey/);
+  expect(incomplete.errors).toMatch(/error\[invalid-passwords.* missing milvus.minio.secretKey/);
 });
 
 const rootKey = '"extraConfigFiles[user.yaml][common.security.defaultRootPassword]"';
@@ -83,7 +83,7 @@ const withRoot = (statements = "") =>
 
 test.each([
   ["defaultRootPassword: hunter222", "in common.security.authorizationEnabled"],
-  ["authorizationEnabled: true", "lacks common.security.defaultRootPassword in user.yaml"],
+  ["authorizationEnabled: true", "missing common.security.defaultRootPassword in user.yaml"],
   ["authorizationEnabled: true, defaultRootPassword: hunter222, a: 1", "in common.security.a"],
 ])("its user.yaml must be that of the own values: %s", async (security, problem) => {
   const { errors } = await run("check", login + userFile(security), withRoot(), own);
@@ -106,11 +106,11 @@ test("Git must ignore the file", async () => {
   onTestFinished(() => rmSync(top, { recursive: true }));
   write("cluster.mvs", program());
   write("passwords.yaml", login);
-  expect(await milvusc("check")).toMatch(/^warning.*passwords\.yaml .*isn't ignored/m);
+  expect(await milvusc("check")).toMatch(/committed-passwords.*passwords\.yaml .* ignored/);
 
   commit();
   write(".gitignore", "passwords.yaml\n");
-  expect(await milvusc("build")).toMatch(/^0 .*Git tracks passwords.yaml/s);
+  expect(await milvusc("build")).toMatch(/^0 .*passwords\.yaml .* tracked/s);
 
   write("cluster.mvs", program("", 'allow committed-passwords "git-crypt";'));
   expect(await milvusc("check")).not.toMatch(/committed-passwords|unused-allow/);

@@ -114,7 +114,12 @@ exec ${hasCheck ? `bash ${folder}/data-check.sh ` : ""}"$@"
 /** Returns what the script is for, such as `the data check`, or undefined if there is no script. */
 export function describeStartScript(layout: Installation): string | undefined {
   const script = startScriptOf(layout);
-  return script && (script.hasCheck ? "milvusc's startup data check" : "the script for `sync on`");
+  return (
+    script &&
+    (script.hasCheck
+      ? "milvusc's startup data check"
+      : "the script that makes Milvus sync its writes to disk")
+  );
 }
 
 /** Returns the step that must come before the pods start. */

@@ -228,7 +228,7 @@ function checkNetworks(
     if (address === undefined || isLoopback(address)) continue;
     const name = `${component}.${endpoint}`;
     const help =
-      "Specify only the port. To control who can reach it, use `service` in the `target k8s` block.";
+      "Specify only the port. To control who can reach it, use `clients` and `service` in the `target k8s` block.";
     unsupported("address", ["publications", name], { endpoint: name, address }, help);
   }
   for (const { name, mtuBytes } of networks)
