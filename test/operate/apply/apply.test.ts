@@ -90,7 +90,7 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(text);
     for (const words of [[], ["--yes"]]) {
       const { exit, output } = await world.apply(words);
-      expect(output).toContain(`shop, ${target}: nothing changes`);
+      expect(output).toContain(": nothing changes");
       expect(output).not.toContain("Does Milvus work?");
       expect([exit, world.changed]).toEqual([0, []]);
       world.clone(text);
@@ -101,7 +101,7 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, memory));
     world.edit(program(target, "standalone { memory 6Gi }"));
     const { exit, output } = await world.apply();
-    expect(output).toMatch(/: outage\n.*: restarted {2}\(cluster\.mvs:3:16\)/s);
+    expect(output).toMatch(/outage:\n.*standalone" will restart\. {2}\(cluster\.mvs:3:16\)/s);
     expect([exit, (await world.apply()).changed]).toEqual([0, []]);
   });
 
@@ -151,9 +151,7 @@ describe.each(targets)("%s", (target) => {
     const world = await installed(program(target, "storage kafka"));
     world.edit(program(target, "storage kafka", { mode: "distributed" }));
     const { output } = await world.apply(["--dry-run"]);
-    expect(output).toMatch(
-      /no longer part of the deployment.*\n.*components take over\.\n(?! {4})/,
-    );
+    expect(output).toMatch(/removed from the deployment.*\n.*components take over\.\n(?! {4})/);
   });
 
   test("refuses a missing secret", async () => {
@@ -162,7 +160,7 @@ describe.each(targets)("%s", (target) => {
       world,
       target === "compose"
         ? /Set ROOT_PASSWORD in deploy\/\.env/
-        : /Secret root is missing.*create secret generic root/s,
+        : /create secret generic root.*code: missing-secret/s,
     );
 
     world.host.writeFile("deploy/.env", "ROOT_PASSWORD=correct-horse-7\n");
@@ -273,7 +271,7 @@ describe.each(onKubernetes)("%s on Kubernetes", (target) => {
     const data = { job: "move", run: "0badf00d", unfinished: "yes", finish: "sh move.sh" };
     world.kubernetes.put({ kind: "ConfigMap", metadata: { name: "milvusc-lock-shop" }, data });
     world.variables.TAKE_OVER = data.run;
-    await expectRefusal(world, /unfinished move.*finish it: sh move\.sh/s);
+    await expectRefusal(world, /sh move\.sh.*code: unfinished-procedure/s);
   });
 
   test("refuses a cluster of another target", async () => {
@@ -390,7 +388,7 @@ test("Helm: a release of another chart, or one that is being changed, is left al
   await expectRefusal(world, /shop-1\.0\.0.*code: foreign-release/s);
 
   world.clone(program("helm", "", { block: "parent shop" }));
-  await expectRefusal(world, /part of the chart shop/);
+  await expectRefusal(world, /"shop".*code: parent-chart/s);
 });
 
 test("the operator must be installed", async () => {
@@ -409,7 +407,7 @@ test("Compose: a project of another folder is left alone", async () => {
 
 test("several clusters or targets need a choice", async () => {
   const world = new World(program("k8s", 'target compose { out "local" }'));
-  await expect(world.apply()).rejects.toThrow("found shop for compose and shop for k8s");
+  await expect(world.apply()).rejects.toThrow(/shop.*compose.*shop.*k8s/);
   expect((await world.apply(["--yes", "--target=k8s"])).exit).toBe(0);
   expect(Object.keys(world.host.files()).filter((path) => path.startsWith("local"))).toEqual([]);
 });

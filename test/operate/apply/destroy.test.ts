@@ -289,7 +289,7 @@ test.each(["uninstalling", "uninstalled"])(
       world.kubernetes.remove(title);
 
     const { output } = await world.destroy(["--dry-run"]);
-    expect(output).toContain("# puts secret/shop-minio back\n  helm uninstall shop");
+    expect(output).toContain("# restores secret/shop-minio\n  helm uninstall shop");
     expect(output.includes("--keep-history")).toBe(status === "uninstalling");
   },
 );

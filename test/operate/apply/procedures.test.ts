@@ -112,7 +112,7 @@ test("an option with nothing to do applies no other change", async () => {
 });
 
 test.each([
-  ["k8s", "storage etcd(3)", 0, /the data moves/],
+  ["k8s", "storage etcd(3)", 0, /will migrate the data/],
   ["k8s", "config { minio.bucketName other }", 1, /unscripted-move/],
   ["compose", "storage etcd(3)", 1, /missing-output/],
 ])("%s: --move to `%s` without earlier output", async (target, statement, code, pattern) => {
@@ -218,7 +218,7 @@ test.each([
   await world.apply([...words, "--yes"]);
   world.edit(after);
   const { exit, said } = await world.apply([...words, "--move", "--dry-run"]);
-  expect([exit, said]).toEqual([0, expect.stringContaining("The data is in shop_")]);
+  expect([exit, said]).toEqual([0, expect.stringContaining("currently in shop_")]);
 });
 
 test("`upgrade --to` after the edit leads to a plan of apply", async () => {
@@ -233,7 +233,7 @@ test("`upgrade --to` after the edit leads to a plan of apply", async () => {
     .../milvusc apply (.*)/.exec(errors)[1].split(" "),
     "--dry-run",
   ]);
-  expect([exit, said]).toEqual([0, expect.stringContaining("upgrade from Milvus 2.3.5 to 2.4.23")]);
+  expect([exit, said]).toEqual([0, expect.stringContaining("from 2.3.5 to 2.4.23")]);
 
   // The setting only goes from a variable into user.yaml.
   expect(said).not.toMatch(/: warn$|entrypoint|USER_YAML/m);
@@ -281,7 +281,7 @@ test.each([
       world,
       "--move --dry-run",
       code,
-      code ? /existing-copy/ : /the data moves/,
+      code ? /existing-copy/ : /will migrate the data/,
     );
   },
 );
@@ -304,7 +304,7 @@ test("no checkout starts on the volumes that an unfinished rename fills", async 
     "milvusc.note": "etcd\told_etcd\tshop_etcd\t",
     "milvusc.finish": "milvusc apply --move",
   });
-  await expectNoChange(world, "--yes", 1, /project old is unfinished.*apply --move/s);
+  await expectNoChange(world, "--yes", 1, /"old".*apply --move.*code: other-project/s);
 });
 
 test("a move starts neither from outdated output, nor from a stopped cluster", async () => {

@@ -244,7 +244,7 @@ test("in doubt, the task that a newer Milvus has left counts, and is no second M
   world.docker.remove(world.docker.named("shop-standalone-1"));
 
   expect(await verdict(world, program("compose"))).toBe("older-milvus");
-  expect((await world.apply()).errors).toMatch(/shop-standalone-owner-1\s+has\s+3.0.6/);
+  expect((await world.apply()).errors).toMatch(/shop-standalone-owner-1"\s+has\s+3.0.6/);
 
   expect((await world.destroy(["--yes"])).exit).toBe(0);
   expect(await verdict(world)).toBe("older-milvus");
@@ -490,7 +490,7 @@ test.each(["querynode", "mixcoord"])(
     const { Config } = world.docker.containers.find(({ Name }) => Name.includes(role));
     Config.Env.push("ETCD_ROOTPATH=other");
     Config.Labels["com.docker.compose.config-hash"] = "edited";
-    expect((await world.apply()).errors).toMatch(/by\s+hand.*allow data-left-behind for etcd/s);
+    expect((await world.apply()).errors).toMatch(/manually.*allow data-left-behind for etcd/s);
     expect(
       await verdict(world, text.replace("<", '< allow data-left-behind for etcd "a typo";')),
     ).toBe("");

@@ -120,7 +120,7 @@ test("from Compose, another folder is refused with the way on", async () => {
     on("k8s").replace('"."', '"k8s"'),
   );
   expect([exit, files]).toEqual([1, old]);
-  expect(errors).toContain('write `target k8s { out "." }`');
+  expect(errors).toContain('`target k8s { out "." }`');
 });
 
 const fast = "storage-class fast";
@@ -141,13 +141,13 @@ test.each([
     on("k8s", "", "storage etcd(3)", "distributed"),
     "two steps",
   ],
-  ["another namespace", on("k8s"), on("k8s", "namespace b"), "with a backup"],
+  ["another namespace", on("k8s"), on("k8s", "namespace b"), "use a backup"],
   ["from Compose to other stores", on("compose"), on("k8s", "", "storage etcd(3)"), "two steps"],
-  ["from Compose to Helm", on("compose"), on("helm"), "with a backup"],
+  ["from Compose to Helm", on("compose"), on("helm"), "use a backup"],
   ...["pulsar", "kafka"].map((queue) => [
     `${queue} from Compose`,
     ...["compose", "k8s"].map((target) => on(target, "", `storage ${queue}`)),
-    "with a backup",
+    "use a backup",
   ]),
 ])("no script: %s", async (_, before, after, advice) => {
   const { files, errors } = await scriptedPlainly(before, after);

@@ -15,9 +15,10 @@ async function afterEdit(target, before, after) {
 
 async function removed(target, text) {
   const ran = await afterEdit(target, text, "// Gone.\n");
-  const [, stop, erase] = /keep its data:\n(.*)To DELETE[^\n]*\n(.*)To delete its files/s.exec(
-    ran.errors,
-  );
+  const [, stop, erase] =
+    /keep its data, run:\n(.*)After that, to permanently DELETE[^\n]*\n(.*)To delete its generated files/s.exec(
+      ran.errors,
+    );
   return { ...ran, stop, erase };
 }
 
@@ -67,7 +68,7 @@ test("a renamed cluster keeps the objects that it has taken over", async () => {
   const renamed = cluster(`${body}; allow data-left-behind "empty"`, "standalone", "b");
   const { errors } = await afterEdit("helm", cluster(body), renamed);
   expect(errors).toContain("networkpolicy/a-etcd");
-  expect(errors.split("still runs")[1]).not.toContain("cronjob/backup");
+  expect(errors.split("will keep running until")[1]).not.toContain("cronjob/backup");
 });
 
 test.each([

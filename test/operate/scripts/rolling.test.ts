@@ -27,13 +27,13 @@ test("each role of a distributed cluster has a place in the order", () => {
 test.each([
   ["compose", cluster("2.6.22"), "2.6.27", "Docker Compose stops each container"],
   ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a single process"],
-  ["k8s", cluster("2.2.2"), "2.2.16", "from 2.2.3 on"],
+  ["k8s", cluster("2.2.2"), "2.2.16", "2.2.3 and later"],
   ["k8s", cluster("2.5.27"), "2.6.27", "can't add streamingnode"],
-  ["k8s", cluster("2.6.22"), "3.0.6", `such as --to ${lineOf("2.6.22").newest}`],
+  ["k8s", cluster("2.6.22"), "3.0.6", `--to ${lineOf("2.6.22").newest}`],
   ["k8s", cluster("2.4.24"), "2.5.27", "adds or removes roles"],
   ["k8s", cluster("2.6.7"), "2.6.8", "to mixcoord:53100"],
   ["helm", cluster("2.4.24", "mixcoord x2"), "2.5.27", "the chart would change"],
-  ["operator", cluster("2.6.22"), "2.6.27", "Write `mixcoord x2`"],
+  ["operator", cluster("2.6.22"), "2.6.27", "`mixcoord x2`"],
   [
     "operator",
     cluster("2.4.20", "mixcoord x2; querynode { gpu 1 }"),
@@ -80,7 +80,10 @@ test.each([
   const usual = await plan(text, to, target);
   expect(usual).toMatchObject({
     rolling: false,
-    notes: [expect.stringContaining("--rolling"), expect.stringContaining("With Argo CD or Flux")],
+    notes: [
+      expect.stringContaining("--rolling"),
+      expect.stringContaining("milvusc explain gitops"),
+    ],
   });
 });
 

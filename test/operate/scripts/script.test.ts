@@ -71,7 +71,7 @@ test("only a script that nobody has edited is replaced", async () => {
 test("a link is not replaced, and no script takes the name of an emitted file", async () => {
   const options = { files: await edited(), links: { "move.sh": "elsewhere" } };
   expect((await milvusc([...buildWords, "--script", "move.sh"], options)).errors).toContain(
-    "move.sh exists already",
+    "move.sh already exists",
   );
   for (const name of ["-", "backup.sh", "compose.next.yaml"])
     expect((await milvusc([...buildWords, "--script", name], options)).exit).toBe(2);
@@ -168,7 +168,7 @@ test("after an import on a terminal, the same command with --script works", asyn
   const own = `${first.files["cluster.mvs"]}// mine\n`;
   const kept = await again({ ...first.files, "cluster.mvs": own });
   expect(kept.files["cluster.mvs"]).toBe(own);
-  expect(kept.errors).toContain("warning: cluster.mvs was kept");
+  expect(kept.errors).toContain("warning: cluster.mvs already exists");
 });
 
 test("an import writes nothing if a file is in the way of its script", async () => {

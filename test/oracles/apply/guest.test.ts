@@ -164,7 +164,7 @@ function testTarget(server, target) {
 
     write();
     expect(JSON.stringify(await apply(["--dry-run"]))).toMatch(
-      /caps [^"]*standalone[^"]* at 60Gi of memory/,
+      /limit [^"]*standalone[^"]* to 60Gi of memory/,
     );
     write('standalone { image "127.0.0.1:1/other/milvus:v2.6.27" }');
     const { refusals } = await apply(["--dry-run"], "refused-pod");

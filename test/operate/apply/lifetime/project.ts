@@ -194,7 +194,7 @@ export class Project extends Checkout implements Site {
     }
 
     engine.stop();
-    const from = /(?:from|to) Milvus ([\d.]+\d)/.exec(plan)?.[1];
+    const from = /(?:Milvus from|from Milvus|back to Milvus) ([\d.]+\d)/.exec(plan)?.[1];
     if (line === "apply --upgrade copy" && killAt !== 1)
       this.#copy(from, killAt === 2 ? "copied" : "changed");
     if (plan.includes("DELETE its current data"))

@@ -19,7 +19,7 @@ test.each(["more members", "another name"])(
     const moved = await moveOf(...moves[name]);
     const one = machine(moved);
     expect(one.succeed(`rm move.sh; ${moved.pasted}`)).toMatch(
-      /Step 3 of 4.*has moved.*Milvus is running.\n$/s,
+      /Step 3 of 4.*was migrated.*Milvus is running.\n$/s,
     );
     expect(one.succeed(moved.pasted)).toMatch(/no migration is in progress.\nMilvus is running/);
     expect(one.succeed(`${up} && ${isNew} && echo compose.*`)).toBe(
@@ -378,13 +378,13 @@ test.each([
     "a store has no disk",
     program("storage etcd { disk off }"),
     program("storage etcd { disk off }, minio(4)"),
-    "with a backup",
+    "use a backup",
   ],
   [
     "the bucket changes too",
     program(""),
     program("storage minio(4); config { minio.bucketName other }"),
-    "with a backup",
+    "use a backup",
   ],
 ])("there are no commands to copy if %s", async (_, before, after, advice) => {
   const { pasted, errors } = await moveOf(before, after);

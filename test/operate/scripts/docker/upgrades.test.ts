@@ -117,7 +117,7 @@ test("a checkout with only the new files finishes a rollback that was killed", (
   const one = after(copy, upgrade);
   one.run(back, { ON: whileCopying, FAULT: faults.kill });
   expect(one.run(up).status).toBe(1);
-  expect(one.run(clean).output).toContain("The rollback is unfinished");
+  expect(one.run(clean).output).toContain("rollback is unfinished");
   const { output } = one.run(`cd "$OTHER"; milvusc build; ${copy}`);
   one.succeed(/To finish it: (.*)/.exec(output)[1]);
   expect(one.read("volumes/a_etcd/rows")).toBe("55\n");

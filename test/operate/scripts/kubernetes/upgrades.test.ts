@@ -14,7 +14,7 @@ test.each(["spares", "snapshots"])("upgrade and rollback with %s", long, async (
   const rehearsal = await team.succeed(await team.upgrade(), "REHEARSE=1 sh copy.sh");
   expect(rehearsal.output).toContain("Estimated downtime");
   expect(rehearsal.output).toMatch(
-    /but these:\n {2}statefulset\/etcd\n {2}statefulset\/minio\n {2}statefulset\/standalone\n\S/,
+    /these workloads:\n {2}statefulset\/etcd\n {2}statefulset\/minio\n {2}statefulset\/standalone\n\S/,
   );
   expect([names(), cluster.stopped.size]).toEqual([before, 0]);
 
