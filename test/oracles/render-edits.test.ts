@@ -57,7 +57,7 @@ withOracle("renderers", findRenderers, (searched) => {
             .filter((line) => /^\S/.test(line) && !line.startsWith("warning"));
           if (
             headings.every((line) => line.includes("nothing changes")) &&
-            !/warning: `/.test(said)
+            !/warning: the \w+'s `/.test(said)
           )
             missed.push([title, ...flags].join(" "));
         }

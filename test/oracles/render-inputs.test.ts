@@ -78,7 +78,7 @@ withOracle("renderers", findRenderers, (searched) => {
         const { rendered, plain } = await diffs({ ...chart, ...files }, edit);
         expect(plain).toMatch(/^1 /);
         expect(rendered).toMatch(
-          name in passed ? /^1 .*data-vectors/s : /^1 .*would give an exact answer/s,
+          name in passed ? /^1 .*data-vectors/s : /^1 .*would show the exact effect/s,
         );
       }
     },

@@ -46,9 +46,8 @@ const removals = {
   async build(cluster, checkout) {
     checkout.write("cluster.mvs", "// Gone.\n");
     const { errors } = await checkout.milvusc("build");
-    const [, stop, erase] = /keep its data:\n(.*)To DELETE[^\n]*\n(.*)To delete its files/s.exec(
-      errors,
-    );
+    const [, stop, erase] =
+      /keep its data, run:\n(.*)After that[^\n]*\n(.*)To delete its generated files/s.exec(errors);
     if (cluster.target !== "operator") await expectKeptClaims(cluster, stop);
     await cluster.paste(stop);
     await cluster.paste(erase);

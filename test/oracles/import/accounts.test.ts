@@ -24,7 +24,7 @@ function expectEachLineNeeded(report, unreported) {
   );
   // NO_PROXY and no_proxy are one name to the judge.
   const noDifference =
-    /^the containers are replaced|deploy nothing|does not read|^standalone: no_proxy /i;
+    /the containers are replaced$|fields that have no effect|Milvus \S+ ignores|^standalone: no_proxy /i;
   expect(spare.filter((line) => !noDifference.test(line))).toEqual([]);
 }
 
@@ -32,7 +32,7 @@ function expectEachLineNeeded(report, unreported) {
 async function rebuilt(source, target, options) {
   const { program, report } = await importDeployment([source], options);
   if (program === undefined) expect(report).toMatch(/^ {2}\S+:\d+: .*\n {4}help: /m);
-  if (program === undefined || report.includes("fix the errors of the program")) return undefined;
+  if (program === undefined || report.includes("fix the errors")) return undefined;
   const { files } = await build([{ name: "a.mvs", text: program }], { targets: [target] });
   return { report, files };
 }

@@ -16,8 +16,7 @@ import { oracleFolder, run, withOracle } from "../support.ts";
 import { at, leaves, withValue } from "./mutations.ts";
 
 /** The only reason for which generated values may be refused. */
-const refusal =
-  /^Cannot import .*\n.* holds the password defaultRootPassword, and also .*\n +help: .*\n$/;
+const refusal = /^Cannot import .*\n.* the password defaultRootPassword, .*\n +help: .*\n$/;
 
 const folder = mkdtempSync(join(oracleFolder("import"), "adoption-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -195,7 +195,7 @@ withOracle("helm", find, ({ helm, server }) => {
       { ...passwords, etcd: { replicaCount: 1 } },
     ]) {
       await shell(write("pear-passwords.yaml", wrong));
-      expect(await expectStop(verify)).toContain("and no other: minio.secretKey.");
+      expect(await expectStop(verify)).toContain("values: minio.secretKey.");
     }
 
     const verifyWithParent = needPasswords({ ...view, hasParent: true }).join("\n");

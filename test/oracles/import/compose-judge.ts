@@ -18,7 +18,7 @@ export function askedPasswords(report, files) {
     .map(([, file, number, word, name]) => {
       const line = files(file).split(/\r?\n/)[number - 1];
       const [, text] = /[:=]\s*["']?(.*?)["']?\s*(?: #.*)?$/.exec(line);
-      return [name, word === "unless" ? /-(.*)\}/.exec(text)[1] : text.replaceAll("$$", "$")];
+      return [name, word === "if" ? /-(.*)\}/.exec(text)[1] : text.replaceAll("$$", "$")];
     });
   return Object.fromEntries(asked);
 }
@@ -33,7 +33,7 @@ export function unreported(old, now, report) {
   const successors = new Set();
   const found = removedBy(report).flatMap((name) => {
     const own = lines.filter(
-      (line) => subjectsOf(line).includes(name) || line.includes("keys that Milvus"),
+      (line) => subjectsOf(line).includes(name) || line.includes("settings that Milvus"),
     );
     const next =
       own.map((line) => new RegExp(`: name ${name} -> (\\S+)$`).exec(line)?.[1]).find(Boolean) ??
@@ -59,12 +59,13 @@ export function unreported(old, now, report) {
     ...found,
     ...changedDefinitions(old, now).filter((path) => !lines.some((line) => line.includes(path))),
     ...added.filter(
-      (name) => !lines.some((line) => line.startsWith("new:") && wordsOf(line).includes(name)),
+      (name) =>
+        !lines.some((line) => line.startsWith("new services:") && wordsOf(line).includes(name)),
     ),
   ];
 }
 
-/** The services that a line is about: `etcd, minio: …`, `… of etcd`, or `variables that etcd no longer gets`. */
+/** The services that a line is about: `etcd, minio: …`, `… of etcd`, or `variables that etcd will no longer receive`. */
 function subjectsOf(line) {
   const after = [...line.matchAll(/ (?:of|that) ([\w.-]+)/g)].map(([, name]) => name);
   return [...line.split(": ")[0].split(", "), ...after];

@@ -141,7 +141,7 @@ withOracle(
       // A file with another name gets a subfolder, and the offer to include it.
       if (given.fileName === "milvus.yml") {
         const offer = /^ +(milvusc import .* --in-place)$/m.exec(report.said)?.[1];
-        if (offer === undefined) expect(report.said).toMatch(/has a relative path/);
+        if (offer === undefined) expect(report.said).toMatch(/is a relative path/);
         else {
           const { said } = shell(cwd, offer);
           expect(startedBy(cwd, /To switch: +(.*)/.exec(said)?.[1]), said).toEqual(data);
@@ -164,7 +164,7 @@ withOracle(
         expect(status, said).toBe(0);
         // The header names the program as the command did, which a link makes ambiguous.
         if (given.program !== "link") expect(said).not.toMatch(/^wrote/m);
-        expect(said).not.toMatch(/first build of |is taken for new/);
+        expect(said).not.toMatch(/first build of |assumed that cluster/);
       }
       expect(startedBy(dirname(file), "docker compose up")).toEqual(data);
       expect(startedBy(cwd, back), report.said).toEqual(data);
