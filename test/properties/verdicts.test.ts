@@ -20,9 +20,9 @@ import {
 import { milvusc } from "../support/command-line.ts";
 
 const prediction =
-  /(?:searches|requests)[^.:]* (?:fail|stall)\b(?! if an old)|connection fails|cannot (?:connect|be searched)|refuses to load/i;
+  /(?:searches|requests)[^.:]* (?:fail|stall)\b(?! during this rollout)|connection fails|won't be able to connect|locked out|can't be searched|refuses? to load/i;
 const gapInDiff =
-  /searches fail if|may stop briefly|refuse requests until|no certificate until|not compared|not followed|but not read/;
+  /may fail during|may stop briefly|refuse requests until|a certificate until|n(?:o|')t compared|not followed|wasn't checked/;
 
 const lastLineOf = (text: string): string => text.trimEnd().split("\n").at(-1) ?? "";
 

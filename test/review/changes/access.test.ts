@@ -28,38 +28,40 @@ async function compare(text: string, target?: string) {
 async function accessLines(text: string, target?: string): Promise<string[]> {
   return (await compare(text, target))
     .filter(({ code }) => /access|locked-out|moved-address/.test(code))
-    .map(({ rank, object, message }) => `${rank} ${object}: ${message}`);
+    .map(({ rank, object, message }) => `${rank} ${message}`);
 }
 
-const loses = (who: string): string => `outage ${who}: loses access to standalone, on port 19530`;
-const gains = (who: string): string => `restart ${who}: gains access to standalone, on port 19530`;
+const losesAccess = 'will no longer be able to connect to "standalone"';
+const gainsAccess = 'will be able to connect to "standalone"';
+const loses = (who: string): string => `outage ${who} ${losesAccess} on port 19530`;
+const gains = (who: string): string => `restart ${who} ${gainsAccess} on port 19530`;
 
 describe.each(["k8s", "helm", "operator"])("%s", (target) => {
   test.each([
     [
       "clients namespace web, «batch|jobs»",
-      [loses("the namespace batch"), gains("the namespace jobs")],
+      [loses('any pod in namespace "batch"'), gains('any pod in namespace "jobs"')],
     ],
     ["clients namespace «web, batch|batch, web»", []],
-    ["«clients namespace web»", [loses("everybody except the namespace web")]],
-    ["«clients namespace web|»", [gains("everybody")]],
+    ["«clients namespace web»", [loses('anyone except any pod in namespace "web"')]],
+    ["«clients namespace web|»", [gains("anyone")]],
     [
       "clients namespace web «{ pod-label app shop }»",
-      [loses("the namespace web except each pod with app=shop in the namespace web")],
+      [loses('any pod in namespace "web" except pods labeled app=shop in namespace "web"')],
     ],
-    ['clients namespace web { address "10.«1.0.0/16|0.0.0/8»" }', [gains("10.0.0.0/8")]],
+    [
+      'clients namespace web { address "10.«1.0.0/16|0.0.0/8»" }',
+      [gains("addresses in 10.0.0.0/8")],
+    ],
     [
       'clients namespace web { address "fd00:«:/16|1::/32»" }',
-      [loses("fd00::/16 except fd00:1::/32")],
+      [loses("addresses in fd00::/16 except addresses in fd00:1::/32")],
     ],
     [
       "egress «namespace models 8080|anywhere»",
-      ["restart standalone: gains access to anywhere, on all ports"],
+      ['restart "standalone" will be able to connect to any address on all ports'],
     ],
-    [
-      "«service load-balancer»",
-      ["restart everybody: gains access to standalone from outside Kubernetes"],
-    ],
+    ["«service load-balancer»", [`restart anyone ${gainsAccess} from outside Kubernetes`]],
   ])("%s", async (settings, lines) => {
     expect(
       await accessLines(
@@ -107,18 +109,18 @@ test.each(["k8s", "helm"])("%s: narrower source ranges lock clients out", async 
   expect(
     await accessLines(S(`authorization on { root secret r }; target k8s { ${service} }`), target),
   ).toEqual([
-    "outage 10.0.0.0/8 except 10.0.0.0/16: loses access to standalone from outside Kubernetes",
+    `outage addresses in 10.0.0.0/8 except addresses in 10.0.0.0/16 ${losesAccess} from outside Kubernetes`,
   ]);
 });
 
 test.each([
   [
     "expose client «127.0.0.1:|»19530",
-    "restart everybody: gains access to standalone from other hosts, on port 19530",
+    `restart anyone ${gainsAccess} from other hosts on port 19530`,
   ],
   [
     "target compose { «join web { members standalone }|» }",
-    "outage each container on the network web: loses access to standalone",
+    `outage any container on network "web" ${losesAccess}`,
   ],
 ])("compose: %s", async (statement, line) => {
   expect(await accessLines(S(statement), "compose")).toEqual([line]);
@@ -128,23 +130,23 @@ test("an application that leaves Milvus' network is locked out, and another serv
   const cache = { image: "example/a:1", networks: ["«default|web»"] };
   const app = { ...cache, environment: { MILVUS_URI: "http://milvus:19530" } };
   expect(await accessLines(composeFile({ app, cache }, { networks: { web: {} } }))).toEqual([
-    "outage app: loses access to standalone",
+    `outage service "app" ${losesAccess}`,
   ]);
 });
 
 test.each([
   ["milvus", "ports: [{ port: «19530|grpc» }]", []],
-  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", [loses("everybody")]],
+  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", [loses("anyone")]],
   ["other", "ports: [{ port: «19530|80» }]", []],
   [
     "milvus",
     "ports: [{ port: grpc }], from: [{ podSelector: { matchExpressions: [{ key: app, operator: In, values: [«a, |»b] }] } }]",
-    [loses("each pod with app=a in the namespace shop")],
+    [loses('pods labeled app=a in namespace "shop"')],
   ],
   [
     "milvus",
     "ports: [{ port: grpc }], from: [{ ipBlock: { cidr: 10.0.0.0/8, except: [«10.1.0.0/16|»] } }]",
-    [gains("10.0.0.0/8")],
+    [gains("addresses in 10.0.0.0/8")],
   ],
 ])("a hand-written policy for %s: %s", async (app, rule, lines) => {
   const text = `apiVersion: apps/v1
@@ -177,11 +179,11 @@ test.each([
 test.each([
   ["proxy x«2|3»", "no interruption"],
   ["proxy x2 { memory «2|3»Gi }", "rolling restart"],
-])("%s is headed `%s`, and both have the same rank", async (statement, title) => {
+])("%s has the result `%s`, and both have the same rank", async (statement, title) => {
   const [old, now] = sides(D(statement));
   const words = ["diff", "old.mvs", "new.mvs", "--target", "k8s", "--fail-on", "restart"];
   const { exit, output } = await milvusc(words, { files: { "old.mvs": old, "new.mvs": now } });
-  expect([exit, output.split("\n", 3)]).toEqual([1, [`a, k8s: ${title}`, "", title]]);
+  expect([exit, output.split("\n").at(-2)]).toEqual([1, `result: ${title}`]);
 });
 
 test("the chart's own variables do not count as changed when a list repeats them", async () => {
@@ -197,7 +199,8 @@ test("larger disks of Pulsar are reported at Pulsar's statement", async () => {
     "helm",
   );
   expect(changes[0]).toMatchObject({
-    message: "the size of its PVCs cannot change in place",
+    code: "immutable-field",
+    message: expect.stringContaining("size of its PVCs"),
     range: { start: { line: 2 } },
   });
 });

@@ -64,7 +64,7 @@ test("import says that a chart is newer than the catalog, with or without the ta
       files: { "v.yaml": text },
     });
   const { errors } = await imported(values(() => ""));
-  expect(errors).toMatch(/chart 5.0.25 .*does not know this chart's defaults/s);
+  expect(errors).toMatch(/chart 5.0.25 .*doesn't know this chart's defaults/s);
   expect((await imported(values((tag) => `image: { tag: ${tag} }`))).exit).toBe(0);
 });
 

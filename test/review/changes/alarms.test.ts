@@ -135,7 +135,7 @@ test.each([
   );
   expect(codes).toContain(code);
   expect(codes[0].split(" ")[0]).toBe(code.split(" ")[0]);
-  expect(changes[0].why.includes("new store is empty")).toBe(target === "k8s");
+  expect(changes[0].why.includes("no collections")).toBe(target === "k8s");
 });
 
 test.each([

@@ -40,7 +40,7 @@ test.each([
     })),
   );
   expect(data).toContain(code);
-  expect(output).toContain("changes with a value of an env_file");
+  expect(output).toContain("an env_file value");
   expect(output).not.toMatch(/walnut|hazel/);
 });
 

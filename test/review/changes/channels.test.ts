@@ -13,8 +13,8 @@ async function compare(version, ...counts) {
 }
 
 test.each([
-  ["2", "", /from 2 to 16 channels.*cannot undo/],
-  ["", "2", /from 16 to 2 channels.*Keep 16.*saves nothing/],
+  ["2", "", /dmlChannelNum.* from 2 to 16.*undo/],
+  ["", "2", /dmlChannelNum.* from 16 to 2.*Keep it at 16/],
 ])("from %j to %j is explained", async (from, to, explanation) => {
   expect(await compare("2.6.27", from, to)).toMatch(explanation);
 });
@@ -25,6 +25,6 @@ test.each([
   ["2.5.27", "2", "4"],
 ])("with Milvus %s, from %j to %j only restarts it", async (version, from, to) => {
   const output = await compare(version, from, to);
-  expect(output).toContain("standalone:");
-  expect(output).not.toMatch(/\d channels/);
+  expect(output).toContain('"standalone"');
+  expect(output).not.toMatch(/from \d+ to \d/);
 });

@@ -15,20 +15,20 @@ const sized = (settings) => `standalone < milvus 2.6.27; standalone { ${settings
 test.each(["compose", "k8s", "helm", "operator"])("%s names smaller amounts", async (target) => {
   const [large, small] = [sized("memory 16Gi; cpu 4"), sized("memory 8Gi; cpu 1500m")];
   expect((await diff(large, small, target)).output).toContain(
-    "standalone: cpu 4 -> 1500m, memory 16Gi -> 8Gi  (new.mvs:1:",
+    "(cpu 4 -> 1500m, memory 16Gi -> 8Gi).  (new.mvs:1:",
   );
-  expect((await diff(large, small, target)).output).toContain("is killed or slowed down");
-  expect((await diff(small, large, target)).output).not.toContain("is killed or slowed down");
+  expect((await diff(large, small, target)).output).toContain("will be killed");
+  expect((await diff(small, large, target)).output).not.toContain("will be killed");
 });
 
 test("a smaller request is named beside an unchanged limit", async () => {
   const { output } = await diff(sized("memory 8Gi..16Gi"), sized("memory 4Gi..16Gi"), "k8s");
-  expect(output).toContain("standalone: memory request 8Gi -> 4Gi  (");
+  expect(output).toContain("(memory request 8Gi -> 4Gi).  (");
 });
 
 test.each([
-  ["pulsar(3)", /pulsarv3.broker: memory limit from none to \w+, .*heap from 4Gi to \d+Mi/],
-  ["kafka(3)", /kafka: memory limit from none to \w+, heap from 4Gi to \w+/],
+  ["pulsar(3)", /pulsarv3.broker.*\(memory limit from unlimited to \w+, .*heap from 4Gi to \d+Mi/],
+  ["kafka(3)", /kafka.*\(memory limit from unlimited to \w+, heap from 4Gi to \w+/],
 ])("the step from the chart's defaults to ours shows the heap of %s", async (queue, line) => {
   const program = (defaults) =>
     `distributed < milvus 2.6.27; storage ${queue}; target helm { defaults ${defaults} } >`;
@@ -42,5 +42,5 @@ test("a message names a field as a program or its section does", async () => {
     program("{ stop-timeout 90s }; expose attu 3000"),
     "k8s",
   );
-  expect(output).toMatch(/Deployment attu: stop timeout 20s -> 1m40s, delay before the stop /);
+  expect(output).toMatch(/Deployment "attu".*\(stop timeout 20s -> 1m40s, delay before the stop /);
 });

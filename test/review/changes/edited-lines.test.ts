@@ -20,7 +20,7 @@ const milvus = 'image: "milvusdb/milvus:v2.6.27", args: [milvus, run, standalone
 test("a shared Helm value is shown at its line, with its section and a written default", async () => {
   const files = { "values.yaml": `${values}log:\n  level: info\n` };
   expect(await changesOf(files, { "values.yaml": ["info", "warn"] })).toMatchObject([
-    { message: "log.level info -> warn", range: { start: { line: 7 } } },
+    { message: expect.stringContaining("(log.level info -> warn)"), range: { start: { line: 7 } } },
   ]);
 });
 
@@ -33,7 +33,7 @@ test("a mounted user.yaml is compared key by key, also beside another edit", asy
   const edit = { "user.yaml": "log:\n  level: warn\nplugin:\n  code: canary-two\n" };
   const change = {
     code: "updated-in-place",
-    message: "log.level info -> warn, plugin.code changed",
+    message: expect.stringContaining("(log.level info -> warn, plugin.code changed)"),
     file: "new/user.yaml",
     range: { start: { line: 2 } },
   };
@@ -56,7 +56,7 @@ test.each([
   const text =
     settings + manifest("milvus", `${milvus}, ${use}`, "{name: own, configMap: {name: own}}");
   expect(await changesOf({ "a.yaml": text }, { "a.yaml": ["info", "warn"] })).toMatchObject([
-    { object: "ConfigMap own", message: "log.level info -> warn" },
+    { object: "ConfigMap own", message: expect.stringContaining("(log.level info -> warn)") },
   ]);
 });
 

@@ -87,7 +87,9 @@ describe("data is at risk", () => {
       files,
     });
     expect(exit).toBe(0);
-    expect(output).toContain("a, compose: refused\nwarning: with --target helm, data is at risk");
+    expect(output).toMatch(
+      /^Cluster .*\nwarning: .*--target helm.*\n[^]*result: refused; data at risk with --target helm/,
+    );
     expect(output).not.toContain("--target k8s");
   });
 });

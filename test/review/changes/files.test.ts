@@ -33,7 +33,7 @@ describe("what is on the disk", () => {
     change("o/compose.yaml", (text) =>
       text.replace(/^( +)MQ_TYPE/m, "$1MINIO_BUCKETNAME: mine\n$&"),
     );
-    expect(await expectRefusal(host, ["moved-objects"])).toContain("minio(1)/mine/files becomes");
+    expect(await expectRefusal(host, ["moved-objects"])).toContain('bucket from "mine"');
   });
 
   test.each(["compose", "k8s", "helm", "operator"])(
@@ -68,7 +68,7 @@ describe("what is on the disk", () => {
     const override = "services: { standalone: { environment: { MINIO_BUCKET_NAME: mine } } }";
     const { host } = await built(S(), "compose", { "o/compose.override.yaml": override });
     expect((await diffOn(host, "o", "c.mvs")).output).toContain(
-      "o/compose.override.yaml moves data",
+      "o/compose.override.yaml overrides where data",
     );
     host.writeFile("c.mvs", S("config { minio.bucketName mine }"));
     expect(await diffOn(host, "o", "c.mvs")).toMatchObject({
@@ -86,7 +86,7 @@ describe("what is on the disk", () => {
     host.writeFile("c.mvs", S(statement));
     expect(await build()).toMatchObject({
       exit: 0,
-      errors: expect.not.stringContaining("moves data"),
+      errors: expect.not.stringContaining("overrides where data"),
     });
   });
 
@@ -126,7 +126,7 @@ describe("what is on the disk", () => {
       await expectRefusal(host, ["renamed-cluster"]);
       host.writeFile("c.mvs", adopted.replace("data all", 'data etcd "./volume/etcd"; data all'));
       expect(await expectRefusal(host, ["moved-volume"])).toContain(
-        "./volumes/etcd is no longer used",
+        'stop using the folder "./volumes/etcd"',
       );
       host.writeFile("c.mvs", adopted);
       expect((await milvuscOn(host, [...buildWords("c.mvs"), "--force"])).exit).toBe(0);
@@ -136,16 +136,14 @@ describe("what is on the disk", () => {
   test("replacing an emptied file is a warning", async () => {
     const { build, change } = await built(S());
     change("o/compose.yaml", () => "");
-    expect((await build("--force")).errors).toContain(
-      "o/compose.yaml deploys no Milvus, so nothing was compared",
-    );
+    expect((await build("--force")).errors).toContain("o/compose.yaml doesn't deploy Milvus");
   });
 
   test("hiding a file without Milvus is refused", async () => {
     const files = { "c.mvs": S(), "o/docker-compose.yml": "services: { app: { image: shop } }" };
     const { exit, errors } = await milvuscOn(createMemoryHost({ files }), buildWords("c.mvs"));
     expect(exit).toBe(1);
-    expect(errors).toContain("o/docker-compose.yml would be hidden");
+    expect(errors).toContain("ignore o/docker-compose.yml");
   });
 });
 
@@ -323,7 +321,7 @@ describe("diff with hand-written files", () => {
     const name = "a|<b>`[x](y).yml";
     const host = createMemoryHost({ files: { "old.yml": handWritten, [name]: typo } });
     const { output } = await milvuscOn(host, ["diff", "old.yml", name, "--format", "markdown"]);
-    expect(output).toContain("### a\\|\\<b\\>\\`\\[x\\](y).yml, compose: data at risk");
+    expect(output).toContain("### a\\|\\<b\\>\\`\\[x\\](y).yml (Compose): ");
     expect(output).not.toContain("<b>");
   });
 });

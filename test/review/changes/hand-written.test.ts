@@ -111,13 +111,13 @@ test.each([
 ])("beside the service %s, the first build suspects a Milvus: %s", async (service, isSuspect) => {
   const files = { "a.mvs": standalone(), "docker-compose.yml": `services: { app: ${service} }` };
   const ran = await milvusc(["build", "a.mvs", "--target", "compose", "--out", "."], { files });
-  expect([ran.exit, ran.errors.includes("is not followed")], ran.errors).toEqual([1, isSuspect]);
+  expect([ran.exit, ran.errors.includes("doesn't follow")], ran.errors).toEqual([1, isSuspect]);
 });
 
 test.each([
   ["[gone.yaml]", "the included file gone.yaml cannot be read"],
   ["[broken.yaml]", "the included file broken.yaml is not valid YAML"],
-  ["[$DIR/m.yaml]", "through the variable"],
+  ["[$DIR/m.yaml]", "$DIR/m.yaml contains a variable"],
   ["[{ path: [m.yaml, gone.yaml] }]", "the included file gone.yaml cannot be read"],
   ["[oci://example.com/milvus]", "is remote"],
 ])("check and import say why `include: %s` is not followed", async (list, why) => {

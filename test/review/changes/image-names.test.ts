@@ -12,14 +12,14 @@ async function compared(before, after) {
 
 test.each(["v2.6.27", "latest"])("docker.io/ in front of the tag %s", async (tag) => {
   const output = await compared(`milvusdb/milvus:${tag}`, `docker.io/milvusdb/milvus:${tag}`);
-  expect(output).toContain("milvus: name of the same image changed");
+  expect(output).toContain("(spelling of the image name changed)");
   expect(output).not.toContain("data at risk");
 });
 
 test.each(["docker.io/milvusdb/milvus:v2.6.27", "m.example.com/milvusdb/milvus:v2.6.26"])(
   "%s is another image",
   async (image) => {
-    expect(await compared("milvusdb/milvus:v2.6.26", image)).toMatch(/milvus: image \S+ -> /);
+    expect(await compared("milvusdb/milvus:v2.6.26", image)).toMatch(/"milvus".*\(image \S+ -> /);
   },
 );
 

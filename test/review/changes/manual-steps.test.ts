@@ -12,7 +12,11 @@ test.each([
   ["helm", "x1", []],
 ])("%s: from %s to a range", async (target, count, codes) => {
   const changes = await changesOf(sized(count), sized(`${count}..8`), target);
-  expect(changes.filter(({ message }) => message !== "new").map(({ code }) => code)).toEqual(codes);
+  expect(
+    changes
+      .filter(({ message }) => !/will be (?:added|created)$/.test(message))
+      .map(({ code }) => code),
+  ).toEqual(codes);
 });
 
 test.each([

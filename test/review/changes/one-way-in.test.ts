@@ -160,6 +160,6 @@ test.each(Object.entries(inputs))("%s", async (name, files) => {
     expect(imported.exit).toBeLessThan(2);
     // This answer is for files that `check` does not read either, unless it names the missing flag.
     if (!imported.errors.includes("--chart VERSION") || !(name in withoutEffect))
-      expect(imported.errors).not.toContain("it deploys no Milvus");
+      expect(imported.errors).not.toContain("doesn't deploy Milvus");
   }
 });

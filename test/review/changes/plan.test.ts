@@ -45,14 +45,14 @@ describe.each(["compose", "k8s"])("on %s", (target) => {
 
   test("a removed statement is blamed on no other", async () => {
     const report = await diff(program("proxy { memory 2Gi }"), program(), ["--target", target]);
-    expect(report).toMatch(/proxy: memory 2Gi -> 8Gi\n/);
+    expect(report).toMatch(/proxy".*\(memory 2Gi -> 8Gi\)\.\n/);
   });
 });
 
 test("each change of a growth points at the number of vectors", async () => {
   const report = await diff(program(), program("", "dim 768; vectors 30M"));
 
-  expect(report).toContain("proxy: cpu 2 -> 8, memory 8Gi -> 32Gi  (new.mvs:4:23)\n");
+  expect(report).toMatch(/proxy".*\(cpu 2 -> 8, memory 8Gi -> 32Gi\)\. {2}\(new.mvs:4:23\)\n/);
   expect(linesIn(report)).toEqual([4]);
   expect(report).toContain("\n  querynode x8 { cpu 4; memory 16Gi }\n");
   expect(report).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores.*\n\nresult: /);
@@ -69,18 +69,18 @@ test("`build` has the totals and the statements too", async () => {
 
 test("an edit that changes no size has no totals", async () => {
   const report = await diff(program(), program().replace("Length 100", "Length 200"));
-  expect(report).toContain(": proxy.maxNameLength 100 -> 200  (new.mvs:5:12)\n");
-  expect(report).not.toMatch(/size |present nodes/);
+  expect(report).toContain("(proxy.maxNameLength 100 -> 200).  (new.mvs:5:12)\n");
+  expect(report).not.toMatch(/size |current nodes/);
 });
 
 test("a smaller amount is said once, with its risk", async () => {
   const standalone = (memory) => `cluster a standalone < standalone { memory ${memory} } >`;
   const report = await diff(standalone("8Gi"), standalone("4Gi"), []);
 
-  expect(report.match(/standalone: .*/g)).toEqual([
-    "standalone: memory 8Gi -> 4Gi  (new.mvs:1:37)",
+  expect(report.match(/"standalone".*/g)).toEqual([
+    expect.stringContaining("(memory 8Gi -> 4Gi).  (new.mvs:1:37)"),
   ]);
-  expect(report).toContain("is killed or slowed down");
+  expect(report).toContain("will be killed");
 });
 
 test("the data comes before each warning, and the worst cluster first", async () => {
@@ -89,8 +89,8 @@ test("the data comes before each warning, and the worst cluster first", async ()
     program().replace("bucket vectors", `bucket ${bucket}`);
   const report = await diff(both("2Gi", "first"), both("4Gi", "other"));
 
-  expect(report).toMatch(/^shop, k8s: data at risk\n\ndata at risk\n {2}objects: /);
-  expect(report).toMatch(/\nwarning: .*\n\ndev, k8s: rolling restart\n/s);
+  expect(report).toMatch(/^Cluster "shop".*data at risk\n\n.*data at risk:\n {2}.*bucket/);
+  expect(report).toMatch(/\nwarning: .*\n\nCluster "dev"[^\n]*rolling restart\n/s);
 });
 
 describe("in hand-written files", () => {
@@ -100,7 +100,7 @@ describe("in hand-written files", () => {
     const [old, now] = ["8g", "16g"].map((memory) => withMilvus([`mem_limit: ${memory}`]));
     const report = await diff(old, now, [], "yaml");
 
-    expect(report).toContain("standalone: memory 8Gi -> 16Gi  (new.yaml:15:16)\n");
+    expect(report).toContain("(memory 8Gi -> 16Gi).  (new.yaml:15:16)\n");
     expect(report).toContain("size after:  3 containers, 16Gi of memory (2 without a limit)\n");
   });
 
@@ -109,7 +109,7 @@ describe("in hand-written files", () => {
       `image: { all: { tag: v2.6.27 } }\nqueryNode:\n  replicas: 2\n  ${tag}\n`;
     const [old, now] = ["low", "high"].map((name) => values(`runtimeClassName: ${name}`));
     expect(await diff(old, now, [], "yaml")).toMatch(
-      /queryNode: queryNode.runtimeClassName low -> high {2}\(new\.yaml:4:/,
+      /"queryNode".*\(queryNode.runtimeClassName low -> high\)\. {2}\(new\.yaml:4:/,
     );
   });
 

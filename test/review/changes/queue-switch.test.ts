@@ -26,8 +26,8 @@ test.each([
   [standalone, "3.0.6", "rocksmq, embedded-etcd", "woodpecker, embedded-etcd", true, false],
 ])("reason and way of change %#", async (cluster, version, from, to, isStored, canSwitch) => {
   const output = await compared(...change(cluster, version, from, to));
-  expect(output.includes("keeps the kind of its queue in etcd")).toBe(isStored);
-  expect(output.includes("cannot resume")).toBe(!isStored);
+  expect(output.includes("saves its queue type in etcd")).toBe(isStored);
+  expect(output.includes("able to resume")).toBe(!isStored);
   expect(output.includes(`"target_wal_name": "${to}"`)).toBe(canSwitch);
   expect(output.includes("/management/wal/alter")).toBe(canSwitch);
 });

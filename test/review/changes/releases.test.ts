@@ -252,13 +252,13 @@ describe("a PVC that the chart no longer renders", () => {
 });
 
 test.each([
-  [flux, { "spec.releaseName": "b" }, "Flux uninstalls the old release first"],
+  [flux, { "spec.releaseName": "b" }, "Flux will uninstall the old release first"],
   [
     withFields(argo, pruning),
     { "spec.source.helm.releaseName": "b" },
-    "Argo CD prunes the old release",
+    "Argo CD will prune the old release",
   ],
-  [argo, { "spec.source.helm.releaseName": "b" }, "keeps running until a sync prunes it"],
+  [argo, { "spec.source.helm.releaseName": "b" }, "keep running until a sync prunes it"],
 ])("a renamed release: %#", async (old, fields, why) => {
   const { changes } = await edited(old, fields);
   expect(changes.find(({ code }) => code === "renamed-cluster").why).toContain(why);

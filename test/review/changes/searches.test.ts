@@ -47,29 +47,37 @@ test.each([
 
 test("Compose names the wait of nodes with a long stop timeout", async () => {
   const { output } = await diff(cluster("stop-timeout 30m"), "--target", "compose");
-  expect(output).toContain("first wait up to 30m");
+  expect(output).toContain("wait up to 30m");
 });
 
 test("on Milvus 2.3, even a whole handover can fail a search", async () => {
   const nodes = "querynode x2 { stop-timeout 30m; «memory 8Gi» }";
   const text = `cluster a distributed < milvus 2.3.22; ${nodes} >`;
   const { output, exit } = await diff(text, "--target", "k8s");
-  expect([exit, output]).toEqual([1, expect.stringContaining("2.3, searches can fail")]);
+  expect([exit, output]).toEqual([1, expect.stringContaining("2.3, searches may fail")]);
 });
 
-const whole = /with 30m for each node to hand over/;
+const whole = /will have 30m to hand over/;
 const handovers = [
   ["stop-timeout 30m", 0, whole],
   ["stop-timeout 2h", 0, whole],
-  ["memory 8Gi", 0, /searches fail if .*2m for querynode.*Write `stop-timeout 30m`/],
-  ["memory 8Gi; «stop-timeout 30m»", 0, /searches fail if .*2m for querynode.*Only the new nodes/],
+  ["memory 8Gi", 0, /may fail during .*2m for querynode.*`stop-timeout 30m`/],
+  [
+    "memory 8Gi; «stop-timeout 30m»",
+    0,
+    /may fail during .*2m for querynode.*only applies to the new nodes/,
+  ],
   ["«stop-timeout 30m|stop-timeout 5s»", 0, whole],
-  ["stop-timeout 20s", 1, /has only 20s to hand over.*Write `stop-timeout 30m`/s],
-  ["memory 64Gi; stop-timeout «2m|30m»", 1, /has only 2m to hand over.*Only the new nodes/s],
+  ["stop-timeout 20s", 1, /have only 20s to hand over.*`stop-timeout 30m`/s],
+  [
+    "memory 64Gi; stop-timeout «2m|30m»",
+    1,
+    /have only 2m to hand over.*only applies to the new nodes/s,
+  ],
   [
     'stop-timeout 30m; variables { QUERYNODE_GRACEFULSTOPTIMEOUT "3" }',
     1,
-    /has only 3s to hand over.*Raise queryNode.gracefulStopTimeout/s,
+    /have only 3s to hand over.*increase queryNode.gracefulStopTimeout/s,
   ],
 ] as const;
 
@@ -78,13 +86,13 @@ describe.each(["k8s", "helm"])("%s", (target) => {
     const ran = await diff(cluster(nodes), "--target", target);
     expect(ran.output).toMatch(words);
     expect(ran.exit).toBe(exit);
-    expect(ran.output.includes("searches fail if")).toBe(/fail if/.test(words.source));
+    expect(ran.output.includes("may fail during")).toBe(/fail during/.test(words.source));
     expect(await build(cluster(nodes), target)).toMatch(words);
   });
 
   test.each([
     ["stop-timeout 30m", edit, 0, whole],
-    ["«stop-timeout 20s|stop-timeout 30m»", "", 1, /has only 20s.*Only the new nodes/s],
+    ["«stop-timeout 20s|stop-timeout 30m»", "", 1, /have only 20s.*only applies to the new nodes/s],
   ])("`apply` for nodes with `%s`", async (nodes, more, exit, words) => {
     const roles = `mixcoord x2; querynode x3 { ${nodes} }; streamingnode { ${nodes} }; ${more}`;
     const [old, now] = sides(program(target, roles, { mode: "distributed" }));
@@ -104,7 +112,7 @@ describe.each(["k8s", "helm"])("%s", (target) => {
 
   test("a streaming node that is removed hands over too", async () => {
     const { output } = await diff(distributed("streamingnode «x3|x2»"), "--target", target);
-    expect(output).toMatch(/searches fail if .*1m for streamingnode\./);
+    expect(output).toMatch(/may fail during .*1m for streamingnode\)/);
   });
 });
 
@@ -151,16 +159,16 @@ test("the operator names the room for new limits, and only for those", async () 
 });
 
 test.each([
-  ["querynode x3 { «copies 2» }", "but one has no streamingnode", 1],
-  ["streamingnode x3; querynode x3 { «copies 2» }", "keep their 2 copies", 0],
+  ["querynode x3 { «copies 2» }", "enough streamingnode nodes", 1],
+  ["streamingnode x3; querynode x3 { «copies 2» }", "keep their 2 in-memory replicas", 0],
 ])("removing `copies` from `%s` leads to `copies 1`", async (roles, words, exit) => {
   const text = distributed(roles.replace("«copies 2»", "«copies 2|»"));
   const ran = await diff(text, "--target", "k8s");
   expect([ran.exit, ran.output]).toEqual([exit, expect.stringContaining(words)]);
-  expect(await build(text, "k8s")).toContain("write `copies 1`");
+  expect(await build(text, "k8s")).toContain("`copies 1`");
 
   const advised = await diff(text.replace("2|»", "2|copies 1»"), "--target", "k8s");
-  expect(advised.output).toContain("from 2 to 1 loaded copy");
+  expect(advised.output).toContain("1 in-memory replica of each collection instead of 2");
   expect(advised.output).not.toContain("unload");
 });
 
@@ -175,7 +183,7 @@ test.each([
   ['querynode x4 { memory «16|8»Gi }; allow workload-exceeds-memory "half is loaded"', false],
 ])("`%s` is an outage for lack of room: %s", async (nodes, warns) => {
   const { output, errors } = await diff(withWorkload(nodes), "--target", "k8s");
-  expect(/^outage\n.*but may use only/m.test(output), output).toBe(warns);
+  expect(/outage:?\n\n?.*but only \S+ will be available/.test(output), output).toBe(warns);
   expect(errors).toBe("");
 });
 
@@ -199,7 +207,7 @@ test.each([
 
 test("an upgrade that shrinks the derived memory is judged by the indexes that are built", async () => {
   const text = distributed("milvus 2.6.«9|27»; workload { vectors 50M; dim 768; index autoindex }");
-  expect((await diff(text, "--target", "k8s")).output).toContain("but may use only");
+  expect((await diff(text, "--target", "k8s")).output).toContain("will be available for it");
 });
 
 const roomy = "memory 32Gi; stop-timeout 30m";
@@ -219,7 +227,7 @@ test.each([
   ["k8s", withWorkload(`milvus 2.3.22; querynode «x4|x3» { ${roomy} }`), 1],
 ])("%s: fewer query nodes pass only with room and time: %s", async (target, text, exit) => {
   const ran = await diff(text, "--target", target);
-  expect(ran.output).toMatch(/from \d to \d replicas/);
+  expect(ran.output).toMatch(/from \d to \d replica/);
   expect(ran.exit, ran.output).toBe(exit);
 });
 
@@ -229,7 +237,7 @@ test("`build` cannot see the old workload, and so trusts only a written count", 
 
   const derived = distributed(`workload { vectors «50M|20M»; dim 768 }; querynode { ${roomy} }`);
   expect(await build(derived, "k8s")).toMatch(
-    /interrupts Milvus \(Deployment querynode: from \d+ to \d+ replicas/,
+    /\[interrupted-service\].*Deployment "querynode".* from \d+ to \d+ replicas/,
   );
 });
 
@@ -237,5 +245,5 @@ test("more copies than nodes are an outage", async () => {
   const text = `{ image: { all: { tag: v2.6.27 } }, streamingNode: { replicas: «2|1» }, queryNode: { replicas: 2 },
     extraConfigFiles: { user.yaml: "queryCoord: { clusterLevelLoadReplicaNumber: 2 }" } }`;
   const { output, exit } = await diff(text);
-  expect([exit, output]).toEqual([1, expect.stringContaining("copies has no streamingnode")]);
+  expect([exit, output]).toEqual([1, expect.stringContaining("enough streamingnode nodes")]);
 });

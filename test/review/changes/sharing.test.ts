@@ -39,10 +39,7 @@ describe("a rename on external stores", () => {
     const { files } = await milvusc(["build"], { files: { "cluster.mvs": program(old) } });
     const run = (text, ...words) => milvusc(words, { files: { ...files, "cluster.mvs": text } });
     const compared = await run(program(now), "diff", "--fail-on", "data");
-    expect([compared.exit, compared.output]).toEqual([
-      1,
-      expect.stringContaining("with the same data"),
-    ]);
+    expect([compared.exit, compared.output]).toEqual([1, expect.stringContaining("the same data")]);
     expect((await run(program(now), "build")).exit).toBe(1);
     const accepted = await run(
       program(now, '; allow data-left-behind "the old one is gone"'),
@@ -50,7 +47,7 @@ describe("a rename on external stores", () => {
     );
     expect(accepted.exit).toBe(0);
     // The data is where it was, so nothing may advise to start empty.
-    expect(accepted.errors).not.toMatch(/start empty/);
+    expect(accepted.errors).not.toMatch(/start with no data/);
   });
 });
 
@@ -62,7 +59,7 @@ test("a renamed project on the same data folders is data at risk", async () => {
   const { exit, errors } = await milvusc(["build"], { files: { ...files, ...program("b") } });
   expect([exit, errors]).toEqual([
     1,
-    expect.stringContaining("project a becomes b, with the same data"),
+    expect.stringContaining('from "a" to "b", but the location of the data'),
   ]);
 });
 
@@ -91,7 +88,7 @@ describe("a second cluster on the data of the first", () => {
       const { write, diff, commit } = committed({ "b.mvs": own("b") });
       write("a.mvs", own("a"));
       const said = await diff();
-      expect(said).toMatch(new RegExp(`^1 a, ${target}: data at risk`));
+      expect(said).toMatch(/^1 Cluster "a".*data at risk/);
       write("a.mvs", own("a", `allow ${code} "on another site"`));
       expect(await diff()).toMatch(/^0 /);
       write("a.mvs", own("a"));
@@ -139,7 +136,7 @@ describe("a program replaces a Compose file", () => {
     const pair = (...paths) => milvusc("diff", ...paths, "--fail-on", "data");
     for (const [text, result] of [
       [imported, /^0 /],
-      [moved, /^1 .*volumes\/etcd is no longer used/s],
+      [moved, /^1 .*stop using the folder "\S*volumes\/etcd"/s],
     ]) {
       write(program, text);
       write(old, file);
@@ -184,7 +181,7 @@ describe("a program replaces a Compose file", () => {
         'storage rocksmq; target compose { data all "./volumes" }; target k8s { out "x" }',
       ),
     );
-    expect(await diff()).toMatch(/^1 .*target compose becomes k8s/s);
+    expect(await diff()).toMatch(/^1 .*from compose to k8s/s);
   });
 
   test("without `out`, build proposes only the folder of a file with the same data", async () => {

@@ -26,29 +26,31 @@ const manifests = `
 `;
 
 test.each([
-  ["{ name: meta }, spec", "{ name: meta, namespace: b }, spec", "moves to the namespace b"],
-  ["{ name: etcd }, spec", "{ name: etcd, namespace: b }, spec", "moves to the namespace b"],
+  ["{ name: meta }, spec", "{ name: meta, namespace: b }, spec", 'one in namespace "b"'],
+  ["{ name: etcd }, spec", "{ name: etcd, namespace: b }, spec", 'one in namespace "b"'],
   ["{ storageClassName: local }", "{ storageClassName: local, volumeName: other }", "`volumeName`"],
   [
     "{ storageClassName: local }",
     "{ storageClassName: local, dataSource: { name: a } }",
     "`dataSource`",
   ],
-  ["/srv/etcd", "/srv/other", "PersistentVolume disk"],
+  ["/srv/etcd", "/srv/other", 'PersistentVolume "disk"'],
 ])("manifests: %s becomes %s", async (from, to, message) => {
   const { data, changes } = await edited(manifests, from, to);
   expect(data).toEqual(["moved-volume"]);
   expect(changes[0].message).toContain(message);
-  expect(changes.map((one) => one.message)).not.toContain("updated in place");
+  expect(changes.map((one) => one.code)).not.toContain("updated-in-place");
 });
 
 test.each([
   ["{ name: meta }, spec", "{ name: meta, namespace: shop }, spec", "updated in place"],
   ["storage: 1Gi", "storage: 2Gi", "updated in place"],
-  ["{ name: notes }", "{ name: notes, namespace: b }", "created anew in the namespace b"],
+  ["{ name: notes }", "{ name: notes, namespace: b }", 'created again in namespace "b"'],
 ])("manifests: %s becomes %s, and the data stays", async (from, to, message) => {
   const { changes } = await edited(manifests, from, to);
-  expect(changes.map((one) => [one.rank, one.message])).toEqual([["restart", message]]);
+  expect(changes.map((one) => [one.rank, one.message])).toEqual([
+    ["restart", expect.stringContaining(message)],
+  ]);
 });
 
 const values = "cluster: { enabled: false }\nminio: { mode: standalone }\n";

@@ -41,7 +41,9 @@ describe("the application has the main file", () => {
       "--force",
     );
     expect(exit).toBe(1);
-    expect(errors).toContain(`would be ${fate}, and nothing would use the volume shop_pg`);
+    expect(errors).toContain(
+      `${fate === "hidden" ? "generated file" : "overwritten"}, so nothing will use the volume "shop_pg"`,
+    );
     expect(errors).toMatch(
       /project "shop".*--out shop\/milvus.*include: \[milvus\/compose.yaml\]/s,
     );
@@ -66,7 +68,7 @@ describe("the application is in the override file", () => {
     const { build } = shop(files);
     const { exit, errors } = await build(standalone());
     expect(exit).toBe(1);
-    expect(errors).toContain("the volume shop_pg becomes the volume a_pg");
+    expect(errors).toContain('"a_pg" instead of the volume "shop_pg"');
     expect(errors).toContain('project "shop"');
     expect(await build(program())).toMatchObject({
       exit: 0,
@@ -90,7 +92,7 @@ describe("the application is in the override file", () => {
     await build(program());
     const { exit, errors } = await build(program("", 'project "store"'));
     expect(exit).toBe(1);
-    expect(errors).toContain("the volume shop_pg becomes the volume store_pg");
+    expect(errors).toContain('"store_pg" instead of the volume "shop_pg"');
     expect(errors).not.toContain("--move");
     expect((await diffOn(host, "shop", "c.mvs")).data).toContain("moved-neighbour");
   });
@@ -108,7 +110,7 @@ describe("the application is in the override file", () => {
     await build(program());
     host.writeFile("shop/a/compose.override.yaml", host.files()["shop/compose.override.yaml"]);
     const { errors } = await build(program() + standalone("expose client 19531", "b"));
-    expect(errors).toContain("the folder ./pg becomes the folder ./a/pg");
+    expect(errors).toContain('"./a/pg" instead of the folder "./pg"');
   });
 
   test("it may supply the server of an external store", async () => {
@@ -122,7 +124,7 @@ describe("the application is in the override file", () => {
         ),
       ).toMatchObject({
         exit: 0,
-        errors: expect.not.stringContaining("moves data"),
+        errors: expect.not.stringContaining("overrides where data"),
       });
   });
 
@@ -159,7 +161,7 @@ describe("the application includes the output", () => {
     await build(data("./two"), "next/milvus");
     host.writeFile("next/compose.yaml", including);
     const { changes } = await diffOn(host, "shop/compose.yaml", "next/compose.yaml");
-    expect(changes[0].message).toBe("the folder ./milvus/one is no longer used");
+    expect(changes[0].message).toContain('stop using the folder "./milvus/one"');
   });
 
   test.each([
@@ -191,10 +193,10 @@ describe("the application includes the output", () => {
   test("its project counts, whatever the program says", async () => {
     const { build } = shop({ "compose.yaml": including });
     expect((await build(standalone(), "shop/milvus")).errors).toMatch(
-      /runs in the project shop.*`project "shop"`/,
+      /runs in project "shop".*`project "shop"`/,
     );
     const { errors } = await build(standalone("storage etcd(3)"), "shop/milvus");
-    expect(errors).toContain("would work on another one");
+    expect(errors).toContain("in the wrong project");
     expect(errors).not.toContain("--move");
     expect((await build(program(), "shop/milvus")).exit).toBe(0);
   });
@@ -316,11 +318,11 @@ describe("the remedy comes before the way to give up data", () => {
     const external = 'external s3 "store.test:9000" { bucket "shop"; credentials secret "s" }';
     host.writeFile("c.mvs", standalone(external));
     const { errors } = await build();
-    expect(errors).toMatch(/Only the objects move.*Copy all of minio/s);
-    expect(errors).not.toMatch(/cannot be copied|Copy the objects first|ACCEPT/);
+    expect(errors).toMatch(/Copy them yourself.*Copy everything from minio/s);
+    expect(errors).not.toMatch(/can't be copied|copy the objects to|ACCEPT/);
     host.writeFile("c.mvs", standalone(`${external}; allow data-left-behind "copied"`));
     expect((await build()).errors).toMatch(
-      /If you have copied.*rm -f \/data\/is.*To start empty.*\/data-check\/held/s,
+      /If you've copied.*rm -f \/data\/is.*To start with no data.*\/data-check\/held/s,
     );
   });
 });

@@ -30,7 +30,7 @@ describe("the first rebuild of a cluster that connected to plain names", () => {
     const rebuild = await earlierCluster();
     const { exit, errors } = await rebuild();
     expect(exit).toBe(0);
-    expect(errors).toContain('may have found "etcd" and "minio" on the network shop_default');
+    expect(errors).toMatch(/\[manual-step\].*"etcd" and "minio".*"shop_default"/);
     expect(errors).toContain("milvusc doctor");
     expect((await rebuild()).errors).not.toContain("warning");
   });
@@ -57,7 +57,7 @@ describe("the first rebuild of a cluster that connected to plain names", () => {
   ])("is refused if a project has the name %s", async (_, files) => {
     const { exit, errors } = await (await earlierCluster(files))();
     expect(exit).toBe(1);
-    expect(errors).toContain('objects would be at risk: on network shop_default, "minio" is');
+    expect(errors).toMatch(/\[data-left-behind\].*"minio" on network "shop_default"/);
     expect(errors).toMatch(/other_objects=\$\(running shop (?:minio|s3) .*mc mirror/s);
     expect(errors).not.toMatch(/--overwrite|--remove/);
   });
@@ -84,7 +84,7 @@ describe("the first rebuild of a cluster that connected to plain names", () => {
     const allow = (store) => `allow data-left-behind for ${store} "copied";`;
 
     const { errors } = await rebuild(program(undefined, allow("minio")));
-    expect(errors).toContain("metadata would be at risk");
+    expect(errors).toMatch(/\[data-left-behind\].*host "etcd"/);
     expect(errors).toContain("other_metadata=$(running shop etcd");
     expect((await rebuild(program(undefined, allow("minio") + allow("etcd")))).exit).toBe(0);
   });

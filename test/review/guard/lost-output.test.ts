@@ -124,7 +124,7 @@ describe("an edit that puts data at risk is refused, or the build says that it t
         shell(way.after ?? "");
         const shown = await milvusc("diff", program, "--fail-on", "data");
         expect(shown, `plain diff\n${before}\n${after}`).toMatch(
-          way.isGone ? /^0 .*: new\n/ : /^1 .*data at risk/,
+          way.isGone ? /^0 .*a new cluster\n/ : /^1 .*data at risk/,
         );
         const explicit = ["build", program, ...flags, "--target", target, "--out", out];
         for (const words of [explicit, ["build", program, ...flags]]) {
@@ -132,10 +132,10 @@ describe("an edit that puts data at risk is refused, or the build says that it t
           const about = `${words.join(" ")}\n${before}\n${after}\n${said}`;
           if (way.isGone) {
             expect(said, about).toMatch(/^0 /);
-            expect(said.match(/first build of |is taken for new/g), about).toHaveLength(1);
+            expect(said.match(/first build of |assumed that cluster/g), about).toHaveLength(1);
             rmSync(join(top, out), { recursive: true });
           } else if (way.looksChosen && words === explicit) {
-            expect(said, about).toMatch(/^0 .*warning: do not apply these files/s);
+            expect(said, about).toMatch(/^0 .*warning: don't apply these files/s);
             rmSync(join(top, out), { recursive: true });
           } else expect(said, about).toMatch(/^1 .*(?:data-left-behind|--new-cluster).*/s);
         }
@@ -158,7 +158,7 @@ describe("a program that moves into a subfolder, and is built there", () => {
     async (steps) => {
       expect(await buildInSubfolder(steps, shop(grown))).toMatch(/^1 .*data-left-behind/s);
       expect(await buildInSubfolder(steps, shop())).toMatch(
-        /^0 .*Compared with the earlier files in \.\.\/deploy/s,
+        /^0 .*Compared with the previous build in \.\.\/deploy/s,
       );
     },
   );
@@ -171,7 +171,7 @@ describe("a program that moves into a subfolder, and is built there", () => {
 
   test("names the old files if Git shows no move", async () => {
     expect(await buildInSubfolder("commit; rm cluster.mvs; commit", shop(grown))).toMatch(
-      /^0 .*taken for new, but \.\.\/deploy has earlier files/s,
+      /^0 .*assumed that cluster.* \.\.\/deploy contains a previous build/s,
     );
   });
 
@@ -258,12 +258,12 @@ describe("the build says what it compared with", () => {
       return said.match(/(?:compared|first build of) .*/g).join("\n");
     };
     expect(first).toContain("first build of shop\n");
-    expect(await lineAfter("commit", 9)).toBe("Compared with the earlier files in deploy");
+    expect(await lineAfter("commit", 9)).toBe("Compared with the previous build in deploy");
     expect(await lineAfter("rm -r deploy", 10)).toBe(
-      "Compared with the earlier files of deploy, as Git has them",
+      "Compared with the previous build of deploy, as stored in Git",
     );
     expect(await lineAfter("rm -r deploy; commit", 11)).toMatch(
-      /as Git has them in commit \w{10}$/,
+      /as stored in Git in commit \w{10}$/,
     );
     expect(await lineAfter("rm -rf deploy .git", 12)).toBe("first build of shop");
   });
@@ -292,7 +292,7 @@ describe("the build says what it compared with", () => {
     const { exit, errors } = await milvuscOn(host, ["build"]);
     expect([exit, errors]).toEqual([
       0,
-      expect.stringMatching(/Git cannot be asked \(.*detected dubious ownership/),
+      expect.stringMatching(/couldn't query Git.*\(.*detected dubious ownership/),
     ]);
   });
 
@@ -311,7 +311,7 @@ describe("the build says what it compared with", () => {
     shell("commit; rm -r all/shop");
     write("cluster.mvs", shop(grown) + other);
     expect(await milvusc("build", ...words)).toMatch(
-      /^1 .*etcd\(3\).*files of all\/shop, as Git has them/s,
+      /^1 .*etcd from 1 to 3.*build of all\/shop, as stored in Git/s,
     );
   });
 
@@ -324,13 +324,13 @@ describe("the build says what it compared with", () => {
       /^1 .*etcd\(1\).*git restore deploy\/statefulset-etcd.yaml\n/s,
     );
     write("cluster.mvs", program(""));
-    expect(await milvusc("build")).toMatch(/^0 .*as Git has them\n/s);
+    expect(await milvusc("build")).toMatch(/^0 .*as stored in Git\n/s);
   });
 
   test("a plain diff agrees", async () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r deploy");
-    expect(await milvusc("diff", "--fail-on", "restart")).toMatch(/^0 .*as Git has them/s);
+    expect(await milvusc("diff", "--fail-on", "restart")).toMatch(/^0 .*as stored in Git/s);
     write("cluster.mvs", shop(grown));
     expect(await milvusc("diff", "--fail-on", "data")).toMatch(/^1 .*git restore deploy/s);
   });
@@ -339,11 +339,9 @@ describe("the build says what it compared with", () => {
     const { shell, write, milvusc } = await built(shop());
     shell("commit; rm -r deploy");
     write("cluster.mvs", shop("", { target: "k8s" }));
-    expect(await milvusc("build")).toMatch(/^1 .*target compose becomes k8s/s);
+    expect(await milvusc("build")).toMatch(/^1 .*from compose to k8s/s);
     write("cluster.mvs", shop("", { target: "k8s", out: "other" }));
-    expect(await milvusc("build")).toMatch(
-      /^0 .*taken for new.*without the data that it has with compose\n/s,
-    );
+    expect(await milvusc("build")).toMatch(/^0 .*assumed that cluster.*built for compose/s);
   });
 
   test("an override file that was deleted with the folder counts", async () => {
@@ -358,7 +356,9 @@ describe("the build says what it compared with", () => {
     const { shell, write, milvusc } = await built(program("deploy"));
     shell("commit; rm deploy/compose.yaml");
     write("cluster.mvs", program("ops"));
-    expect(await milvusc("build")).toMatch(/^1 .*deploy\/volumes\/etcd is no longer used/s);
+    expect(await milvusc("build")).toMatch(
+      /^1 .*stop using the folder "\S*deploy\/volumes\/etcd"/s,
+    );
   });
 
   test("a second --out gets a warning only once the first has data", async () => {
@@ -383,7 +383,7 @@ describe("a cluster, its program and its folder are renamed together", () => {
     shell(before);
     write("store.mvs", shop("", { name: "store", out: "store" }));
     shell(after);
-    expect(await milvusc("build")).toMatch(/^1 .*project shop becomes store/s);
+    expect(await milvusc("build")).toMatch(/^1 .*from "shop" to "store"/s);
     expect(await milvusc("build", "--new-cluster")).toMatch(/^0 .*first build of /s);
   });
 });
@@ -433,7 +433,7 @@ describe("a first build succeeds", () => {
       shell("commit");
     }
     expect(await milvusc("build")).toMatch(
-      /^0 .*taken for new.*Git ignores the files in deploy\n/s,
+      /^0 .*assumed that cluster.*Git ignores the files in deploy,/s,
     );
   });
 });

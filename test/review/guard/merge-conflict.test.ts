@@ -115,7 +115,7 @@ test.each([
   ["MERGE_HEAD", 0],
 ])("after a refusal, the printed command restores %s", async (side, exit) => {
   combine("scale", "merge", "bucket");
-  const said = await expectRefused("both sides were compared");
+  const said = await expectRefused("both sides of the merge");
 
   shell(new RegExp(`git restore --source ${side} .*`).exec(said)[0]);
   expect(shell(`git diff ${side} deploy`)).toBe("");
@@ -131,7 +131,7 @@ test.each([
 
   const said = await milvusc("build", "--cluster", "prod");
   expect(said).toMatch(/^0/);
-  expect(said.match(/no longer required/g), said).toHaveLength(1);
+  expect(said.match(/will be turned off/g), said).toHaveLength(1);
 });
 
 test("a file in which somebody kept one hash line, and added it", async () => {
@@ -155,7 +155,7 @@ describe("an edit by hand stays", () => {
   test("also if data is at risk: no command restores a side over it", async () => {
     combine("scale", "merge", "bucket");
     edit(file, "replicas: 4", "replicas: 2");
-    expect(await expectRefused("both sides were compared")).not.toContain("git restore");
+    expect(await expectRefused("both sides of the merge")).not.toContain("git restore");
   });
 
   test.each([

@@ -131,14 +131,14 @@ describe("a plain build", () => {
   test.each([
     [
       dev("x") + prod("./x/"),
-      'cluster.mvs:8:17: the clusters dev and prod have the same folder, "x"',
+      'cluster.mvs:8:17: clusters "dev" and "prod" have the same output folder, "x"',
     ],
-    [cluster("a", 'target k8s { out "x" }; target helm { out "x" }'), "the targets k8s and helm"],
+    [cluster("a", 'target k8s { out "x" }; target helm { out "x" }'), "targets k8s and helm"],
     [dev("../x"), "../x is outside the root folder"],
     [dev("/etc/x"), "is outside the root folder"],
-    [dev("~/x"), '`out` does not expand "~/x"'],
+    [dev("~/x"), 'environment variables, as in "~/x"'],
     [dev("cluster.mvs"), "cluster.mvs is a file"],
-    [dev("compose.yaml"), "compose.yaml is the name of a file"],
+    [dev("compose.yaml"), "compose.yaml looks like a file name"],
   ])("refuses a folder: %#", async (program, message) => {
     const { exit, errors, files } = await run("build", program);
     expect(errors).toContain(message);
@@ -163,7 +163,7 @@ describe("a plain build", () => {
       cluster("prod", `proxy x2 { memory ${memory} }; target k8s { out "p" }`, "distributed");
     const { files } = await run("build", program("2Gi"));
     expect((await run("build", program("3Gi"), files)).errors).toContain(
-      "prod, k8s:\nchanges that do not",
+      'Cluster "prod" (Kubernetes):\nThese changes',
     );
   });
 
@@ -210,8 +210,8 @@ describe("a changed `out`", () => {
     expect(second.exit).toBe(1);
     expect(Object.keys(second.files).filter((path) => path.startsWith("ops"))).toEqual([]);
     expect(second.errors).toMatchInlineSnapshot(`
-      "milvusc: cluster.mvs:4:20: \`out\` names ops/dev, but the files of cluster dev are in deploy
-      To leave the files where they are, write \`out "deploy"\`.
+      "milvusc: cluster.mvs:4:20: \`out\` points to ops/dev, but the generated files of cluster "dev" are in deploy
+      To leave the files where they are, use \`out "deploy"\`.
       To move them together with volumes/etcd and ../objects, run:
 
         (cd deploy && docker compose down) &&
@@ -223,9 +223,9 @@ describe("a changed `out`", () => {
         (cd ops/dev && docker compose up -d --wait) &&
         milvusc build cluster.mvs
 
-      A folder that a container has written may need \`sudo mv\`.
-      Then give the new path to cron jobs and scripts.
-      If dev is a new cluster, and needs no data of the old files, run:
+      You may need \`sudo mv\` for folders that a container has written to.
+      Then update the path in cron jobs and scripts.
+      If "dev" is a new cluster that doesn't need the old data, run:
         milvusc build cluster.mvs --cluster dev --new-cluster
       No files were written.
       "
@@ -247,22 +247,20 @@ describe("a changed `out`", () => {
     const files = { ...first.files, [`a/${path}/x`]: "", "a/.env": variables, "a/notes.txt": "" };
     const { errors } = await run("build", program("b"), files);
     expect(errors).toContain(`mv a/${path} `);
-    expect(errors).toContain("Not moved: notes.txt in a.");
+    expect(errors).toContain("doesn't move notes.txt in a.");
   });
 
   test("does not suggest moving the repository or its project file", async () => {
     const { files } = await run("build", dev("."));
     const project = { ".git/HEAD": "", ".gitignore": "", ".milvusc.yaml": "", "notes.txt": "" };
     const { errors } = await run("build", dev("deploy"), { ...files, ...project });
-    expect(errors).toContain("Not moved: notes.txt in this folder.");
+    expect(errors).toContain("doesn't move notes.txt in this folder.");
   });
 
   test("gets no commands while another change would leave data behind", async () => {
     const { files } = await run("build", dev("."));
     const { exit, errors } = await run("build", dev("deploy/dev", "; project other"), files);
-    expect(errors).toMatch(
-      /are in this folder\n.*project dev becomes other.*\n.*First write `out "."`/,
-    );
+    expect(errors).toMatch(/are in this folder\n.*from "dev" to "other".*\n.*go back to `out "."`/);
     expect([exit, errors.includes("docker compose")]).toEqual([1, false]);
   });
 
@@ -280,7 +278,7 @@ describe("a changed `out`", () => {
       "deploy/.env": "A=1",
       ".env": "B=2",
     });
-    expect(errors).toContain(".env exists already");
+    expect(errors).toContain(".env already exists");
     expect(errors).not.toMatch(/^ +(cp|mv) /m);
   });
 
@@ -290,7 +288,7 @@ describe("a changed `out`", () => {
       "with a rename",
       dev("a"),
       dev("b").replace("cluster dev", "cluster b"),
-      "If dev is now called b",
+      'renamed "dev" to "b"',
     ],
     [
       "swapped",
@@ -330,10 +328,7 @@ describe("a changed `out`", () => {
   test("another target gets a warning, since it starts without the data", async () => {
     const { files } = await run("build", dev("a"));
     const { exit, errors } = await run("build", cluster("dev", 'target helm { out "b" }'), files);
-    expect([exit, errors]).toEqual([
-      0,
-      expect.stringContaining("also has files for compose, in a"),
-    ]);
+    expect([exit, errors]).toEqual([0, expect.stringContaining("also built for compose, in a")]);
   });
 });
 

@@ -66,7 +66,7 @@ describe.each([
     change('"deploy/prod"', '"ops/prod"');
     expect(await ranks(...words)).toEqual([1, "dev compose data", ...unchanged.slice(1)]);
     expect(await milvusc("diff", ...words)).toMatch(
-      /deploy\/dev\/volumes\/etcd is no longer used.*warning: .*deploy\/prod.* ops\/prod/s,
+      /stop using the folder "\S*deploy\/dev\/volumes\/etcd".*warning: .*deploy\/prod.* ops\/prod/s,
     );
   });
 
@@ -84,7 +84,7 @@ describe.each([
 
   test("names a deleted cluster", async () => {
     write("cluster.mvs", program.replace(/cluster test .*?\n>\n/s, ""));
-    expect(await milvusc("diff", ...words)).toMatch(/test, compose: .*no longer built/);
+    expect(await milvusc("diff", ...words)).toMatch(/"test" \(Compose\): .*no longer built/);
   });
 });
 
@@ -138,7 +138,9 @@ test("the override file in an `out` folder counts", async () => {
 test("before the first build, all is new", async () => {
   git("checkout", "--quiet", "--orphan", "empty");
   git("rm", "-rfq", "deploy");
-  expect(await milvusc("diff")).toMatch(/^0 dev, compose: new\n.*prod, helm: new\n/s);
+  expect(await milvusc("diff")).toMatch(
+    /^0 Cluster "dev" \(Compose\): [^\n]*new cluster\n.*"prod" \(Helm\): [^\n]*new cluster\n/s,
+  );
 });
 
 test("without `out`, a plain diff says what it needs", async () => {

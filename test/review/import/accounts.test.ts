@@ -8,7 +8,7 @@ const file = (text) => ({ "docker-compose.yml": text });
 
 test.each([
   [
-    "--address of minio, which becomes :9000",
+    "--address of minio, which will be :9000",
     { minio: { command: "minio server /objects --address :9010" } },
   ],
   ["a_field_of_tomorrow.depth of etcd", { etcd: { a_field_of_tomorrow: { depth: 1 } } }],

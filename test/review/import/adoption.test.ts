@@ -152,7 +152,7 @@ test("the printed build names the folder if the program lies elsewhere", async (
 
 test("data inside a pod is a warning", async () => {
   const { report } = await ofValues("etcd: {persistence: {enabled: false}}");
-  expect(report).toMatch(/DELETES their data:\n {2}values.yaml:1: etcd keeps/);
+  expect(report).toMatch(/DELETE their data:\n {2}values.yaml:1: etcd stores/);
 });
 
 test("a file in the place of the own file is not replaced", async () => {

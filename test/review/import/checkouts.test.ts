@@ -48,7 +48,7 @@ test.each([
 
 test.each([
   [
-    "with the variables of .env.example, the data of etcd would be elsewhere",
+    "with the variables of .env.example, etcd would look for its data in a different location",
     { [main]: standalone(), ".env.example": "DATA=./data" },
   ],
   [
@@ -56,7 +56,7 @@ test.each([
     { [main]: standalone().replace("v2.6.27", variable("TAG:-v2.6.26")), ".env": "TAG=v2.6.27" },
   ],
   [
-    "STORE decides where the data",
+    "STORE determines where",
     {
       [main]: withVariables({ MINIO_ADDRESS: variable("STORE") }),
       ".env": "STORE=s3.example.com:443",
@@ -67,14 +67,14 @@ test.each([
     { [main]: standalone({ milvus: { env_file: "own.env" } }), "own.env": "LOG_LEVEL=warn" },
   ],
   [
-    `-f ${production}, minio would have another password`,
+    `-f ${production}, the password of "minio" would change`,
     amended("{minio: {environment: {MINIO_SECRET_KEY: walnut77secret}}}"),
   ],
-  ['Compose would stop, because "mem_limit"', amended("{etcd: {mem_limit: 3g}}")],
-  ["would get both", amended("{milvus: {environment: {minio.region: eu-west-1}}}")],
+  ['Compose would fail, because "mem_limit"', amended("{etcd: {mem_limit: 3g}}")],
+  ["would be given both", amended("{milvus: {environment: {minio.region: eu-west-1}}}")],
   ["which every clone would need", { [main]: standalone(), ".gitignore": "milvus*" }],
-  ["would get --name twice", amended("{etcd: {environment: {ETCD_NAME: own}}}")],
-  ["would change the service copy", amended(`{copy: {extends: {file: ${main}, service: minio}}}`)],
+  ["would be given --name twice", amended("{etcd: {environment: {ETCD_NAME: own}}}")],
+  ['change service "copy"', amended(`{copy: {extends: {file: ${main}, service: minio}}}`)],
   [
     "ETCD_SNAPSHOT_COUNT of etcd would lose its effect",
     { ...amended("{etcd: {env_file: etcd.conf}}"), "etcd.conf": "ETCD_SNAPSHOT_COUNT=7" },
@@ -95,7 +95,7 @@ test.each([
 test("a password that is only a local edit does not reach the program", async () => {
   const { importing, write } = committed({ [main]: application });
   write(main, application.replaceAll("hunter2", "private"));
-  expect(await importing()).toMatch(/^1 .*cannot keep this password/s);
+  expect(await importing()).toMatch(/^1 .*can't preserve this password/s);
 });
 
 test("an included file is imported into the project that includes it", async () => {
@@ -151,7 +151,7 @@ test("another stack with a MinIO of the same name is no obstacle", async () => {
     [main]: standalone(),
     "tracing.yaml": `services: {minio: ${minio}}`,
   });
-  expect(await importing()).toMatch(/^0 .*tracing.yaml counts as another stack/s);
+  expect(await importing()).toMatch(/^0 .*tracing.yaml is treated as a separate deployment/s);
 });
 
 test("a refusal for a further file ends with `exclude`", async () => {
@@ -159,5 +159,5 @@ test("a refusal for a further file ends with `exclude`", async () => {
   expect(await importing()).toMatch(/^1 .*`exclude`/s);
 
   write(".milvusc.yaml", `exclude: [${production}]`);
-  expect(await importing()).toMatch(/^0 .*now with seccomp:unconfined: milvus/s);
+  expect(await importing()).toMatch(/^0 .*will use seccomp:unconfined: milvus/s);
 });

@@ -45,7 +45,7 @@ test.each([
   ["", ""],
   ["hot", "Cold_1"],
 ])("the labels %j and %j cannot be kept", async (first, second) => {
-  expect(await refused(compose(first, second))).toContain(`its own value of ${label}`);
+  expect(await refused(compose(first, second))).toContain(`its own value for ${label}`);
 });
 
 test("the chart's groups", async () => {

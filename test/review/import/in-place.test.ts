@@ -76,7 +76,7 @@ test.each([
     "other.yml": other,
   });
   expect(files[main]).toBe(
-    `name: a\n# Note: a relative path in DATA now starts at milvus/: make it absolute.\n${after}`,
+    `name: a\n# Note: a relative path in DATA is now resolved from milvus/, so make it absolute.\n${after}`,
   );
 });
 
@@ -92,21 +92,21 @@ test("what an override file says about Milvus stays there", async () => {
 test.each([
   ["keeps /etcd inside the container", standalone({ etcd: { volumes: [] } }), {}],
   ["querynode4 and querynode5 would be renamed", distributed(), {}],
-  ["has a variable that is not set", standalone().replaceAll("DATA:-.", "DATA"), {}],
-  ["DATA has a relative path", standalone(), { ".env": "DATA=./data" }],
+  ["a variable that isn't set", standalone().replaceAll("DATA:-.", "DATA"), {}],
+  ["DATA is a relative path", standalone(), { ".env": "DATA=./data" }],
   [
-    "yml:2: a service of Milvus defines the anchor &data",
+    "yml:2: one of the Milvus services defines the YAML anchor &data",
     `${standalone().replace("etcd:", "$& &data")}x-a: *data\n`,
     {},
   ],
-  ["would change the service copy", standalone({ copy: { extends: "minio", image: "a" } }), {}],
+  ['change service "copy"', standalone({ copy: { extends: "minio", image: "a" } }), {}],
   [
     "network default has options",
     standalone({}, { networks: { default: { enable_ipv6: true } } }),
     {},
   ],
   [
-    "db has a volume or network whose key",
+    '"db" uses a volume or network key',
     standalone(
       { db: { image: "db", volumes: ["data-check:/data"] } },
       { volumes: { "data-check": { name: "orders" } } },
@@ -197,7 +197,7 @@ test.each([
 ])("a build between the two imports passes, and points to the second: %#", async (text, more) => {
   const plain = await run(`import ${main} --out cluster.mvs`, { [main]: text, ...more });
   const built = await run("build", plain.files);
-  expect(built.errors).toContain("switch to them with `milvusc import --in-place`");
+  expect(built.errors).toContain("switch over to them with `milvusc import --in-place`");
   expect((await inPlace(built.files)).files[main]).toContain("include: [milvus/compose.yaml]");
 });
 
@@ -236,7 +236,7 @@ test("the report says nothing of a profile and a port that stay", async () => {
 
   expect(files["cluster.mvs"]).toMatch(/env PORT 0.*profiles all "vectors"/s);
   expect(errors).toContain("docker compose --profile vectors up -d");
-  expect(errors).not.toMatch(/PORT|its profile/);
+  expect(errors).not.toMatch(/PORT|Compose profiles/);
 });
 
 test("an external volume, and a login that is the same today, are no news", async () => {

@@ -58,7 +58,7 @@ test("other objects in the file are left to the user", async () => {
 });
 
 test("empty input is not taken for the chart's defaults", async () => {
-  expect(await refused({ "values.yaml": "\n" }, ...installed("5.0.19"))).toContain("it is empty");
+  expect(await refused({ "values.yaml": "\n" }, ...installed("5.0.19"))).toContain("is empty");
   const none = { "values.yaml": "USER-SUPPLIED VALUES:\nnull\n" };
   expect((await imported(none, ...installed("5.0.19"))).program).toContain("pulsar(3)");
 });

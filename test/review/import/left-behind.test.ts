@@ -33,7 +33,7 @@ test("an `omit` has a comment that says what is deployed", async () => {
   extraEnv:
     - {name: COMMON_SECURITY_AUTHORIZATIONENABLED, value: "true"}
     - {name: COMMON_SECURITY_DEFAULTROOTPASSWORD, value: hunter222}`);
-  expect(program).toMatch(/\/\/ Not deployed: .*\n +omit /);
+  expect(program).toMatch(/\/\/ Left out, .*\n +omit /);
 });
 
 test.each([

@@ -8,18 +8,10 @@ const small = "cluster: {enabled: false}\npulsarv3: {enabled: false}\n";
 const parent = "apiVersion: v2\nname: shop\ndependencies: [{name: milvus, version: 5.0.19}]";
 
 test.each([
+  ["`milvus.milvus`", "milvus: {milvus: {cluster: {enabled: false}}}", { "Chart.yaml": parent }],
+  ["`milvus.milvus`", "milvus: {enabled: true, milvus: {pulsarv3: {}}}", { "Chart.yaml": parent }],
   [
-    "below `milvus.milvus`",
-    "milvus: {milvus: {cluster: {enabled: false}}}",
-    { "Chart.yaml": parent },
-  ],
-  [
-    "below `milvus.milvus`",
-    "milvus: {enabled: true, milvus: {pulsarv3: {}}}",
-    { "Chart.yaml": parent },
-  ],
-  [
-    "below `milvus.milvus`",
+    "`milvus.milvus`",
     "milvus: {enabled: true}",
     { "Chart.yaml": parent, "charts/milvus/Chart.yaml": parent.replace("shop", "milvus") },
   ],
@@ -37,7 +29,7 @@ test.each([
 releases: [{name: search, chart: own/milvus, values: [./values.yaml]}]`,
     },
   ],
-  ["reads none of these values", "apps: {vectors: {cluster: {enabled: false}}}", {}],
+  ["doesn't use any of these values", "apps: {vectors: {cluster: {enabled: false}}}", {}],
 ])("values of another chart are refused: %s", async (words, values, others) => {
   expect(await refused({ "values.yaml": values, ...others }, ...flags)).toContain(words);
 });

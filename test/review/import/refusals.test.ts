@@ -92,8 +92,8 @@ test("a store that stays in the old file is neither stopped nor removed", async 
 test("what would be refused after a copy of the data is reported before it", async () => {
   const text = standalone({ milvus: { volumes: [], environment: { ETCD_ENDPOINTS: undefined } } });
   const report = await refused(file(text));
-  expect(report).toContain("inside the container of milvus");
-  expect(report).toContain(`:${lineOf(text, " milvus:")}: the files do not say where etcd runs`);
+  expect(report).toContain('inside the "milvus" container');
+  expect(report).toContain(`:${lineOf(text, " milvus:")}: milvusc can't tell where etcd runs`);
 });
 
 test("a file above the folder leads to --root, and the switch builds without it", async () => {
@@ -130,7 +130,7 @@ test("the owner states what a script sets, and the report says that it rests on 
     ...settings.flatMap((one) => ["--script-sets", `milvus:${one}`]),
   );
   expect(program).toContain('minio.bucketName env BUCKET "docs"');
-  expect(report).toContain("Same data, if the script of milvus sets only what you stated");
+  expect(report).toContain("Same data, provided that the startup script of milvus");
   expect(report).toContain("the script in command of milvus");
   await expectBuild({ ...files, "a.mvs": program }, report);
   expect(program + report).not.toContain("hunter");
@@ -140,9 +140,7 @@ test("the printed placeholders and unknown services are not taken for a statemen
   const files = file(standalone({ milvus: { command: sed } }));
   const words = ["import", "docker-compose.yml", "--script-sets", "milvus:NAME=VALUE"];
   expect((await milvusc(words, { files })).exit).toBe(2);
-  expect(await refused(files, "--script-sets", "milvs")).toContain(
-    "Name one of etcd, minio, milvus",
-  );
+  expect(await refused(files, "--script-sets", "milvs")).toContain("services: etcd, minio, milvus");
 });
 
 test("the script of a store is reported at its line, and its folder is never guessed", async () => {
@@ -181,7 +179,7 @@ test.each([
   ["Pass the parent's values.yaml first", { "prod.yaml": "milvus: {enabled: true}", ...parent }],
   ["Pass the parent's values.yaml first", { "values.yaml": parent["values.yaml"] }],
   [
-    "does not name the chart",
+    "doesn't list the chart",
     { ...parent, "Chart.yaml": chart.replace("}", ", repository: oci://example.org/bitnami}") },
   ],
   ["uses chart 5.0.4", { ...parent, "Chart.yaml": chart.replace("5.0.19", "5.0.4") }],

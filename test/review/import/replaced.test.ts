@@ -53,7 +53,7 @@ describe("the first command of the switch", () => {
     const edited = program.replace(/data etcd .*/, "");
     expect(await run(edited)).toMatchObject({
       exit: 1,
-      errors: expect.stringMatching(/at risk:\n.*data of etcd/),
+      errors: expect.stringMatching(/at risk:\n.*"etcd" will stop using/),
     });
     expect((await run(add(edited, 'allow data-left-behind "test data"'))).exit).toBe(0);
   });
@@ -88,7 +88,7 @@ describe("on a network that another project's `minio` is on", () => {
   test("import gives its store no such name", async () => {
     const { program, report } = await imported({ ...own, ...shop });
     expect(program).toContain("service-name minio objects");
-    expect(report).not.toContain("is called");
+    expect(report).not.toContain("is named");
   });
 
   test("import refuses a new name that the other project has", async () => {
@@ -129,7 +129,7 @@ test.each([
   const files = { [name]: values, [chart]: "{ apiVersion: v1, name: milvus, version: 5.0.19 }" };
   const { report } = await imported(files, ...installed("5.0.19"));
   expect(report).toContain("is a copy of the chart");
-  expect(report).not.toMatch(/nothing restarts|Same values/);
+  expect(report).not.toMatch(/nothing will restart|Same values/);
 });
 
 test.each(["minio 9000", "minio：9000", "minio;9000"])(
@@ -138,7 +138,7 @@ test.each(["minio 9000", "minio：9000", "minio;9000"])(
     const report = await refused({
       [main]: standalone({ milvus: { environment: { MINIO_ADDRESS: address } } }),
     });
-    expect(report).toContain("is not of the form HOST:PORT");
+    expect(report).toContain("isn't in the form HOST:PORT");
     expect(report).not.toContain("needs the name");
   },
 );

@@ -108,7 +108,7 @@ test.each([
   for (const call of tool === "helm" ? [0, 1, 2, 3] : [0, 1]) {
     tools.write(`${tool}.left`, `${call}\n`);
     const said = await milvusc(...gate());
-    expect(said).toMatch(new RegExp(`^${exit} .*was not rendered: .${tool} \\w+. fails`, "s"));
+    expect(said).toMatch(new RegExp(`^${exit} .*couldn't render .*: .${tool} \\w+. failed`, "s"));
     expect(said).not.toContain("nothing changes");
   }
 });

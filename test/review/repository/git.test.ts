@@ -64,11 +64,11 @@ afterAll(() => rmSync(top, { recursive: true, force: true }));
 
 test("a file that the commit lacks is new", async () => {
   write("d.mvs", S("", "d"));
-  expect(await diff("d.mvs")).toBe("0 d, compose: new\n");
+  expect(await diff("d.mvs")).toBe('0 Cluster "d" (Compose): this is a new cluster\n');
 });
 
 test("a commit may hold UTF-16", async () => {
-  expect(await diff("wide.mvs")).toBe("0 wide, compose: nothing changes\n");
+  expect(await diff("wide.mvs")).toBe('0 Cluster "wide" (Compose): nothing changes\n');
 });
 
 test("a program names a changed .env, with the command that compares it", async () => {
@@ -79,32 +79,32 @@ test("a program names a changed .env, with the command that compares it", async 
 
 test("a rename is followed, also if Git does not see it", async () => {
   git("mv", "c.mvs", "d e.mvs");
-  expect(await diff("d e.mvs")).toBe("0 a, compose: nothing changes\n");
+  expect(await diff("d e.mvs")).toBe('0 Cluster "a" (Compose): nothing changes\n');
   write("d e.mvs", S("", "b"));
-  expect(await diff("d e.mvs")).toMatch(/^1 b, compose: data at risk.*project a becomes b/s);
+  expect(await diff("d e.mvs")).toMatch(/^1 Cluster "b".*data at risk.*from "a" to "b"/s);
 });
 
 test("a hand-written file has its ignored files on both sides, and a new override file on one", async () => {
-  expect(await diff("shop")).toBe("0 shop/docker-compose.yml, compose: nothing changes\n");
+  expect(await diff("shop")).toBe("0 shop/docker-compose.yml (Compose): nothing changes\n");
   write(
     "shop/compose.override.yaml",
     "services: { standalone: { environment: [MINIO_BUCKET_NAME=x] } }",
   );
   expect(await diff("shop/docker-compose.yml")).toMatch(
-    /^1 .*<MINIO_BUCKET_NAME>\/files becomes minio\(1\)\/x\/files/s,
+    /^1 .*bucket from "<MINIO_BUCKET_NAME>" to "x"/s,
   );
 });
 
 test("a hand-written file in another folder is another project", async () => {
   write("store/local.env", "MINIO_BUCKET_NAME=shop\n");
   git("mv", "shop/docker-compose.yml", "store");
-  expect(await diff("store/docker-compose.yml")).toMatch(/^1 .*project shop becomes store/s);
+  expect(await diff("store/docker-compose.yml")).toMatch(/^1 .*from "shop" to "store"/s);
 });
 
 test("a cluster is followed into another program", async () => {
   write("c.mvs", S("", "z"));
   write("d.mvs", S("config { minio.bucketName other }"));
-  expect(await diff("d.mvs")).toMatch(/^1 a, compose: data at risk/);
+  expect(await diff("d.mvs")).toMatch(/^1 Cluster "a".*data at risk/);
 });
 
 test.each(["compose.yaml", "docker-compose.yml"])(
@@ -112,7 +112,7 @@ test.each(["compose.yaml", "docker-compose.yml"])(
   async (name) => {
     write("shop/compose.yaml", handWritten);
     expect(await diff(`shop/${name}`)).toMatch(
-      /^1 .*<MINIO_BUCKET_NAME>\/files becomes minio\(1\)\/a-bucket/s,
+      /^1 .*bucket from "<MINIO_BUCKET_NAME>" to "a-bucket"/s,
     );
   },
 );
@@ -123,12 +123,14 @@ test("a file that CI lacks matters only if the cluster changes", async () => {
   write("shop/docker-compose.yml", text);
   expect(await diff("shop/docker-compose.yml")).toMatch(/^0 .*\nwarning: [^\n]*local.env/s);
   write("shop/docker-compose.yml", text.replace("{ ETCD", "{ MINIO_BUCKET_NAME: a-bucket, ETCD"));
-  expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*the location is unknown/s);
+  expect(await diff("shop/docker-compose.yml")).toMatch(/^1 .*can't tell where/s);
 });
 
 test("an override file stands for its deployment", async () => {
   write("shop/compose.override.yaml", "services: { etcd: { volumes: [./other:/etcd] } }");
-  expect(await diff("shop/compose.override.yaml")).toMatch(/^1 .*volumes\/etcd is no longer used/s);
+  expect(await diff("shop/compose.override.yaml")).toMatch(
+    /^1 .*stop using the folder "\S*volumes\/etcd"/s,
+  );
 });
 
 const withEnvFile = `${handWritten}    env_file: local.env\n`;
@@ -162,11 +164,11 @@ test("a branch is compared from where the checkout left it", async () => {
   git("checkout", "--quiet", "topic");
   write("c.mvs", `// a comment\n${S("milvus 2.5.27; storage rocksmq")}`);
   expect(await diff("c.mvs", "main")).toMatch(
-    /^0 a, compose: nothing changes\nwarning: main has commits.*git:main:c.mvs/,
+    /^0 Cluster "a" \(Compose\): nothing changes\nwarning: main has commits.*git:main:c.mvs/,
   );
   // A tag or a commit names what is deployed.
   const deployed = String(git("rev-parse", "main")).trim();
-  expect(await diff("c.mvs", deployed)).toMatch(/^1 .*2.6.27 becomes 2.5.27.*appear as undone/s);
+  expect(await diff("c.mvs", deployed)).toMatch(/^1 .*from 2.6.27 to 2.5.27.*as if you reverted/s);
 });
 
 test.each([
@@ -179,7 +181,7 @@ test.each([
     commit();
     write(file, good);
     expect(await diff(file)).toMatch(
-      /^0 .*nothing changes\nwarning: .* has errors in HEAD, so it is compared with commit/,
+      /^0 .*nothing changes\nwarning: .* has errors in HEAD, so it was compared with commit/,
     );
     write(file, risky);
     expect(await diff(file)).toMatch(/^1 .*data at risk/);
@@ -194,9 +196,9 @@ test.each([".", "far/away"])(
     commit();
     write(`${out}/.env`, "DATA=/mnt/big\n");
     write("c.mvs", S('target compose { data all env DAT "/srv/a" }'));
-    expect(await diff("c.mvs")).toMatch(/^1 a, compose: data at risk.*is no longer used/s);
+    expect(await diff("c.mvs")).toMatch(/^1 Cluster "a".*data at risk.*will stop using/s);
     rmSync(join(cwd, out, ".env"));
-    expect(await diff("c.mvs")).toMatch(/^0 .*no .env was found/s);
+    expect(await diff("c.mvs")).toMatch(/^0 .*found no .env/s);
   },
 );
 
@@ -206,10 +208,10 @@ test("a program that moves with its output leaves relative folders behind", asyn
   commit();
   mkdirSync(join(cwd, "infra"));
   git("mv", "c.mvs", "infra");
-  expect(await diff("infra/c.mvs")).toMatch(/^0 a, compose: nothing changes/);
+  expect(await diff("infra/c.mvs")).toMatch(/^0 Cluster "a" \(Compose\): nothing changes/);
   git("mv", "compose.yaml", "infra");
   for (const file of ["infra/c.mvs", "infra/compose.yaml"])
-    expect(await diff(file)).toMatch(/^1 .*the folder \.\/v\/etcd is no longer used/s);
+    expect(await diff(file)).toMatch(/^1 .*stop using the folder "\.\/v\/etcd"/s);
 });
 
 test.each([
@@ -217,13 +219,13 @@ test.each([
     "a template sets it",
     "app/.env.example",
     "DIR=/mnt/big\n",
-    /^1 .*variable DIR no longer decides.*not here/s,
+    /^1 .*no longer depend on the environment variable DIR.*isn't in this checkout/s,
   ],
   [
     "Git ignores .env",
     "app/.gitignore",
     ".env\n",
-    /^1 .*variable DIR no longer decides.*not here/s,
+    /^1 .*no longer depend on the environment variable DIR.*isn't in this checkout/s,
   ],
   ["nothing hints at .env", "app/.env.example", "# DIR=.\n", /^0 /],
 ])("a renamed variable without .env, if %s", async (_, file, text, expected) => {
@@ -258,7 +260,7 @@ test("the commit of `import --in-place` passes, and is not told to move or find 
   expect(await milvusc("import", "mall/docker-compose.yml", "--in-place")).toMatch(/^0 /);
 
   const result = await diff("mall");
-  expect(result).toMatch(/^0 mall, compose: outage/);
+  expect(result).toMatch(/^0 Cluster "mall" \(Compose\): .*outage/);
   expect(result).not.toContain("warning");
 });
 
@@ -269,7 +271,7 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
     commit();
     await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs");
     const program = readFileSync(join(cwd, "mall/cluster.mvs"), "utf8");
-    expect(await diff("mall")).toMatch(/^0 .*which it takes over/s);
+    expect(await diff("mall")).toMatch(/^0 .*takes over that deployment/s);
 
     for (const edited of [
       program.replace(/(?:data minio|volume-options) .*/g, ""),
@@ -281,7 +283,7 @@ test.each(["docker-compose.yml", "compose.yaml", "docker-compose.milvus.yml"])(
 
     for (const block of ["target k8s { }", 'target compose { out "second"; project second }']) {
       write("mall/cluster.mvs", S(block, "mall"));
-      expect(await diff("mall")).toMatch(/^0 .*: new\n/s);
+      expect(await diff("mall")).toMatch(/^0 .*a new cluster\n/s);
     }
   },
 );
@@ -302,7 +304,7 @@ test.each([
     commit();
     await milvusc("import", `mall/${name}`, "--out", "mall/cluster.mvs", ...flags);
     git("mv", `mall/${name}`, `mall/before-import.${name}`);
-    expect(await diff("mall")).toMatch(/^0 .*which it takes over/s);
+    expect(await diff("mall")).toMatch(/^0 .*takes over that deployment/s);
 
     write(
       "mall/cluster.mvs",

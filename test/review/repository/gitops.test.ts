@@ -23,17 +23,17 @@ describe.each(Object.entries(handWritten))(
       createProject({ ...files, "cluster.mvs": programWith("", statements) });
 
     test.each([
-      ["5.0.19", "5.0.16", "error[mismatched-release]: the chart is 5.0.16 here"],
-      ["5.0.19", "5.0.x", "warning[mismatched-release]: the chart is 5.0.x here"],
+      ["5.0.19", "5.0.16", "error[mismatched-release]: the chart is set to 5.0.16 here"],
+      ["5.0.19", "5.0.x", "warning[mismatched-release]: the chart is set to 5.0.x here"],
       [
         "releaseName: prod",
         "releaseName: other",
-        "error[mismatched-release]: the release is other here",
+        "error[mismatched-release]: the release is set to other here",
       ],
       [
         "namespace: milvus",
         "namespace: other",
-        "[mismatched-release]: the namespace is other here",
+        "[mismatched-release]: the namespace is set to other here",
       ],
     ])("check finds %s copied as %s", async (right, wrong, finding) => {
       const { milvusc, read, write } = await start();
@@ -65,7 +65,7 @@ describe.each(Object.entries(handWritten))(
       const { edit, review, milvusc } = await start("storage pulsar");
       edit("cluster.mvs", "milvus;", 'milvus; place all { node-label pool "a" };');
       expect(await review()).toContain(
-        tool === "flux" ? "passes" : "Jobs bookie-init and pulsar-init",
+        tool === "flux" ? "passes" : 'Jobs "bookie-init" and "pulsar-init"',
       );
       expect((await milvusc("check", "--all", ".")).includes('two keys "nodeSelector"')).toBe(
         way !== "sources",
@@ -152,7 +152,7 @@ test.each([
     "renames the HelmRelease",
     { "name: prod\n": "name: old\n" },
     {},
-    "uninstalls the release",
+    "uninstall the release",
   ],
 ])("diff reports a switch from %s that %s", async (way, _, earlier, mistake, finding) => {
   const { tool, files, replacement } = handWritten[way];
@@ -192,7 +192,7 @@ test.each([
 
   edit(file, "5.0.19", "5.0.16");
   expect(await milvusc("check", "--all", ".")).toMatch(
-    new RegExp(`^1 .*the chart is 5.0.16 here.*${file}`, "s"),
+    new RegExp(`^1 .*the chart is set to 5.0.16 here.*${file}`, "s"),
   );
 });
 
@@ -204,7 +204,7 @@ test("diff warns that the switch from `sources` restarts Pulsar", async () => {
   });
   writeAll({ ...replacement, "cluster.mvs": programWith("gitops argo-cd", "storage pulsar") });
   await milvusc("build");
-  expect(await milvusc("diff", ".", "--against", "main")).toContain("Pulsar restarts once");
+  expect(await milvusc("diff", ".", "--against", "main")).toContain("Pulsar will restart once");
 });
 
 test("Flux has no reason to upgrade the release at the switch", async () => {
@@ -278,7 +278,7 @@ test("CI stops an edit after which Argo CD would find no chart", async () => {
     "application.yaml": application,
   });
   edit("cluster.mvs", "gitops argo-cd", "");
-  expect(await review()).toContain("no longer finds the chart");
+  expect(await review()).toContain("no longer find the Helm chart");
 });
 
 describe("a HelmRelease is replaced with the folder of its imported program", () => {

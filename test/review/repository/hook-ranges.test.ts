@@ -169,12 +169,12 @@ describe("a commit", () => {
   test.each([
     [
       ["20Gi", "9Gi"],
-      /^0 prod: refused \(StatefulSet etcd: .*\nSee `milvusc (diff \. --against \w+)`\n$/,
+      /^0 prod: refused \(StatefulSet "etcd" .*\nSee `milvusc (diff \. --against \w+)`\n$/,
     ],
     [["2.6.27", "3.0.6"], /^0 prod: refused \(.*\nSee `milvusc (diff .*)`\n$/],
     [
       ["20Gi", "20Gi; memory 3Gi"],
-      /^0 prod: outage \(StatefulSet etcd: .*\nSee `milvusc (diff .*)`\n$/,
+      /^0 prod: outage \(StatefulSet "etcd" .*\nSee `milvusc (diff .*)`\n$/,
     ],
   ])("with %j passes with two lines, whose command works afterwards", async (edit, lines) => {
     stage(edit);
@@ -183,7 +183,9 @@ describe("a commit", () => {
 
     repository.commit();
     const words = lines.exec(report)[1].split(" ");
-    expect(await repository.milvusc(...words)).toMatch(/prod, k8s: (?:refused|outage)/);
+    expect(await repository.milvusc(...words)).toMatch(
+      /Cluster "prod" \(Kubernetes\).*\nresult: (?:refused|outage)/s,
+    );
   });
 
   test.each(["k8s", "helm", "operator"])("with a new Ingress passes on %s", async (target) => {

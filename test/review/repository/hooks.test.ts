@@ -184,7 +184,7 @@ test("the hook diff stops a renamed data folder", async () => {
 
   repository.git("clean", "--force");
   stage({ "compose.yaml": compose.replace("volumes/etcd", "volumes/meta") });
-  expect(await runHook("diff")).toMatch(/^1 .*volumes\/etcd is no longer used/s);
+  expect(await runHook("diff")).toMatch(/^1 .*stop using the folder "\S*volumes\/etcd"/s);
 });
 
 describe("a commit that the hook diff stops", () => {
@@ -213,7 +213,7 @@ describe("a commit that the hook diff stops", () => {
     else stage({ "cluster.mvs": now });
 
     const refusal = await runHook("diff");
-    expect(refusal).toMatch(/^1 \w+, \w+: data at risk\n {2}\S.*\n {4}\S/);
+    expect(refusal).toMatch(/^1 Cluster .*data at risk\n {2}\S.*\n {4}\S/);
     expect(refusal).toContain("data-left-behind");
     expect(refusal).not.toMatch(/kubectl|docker |steps below|stop-timeout/);
     expect(refusal.trimEnd().split("\n").length, refusal).toBeLessThanOrEqual(11);
@@ -580,5 +580,7 @@ test("the diff hook mentions wider access, and stops it with --fail-on access", 
   stage({ "compose.yaml": compose.replace("127.0.0.1:19530:19530", "19530:19530") });
 
   expect(await runHook("diff")).toMatch(/^0 .*opens access/);
-  expect(await runHook("diff", "--fail-on", "data,access")).toMatch(/^1 .*opens access/);
+  expect(await runHook("diff", "--fail-on", "data,access")).toMatch(
+    /^1 .*\nresult: [^\n]*opens access/s,
+  );
 });

@@ -71,7 +71,7 @@ test.each([
     "search, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}",
     "substitute: edited",
   ],
-  [application, "Prune=false", "", "a parent may delete it"],
+  [application, "Prune=false", "", "deleted by a parent"],
   [
     application,
     "spec:",
@@ -202,7 +202,7 @@ describe("a template of a chart", () => {
       { ...chart, "chart/templates/more.yaml": chart[path] },
     );
     expect(text).toBe(
-      "new/chart/Chart.yaml, template: new\n\n1 other deployment: nothing changes\n",
+      "new/chart/Chart.yaml (template): this is a new cluster\n\n1 other deployment: nothing changes\n",
     );
   });
 });

@@ -627,13 +627,13 @@ test("a failing gate says how to accept the change, and its heading says when th
   const moved = values.replace("mode: standalone", "mode: standalone, bucketName: other");
   const refused = await diffOf({ "values.yaml": values }, { "values.yaml": moved });
   expect(refused.text).toMatch(
-    /: data at risk\n.*`milvusc explain data-left-behind`.\nIf the cluster never ran.*\nresult: data at risk\n$/s,
+    /data at risk\n.*`allow data-left-behind "REASON"`.*`milvusc explain data-left-behind`.\nresult: data at risk\n$/s,
   );
   const allowed = `# milvusc: allow data-left-behind "copied"\n${moved}`;
   const accepted = await diffOf({ "values.yaml": values }, { "values.yaml": allowed });
   expect([accepted.exit, accepted.text]).toEqual([
     0,
-    expect.stringContaining(": data at risk, accepted\n"),
+    expect.stringContaining("result: data at risk, accepted"),
   ]);
   expect(accepted.text).not.toContain("accept the change");
 });
@@ -656,9 +656,7 @@ describe("the report", () => {
       "up.sh": [" a ", " b "],
       "app.py": "",
     });
-    expect(text).toContain(
-      "minio.bucketName: edited in new/prod.yaml, with an unknown effect  (new/prod.yaml:2:15)",
-    );
+    expect(text).toContain("`minio.bucketName` in new/prod.yaml.  (new/prod.yaml:2:15)");
     expect(text + json).not.toMatch(/photos|images/);
     expect(classes).toEqual({
       "app.py": "unrelated",

@@ -75,7 +75,7 @@ test("`diff` asks the tool about an edit of an overlay, unless --no-render says 
     milvusc("diff", ".", "--against", "main", "--fail-on", "data", ...flags);
   write("prod/kustomization.yaml", "resources: [../base]\nnamePrefix: s3cr3t-\n");
   const without = await diff("--no-render");
-  expect(without).toMatch(/^1 .*`kustomize` would give an exact answer/s);
+  expect(without).toMatch(/^1 .*`kustomize` would show the exact effect/s);
   expect(without).not.toContain("s3cr3t");
   expect(recorded()).toBe("");
   // The stand-in prints the same for both sides.
@@ -112,8 +112,8 @@ describe("Kustomize does not start", () => {
     [`configMapGenerator: [{ name: a, files: ["key=${url}"] }]`, "remote"],
     [`secretGenerator: [{ name: a, envs: ["${url}"] }]`, "remote"],
     [`<<: { resources: ["${url}"] }`, "remote"],
-    [`Resources: ["${url}"]`, "may load something"],
-    [`patches: [{ Path: "${url}" }]`, "may load something"],
+    [`Resources: ["${url}"]`, "might load other files"],
+    [`patches: [{ Path: "${url}" }]`, "might load other files"],
     ["helmCharts: [{ name: milvus, repo: https://example.invalid }]", "run a chart"],
     [`generators: ["${plugin}"]`, "plugin"],
     [`transformers: ["{ apiVersion: builtin, kind: PatchTransformer, path: '${url}' }"]`, "plugin"],
@@ -122,7 +122,7 @@ describe("Kustomize does not start", () => {
     [`resources: [${away}]`, "outside"],
     [`resources: [${outside}/secret.yaml]`, "outside"],
     ["configMapGenerator: [{ name: a, files: [../.git/config] }]", "outside"],
-    ["resources: [missing.yaml]", "missing"],
+    ["resources: [missing.yaml]", "doesn't exist"],
   ])("for %s", async (text, reason) => {
     write("prod/kustomization.yaml", `${text}\n`);
     const said = await kustomize();
@@ -136,7 +136,7 @@ describe("Kustomize does not start", () => {
     write("base/kustomization.yaml", `resources:\n  - milvus.yaml\n  - ${url}\n`);
     commit();
     write("base/kustomization.yaml", "resources: [milvus.yaml]\n");
-    expect(await kustomize()).toBe("base/kustomization.yaml:3 names something remote");
+    expect(await kustomize()).toBe("base/kustomization.yaml:3 refers to a remote resource");
     expect(recorded()).toBe("");
   });
 
@@ -226,7 +226,7 @@ describe("Helm", () => {
     expect(await helm()).toEqual([]);
     expect(recorded()).toContain("--skip-schema-validation");
     version("5.0.1");
-    expect(await helm()).toContain("lacks the archives");
+    expect(await helm()).toContain("doesn't contain the archives");
   });
 });
 
@@ -240,12 +240,12 @@ describe("the result", () => {
   });
 
   test.each([
-    ["echo s3cr3t; echo s3cr3t >&2; exit 1", "`kustomize build` fails for the old files"],
+    ["echo s3cr3t; echo s3cr3t >&2; exit 1", "`kustomize build` failed for the old files"],
     [
       "echo '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }'",
-      "the output of kustomize shows no Milvus",
+      "the output of kustomize doesn't contain Milvus",
     ],
-    ["true", "the output of kustomize shows no Milvus"],
+    ["true", "the output of kustomize doesn't contain Milvus"],
     ["echo '{ s3cr3t'", "the output of kustomize cannot be read"],
   ])("of `%s` settles nothing", async (script, reason) => {
     standIn(script);

@@ -30,12 +30,12 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
     expect(await diff()).toMatch(
       /^1 .*data at risk.*-vectors.* becomes .*\n3 other deployments: nothing changes\nresult: data at risk\n$/s,
     );
-    expect(await diff(file)).toMatch(/^1 .*data at risk.*-vectors.* becomes /s);
+    expect(await diff(file)).toMatch(/^1 .*data at risk.*from "\S*-vectors[^"]*" to /s);
   });
 
   test("fails if it is deleted", async () => {
     remove(file);
-    expect(await diff()).toMatch(/^1 .*data at risk.*the deployment is no longer in the files/s);
+    expect(await diff()).toMatch(/^1 .*data at risk.*deletes the deployment's files/s);
   });
 
   test("passes if it is moved, unless the bucket is renamed too", async () => {
@@ -43,7 +43,7 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
     move(file, moved);
     expect(await diff()).toBe(allUnchanged);
     edit(moved, "-vectors", "-other");
-    expect(await diff()).toMatch(/^1 .*-vectors.* becomes /s);
+    expect(await diff()).toMatch(/^1 .*from "\S*-vectors[^"]*" to /s);
   });
 });
 
@@ -57,7 +57,7 @@ test("an edit of the applications passes in one line", async () => {
 
 test("a move into the named folder, or out of it, is followed", async () => {
   move(flux, "deploy/milvus.yaml");
-  expect(await diff("flux")).toBe("0 deploy/milvus.yaml (milvus), helm: nothing changes\n");
+  expect(await diff("flux")).toBe("0 deploy/milvus.yaml (milvus) (Helm): nothing changes\n");
   edit("deploy/milvus.yaml", "-vectors", "-other");
   expect(await diff("deploy")).toMatch(/^1 .*flux-vectors/s);
 });
@@ -66,7 +66,7 @@ test("a Compose file that moves leaves its project and its folders behind", asyn
   edit(compose, "name: shop\n", "");
   commit();
   move(compose, "store/compose.yaml");
-  expect(await diff()).toMatch(/^1 .*project shop becomes store/s);
+  expect(await diff()).toMatch(/^1 .*from "shop" to "store"/s);
 });
 
 test("a new compose.yaml is compared with the docker-compose.yml that it hides", async () => {
@@ -85,7 +85,7 @@ test("an imported file can be deleted, in the same commit or later", async () =>
   ).toMatch(/^0 /);
   const text = read("shop/old.yaml");
   remove("shop/old.yaml");
-  expect(await diff()).toMatch(/^0 shop, compose: outage/);
+  expect(await diff()).toMatch(/^0 Cluster "shop" \(Compose\): .*outage/);
   write("shop/old.yaml", text);
   commit();
   remove("shop/old.yaml");
@@ -107,17 +107,34 @@ test("a cluster that moves to another program is not said to be removed", async 
 test("--cluster compares that cluster alone", async () => {
   write("new.mvs", "cluster fresh standalone < milvus 2.6.27 >");
   edit(flux, "-vectors", "-other");
-  expect(await diff(".", "--cluster", "fresh")).toBe("0 fresh, compose: new\n");
+  expect(await diff(".", "--cluster", "fresh")).toBe(
+    '0 Cluster "fresh" (Compose): this is a new cluster\n',
+  );
   expect(await diff(".", "--cluster", "serch")).toMatch(/^2 .*Did you mean "search"/s);
 });
 
 describe("a release of Flux or Argo CD", () => {
   test.each([
-    [flux, "name: milvus,", "name: vectors,", "release milvus becomes vectors"],
+    [
+      flux,
+      "name: milvus,",
+      "name: vectors,",
+      'release name will change from "milvus" to "vectors"',
+    ],
     [flux, "  interval:", "  targetNamespace: other\n  interval:", "becomes"],
-    [argo, "namespace: documents", "namespace: other", "namespace documents becomes other"],
-    [argo, "    helm:", "    helm:\n      releaseName: other", "release documents becomes other"],
-    [argo, "kubernetes.default.svc", "other.example.com", "moves from the Kubernetes cluster"],
+    [
+      argo,
+      "namespace: documents",
+      "namespace: other",
+      'namespace name will change from "documents" to "other"',
+    ],
+    [
+      argo,
+      "    helm:",
+      "    helm:\n      releaseName: other",
+      'release name will change from "documents" to "other"',
+    ],
+    [argo, "kubernetes.default.svc", "other.example.com", "move from Kubernetes cluster"],
     [
       flux,
       "  values:",
@@ -133,7 +150,7 @@ describe("a release of Flux or Argo CD", () => {
     write("flux/kustomization.yaml", "namespace: images\nresources: [./milvus.yaml]\n");
     expect(await diff()).toBe(allUnchanged);
     edit("flux/kustomization.yaml", "images", "other");
-    expect(await diff()).toMatch(/^1 .*namespace images becomes other/s);
+    expect(await diff()).toMatch(/^1 .*namespace.* from "images" to "other"/s);
   });
 
   test("with values from a Secret passes unless the edit may decide where data is", async () => {
@@ -155,19 +172,16 @@ describe("a release of Flux or Argo CD", () => {
     commit();
     expect(await diff()).toBe(allUnchanged);
     edit("argo/milvus-values.yaml", "Count: 1", "Count: 3");
-    for (const path of [".", argo])
-      expect(await diff(path)).toMatch(/^1 .*etcd\(1\).* becomes etcd\(3\)/s);
+    for (const path of [".", argo]) expect(await diff(path)).toMatch(/^1 .*etcd from 1 to 3/s);
   });
 
   test("says that the effect of a chart without a record is unknown", async () => {
     edit(flux, "5.0.19", "5.0.25");
-    expect(await diff()).toMatch(
-      /^0 .*\noutage\n {2}chart: the effect of changing the chart from 5.0.19 to 5.0.25 is unknown\n/s,
-    );
+    expect(await diff()).toMatch(/^0 .*from version 5.0.19 to 5.0.25.*\nresult: outage/s);
     edit(flux, "    image: { all: { tag: v2.6.27 } }\n", "");
     commit();
     edit(flux, "5.0.25", "5.0.26");
-    expect(await diff()).toMatch(/^1 .*chart 5.0.25 becomes 5.0.26, whose Milvus is not known/s);
+    expect(await diff()).toMatch(/^1 .*from 5.0.25 to 5.0.26.*which Milvus version/s);
   });
 
   test("is compared with its overlay", async () => {
@@ -189,7 +203,7 @@ describe("a release of Flux or Argo CD", () => {
     write(argo, other);
     for (const path of [".", argo])
       expect(await diff(path)).toMatch(
-        /^1 .*\(documents\), helm: data at risk.*no longer in the files/s,
+        /^1 .*\(documents\) \(Helm\): [^\n]*data at risk.*deletes the deployment's files/s,
       );
   });
 });
@@ -213,7 +227,7 @@ describe.each([
 ])("a deployment that cannot be read: %s", (_, file, text) => {
   test("passes only while it is unchanged", async () => {
     write(file, text);
-    expect(await diff()).toMatch(/^0 .*: new\n/);
+    expect(await diff()).toMatch(/^0 .*a new cluster\n/);
     commit();
     expect(await diff()).toBe(`0 5 deployments: nothing changes; not fully read: ${file}\n`);
     expect(await diff(file)).toMatch(/^0 .*its files are unchanged\nwarning: .*cannot be read/);
@@ -291,7 +305,7 @@ describe("the project file", () => {
     commit();
     write(".milvusc.yaml", "chart: 4.2.58\n");
     for (const path of [".", "h/values.yaml"])
-      expect(await diff(path)).toMatch(/^1 h\/values.yaml.*Milvus 2\.6\.\d+ becomes 2\.5/s);
+      expect(await diff(path)).toMatch(/^1 h\/values.yaml.*from 2\.6\.\d+ to 2\.5/s);
   });
 
   test("stops the comparison if it has a mistake", async () => {

@@ -11,7 +11,7 @@ afterEach(() => repository.remove("."));
 
 const diff = (ref: string) =>
   repository.milvusc("diff", ".", "--against", ref, "--fail-on", "data");
-const usedUp = /^1 .*used up: it was there until commit \w{7}/s;
+const usedUp = /^1 .*already used for .*until commit \w{7}/s;
 
 const cluster = (name: string, bucket: string, reason?: string) =>
   `cluster ${name} standalone <\n  milvus 2.6.27\n  config { minio.bucketName ${bucket} }\n` +
@@ -94,5 +94,5 @@ test("a shallow clone says that it cannot tell", async () => {
   repository.commit();
   repository.write(".git/shallow", String(repository.git("rev-parse", "HEAD")));
   forms.statement("second", "copied");
-  expect(await diff("HEAD")).toMatch(/^0 .*not checked: whether the `allow` was used before/s);
+  expect(await diff("HEAD")).toMatch(/^0 .*not checked: whether the `allow` was already used/s);
 });

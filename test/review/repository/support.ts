@@ -50,11 +50,11 @@ export function expectCases(files: Files, cases: Case[]) {
     const isOk = ["silent", "counted", "named", "passes"].includes(result);
     expect(exit, text).toBe(isOk ? 0 : 1);
     if (result === "silent")
-      expect(text.replace(/^warning: the same before and after.*\n/m, "")).toMatch(
+      expect(text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "")).toMatch(
         /^.*nothing changes.*\n$/,
       );
     if (result === "counted")
-      expect(text.replace(/^warning: the same before and after.*\n/m, "")).toMatch(
+      expect(text.replace(/^warning: part of the deployment wasn't checked.*\n/m, "")).toMatch(
         /^.*no change to Milvus found; \d+ files? not followed.*\n$/,
       );
     if (result === "named") {

@@ -60,7 +60,7 @@ test("an edit of the base is reported and accepted once", async () => {
 
   const { changes, text } = await diffOf(files, edit);
   expect(changes.filter(({ code }) => code === "moved-volume")).toHaveLength(1);
-  expect(text).toContain(`${prod}, compose: the same changes as new/docker-compose.yml`);
+  expect(text).toContain(`${prod} (Compose): this has the same changes as new/docker-compose.yml`);
 
   const allow = "allow: [{code: data-left-behind, paths: docker-compose.yml, reason: copied}]";
   expect((await diffOf(files, { ...edit, ".milvusc.yaml": allow })).exit).toBe(0);
@@ -70,7 +70,7 @@ test("a new variant passes, and warns if its data is elsewhere", async () => {
   const added = (text) => diffOf({ "docker-compose.yml": compose }, { [prod]: text });
 
   const { exit, text } = await added(movesObjects);
-  expect([exit, text]).toEqual([0, expect.stringContaining("do not apply this file")]);
+  expect([exit, text]).toEqual([0, expect.stringContaining("don't apply this file")]);
   expect((await added(services("milvus: {mem_limit: 9g}"))).text).not.toContain("warning");
 });
 
@@ -132,6 +132,6 @@ describe("import", () => {
   test("of the base names its variants", async () => {
     const { errors } = await milvusc(["import", "compose.yaml"], { files });
     expect(errors).toContain(`milvusc import compose.yaml ${prod}`);
-    expect((await milvusc(["import", prod], { files })).errors).not.toContain("was not imported");
+    expect((await milvusc(["import", prod], { files })).errors).not.toContain("wasn't imported");
   });
 });
