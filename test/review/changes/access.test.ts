@@ -28,7 +28,7 @@ async function compare(text: string, target?: string) {
 async function accessLines(text: string, target?: string): Promise<string[]> {
   return (await compare(text, target))
     .filter(({ code }) => /access|locked-out|moved-address/.test(code))
-    .map(({ rank, object, message }) => `${rank} ${message}`);
+    .map(({ rank, message }) => `${rank} ${message}`);
 }
 
 const losesAccess = 'will no longer be able to connect to "standalone"';

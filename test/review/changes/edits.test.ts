@@ -88,7 +88,7 @@ describe("data is at risk", () => {
     });
     expect(exit).toBe(0);
     expect(output).toMatch(
-      /^Cluster .*\nwarning: .*--target helm.*\n[^]*result: refused; data at risk with --target helm/,
+      /^Cluster .*\nwarning: .*--target helm.*\n[\s\S]*result: refused; data at risk with --target helm/,
     );
     expect(output).not.toContain("--target k8s");
   });

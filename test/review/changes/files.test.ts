@@ -94,7 +94,10 @@ describe("what is on the disk", () => {
     const override = "services: { standalone: { env_file: /etc/milvus.env } }";
     const { host, build } = await built(S(), "compose", { "o/compose.override.yaml": override });
     host.writeFile("c.mvs", S("standalone { memory 8Gi }"));
-    expect(await build()).toMatchObject({ exit: 0, errors: expect.stringContaining("not read: ") });
+    expect(await build()).toMatchObject({
+      exit: 0,
+      errors: expect.stringContaining("wasn't checked"),
+    });
     host.writeFile("c.mvs", S("storage etcd(3)"));
     await expectRefusal(host, ["moved-metadata"]);
   });

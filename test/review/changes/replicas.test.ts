@@ -47,7 +47,7 @@ test("a service without replicas does not keep its role running", async () => {
   ]);
 });
 
-test("the operator's groups count like", async () => {
+test("the operator's groups count like replicas", async () => {
   const of = (hot, cold) =>
     "{ apiVersion: milvus.io/v1beta1, kind: Milvus, metadata: { name: a }, spec: { mode: cluster, components: " +
     `{ queryNode: { groups: [{ name: hot, replicas: ${hot} }, { name: cold, replicas: ${cold} }] } } } }`;

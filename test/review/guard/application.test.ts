@@ -135,7 +135,7 @@ describe("the application is in the override file", () => {
       const text = standalone('external s3 "s3:8333" { bucket vectors; credentials secret s3 }');
       const { exit, errors } = await shop({ "compose.override.yaml": store }).build(text);
       expect(exit).toBe(0);
-      expect(errors).toContain("Add `backend` to the `networks` of s3.");
+      expect(errors).toContain('Add `backend` to the `networks` of service "s3".');
     },
   );
 
@@ -145,7 +145,7 @@ describe("the application is in the override file", () => {
     const { errors } = await build(
       program('storage kafka; allow data-left-behind for kafka "new"'),
     );
-    expect(errors).toContain("the cluster has a service kafka too");
+    expect(errors).toContain('both have a service named "kafka"');
   });
 });
 
@@ -177,7 +177,7 @@ describe("the application includes the output", () => {
     );
     for (const { output, errors } of [ofBuild, await milvuscOn(host, ["check", "c.mvs"])]) {
       expect(/(\w+)\[ignored-project\]/.exec(output + errors)?.[1]).toBe(severity);
-      expect((output + errors).includes(`Write \`name: ${project}\``)).toBe(severity === "warning");
+      expect((output + errors).includes(`Add \`name: ${project}\``)).toBe(severity === "warning");
       expect(errors).not.toContain("Write `project");
     }
   });
@@ -202,13 +202,13 @@ describe("the application includes the output", () => {
   });
 
   test.each([
-    ["service minio", application.replace("db:", "minio:")],
-    ["volume shop_etcd", application.replaceAll("pg:", "etcd:")],
+    ['service named "minio"', application.replace("db:", "minio:")],
+    ['volume named "shop_etcd"', application.replaceAll("pg:", "etcd:")],
   ])("its %s is not taken over, also before the include is written", async (what, text) => {
     const { build } = shop({ "compose.yaml": text });
     expect(await build(program(), "shop/milvus")).toMatchObject({
       exit: 1,
-      errors: expect.stringContaining(`has a ${what} too`),
+      errors: expect.stringContaining(`both have a ${what}`),
     });
     expect((await build(standalone(), "shop/milvus")).exit).toBe(0);
   });
@@ -216,9 +216,7 @@ describe("the application includes the output", () => {
   test("its network is not the one of the stores", async () => {
     const text = including.replace("example/app", "example/app, networks: [backend]");
     const { errors } = await shop({ "compose.yaml": text }).build(program(), "shop/milvus");
-    expect(errors).toContain(
-      'network "backend" is private to the cluster, but lets app reach etcd',
-    );
+    expect(errors).toMatch(/\[joined-store\].*"backend".*"app".*"etcd"/);
   });
 });
 
@@ -236,11 +234,11 @@ describe.each([
   test.each([
     ["127.0.0.1", program(), /its own container.*Set MILVUS_URI to http:\/\/standalone:19530/s],
     ["standalone", apart, /shares no network.*`network default { members standalone }`/s],
-    ["localhost", apart, /Set MILVUS_URI to http:\/\/standalone:19530. Write `network default/],
+    ["localhost", apart, /Set MILVUS_URI to http:\/\/standalone:19530. Add `network default/],
     [
       "localhost",
       balanced,
-      /Set MILVUS_URI to http:\/\/proxy:19530. Write `network default { members proxy }`/,
+      /Set MILVUS_URI to http:\/\/proxy:19530. Add `network default { members proxy }`/,
     ],
   ])(
     "gets the right address in place of %s, also if no file changes",
@@ -268,7 +266,7 @@ describe("a removed cluster", () => {
     const { differences } = await diffOn(host, "o", "c.mvs");
     const { errors } = await build();
     const { removal } = differences.find((one) => one.cluster === "a");
-    expect(errors).toContain(`keep its data:\n\n${removal.stop.join("\n")}\n\nTo DELETE`);
+    expect(errors).toContain(`keep its data, run:\n\n${removal.stop.join("\n")}\n\nAfter that`);
     return { stop: removal.stop.join("\n"), erase: removal.erase.join("\n") };
   }
 

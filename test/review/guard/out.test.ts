@@ -123,9 +123,7 @@ describe("a plain build", () => {
     const { files } = await run("build --target k8s --out ops/milvus", program);
     const { exit, errors } = await run("build", program, files);
     expect(exit).toBe(2);
-    expect(errors).toContain(
-      'In cluster dev (cluster.mvs:1:9), write:\n  target k8s { out "ops/milvus" }',
-    );
+    expect(errors).toContain('cluster "dev" (cluster.mvs:1:9):\n  target k8s { out "ops/milvus" }');
   });
 
   test.each([
@@ -195,7 +193,7 @@ describe("a plain build", () => {
     const { exit, errors } = await run("build", dev("x"), files);
     expect([exit, errors]).toEqual([
       1,
-      expect.stringContaining("written for cluster dev of ../b.mvs"),
+      expect.stringContaining('written for cluster "dev" in ../b.mvs'),
     ]);
   });
 });
@@ -294,7 +292,7 @@ describe("a changed `out`", () => {
       "swapped",
       prod("a") + prod("b").replace("prod", "two"),
       prod("b") + prod("a").replace("prod", "two"),
-      "files of cluster prod are in a",
+      'files of cluster "prod" are in a',
     ],
   ])("is found %s", async (_, before, after, message) => {
     const { files } = await run("build", before);
@@ -307,14 +305,14 @@ describe("a changed `out`", () => {
     const { files } = await run("build", dev("gen"));
     const after = { ...moved(files, "cluster.mvs", "ops/a.mvs"), ".gitignore": "gen\n" };
     const { exit, errors } = await milvusc(["build", "ops/a.mvs"], { files: after });
-    expect([exit, errors]).toEqual([1, expect.stringContaining('write `out "../gen"`')]);
+    expect([exit, errors]).toEqual([1, expect.stringContaining('`out "../gen"`')]);
   });
 
   test("is found in the folder that build wrote, and not in a copy", async () => {
     const { files } = await run("build", dev("ops/a"));
     const all = { ...files, "copy/compose.yaml": files["ops/a/compose.yaml"] };
     expect((await run("build", dev("b"), all)).errors).toContain(
-      "files of cluster dev are in ops/a\n",
+      'files of cluster "dev" are in ops/a\n',
     );
     const { errors } = await run("build", cluster("dev", ""), all);
     expect(errors.match(/out "[^"]*"/g)).toEqual(['out "ops/a"']);
@@ -363,7 +361,10 @@ describe("a cluster that the program no longer has", () => {
   test("does not hide the move of another one into its folder", async () => {
     const { files } = await run("build", dev("dev") + old);
     const { exit, errors } = await run("build --force", dev("deploy/old"), files);
-    expect([exit, errors]).toEqual([1, expect.stringContaining("files of cluster dev are in dev")]);
+    expect([exit, errors]).toEqual([
+      1,
+      expect.stringContaining('files of cluster "dev" are in dev'),
+    ]);
   });
 });
 

@@ -67,7 +67,7 @@ describe.each(Object.entries(handWritten))(
       expect(await review()).toContain(
         tool === "flux" ? "passes" : 'Jobs "bookie-init" and "pulsar-init"',
       );
-      expect((await milvusc("check", "--all", ".")).includes('two keys "nodeSelector"')).toBe(
+      expect((await milvusc("check", "--all", ".")).includes('"nodeSelector" appears twice')).toBe(
         way !== "sources",
       );
     });
@@ -265,10 +265,10 @@ test("after an edit of the series, build and upgrade name the way for GitOps", a
     "cluster.mvs": programWith("gitops argo-cd", "", "k8s"),
   });
   edit("cluster.mvs", "2.6.26", "3.0.6");
-  expect(await milvusc("build")).toContain("Before: this edit needs more than a merge");
+  expect(await milvusc("build")).toContain("Before: merging isn't enough");
 
   const refusal = await milvusc("upgrade", "--to", "3.0.6");
-  expect(refusal).toContain("undo the edit");
+  expect(refusal).toContain("revert the version change");
   expect(refusal).not.toContain("milvusc apply");
 });
 
