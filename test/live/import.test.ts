@@ -54,7 +54,7 @@ test("the switch does not start a Milvus that would delete objects", async () =>
   const report = await cluster.shell(
     "rm -f cluster.mvs; milvusc import docker-compose.yml --out cluster.mvs --verbose 2>&1",
   );
-  expect(report).toContain("Milvus DELETES the objects");
+  expect(report).toContain("Milvus will DELETE any objects");
   expect((await cluster.attempt(commandsIn(report)[0])).isGood).toBe(false);
   expect(await cluster.shell("docker logs $name-standalone-1 2>&1")).toContain(
     "Milvus is not started",

@@ -208,7 +208,7 @@ function factsOf(project, name) {
       for (const [option, value] of optionsOf(service))
         if (value !== defaults[`--${option}`]) add(`--${option}`, value, [`--${option}`]);
   }
-  if (command?.includes("settings-file")) add("settings file", true, [], "writes user.yaml");
+  if (command?.includes("settings-file")) add("settings file", true, [], "write user.yaml");
   if (command?.some(isSyncScript)) add("sync", true, [], "chattr +S");
   if (command?.some(isCheckWord)) add("data check", true, [], "data check");
   for (const { type, source, target, read_only, bind, volume, tmpfs } of [...volumes, ...configs]) {

@@ -188,7 +188,7 @@ describe("under the operator, etcd's StatefulSet is never deleted", () => {
       "b.yaml": resource("{ podManagementPolicy: OrderedReady }"),
     };
     const { output } = await milvusc(["diff", "a.yaml", "b.yaml"], { files });
-    expect(output).toContain("Undo the change. Don't delete its StatefulSet");
+    expect(output).toContain("Revert the change. Don't delete its StatefulSet");
   });
 });
 
@@ -219,11 +219,11 @@ describe("allow data-left-behind", () => {
       const accepted = await edited(S(), S(`storage etcd(3); ${allow}`), target);
       expect(accepted.exit).toBe(0);
       expect(accepted.errors).toMatch(
-        /accepted data at risk: metadata: .* \(allowed: copied in March\)/,
+        /accepted data at risk: .*metadata \(allowed: copied in March\)/,
       );
       const later = await edited(S(`storage etcd(3); ${allow}`), S(allow), target);
       expect(later.exit).toBe(1);
-      expect(later.errors).toContain("is used up");
+      expect(later.errors).toContain("only applied to an earlier change");
     },
   );
 

@@ -139,7 +139,7 @@ test.each([
   ],
 ])("%s: a new Secret must exist: %s", async (target, text) => {
   const { exit, output } = await diff(text, "refused", ...(target ? ["--target", target] : []));
-  expect([exit, output]).toEqual([1, expect.stringContaining("Secret typo: must exist")]);
+  expect([exit, output]).toEqual([1, expect.stringContaining('Secret "typo" must exist')]);
 });
 
 test("on Compose, a new certificate is a gap", async () => {

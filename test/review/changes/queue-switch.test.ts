@@ -43,7 +43,7 @@ test.each([
 });
 
 test.each([
-  ["2.6.27", "managementMetricsOnly", "Write `management open`"],
+  ["2.6.27", "managementMetricsOnly", "Add `management open`"],
   ["3.0.6", "adminAuthEnabled", "curl -u root -H 'X-Milvus-Admin-Request: true' -X POST"],
 ])("on Milvus %s, the steps allow for %s", async (version, key, step) => {
   const steps = (value) => {

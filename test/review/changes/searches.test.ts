@@ -151,7 +151,7 @@ test("`check` knows the comment for a patch by hand", async () => {
 
 test("the operator names the room for new limits, and only for those", async () => {
   const resized = await diff(cluster("cpu 2; memory «8|16»Gi", ""), "--target", "operator");
-  expect(resized.output).toMatch(/of queryNode .*room for 3 more pods, with 6 CPU and 48Gi/);
+  expect(resized.output).toMatch(/"queryNode" .*3 more pods \(6 CPU and 48Gi/);
   expect(resized.output).toMatch(whole);
 
   const edited = await diff(cluster("cpu 2; memory 8Gi"), "--target", "operator");

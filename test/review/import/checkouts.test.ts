@@ -80,7 +80,7 @@ test.each([
     { ...amended("{etcd: {env_file: etcd.conf}}"), "etcd.conf": "ETCD_SNAPSHOT_COUNT=7" },
   ],
   [
-    `without ${override}, etcd keeps /etcd inside`,
+    `without ${override}, etcd stores /etcd inside`,
     {
       [main]: standalone({ etcd: { volumes: [] } }),
       [override]: "services: {etcd: {volumes: [./own:/etcd]}}",

@@ -134,13 +134,10 @@ test("an override file counts, and is moved out of the way", async () => {
 test.each([
   ["--milvus VERSION", milvus({ image: "milvusdb/milvus:latest" })],
   ["does not support Milvus 2.1.4", milvus({ image: "milvusdb/milvus:v2.1.4" })],
-  ["embedded-etcd keeps /milvus/default.etcd inside the container", embedded()],
+  ["embedded-etcd stores /milvus/default.etcd inside", embedded()],
+  ["etcd stores /etcd inside", standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } })],
   [
-    "etcd keeps /etcd inside the container",
-    standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } }),
-  ],
-  [
-    "minio keeps /objects inside the container",
+    "minio stores /objects inside",
     standalone({ minio: { volumes: [{ type: "volume", source: "", target: "/objects" }] } }),
   ],
   ['in which folder service "minio"', standalone({ minio: { command: undefined } })],

@@ -90,7 +90,7 @@ test("what an override file says about Milvus stays there", async () => {
 });
 
 test.each([
-  ["keeps /etcd inside the container", standalone({ etcd: { volumes: [] } }), {}],
+  ["stores /etcd inside", standalone({ etcd: { volumes: [] } }), {}],
   ["querynode4 and querynode5 would be renamed", distributed(), {}],
   ["a variable that isn't set", standalone().replaceAll("DATA:-.", "DATA"), {}],
   ["DATA is a relative path", standalone(), { ".env": "DATA=./data" }],
@@ -101,7 +101,7 @@ test.each([
   ],
   ['change service "copy"', standalone({ copy: { extends: "minio", image: "a" } }), {}],
   [
-    "network default has options",
+    'network "default" has options',
     standalone({}, { networks: { default: { enable_ipv6: true } } }),
     {},
   ],

@@ -122,9 +122,7 @@ test.each(["milvus.yaml", "user.yaml"])("a resource that mounts its own %s", asy
 
 test("a default.yaml in the values replaces the chart's addresses", async () => {
   const files = { "values.yaml": 'extraConfigFiles: { default.yaml: "minio: { bucketName: x }" }' };
-  expect(await refused(files, ...installed("5.0.19"))).toContain(
-    "Milvus connects to localhost:2379",
-  );
+  expect(await refused(files, ...installed("5.0.19"))).toContain("connect to localhost:2379");
 });
 
 test("a resource that Kubernetes refuses for its mode is not imported", async () => {

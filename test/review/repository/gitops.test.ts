@@ -323,7 +323,7 @@ configMapGenerator: [{name: own, namespace: search, files: [values.yaml], option
       generated(own.replace("mode:", "bucketName: b, mode:")),
       "old",
       "new",
-      /^1 .*\/b\/file becomes/s,
+      /^1 .*bucket from "b"/s,
     ],
     // The second cause is the one that `diff` gives if Kustomize is not installed.
     [
@@ -331,7 +331,7 @@ configMapGenerator: [{name: own, namespace: search, files: [values.yaml], option
       inline,
       "old",
       "",
-      /^1 .*data at risk.*(?:no longer in the files|resources: edited)/s,
+      /^1 .*data at risk.*(?:deletes the deployment's files|changing `resources`)/s,
     ],
   ])("%s", async (_, files, folder, installed, result) => {
     const { top, write, remove, commit, milvusc } = createRepository();
@@ -358,7 +358,7 @@ test.each([
     "cluster.mvs": programWith(settings, "storage etcd(3)"),
   });
   edit("cluster.mvs", "etcd(3)", "etcd(5)");
-  expect((await milvusc("build")).includes("Write `set etcd.initialClusterState")).toBe(isAdvised);
+  expect((await milvusc("build")).includes("`set etcd.initialClusterState")).toBe(isAdvised);
 });
 
 test("the manual's correction of a first installation builds without a finding, and Flux uninstalls nothing", async () => {

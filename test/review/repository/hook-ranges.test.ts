@@ -195,7 +195,7 @@ describe("a commit", () => {
     expect(await runHook("diff", {}, ...options)).toMatch(/^0 prod: opens access/);
 
     stage(["secret s3", "secret cert"]);
-    expect(await runHook("diff", {}, ...options)).toMatch(/^1 .*Secret cert: must exist/s);
+    expect(await runHook("diff", {}, ...options)).toMatch(/^1 .*Secret "cert" must exist/s);
   });
 
   test.each([

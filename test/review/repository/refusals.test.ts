@@ -101,7 +101,7 @@ describe.each(["k8s", "helm"])("for %s", (target) => {
 test("an `allow` accepts no later change", async () => {
   const allow = 'allow other-milvus-line "upgraded"';
   await edit("k8s", allow, allow, "milvus 3.0.6");
-  expect(await diff()).toMatch(/^1 .*explain gitops.*is used up/s);
+  expect(await diff()).toMatch(/^1 .*explain gitops.*only applied to an earlier change/s);
 });
 
 test("an `allow` accepts no other change", async () => {

@@ -28,7 +28,7 @@ describe.each([compose, flux, argo, program])("%s", (file) => {
   test("fails for a renamed bucket, as a folder and as a file", async () => {
     edit(file, "-vectors", "-other");
     expect(await diff()).toMatch(
-      /^1 .*data at risk.*-vectors.* becomes .*\n3 other deployments: nothing changes\nresult: data at risk\n$/s,
+      /^1 .*data at risk.*from "\S*-vectors[^"]*" to .*\n3 other deployments: nothing changes\nresult: data at risk\n$/s,
     );
     expect(await diff(file)).toMatch(/^1 .*data at risk.*from "\S*-vectors[^"]*" to /s);
   });
@@ -139,7 +139,7 @@ describe("a release of Flux or Argo CD", () => {
       flux,
       "  values:",
       "  valuesFrom: [{ kind: Secret, name: more }]\n  values:",
-      "valuesFrom changed",
+      "changed Helm values in valuesFrom",
     ],
   ])("in %s: %s becomes %j", async (file, old, now, message) => {
     edit(file, old, now);
@@ -157,7 +157,7 @@ describe("a release of Flux or Argo CD", () => {
     edit(flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:");
     commit();
     edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
-    expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*not read: valuesFrom/s);
+    expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*that part: valuesFrom/s);
     edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
     expect(await diff()).toMatch(/^1 .*externalS3.bucketName changed/s);
   });
