@@ -233,12 +233,12 @@ describe("helm", () => {
   test("says in the header what the values cannot hold", () => {
     const { text } = built(helm, backup, "release r; namespace n; chart 5.0.19");
     expect(text).toContain("# milvusc:place release=r namespace=n chart=5.0.19\n");
-    expect(text).toContain("network-policies.yaml  # holds network policies, backups");
+    expect(text).toContain("network-policies.yaml  # creates network policies, backups");
     expect(text).toMatch(
       /patch deployment .*r-milvus-querynode.*"terminationGracePeriodSeconds":60}/,
     );
     expect(built(helm, backup, "", "stream").text).toContain(
-      "Left out: the data check, network policies, backups",
+      "startup data check, network policies, backups",
     );
   });
 

@@ -51,7 +51,7 @@ export function quotaLines(
   const names = [...new Set(open.map(({ name }) => name))].join(", ");
   return [
     ...autoscaledSize(scaled),
-    `Quota:  a ResourceQuota must allow ${sums.join(",")}, plus one extra pod during an update`,
+    `Quota:  ${sums.join(",")}, plus one more pod during an update, must fit in any ResourceQuota`,
     ...(names === ""
       ? []
       : [

@@ -77,7 +77,7 @@ test.each([
   expect(found).toHaveLength(old.length);
   for (const { message } of old) expect(message).not.toContain("milvusc");
   for (const { severity, message } of found)
-    expect(`${severity}: ${message}`).toMatch(/^warning: .*milvusc.* know/);
+    expect(`${severity}: ${message}`).toMatch(/^warning: .*milvusc/);
   expect((await fix([newer])).sources[0].text).toBe(newer.text);
 });
 

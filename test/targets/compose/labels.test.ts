@@ -65,8 +65,8 @@ describe("a note says once", () => {
   test.each([
     ['backup "0 3 * * *" { to "./backups" }', 1],
     [`backup "0 3 * * *" { ${s3} }`, 1],
-    ['backup manual { to "./backups" }', 0],
-    [`backup manual { ${s3} }`, 0],
+    ['backup { to "./backups" }', 0],
+    [`backup { ${s3} }`, 0],
   ])("that Compose runs no schedule: %s", (body, count) => {
     const found = notes(standalone(body), "cron");
     expect(found.map((line) => line.slice(0, 4))).toEqual(Array(count).fill("note"));

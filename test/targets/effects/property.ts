@@ -52,7 +52,10 @@ export function built({ target: name, cluster, statements }) {
         .filter(({ primary, labels }) =>
           [primary, ...labels.map(({ span }) => span)].map(statementAt).includes(statement),
         )
-        .map(({ message, help }) => `${message}; ${/^Left out: [^.]*/.exec(help) ?? ""}`),
+        .map(
+          ({ message, help }) =>
+            `${message}; ${/^These objects won't get it: [^.]*/.exec(help) ?? ""}`,
+        ),
   };
 }
 
