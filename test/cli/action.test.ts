@@ -154,8 +154,9 @@ describe("its comparison", () => {
     expect(equal.status).toBe(0);
     expect(equal.log).toContain("--method POST repos/o/r/issues/1/comments -F body=@");
     expect(equal.log).toContain(
-      "<!-- milvusc diff a%20b.mvs -->\n### a, compose: nothing changes\n",
+      "<!-- milvusc diff a%20b.mvs -->\n### ",
     );
+    expect(equal.log).toMatch(/### .*Compose.*: nothing changes\n/);
     const moved = compare(before.replace(" >", ", etcd(3) >"));
     expect(moved.status).toBe(1);
     expect(moved.log).toContain("### a, compose: data at risk\n");
@@ -208,7 +209,7 @@ describe("its comparison", () => {
 
   test("compares for the given targets", () => {
     const { log } = compare(before, { TARGET: "k8s helm" });
-    expect(log).toContain("<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### a, k8s: nothing");
-    expect(log).toContain("### a, helm: nothing");
+    expect(log).toMatch(/<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### .*Kubernetes.*: nothing/);
+    expect(log).toMatch(/### .*Helm.*: nothing/);
   });
 });

@@ -56,7 +56,7 @@ describe("the search", () => {
     const files = { "a.yaml": "milvus: { host: db }", "values.yaml": "etcd: { enabled: true }" };
     expect(await milvusc(["check", "."], { files })).toMatchObject({
       exit: 2,
-      errors: expect.stringContaining("no YAML file that deploys Milvus"),
+      errors: expect.stringContaining("no YAML files that deploy Milvus"),
     });
   });
 
@@ -207,7 +207,7 @@ describe("a file without Milvus", () => {
       await milvusc(words, { files: { ...foreign, "a.yml": good }, ...terminal }),
     ).toMatchObject({
       exit: 0,
-      errors: "checked 1 deployment in 1 YAML file: no problems; 6 files have no Milvus\n",
+      errors: "checked 1 deployment in 1 YAML file: no problems; 6 files don't deploy Milvus\n",
     });
   });
 

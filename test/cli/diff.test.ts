@@ -1,5 +1,6 @@
 /** `milvusc diff`, and what `build --out` says about the files that it replaces. */
 import { describe, expect, test } from "vitest";
+import { nameCluster } from "../../src/review/changes/headings.ts";
 import { milvusc, milvuscOn } from "../support/command-line.ts";
 import { createMemoryHost } from "../support/memory-host.ts";
 
@@ -8,13 +9,19 @@ const members = before.replace("etcd", "etcd(3)");
 const memory = before.replace("minio", "minio { memory 4Gi }");
 const out = ["build", "a.mvs", "--target", "compose", "--out", "."];
 
+const diffJson = async (files: Record<string, string>, ...words: readonly string[]) => {
+  const { output } = await milvusc(["diff", "old.mvs", "new.mvs", "--format", "json", ...words], { files });
+  return JSON.parse(output).differences;
+};
+
 describe("diff", () => {
   test("ranks the changes of two programs", async () => {
     const files = { "old.mvs": before, "new.mvs": members };
     const { exit, output } = await milvusc(["diff", "old.mvs", "new.mvs"], { files });
     expect(exit).toBe(0);
-    expect(output).toContain("a, compose: data at risk\n");
-    expect(output).toContain("metadata: etcd(1)/by-dev becomes etcd(3)/by-dev  (new.mvs:1:59)");
+    const [{ rank, changes }] = await diffJson(files);
+    expect([rank, changes[0].code]).toEqual(["data", "moved-metadata"]);
+    expect(output).toContain("  (new.mvs:1:59)");
     expect(output).toContain("milvusc apply new.mvs --cluster a --target compose --out . --move");
   });
 
@@ -26,8 +33,7 @@ describe("diff", () => {
   ])("data is at risk on %s with `%s`", async (target, statements) => {
     const cluster = (text: string) => `cluster a distributed < ${text}; storage pulsar(3) >`;
     const files = { "old.mvs": cluster("milvus 2.4.24"), "new.mvs": cluster(statements) };
-    const { output } = await milvusc(["diff", "old.mvs", "new.mvs", "--target", target], { files });
-    expect(output).toContain(`a, ${target}: data at risk\n`);
+    expect(await diffJson(files, "--target", target)).toMatchObject([{ target, rank: "data" }]);
   });
 
   test("is empty for programs that differ only in comments", async () => {
@@ -36,7 +42,7 @@ describe("diff", () => {
     for (const target of ["compose", "k8s", "helm", "operator"])
       expect(await milvusc([...words, "--target", target], { files })).toMatchObject({
         exit: 0,
-        output: `a, ${target}: nothing changes\n`,
+        output: `${nameCluster({ cluster: "a", target })}: nothing changes\n`,
         errors: "",
       });
   });
@@ -57,38 +63,38 @@ describe("diff", () => {
     const words = ["diff", "b.mvs", "--against", "main"];
     const { exit, output } = await milvusc(words, { files, commits });
     expect(exit).toBe(0);
-    expect(output).toMatch(/outage\n {2}minio: memory \w+ -> \w+ {2}\(base\.mvs:1:/);
+    expect(output).toMatch(/"minio".*2Gi -> 4Gi.*\(base\.mvs:1:.*\nresult: outage\n$/s);
     const unknown = await milvusc(["diff", "b.mvs", "--against", "mian"], { files, commits });
     expect(unknown.exit).toBe(1);
     expect(unknown.errors).toContain('"mian"');
     const without = await milvusc(words, { files });
     expect(without.errors).toContain("git is not installed");
     const missing = await milvusc(words, { files, commits: { main: {} } });
-    expect(missing).toMatchObject({ exit: 0, output: "b, compose: new\n" });
+    expect(missing.exit).toBe(0);
+    expect(missing.output).toMatchSnapshot();
   });
 
   test("compares with a folder of emitted files", async () => {
     const host = createMemoryHost({ files: { "a.mvs": before } });
     await milvuscOn(host, [...out.slice(0, -1), "deploy", "--target", "k8s"]);
     const same = await milvuscOn(host, ["diff", "deploy", "a.mvs"]);
-    expect(same.output).toBe("a, compose: nothing changes\n\na, k8s: nothing changes\n");
+    expect(same.output).toMatchSnapshot();
     host.writeFile("a.mvs", members);
     const { output } = await milvuscOn(host, ["diff", "deploy", "a.mvs"]);
-    expect(output.match(/data at risk$/gm)).toHaveLength(5);
+    expect(output.match(/data at risk:?$/gm)).toHaveLength(5);
     expect(output).toMatch(/\nresult: data at risk\n$/);
     expect((await milvuscOn(host, ["diff", ".", "a.mvs"])).exit).toBe(0);
   });
 
   test("lists new, renamed and removed clusters", async () => {
     const other = before.replace("cluster a", "cluster b").replace(" >", "; expose client 19531 >");
-    const ran = async (old: string, now: string, ...words: readonly string[]) => {
-      const files = { "old.mvs": old, "new.mvs": now };
-      return (await milvusc(["diff", "old.mvs", "new.mvs", ...words], { files })).output;
-    };
-    expect(await ran(before, before + other)).toContain("b, compose: new\n");
-    expect(await ran(before + other, before)).toContain("b, compose: no longer built. The running");
-    expect(await ran(before, other)).toContain("all data: project a becomes b");
-    expect(await ran(before, before + other, "--cluster", "b")).toBe("b, compose: new\n");
+    const ran = (old: string, now: string, ...words: readonly string[]) =>
+      diffJson({ "old.mvs": old, "new.mvs": now }, ...words);
+    const added = { cluster: "b", note: "new" };
+    expect(await ran(before, before + other)).toMatchObject([{ cluster: "a" }, added]);
+    expect((await ran(before + other, before)).map(({ cluster, note }) => [cluster, note])).toMatchSnapshot();
+    expect(await ran(before, other)).toMatchObject([{ cluster: "b", rank: "data" }]);
+    expect(await ran(before, before + other, "--cluster", "b")).toMatchObject([added]);
   });
 
   test("an allowed change does not fail", async () => {
@@ -124,7 +130,7 @@ describe("build --out", () => {
     for (const words of [out, [...out, "--force"]]) {
       const stopped = await milvuscOn(host, words);
       expect(stopped.exit).toBe(1);
-      expect(stopped.errors).toContain("error[data-left-behind]: metadata would be left behind");
+      expect(stopped.errors).toMatch(/^error\[data-left-behind\]: .*metadata/m);
       expect(stopped.errors).toContain(" --move\n");
       expect(stopped.files["compose.yaml"]).toBe(files["compose.yaml"]);
     }
@@ -134,7 +140,7 @@ describe("build --out", () => {
     expect(allowed.errors).not.toContain("error[");
     expect(allowed.errors).toContain("data-check 'rm -f /data/is /data-check/held'\n");
     const after = await milvuscOn(host, out);
-    expect(after.errors).toContain('this "allow data-left-behind" matches no diagnostic');
+    expect(after.errors).toMatch(/\[unused-allow\].*data-left-behind/);
     expect((await milvuscOn(host, ["check", "a.mvs"])).errors).not.toContain("unused-allow");
   });
 
@@ -147,7 +153,7 @@ describe("build --out", () => {
     expect(await milvuscOn(host, out)).toMatchObject({ exit: 0 });
     expect(await milvuscOn(host, out)).toMatchObject({ exit: 0 });
     const { output } = await milvuscOn(host, ["diff", ".", "a.mvs"]);
-    expect(output).toBe("a, compose: nothing changes\n");
+    expect(output).toMatch(/^.*: nothing changes\n$/);
   });
 
   test("a second target moves the files, together with the folders beside them", async () => {
@@ -156,9 +162,7 @@ describe("build --out", () => {
     await milvuscOn(host, out);
     const moved = await milvuscOn(host, [...out, "--target", "k8s"]);
     expect(moved.exit).toBe(1);
-    expect(moved.errors).toContain(
-      "data of etcd would be left behind: the folder ./data/etcd is no longer",
-    );
+    expect(moved.errors).toMatch(/^error\[data-left-behind\]: .*\.\/data\/etcd/m);
     expect(moved.errors).toContain("run this command again with --script move.sh");
     const named = createMemoryHost({ files: { "a.mvs": before } });
     await milvuscOn(named, out);
@@ -174,7 +178,7 @@ describe("build --out", () => {
     host.writeFile("a.mvs", before.replace("cluster a", "cluster b"));
     const { exit, errors } = await milvuscOn(host, out);
     expect(exit).toBe(1);
-    expect(errors).toContain("all data would be left behind: project a becomes b");
+    expect(errors).toMatch(/^error\[data-left-behind\]: .*project.*"a".*"b"/m);
     expect(errors).toContain("--cluster b --target compose --out . --move");
   });
 
@@ -219,14 +223,7 @@ describe("build --out", () => {
     host.writeFile("a.mvs", more);
     const { exit, errors } = await milvuscOn(host, out);
     expect(exit).toBe(0);
-    expect(errors).toContain(
-      "warning[interrupted-service]: applying this change interrupts Milvus (minio",
-    );
-    expect(errors).toMatch(
-      /changes that do not interrupt Milvus: attu: new\nsize before: .*\nsize after: /,
-    );
-    expect(errors).toContain(
-      "\nCompared with the earlier files in this folder\nwrote compose.yaml\n\nNext:\n  Run:      milvusc apply --target compose --out .\n  By hand:  docker compose up -d --wait\n",
-    );
+    expect(errors).toMatch(/^warning\[interrupted-service\]: .*"minio"/m);
+    expect(errors).toMatchSnapshot();
   });
 });

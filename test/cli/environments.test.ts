@@ -81,7 +81,7 @@ describe("root-path", () => {
     const fixed = await run(text, "check", "--fix", "--unsafe-fixes", "--strict");
     expect(fixed.exit).toBe(0);
     expect(prefixes(fixed.files["a.mvs"])).toEqual(["by-dev files by-dev", "b b b", "c c c"]);
-    expect(fixed.errors.match(/cluster "\w" starts empty/g)).toHaveLength(2);
+    expect(fixed.errors.match(/^warning: .*`root-path \w`/gm)).toHaveLength(2);
   });
 
   test("is refused by build for a cluster that may run", async () => {
@@ -147,7 +147,7 @@ describe("advice", () => {
       `cluster a standalone < milvus 2.6.27; attu; ${networks} >`,
       "check",
     );
-    expect(errors).toContain("into a network that is not internal");
+    expect(errors).toContain("`internal`");
     expect(errors).not.toContain("= fix");
   });
 
@@ -230,6 +230,6 @@ test.each([
   };
 
   const { errors, files } = await milvusc(["build"], { files: edited });
-  expect(errors.includes("no longer published")).toBe(moves);
+  expect(errors.includes("warning[interrupted-service]")).toBe(moves);
   expect(files["dev/.gitignore"]).toContain("\n/.env\n");
 });

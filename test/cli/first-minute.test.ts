@@ -85,14 +85,7 @@ describe("the next steps", () => {
   };
 
   test("say what to set, how to start and where to connect", async () => {
-    expect(await steps(`${login}; attu; expose attu 127.0.0.1:3000`, "my db")).toBe(
-      `  Copy my db/.env.example to my db/.env and set ROOT
-  Run:      milvusc apply --target compose --out 'my db'
-  By hand:  cd 'my db' && docker compose up -d --wait
-  Connect:  http://127.0.0.1:19531 from this machine, with a login as root
-  Open:     http://127.0.0.1:3000 (attu.web)
-`,
-    );
+    expect(await steps(`${login}; attu; expose attu 127.0.0.1:3000`, "my db")).toMatchSnapshot();
   });
 
   test("offer the web UI only while Milvus serves it", async () => {
@@ -114,9 +107,9 @@ describe("the next steps", () => {
     const first = await milvusc(words, { files });
     const text = first.errors.split("\nNext:\n")[1];
     expect(text).toContain(
-      `  Run:    milvusc apply --target ${target} --out 'my db'\n  Or by hand:\n`,
+      `  Run:    milvusc apply --target ${target} --out 'my db'\n`,
     );
-    expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Look: {3}kubectl [^\n]+\n$/s);
+    expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Status: kubectl [^\n]+\n$/s);
     expect(text).toContain(`  Start:  ${start}`);
     expect(text.match(/create namespace a|create secret generic root|milvusc apply/g)).toEqual([
       "create namespace a",
@@ -147,7 +140,7 @@ describe("the next steps", () => {
       expect((await built("19531")).errors).toContain(
         `//${service}.a:19531, from inside Kubernetes, without authentication\n`,
       );
-      expect((await built("off")).errors).toContain("Connect: no port is exposed");
+      expect((await built("off")).errors).toMatch(/Connect: (?!.*http).*`expose client 19530`/);
     },
   );
 
@@ -196,18 +189,18 @@ describe("the next steps", () => {
     const { errors } = await milvusc([...build, "out"], {
       files: { "cluster.mvs": clusters.join("\n") },
     });
-    expect(errors).toMatch(/\n\nNext: .* See out\/c1\/compose.yaml\n$/);
+    expect(errors).toMatch(/\n\nNext: .* out\/c1\/compose.yaml\n$/);
   });
 
   test("never copy over an existing .env, and name only what it lacks", async () => {
     const body = `${login}; storage minio { credentials secret "keys" }`;
     const text = await steps(body, ".", { ".env": "APP=1\nexport ROOT='x'\nKEYS_SECRETKEY=\n" });
-    expect(text).toMatch(/^ {2}Add KEYS_ACCESSKEY, KEYS_SECRETKEY to .env, as in .env.example\n/);
+    expect(text).toMatch(/^ {2}Add KEYS_ACCESSKEY, KEYS_SECRETKEY to .env\b/);
   });
 
   test("point to the recipe if the folder above has a Compose file", async () => {
     const text = await steps(local, "milvus", { "compose.yaml": "services: {}" });
-    expect(text).toContain("one folder up: milvusc explain application\n");
+    expect(text).toContain("`milvusc explain application`");
   });
 
   test("say who reaches the port, and which line lets others in", async () => {
@@ -222,13 +215,7 @@ describe("the next steps", () => {
   test("name missing certificates, and the address on a shared network", async () => {
     const body = `expose client off; tls server { certificate secret "c" }
       target compose { join "apps" { members standalone }; alias standalone milvus }`;
-    expect(await steps(body, ".", { "secrets/c/tls.crt": "" })).toBe(
-      `  Create secrets/c/tls.key
-  Run:      milvusc apply --target compose --out .
-  By hand:  docker compose up -d --wait
-  Connect:  https://milvus:19530 from containers on the network apps, without authentication
-`,
-    );
+    expect(await steps(body, ".", { "secrets/c/tls.crt": "" })).toMatchSnapshot();
   });
 
   test("of a later build only name a new variable, which is no refusal", async () => {
@@ -236,7 +223,7 @@ describe("the next steps", () => {
     await milvuscOn(host, [...build, "."]);
     host.writeFile("cluster.mvs", program(login));
     const { errors } = await milvuscOn(host, [...build, "."]);
-    expect(errors).not.toContain("cannot be applied");
+    expect(errors).not.toMatch(/^(?:error|warning)\[refused|be applied/m);
     expect(errors).toMatch(/\n\nNext:\n {2}Copy .env.example to .env and set ROOT\n$/);
     expect((await milvuscOn(host, [...build, "."])).errors).not.toContain("Next");
   });
@@ -247,13 +234,13 @@ describe("the emitted files", () => {
     (await milvusc([...build, "."], { files: { "cluster.mvs": text } })).files;
 
   test.each([
-    ["standalone <", "3 containers. Memory: etcd 1Gi, minio 2Gi, Milvus unlimited"],
-    ["standalone < standalone { memory 4Gi }", "3 containers, limited to 7Gi of memory in all"],
-    ["standalone < storage embedded-etcd, local, rocksmq", "1 container, without a memory limit"],
-    ["distributed < proxy x2", "9 containers. Memory: etcd 1Gi, minio 2Gi, Milvus unlimited"],
-  ])("count the containers that run: %s", async (start, size) => {
+    "standalone <",
+    "standalone < standalone { memory 4Gi }",
+    "standalone < storage embedded-etcd, local, rocksmq",
+    "distributed < proxy x2",
+  ])("count the containers that run: %s", async (start) => {
     const files = await emitted(`cluster a ${start}\n milvus 2.6.27 >`);
-    expect(files["compose.yaml"]).toContain(`\n# Size:   ${size}\n`);
+    expect(/^# Size: +(.*)/m.exec(files["compose.yaml"])[1]).toMatchSnapshot();
     expect(files["compose.yaml"]).toContain("\n# Manual: milvusc explain compose\n");
   });
 
@@ -263,14 +250,7 @@ describe("the emitted files", () => {
       storage minio { credentials { access-key env WHO; secret-key env KEY } }
       standalone { variables { TZ env ZONE "UTC" } }
       target compose { data all env DIR } >`);
-    for (const lines of [
-      "# the password of the Milvus user root, at most 72 characters\nROOT=\n",
-      "# the user name for minio\nWHO=\n",
-      "# the password for minio\nKEY=\n",
-      "# where the data of all components is\nDIR=\n",
-      "# optional: the value of TZ in standalone\n# ZONE=UTC\n",
-    ])
-      expect(files[".env.example"]).toContain(lines);
+    expect(files[".env.example"].split("\n").slice(2).join("\n")).toMatchSnapshot();
   });
 });
 
@@ -289,7 +269,7 @@ describe("a build to standard output", () => {
     const { errors } = await milvusc(["build", "--target", target], { files });
     const lines = errors.slice(errors.indexOf("Access: ")).trimEnd().split("\n");
     expect(lines).toEqual(
-      ["with a login", first, second, "--out"].map((part) => expect.stringContaining(part)),
+      ["with authentication", first, second, "--out"].map((part) => expect.stringContaining(part)),
     );
   });
 

@@ -31,19 +31,7 @@ describe("explain", () => {
 
   test("one code", async () => {
     const { output } = await milvusc(["explain", "invalid-body"]);
-    expect(output).toBe(`invalid-body (error)
-the body of a cluster is missing or not in \`< >\`
-
-Why: \`< >\` marks the body of a cluster, \`{ }\` the settings of one statement.
-
-Help: Write the statements of the cluster between \`<\` and \`>\`.
-
-Example, wrong (-) and right (+):
-  - cluster a standalone { milvus 2.6.27; tls off }
-  + cluster a standalone < milvus 2.6.27; tls off >
-
-Source: the language: milvusc explain language
-`);
+    expect(output).toMatchSnapshot();
   });
 
   test("a written value with its place", async () => {
@@ -135,7 +123,7 @@ describe("graph", () => {
   test("mermaid and dot: one arrow per group, with ports in the boxes", async () => {
     const mermaid = (await graph("--format", "mermaid", "--target", "compose")).output;
     const box = /subgraph (\w+)\["milvus"\]/.exec(mermaid)?.[1];
-    const etcd = /(\w+)\["etcd x3<br\/>2379<br\/>between members 2380"\]/.exec(mermaid)?.[1];
+    const etcd = /(\w+)\["etcd x3<br\/>2379<br\/>[a-z :]+2380"\]/.exec(mermaid)?.[1];
     expect(mermaid).toContain(`  ${box} --> ${etcd}\n`);
     expect(mermaid.match(new RegExp(`--> ${etcd}\\n`, "g"))).toHaveLength(1);
     expect(mermaid).toMatch(/remark>"compose also allows \d+ unneeded connections /);

@@ -53,8 +53,8 @@ test("files and folders whose names are not UTF-8 are reported", async () => {
   fs.mkdirSync(named(""));
   const errors = await errorsOf(["check", folder], folder);
   expect(errors.match(/^.*not UTF-8.*$/gm)).toEqual([
-    "error[invalid-encoding]: the name of this file is not UTF-8, skipped the file",
-    "warning[invalid-encoding]: the name of this folder is not UTF-8, skipped the folder",
+    "error[invalid-encoding]: skipped this file because its name is not valid UTF-8",
+    "warning[invalid-encoding]: skipped this folder because its name is not valid UTF-8",
   ]);
   fs.unlinkSync(named(".mvs"));
   fs.unlinkSync(named(".txt"));

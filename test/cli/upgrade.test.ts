@@ -102,8 +102,8 @@ describe("if no upgrade is supported, the exit code is 1", () => {
   });
 
   test("for an unknown release series", async () => {
-    expect(await refused(one, "2.7.1")).toContain("doesn't know Milvus 2.7");
-    expect(await refused(one, "2.1.4")).toContain("doesn't know Milvus 2.1");
+    expect(await refused(one, "2.7.1")).toMatch(/^milvusc: .*Milvus 2\.7 .*known/);
+    expect(await refused(one, "2.1.4")).toMatch(/^milvusc: .*Milvus 2\.1 .*known/);
   });
 
   test("from Milvus 2.1", async () => {
@@ -114,7 +114,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
 
   test("for a queue that the new version does not support", async () => {
     const errors = await refused(one.replace("rocksmq", "natsmq"), "2.6.27");
-    expect(errors).toMatch(/natsmq.*Milvus 2\.6/);
+    expect(errors).toMatch(/^milvusc: .*natsmq.*Milvus 2\.6/);
     expect(errors).toContain("milvus-backup");
   });
 
@@ -122,9 +122,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
     const shared =
       "cluster base < milvus 2.5.27; indexnode x2 >\n" +
       "cluster a distributed extends base < >\ncluster b distributed extends base < >\n";
-    expect(await refused(shared, "2.6.27", "--cluster", "a")).toContain(
-      'cluster "a" to Milvus 2.6.27 would also change cluster "b"',
-    );
+    expect(await refused(shared, "2.6.27", "--cluster", "a")).toMatch(/"a".*2\.6\.27.*"b"/);
   });
 
   test.each([
@@ -153,7 +151,7 @@ describe("a wrong command line exits with 2", () => {
       "several targets",
       one.replace(">", "; target k8s {}; target helm {} >"),
       ["--to", "2.6.27"],
-      "--target",
+      ": helm, k8s.",
     ],
     ["several clusters", two, ["--to", "2.6.27", "--target", "k8s"], "--cluster: a, b."],
   ])("%s", async (_, program, options, text) => {

@@ -67,12 +67,12 @@ test("the picture is that of `graph` for the selected target", async () => {
     expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toBe(output);
     pictures.set(target, output);
   }
-  const labels = /(?<=>)(?:balancer|1st|open [a-zK ]+)(?=<)/g;
+  const labels = /(?<=>)(?:balancer|1st|reachable [a-zK ]+)(?=<)/g;
   expect([...pictures.values()].map((svg) => [...new Set(svg.match(labels))].sort())).toEqual([
-    ["1st", "balancer", "open to other hosts"],
-    ["1st", "open inside Kubernetes"],
-    ["open inside Kubernetes"],
-    ["open inside Kubernetes"],
+    ["1st", "balancer", "reachable from other hosts"],
+    ["1st", "reachable from inside Kubernetes"],
+    ["reachable from inside Kubernetes"],
+    ["reachable from inside Kubernetes"],
   ]);
 });
 
@@ -81,7 +81,7 @@ test.each(["k8s", "helm", "operator"])(
   async (target) => {
     const program = "cluster a standalone < milvus 2.6.27; target k8s { service load-balancer } >";
     expect(await ask(program, (analysis) => pictureFor(analysis, "a", target))).toContain(
-      ">open outside Kubernetes<",
+      ">reachable from outside Kubernetes<",
     );
   },
 );

@@ -100,7 +100,7 @@ async function explainOperands(call: Call): Promise<number> {
     );
   if (log !== undefined)
     throw new UsageError(
-      `milvusc doesn't recognize any of the errors in ${first === "-" ? "standard input" : first}`,
+      `found no known errors in ${first === "-" ? "standard input" : first}`,
       "Run `milvusc doctor` in the deployment's folder. To explain a value in a cluster file, add the value's " +
         `path, as in \`milvusc explain ${first} CLUSTER.COMPONENT.SETTING\`.`,
     );
@@ -111,7 +111,7 @@ async function explainOperands(call: Call): Promise<number> {
     );
   if (operands.join(" ").split(/\s+/).length > longestName)
     throw new UsageError(
-      "milvusc doesn't recognize this message, and the manual doesn't mention it",
+      "this message isn't a known error, and the manual doesn't mention it",
       "Run `milvusc doctor` in the deployment's folder, or search with fewer words.",
     );
   throw unknownName(

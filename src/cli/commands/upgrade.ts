@@ -281,7 +281,7 @@ function wantedVersion(text: string | undefined): string {
 function unknownSeries(version: string): Refusal {
   const known = lines.map(({ name }) => name).join(", ");
   return {
-    reason: `milvusc doesn't know Milvus ${lineName(version)}, so it can't plan this upgrade`,
+    reason: `cannot plan this upgrade, because Milvus ${lineName(version)} is not a known version`,
     help: isNewerSeries(version) ? "Update milvusc." : `The supported minor versions are ${known}.`,
   };
 }

@@ -116,7 +116,7 @@ function describe(
   const near = ["because of:", ...excerptLines(resolved.origins.placeOf(path), style)];
   if (origin === undefined)
     return source === undefined
-      ? ["not set, so the built-in value applies", ...near]
+      ? ["not set: the built-in value applies", ...near]
       : [`not set: ${source}`];
   switch (origin.kind) {
     case "written":

@@ -240,7 +240,7 @@ test.each([
   host.runGit = (words) =>
     words.includes(":(literal).env") ? { status: 0, output: ".env\n", errors: "" } : undefined;
   await run(["check", "a.mvs"], host);
-  expect(host.written.errors.includes("Git tracks a/.env")).toBe(isReported);
+  expect(/\[committed-passwords\].*a\/\.env/.test(host.written.errors)).toBe(isReported);
 });
 
 test("the report of a crash has no secret of the files that were read", async () => {
