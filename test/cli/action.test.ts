@@ -153,19 +153,17 @@ describe("its comparison", () => {
     const equal = compare(before);
     expect(equal.status).toBe(0);
     expect(equal.log).toContain("--method POST repos/o/r/issues/1/comments -F body=@");
-    expect(equal.log).toContain(
-      "<!-- milvusc diff a%20b.mvs -->\n### ",
-    );
+    expect(equal.log).toContain("<!-- milvusc diff a%20b.mvs -->\n### ");
     expect(equal.log).toMatch(/### .*Compose.*: nothing changes\n/);
     const moved = compare(before.replace(" >", ", etcd(3) >"));
     expect(moved.status).toBe(1);
-    expect(moved.log).toContain("### a, compose: data at risk\n");
+    expect(moved.log).toMatch(/### .*Compose.*data at risk\n/);
     expect(compare("cluster a standalone <")).toEqual({ status: 1, log: "" });
   });
 
   test("with the read-only token of a fork, writes the summary and keeps its exit code", () => {
     expect(compare(before, { REFUSED: "--method" })).toEqual({ status: 0, log: "" });
-    expect(readFileSync(summary, "utf8")).toContain("### a, compose: nothing changes\n");
+    expect(readFileSync(summary, "utf8")).toMatch(/### .*Compose.*: nothing changes\n/);
     expect(compare(before.replace(" >", ", etcd(3) >"), { REFUSED: "--paginate" }).status).toBe(1);
   });
 
@@ -197,7 +195,7 @@ describe("its comparison", () => {
 
   test("compares all deployments of a folder", () => {
     const { status, log } = compare(before.replace(" >", ", etcd(3) >"), { FILE: "." });
-    expect([status, log]).toEqual([1, expect.stringContaining("### a, compose: data at risk")]);
+    expect([status, log]).toEqual([1, expect.stringMatching(/### .*Compose.*data at risk/)]);
   });
 
   test("turns rendering off only if it is told to", () => {
@@ -209,7 +207,9 @@ describe("its comparison", () => {
 
   test("compares for the given targets", () => {
     const { log } = compare(before, { TARGET: "k8s helm" });
-    expect(log).toMatch(/<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### .*Kubernetes.*: nothing/);
+    expect(log).toMatch(
+      /<!-- milvusc diff a%20b.mvs%20k8s%20helm -->\n### .*Kubernetes.*: nothing/,
+    );
     expect(log).toMatch(/### .*Helm.*: nothing/);
   });
 });

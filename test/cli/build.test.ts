@@ -271,7 +271,9 @@ describe("--out", () => {
     ]) {
       const refused = await milvuscOn(host, others);
       expect(refused).toMatchObject({ exit: 1, files: first.files });
-      expect(refused.errors).toMatch(/^milvusc: deploy\/compose.yaml: .*\bdev\b.*\.\.\/a\/main.mvs.*compose/m);
+      expect(refused.errors).toMatch(
+        /^milvusc: deploy\/compose.yaml: .*\bdev\b.*\.\.\/a\/main.mvs.*compose/m,
+      );
     }
     // The clusters of b/main.mvs get separate folders, and the file of a/main.mvs is not removed as stale.
     expect((await milvuscOn(host, words("b/main.mvs"))).files).toHaveProperty([

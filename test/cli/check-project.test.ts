@@ -109,40 +109,36 @@ test("the nearest project file counts, and none above the repository", async () 
 });
 
 test.each([
-  ["exlude: [a]", '1:1 unknown key "exlude" Did you mean `exclude`?'],
-  ["- a", "1:1 the file must be a map"],
-  [
-    "exclude:\n  - *.yaml",
-    "2:5 invalid YAML: no anchor &.yaml is defined before this alias Put a path",
-  ],
-  ["exclude:\n  - !a.yaml", "in double quotes"],
-  ["exclude: [../a]", '1:11 each path in "exclude" must be inside the folder of this file'],
-  ["exclude: ['a\\b']", "must be written with / between its parts"],
-  ["exclude: a, b", "must be an item of its own"],
-  ["```yaml\nall: true\n```", "which belong to Markdown"],
-  ["exclude: a\nexclude: b", '2:1 "exclude" is written twice'],
-  ["all: 1", '1:6 "all" must be true or false'],
-  ["chart: 5.0", '1:8 "chart" must be a version of three numbers'],
-  ["environment: prod", '1:14 "environment" must be development, test or production'],
-  ["allow:\n  even-quorum: a trial", '1:1 "allow" must be a list'],
-  ["allow: [even-quorum]", '1:9 each entry of "allow" must be a map'],
-  ["allow:\n  - code: even-quorum", '2:5 this entry needs "reason"'],
-  ["allow:\n  - { code: even-quorum, reason: ' ' }", '2:34 "reason" must be filled in'],
-  ["allow:\n  - { code: even-quorum, raeson: a }", '2:26 unknown key "raeson"'],
-  [
-    "allow:\n  - { code: even-qourum, reason: a }",
-    '2:13 unknown code "even-qourum" Did you mean `even-quorum`?',
-  ],
-  ["overrides:\n  - chart: 5.0.19", '2:5 this entry needs "paths"'],
-  ["all: true\n---\nall: true", "3:1 the file must be one document"],
-  ["\udce9", "1:1 cannot read the project file: it is not UTF-8 text"],
-])("%j is one error at its line, and nothing is checked", async (project, expected) => {
+  ["exlude: [a]", "1:1"],
+  ["- a", "1:1"],
+  ["exclude:\n  - *.yaml", "2:5"],
+  ["exclude:\n  - !a.yaml", "2:5"],
+  ["exclude: [../a]", "1:11"],
+  ["exclude: ['a\\b']", "1:11"],
+  ["exclude: a, b", "1:10"],
+  ["```yaml\nall: true\n```", "1:1"],
+  ["exclude: a\nexclude: b", "2:1"],
+  ["all: 1", "1:6"],
+  ["chart: 5.0", "1:8"],
+  ["environment: prod", "1:14"],
+  ["allow:\n  even-quorum: a trial", "1:1"],
+  ["allow: [even-quorum]", "1:9"],
+  ["allow:\n  - code: even-quorum", "2:5"],
+  ["allow:\n  - { code: even-quorum, reason: ' ' }", "2:34"],
+  ["allow:\n  - { code: even-quorum, raeson: a }", "2:26"],
+  ["allow:\n  - { code: even-qourum, reason: a }", "2:13"],
+  ["overrides:\n  - chart: 5.0.19", "2:5"],
+  ["all: true\n---\nall: true", "3:1"],
+  ["\udce9", "1:1"],
+])("%j is one error at its line, and nothing is checked", async (project, place) => {
   const files = { ".milvusc.yaml": project, "a.yml": open };
   const { exit, output } = await milvusc(["check", "a.yml", "--format", "json"], { files });
-  const shown = JSON.parse(output).diagnostics.map(
-    ({ range: { start }, message, help }) => `${start.line}:${start.column} ${message} ${help}`,
-  );
-  expect([exit, shown]).toEqual([1, [expect.stringContaining(expected)]]);
+  const { diagnostics } = JSON.parse(output);
+  const places = diagnostics.map(({ range: { start } }) => `${start.line}:${start.column}`);
+  expect([exit, places]).toEqual([1, [place]]);
+  expect(
+    [diagnostics[0].message, diagnostics[0].help].filter(Boolean).join("\n"),
+  ).toMatchSnapshot();
 });
 
 test("a project file without its dot gets a warning, and a workflow of that name does not", async () => {
@@ -163,7 +159,7 @@ test("an override that matches no file gets a warning if the whole project is ch
   };
   const warned = async (path) =>
     (await milvusc(["check", path], { files })).errors.match(
-      /(?<=match no YAML file\n.*:)\d+(?=:)/g,
+      /(?<=\[ignored-project-setting\].*\n.*:)\d+(?=:)/g,
     );
   expect(await warned(".")).toEqual(["3"]);
   expect(await warned("prod")).toBeNull();

@@ -41,9 +41,9 @@ describe("the worst finding comes first", () => {
 
 test("a message and a consequence are said once", async () => {
   const report = await check({ "compose.yaml": yamlOf({ etcd: "volumes:", minio: "volumes:" }) });
-  expect(report.match(/etcd keeps the metadata/g)).toHaveLength(1);
-  expect(report.match(/minio keeps the objects/g)).toHaveLength(1);
-  expect(report.match(/The data is lost when/g)).toHaveLength(1);
+  expect(report.match(/\[unmounted-data\]: "?etcd/g)).toHaveLength(1);
+  expect(report.match(/\[unmounted-data\]: "?minio/g)).toHaveLength(1);
+  expect(report.match(/`docker compose down`/g)).toHaveLength(1);
 });
 
 describe("a folder does not fold", () => {
@@ -70,7 +70,7 @@ test.each([
     await check(program("", version), "--as", "production"),
   ]) {
     expect(codesIn(report)).toContain("missing-authorization");
-    expect(report.includes("A login protects only after an upgrade")).toBe(isNamed);
+    expect(report.includes("2.5.6 (CVE-2025-64513)")).toBe(isNamed);
   }
 });
 

@@ -10,7 +10,9 @@ const memory = before.replace("minio", "minio { memory 4Gi }");
 const out = ["build", "a.mvs", "--target", "compose", "--out", "."];
 
 const diffJson = async (files: Record<string, string>, ...words: readonly string[]) => {
-  const { output } = await milvusc(["diff", "old.mvs", "new.mvs", "--format", "json", ...words], { files });
+  const { output } = await milvusc(["diff", "old.mvs", "new.mvs", "--format", "json", ...words], {
+    files,
+  });
   return JSON.parse(output).differences;
 };
 
@@ -92,7 +94,9 @@ describe("diff", () => {
       diffJson({ "old.mvs": old, "new.mvs": now }, ...words);
     const added = { cluster: "b", note: "new" };
     expect(await ran(before, before + other)).toMatchObject([{ cluster: "a" }, added]);
-    expect((await ran(before + other, before)).map(({ cluster, note }) => [cluster, note])).toMatchSnapshot();
+    expect(
+      (await ran(before + other, before)).map(({ cluster, note }) => [cluster, note]),
+    ).toMatchSnapshot();
     expect(await ran(before, other)).toMatchObject([{ cluster: "b", rank: "data" }]);
     expect(await ran(before, before + other, "--cluster", "b")).toMatchObject([added]);
   });

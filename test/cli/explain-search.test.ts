@@ -39,7 +39,7 @@ describe("a word that is no name", () => {
     const zoo = pages.zoo.replace("Hay.", "<!-- keywords: striped horse, okapi -->\nHay.");
     for (const typed of ["okapi", "striped-horse", "Striped horses"])
       expect(searchText([typed], { ...pages, zoo }), typed).toMatch(
-        /^Recipes:\n +zoo +Feed a zebra\n\nRead on/,
+        /^Recipes:\n +zoo +Feed a zebra\n\n.*explain zoo/,
       );
   });
 
@@ -127,7 +127,7 @@ describe("a value", () => {
     ["a.target.compose.data.etcd", '"./e"'],
   ])("%s is shown as written, also without the file", async (path, text) => {
     const { output } = await value("a.mvs", path);
-    expect(output).toContain(`${path} = ${text}\n  written here:`);
+    expect(output).toContain(`${path} = ${text}\n  set here:`);
     expect((await value(path)).output).toBe(output);
   });
 

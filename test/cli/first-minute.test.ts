@@ -106,9 +106,7 @@ describe("the next steps", () => {
     const files = { "cluster.mvs": program('authorization on { root secret "root" }') };
     const first = await milvusc(words, { files });
     const text = first.errors.split("\nNext:\n")[1];
-    expect(text).toContain(
-      `  Run:    milvusc apply --target ${target} --out 'my db'\n`,
-    );
+    expect(text).toContain(`  Run:    milvusc apply --target ${target} --out 'my db'\n`);
     expect(text).toMatch(/ {4}First: {2}cd 'my db'\n.* {2}Status: kubectl [^\n]+\n$/s);
     expect(text).toContain(`  Start:  ${start}`);
     expect(text.match(/create namespace a|create secret generic root|milvusc apply/g)).toEqual([

@@ -46,7 +46,7 @@ describe("backup.sh", () => {
   test("is named as missing from standard output", async () => {
     const { output, errors } = await run("build a.mvs --target compose", folder);
     expect(output).toContain("# Backup: sh backup.sh\n");
-    expect(errors).toContain("not written: backup.sh");
+    expect(errors).toMatch(/^Files: +backup\.sh/m);
   });
 
   test("changes no container, and needs no image", async () => {
@@ -80,7 +80,7 @@ test("explain shows the values", async () => {
 test.each(["k8s", "helm", "operator"])("a folder is an error for %s", async (target) => {
   const { exit, errors } = await run(`build a.mvs --target ${target}`, folder);
   expect(exit).toBe(1);
-  expect(errors).toContain('Kubernetes cannot back up to the folder "./backups"');
+  expect(errors).toMatch(/^error\[unsupported-by-kubernetes\].*"\.\/backups"/);
 });
 
 test.each([
@@ -91,9 +91,9 @@ test.each([
   ["backup", /invalid-arguments.*"to"/],
   ['backup { to "./b"; memory 1Gi }', /has no setting "memory"/],
   ['backup { to "./b" { bucket dumps } }', /has no setting "bucket"/],
-  [`${folder}; external s3 "s3.example.com:443" { bucket vectors }`, /cannot copy the external s3/],
-  [`${folder}; external kafka "kafka.example.com:9092"`, /cannot copy the external kafka/],
-  [`${folder}; storage etcd { disk off }`, /cannot copy etcd, which has no disk/],
+  [`${folder}; external s3 "s3.example.com:443" { bucket vectors }`, /unsupported-backup.* s3 /],
+  [`${folder}; external kafka "kafka.example.com:9092"`, /unsupported-backup.* kafka /],
+  [`${folder}; storage etcd { disk off }`, /unsupported-backup.* etcd.*«disk off»/],
   [`${folder}; storage rocksmq; standalone { disk off }`, /cannot copy standalone/],
   [
     'backup { to "./v//etcd/b" }; target compose { data all "./v/" }',

@@ -43,7 +43,7 @@ test("a file without a name gets none, so that each checkout keeps its volumes",
   const { errors } = await milvusc(["init"], {
     files: { "compose.yaml": plain.replace("name: shop", "") },
   });
-  expect(errors).toContain("add:\n  include: [milvus/compose.yaml]");
+  expect(errors).toContain("compose.yaml:\n  include: [milvus/compose.yaml]");
   expect(errors).toContain(nameCaveat);
 });
 
@@ -59,6 +59,8 @@ test("build does not hide an application, even one without data", async () => {
   const { files, errors } = await milvusc(["build"], {
     files: { ...started.files, "docker-compose.yml": plain },
   });
-  expect(errors).toMatch(/docker-compose.yml would be hidden.*include: \[milvus\/compose.yaml\]/s);
+  expect(errors).toMatch(
+    /^error\[data-left-behind\].*docker-compose.yml.*include: \[milvus\/compose.yaml\]/s,
+  );
   expect(files["compose.yaml"]).toBeUndefined();
 });

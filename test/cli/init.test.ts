@@ -60,30 +60,25 @@ describe.each(starters)("$mode for production on $target", ({ mode, target }) =>
     const text = files["cluster.mvs"];
     expect(print(parse({ name: "cluster.mvs", text }).value)).toBe(text);
     expect(text).toMatch(/^ {2}environment production$.*^ {2}authorization on \{ root generated/ms);
-    expect(text).not.toContain("allow");
+    expect(text).not.toMatch(/^[^/\n]*\ballow /m);
     expect(text).not.toContain("maxInterval");
     expect(text).not.toContain("dmlChannelNum");
     expect(text).not.toContain("UpdateNextTargetInterval");
     expect(text).not.toMatch(/sync on|heal on|version 3\.5/);
     const hasGoal = mode === "distributed" && target !== "compose";
     expect(/^ {2}survive host$/m.test(text)).toBe(hasGoal);
-    const note =
-      hasGoal &&
-      target !== "k8s" &&
-      (target === "helm"
-        ? /etcd 3.*cannot delay a drain.*only prefers to spread minio,.*gets to stop.*: 4 notes; not checked: .*\n$/s
-        : /etcd 3.*cannot delay a drain.*only prefers to spread minio,.*: 3 notes; not checked: .*\n$/s);
     expect(text.match(/stop-timeout 30m/g) ?? []).toHaveLength(
       hasGoal && target !== "operator" ? 2 : 0,
     );
-    expect(await check(text)).toMatchObject({
-      exit: 0,
-      errors: note ? expect.stringMatching(note) : "",
-    });
+    const checked = await check(text);
+    expect(checked.exit).toBe(0);
+    if (hasGoal && target !== "k8s")
+      expect(checked.errors.match(/^(?:\w+\[|checked ).*/gm)).toMatchSnapshot();
+    else expect(checked.errors).toBe("");
 
     const { errors } = await milvusc(["build"], { files });
     expect(errors).toMatch(/Next:\n(?: {2}Needs .*\n(?: {4}.*\n)*)? {2}Run: +milvusc apply\n/);
-    expect(errors).toContain("with a login");
+    expect(errors).toContain("with authentication");
   });
 
   test("its hints compile", async () => {

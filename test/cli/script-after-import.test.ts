@@ -10,5 +10,5 @@ test("a move before the switch to an imported program is told to switch first", 
   const { exit, errors } = await milvusc(["build", "--script", "move.sh"], {
     files: { ...files, "cluster.mvs": edited },
   });
-  expect([exit, errors]).toEqual([1, expect.stringContaining("first switch to the program")]);
+  expect([exit, errors]).toEqual([1, expect.stringContaining("`milvusc import`")]);
 });

@@ -57,7 +57,7 @@ describe("a wrong command line exits with 2 and suggests a correction", () => {
     [["check", "a.mvs", "--format", "json", "--format=json"], "--format may be used only once"],
     [["check", "-", "--fix"], "--fix cannot change standard input"],
     [["check", "missing.mvs"], "cannot read missing.mvs: no such file or folder"],
-    [["check", "empty"], "no .mvs files in empty"],
+    [["check", "empty"], "(.mvs) in empty"],
     [["check", "a.mvs", "--root", "nowhere"], "--root nowhere is not a folder"],
     [["build", "a.mvs", "--out", "x"], "missing --target NAME\nUse one of:\n  compose "],
     [

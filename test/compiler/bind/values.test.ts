@@ -39,7 +39,7 @@ test.each(pairs)("%s means %s", (guess, statement) => {
   const located = locate(primary);
   const { span } = located.entry;
   const advice = fillPlaceholders(statement);
-  const edited = help.startsWith("Directly in the cluster")
+  const edited = help.startsWith("At the top level")
     ? applyEdits(primary.source.text, [{ span, text: "" }]).replace(/>$/, `${advice}\n>`)
     : applyEdits(primary.source.text, [{ span, text: advice }]);
   expect(described(compile(edited)), edited).toBe("");
@@ -143,7 +143,7 @@ test.each([
   "storage minio { credentials { password hunter2 } }",
   'proxy "http://u:hunter2@p:3128"',
 ])("the help for %s does not repeat the password", (guess) => {
-  expect(findErrors(guess)[0].help).toMatch(/^Write (?!.*hunter2)/);
+  expect(findErrors(guess)[0].help).toMatch(/^\w+ `(?!.*hunter2)/);
 });
 
 test("a guessed user for an application gets no statement that would replace root's password", () => {
