@@ -9,6 +9,8 @@ import {
 } from "../../compiler/catalog/charts/stated-settings.ts";
 import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
+import { firstManagementSwitch, isAtLeast, managementSwitchOf } from "../../compiler/catalog/version.ts";
+import { mayOverridePassword } from "../../compiler/rules/security/default-root-password.ts";
 import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
 import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
@@ -117,7 +119,8 @@ function switchDifferences(comparison: Comparison): readonly Difference[] {
     const wanted = stateOf(roleSetting(stated, clientRoleOf(stated), key)?.value.text ?? "");
     const deployed = stateOf(setting?.value.text ?? "");
     if (wanted === deployed || setting?.value.kind === "symbolic") return [];
-    const adaptation = key === authorizationKey ? `authorization ${deployed}` : undefined;
+    const adaptation =
+ key === authorizationKey ? authorizationAsDeployed(deployed, comparison) : undefined;
     return {
       subject,
       stated: wanted,
@@ -128,6 +131,19 @@ function switchDifferences(comparison: Comparison): readonly Difference[] {
       at: setting?.at,
     };
   });
+}
+
+/** A bare `authorization on` would close the management port, and doesn't build with the default root password. */
+function authorizationAsDeployed(state: string, { deployment, merged }: Comparison): string {
+  if (state === "off") return "authorization off";
+
+  const guard = managementSwitchOf(deployment.milvusVersion);
+  const isClosed = guard && flagState(settingOf(merged, guard.key)?.text ?? "") === "on";
+  const isOpen = isAtLeast(deployment.milvusVersion, firstManagementSwitch) && !isClosed;
+  const statement = isOpen ? "authorization on { management open }" : "authorization on";
+  return mayOverridePassword(deployment)
+    ? statement
+    : `${statement}; allow default-root-password "REASON"`;
 }
 
 /** One role is enough: the coordinator creates the user. */

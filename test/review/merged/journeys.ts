@@ -64,7 +64,7 @@ function followed(text, { help = "", primary }) {
   const without = text.slice(0, primary.start) + text.slice(primary.end);
   const isRemovable = /^(?:omit|set) /.test(statement) && /[Rr]emove (?:it|this)/.test(help);
 
-  const written = [...help.matchAll(/[Ww]rite `([^`]+)`/g)].flatMap(([, words]) => {
+  const written = [...help.matchAll(/\b(?:write|add|use|set) `([^`]+)`/gi)].flatMap(([, words]) => {
     if (words.startsWith("omit ")) return inTarget(words)(text);
     if (words.startsWith("authorization ")) return withAuthorization(words)(text);
     return words.startsWith("milvus ") ? text.replace(/milvus \d\S+/, words) : [];

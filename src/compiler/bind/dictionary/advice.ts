@@ -1,6 +1,7 @@
 /** Puts the statements and notes of an answer into one help. */
 import { groupBy, listed } from "../../../base/text/lists.ts";
-import { locate } from "../../syntax/find.ts";
+import type * as ast from "../../syntax/ast.ts";
+import { clusterAt, locate } from "../../syntax/find.ts";
 import { entryAt, sharedBlocks } from "./elsewhere.ts";
 import type { Question } from "./question.ts";
 import type { Advice, StatementPath } from "./term.ts";
@@ -53,16 +54,27 @@ export function adviceFor(answer: Answer, question: Question): Translation {
   return { help: `${block}, use ${rest}`, advisedStatement: statement };
 }
 
-/** An answer that turns authorization on needs `root` to compile, unless another answer supplies the password. */
-function withRootPassword(paths: Answer["paths"], { word, written }: Question): Answer["paths"] {
+/** An answer that turns authorization on needs `root` to compile, unless something else settles the password. */
+function withRootPassword(paths: Answer["paths"], { written }: Question): Answer["paths"] {
   const own = paths.filter(([head]) => head === "authorization on");
-  if (own.length === 0 || !/^auth/i.test(word)) return paths;
+  if (own.length === 0 || own.some(([, setting]) => /^root\b/.test(setting ?? ""))) return paths;
+  if (written && settlesRootPassword(written)) return paths;
+  return [...paths, ["authorization on", "root secret NAME"]];
+}
 
-  const neighbours = (written && locate(written.span)?.scope.entries) ?? [];
-  const hasPassword =
-    own.some(([, setting]) => setting?.startsWith("root ")) ||
-    neighbours.some(({ name }) => /password|^root/i.test(name.text));
-  return hasPassword ? paths : [...paths, ["authorization on", "root secret NAME"]];
+/** Whether the cluster sets the root password, accepts the default one, or has a word that gets a help for it. */
+function settlesRootPassword({ span }: ast.Entry): boolean {
+  const statements = clusterAt(span)?.entries ?? [];
+  const itemsOf = (keyword: string): readonly ast.Item[] =>
+    statements.flatMap(({ name, items }) => (name.text === keyword ? items : []));
+  const candidates = [
+    ...(locate(span)?.scope.entries ?? []),
+    ...itemsOf("authorization").flatMap(({ block }) => block?.entries ?? []),
+  ];
+  return (
+    candidates.some(({ name }) => /password|^root(?!-?path|coord)/i.test(name.text)) ||
+    itemsOf("allow").some(({ values }) => values[0]?.text.text === "default-root-password")
+  );
 }
 
 function isForAllTargets([block, setting = ""]: StatementPath): boolean {

@@ -76,7 +76,7 @@ export const defaultRootPassword = defineRule({
 });
 
 /** Returns whether overrides or a file of passwords may set the password. The merged output is checked for that. */
-function mayOverridePassword(deployment: Deployment): boolean {
+export function mayOverridePassword(deployment: Deployment): boolean {
   return Object.keys(deployment.targets).some((target) => {
     const overrides = [deployment.ownValues?.[target], passwordsOf(deployment, target)];
     const namesPassword = /default_?root_?password/i.test(JSON.stringify(overrides));

@@ -65,14 +65,15 @@ export const openManagementPort = defineRule({
     // A key that is set to false would win over the setting.
     const statement = values.has(guard.key)
       ? `\`config { ${guard.key} true }\``
-      : "`authorization on { management closed }`";
+      : "`management closed`";
     const close = edit(`use ${statement}`, (name) =>
       withSettings(name, [{ ...setting, words: written(["authorization"]) }]),
     );
+    const where = values.has(guard.key) ? "" : " in the block of `authorization`";
     const finding = (who: string) => ({
       at: ["authorization"] as const,
       params: { who },
-      help: `Use ${statement}. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
+      help: `Use ${statement}${where}. ${sideEffects[guard.effect]} Health checks and metrics will keep working.`,
       fixes: values.has(guard.key) ? [] : close(place([])),
     });
 

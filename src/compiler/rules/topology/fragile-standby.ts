@@ -109,6 +109,9 @@ function checkWay(
   );
   const isJoined = isForCompose(targets) && dockerNetworksOf(deployment).length > 0;
   const isRouted = has("ingress") || has("gateway") || isJoined;
+  // Without `authorization`, a way in from outside is an error.
+  const needsLoginChoice =
+    deployment.tls !== "mutual" && one.origins.get(["authorization"])?.kind === "default";
   if (!isPublished && !isRouted)
     report("closed", {
       ...place,
@@ -135,7 +138,9 @@ function checkWay(
       why:
         `Its Service is a ClusterIP, so cluster "${params.other}" can only replicate ` +
         "data to it through a route that you set up yourself.",
-      help: "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`.",
+      help:
+        "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`." +
+        (needsLoginChoice ? ' With any of them, also choose `authorization on { root secret "NAME" }` or `authorization off`.' : ""),
     });
   if (has("clients"))
     report("clients", {
