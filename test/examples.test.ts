@@ -39,8 +39,8 @@ test("the examples have no finding, also beside each other", async () => {
 
 /** These are true, and no cluster file can change what the charts' stores do. */
 const notesOnCharts = [
-  'note: the chart cannot delay a drain until minio has healed, and "survive" assumes that you wait',
-  'note: the chart only prefers to spread minio, and "survive" assumes that the scheduler does',
+  "note: `survive` assumes that you wait for minio to heal between node drains, because the Helm chart can't enforce that",
+  "note: `survive` assumes that the pods of minio are spread out, but the Helm chart only makes that a scheduling preference",
   "note: etcd 3.5.25-r1 can return stale values after a member pauses or the leader changes",
 ];
 

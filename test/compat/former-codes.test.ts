@@ -10,7 +10,7 @@ const even = '  storage etcd(2)\n  allow odd-quorums for etcd "two machines"\n';
 test("a former code suppresses its warning, and passes --strict", async () => {
   const ran = await milvusc(["check", "--strict", "a.mvs"], { files: { "a.mvs": program(even) } });
   expect(ran.exit).toBe(0);
-  expect(ran.errors).toContain('"odd-quorums" is now named "even-quorum"');
+  expect(ran.errors).toMatch(/note\[former-code\].*"odd-quorums".*"even-quorum"/);
 });
 
 test("the fix writes the current name", async () => {
@@ -31,7 +31,8 @@ test("a removed code is a note, and the fix deletes the statement", async () => 
   expect(await check(old)).toMatchObject([
     {
       severity: "note",
-      message: '"rotated-logs" is no longer reported: logs are rotated by default',
+      code: "former-code",
+      message: expect.stringContaining('"rotated-logs"'),
     },
   ]);
   expect((await fix(old)).sources[0].text).toBe(program(""));

@@ -72,7 +72,7 @@ withOracle("playground", findBrowser, (command) => {
     await page.locator("#editor .number", { hasText: "4" }).dblclick();
     await page.keyboard.type("3");
     await page.locator(".cm-lintRange-warning", { hasText: "minio" }).waitFor();
-    expect(await page.locator("#problems li").textContent()).toContain("minio loses all data");
+    expect(await page.locator("#problems li").textContent()).toContain("minio will lose all data");
     await page.getByRole("button", { name: "Fix: write minio(6)" }).click();
     await page.getByText("No problems").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();

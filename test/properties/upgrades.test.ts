@@ -82,8 +82,10 @@ function checkPlans(text: string, target: Target, files: Readonly<Record<string,
     }
     if ("reason" in stops && stops.diagnostics !== undefined) {
       // Only the user can decide these: a port of a role that takes over another's replicas, and who joins a network.
-      for (const { message } of stops.diagnostics)
-        expect(message).toMatch(/cannot share host port|cannot join network/);
+      for (const { code, variant } of stops.diagnostics)
+        expect(`${code} ${variant}`).toMatch(
+          /^shared-host-port |^unsupported-by-compose someRoles$/,
+        );
       continue;
     }
     if ("reason" in stops) {

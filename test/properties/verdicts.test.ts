@@ -113,7 +113,7 @@ test.each(fixtures)("check of %s", async (fixture) => {
   if (hasFinding) expect(lastLine, errors).toMatch(/\d+ (?:error|warning)/);
   if (/ not checked: /.test(errors))
     expect(lastLine, errors).toMatch(/not (?:be )?checked|in part/);
-  if (/not everything was checked/.test(errors))
+  if (/some checks were skipped/.test(errors))
     expect(lastLine, errors).toMatch(/in part|could not be checked/);
 
   const gaps = Object.keys(notes).filter(
@@ -124,7 +124,7 @@ test.each(fixtures)("check of %s", async (fixture) => {
 
   const isUnchecked = /^checked nothing|add --all|--strict fails/.test(lastLine);
   if (exit < 2) expect(exit, errors).toBe(hasFinding || isUnchecked ? 1 : 0);
-  else expect(errors).toContain("no YAML file that deploys Milvus");
+  else expect(errors).toContain("no YAML files that deploy Milvus");
 });
 
 /** The kinds of change that pass `--fail-on outage`, each with the reason why no client fails. */

@@ -9,8 +9,11 @@ import {
 } from "../../compiler/catalog/charts/stated-settings.ts";
 import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
 import { choosesDataPlace } from "../../compiler/catalog/data-names.ts";
-import { firstManagementSwitch, isAtLeast, managementSwitchOf } from "../../compiler/catalog/version.ts";
-import { mayOverridePassword } from "../../compiler/rules/security/default-root-password.ts";
+import {
+  firstManagementSwitch,
+  isAtLeast,
+  managementSwitchOf,
+} from "../../compiler/catalog/version.ts";
 import { knownText, refersToComponents } from "../../compiler/emit/kubernetes/text.ts";
 import { withoutGivenLogins } from "../../compiler/emit/own-values/passwords.ts";
 import type { IrPath } from "../../compiler/model/origins.ts";
@@ -20,6 +23,7 @@ import type { Deployment } from "../../compiler/model/schema.ts";
 import type { KeyPath } from "../../compiler/model/value-keys.ts";
 import type { Value } from "../../compiler/read/value.ts";
 import { type Setting, settingOf, type View, type Workload } from "../../compiler/read/view.ts";
+import { mayOverridePassword } from "../../compiler/rules/security/default-root-password.ts";
 import { type Comparison, clientRoleOf, type Difference, quoted, rolesOf } from "./difference.ts";
 import { isGiven } from "./read-back.ts";
 
@@ -120,7 +124,7 @@ function switchDifferences(comparison: Comparison): readonly Difference[] {
     const deployed = stateOf(setting?.value.text ?? "");
     if (wanted === deployed || setting?.value.kind === "symbolic") return [];
     const adaptation =
- key === authorizationKey ? authorizationAsDeployed(deployed, comparison) : undefined;
+      key === authorizationKey ? authorizationAsDeployed(deployed, comparison) : undefined;
     return {
       subject,
       stated: wanted,

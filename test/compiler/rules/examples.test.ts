@@ -101,8 +101,10 @@ describe.each(rules.map((rule) => [rule.code, rule] as const))("%s", (code, rule
         const after = compileText(changed);
         // The last patch of an old series leaves a finding that only another series ends.
         const count = (list: typeof diagnostics) =>
-          list.filter((one) => one.code === code && !/which no \S+ release fixes/.test(one.message))
-            .length;
+          list.filter(
+            (one) =>
+              one.code === code && !(code === "known-vulnerability" && one.variant === "line"),
+          ).length;
         expect(count(after.diagnostics), `${title}: ${changed}`).toBeLessThan(count(diagnostics));
         expect(
           described({

@@ -25,7 +25,7 @@ function expectNoNewError(text, diagnostics, edits) {
 function followHelp(diagnostic) {
   if (saysReplace(diagnostic)) return [];
   const { help = "", primary } = diagnostic;
-  const removals = /^Remove [^.]*, and write/.test(help)
+  const removals = /^Remove [^.]*,? and (?:add|use|set)/.test(help)
     ? [{ span: locate(primary).entry.span, text: "" }]
     : [];
   return statementsOf(help)
@@ -70,7 +70,7 @@ function answerGuesses(body, mode) {
   const edits = errorsIn(check(text)).flatMap((error) => {
     const [statement] = statementsOf(error.help);
     const { span } = locate(error.primary).entry;
-    return error.help.startsWith("Directly in the cluster")
+    return error.help.startsWith("At the top level of the cluster")
       ? [{ span, text: "" }, paste(statement, error)]
       : [{ span, text: statement }];
   });
@@ -80,6 +80,10 @@ function answerGuesses(body, mode) {
 test.each([
   ["memory 8Gi; cpus 4; timezone UTC; env A=1", "standalone"],
   ['user root; password "$P"; auth true', "standalone"],
+  ["user root", "standalone"],
+  ["user root; root-path shop", "standalone"],
+  ["milvus 2.6.27; management closed", "standalone"],
+  ["milvus 2.6.27; management open", "distributed"],
   ['storage minio { user "$U"; password "$P" }', "standalone"],
   ['storage minio { user admin; password "$P" }', "standalone"],
   ['external kafka "k:9092" { username "$U"; password "$P" }', "standalone"],
@@ -92,6 +96,26 @@ test.each([
     errorsIn(check(text)).map(({ message }) => message),
     text,
   ).toEqual([]);
+});
+
+test.each([
+  "authorization on { root secret mine }",
+  'authorization on; allow default-root-password "it is set by a script"',
+])("the help for `management` leaves the root password of `%s` alone", (statements) => {
+  const [error] = errorsIn(
+    check(`cluster a standalone < milvus 2.6.27; ${statements}; management open >`),
+  );
+  expect(statementsOf(error.help)).toEqual(["authorization on { management open }"]);
+});
+
+test("the help for a standby behind a ClusterIP gives a file that builds", () => {
+  const text = `cluster a standalone < milvus 2.6.27; host "a.example.com"; expose client 19530; target k8s { } >
+    cluster b standalone extends a < host "b.example.com"; standby-of a >`;
+  const diagnostics = check(text);
+  const finding = diagnostics.find(({ variant }) => variant === "service");
+  const edits = statementsOf(finding.help).map((statement) => paste(statement, finding));
+  expect(edits).toHaveLength(2);
+  expectNoNewError(text, diagnostics, edits);
 });
 
 test.each([

@@ -98,7 +98,7 @@ test("a check without `--fix` has no notes about the patch", async () => {
     files: { "a.mvs": oneLine },
   });
   expect(errors).toContain("try --fix --unsafe-fixes");
-  expect(errors).not.toContain("The patch");
+  expect(errors).not.toContain("These fixes");
 });
 
 test.each(["standalone", "distributed"])(

@@ -18,7 +18,9 @@ export function followHelps(program) {
 
 export function followed(text, { help, primary, fixes: [fix] }) {
   if (fix) return applyEdits(text, fix.edits);
-  const advice = help.match(/(?<=(?:[Ww]rite|as in|add) `).*?(?=`)/g).join("; ");
+  const advice = help
+    .match(/(?<=(?:[Uu]se|as in|add) `)(?!external`|external \w+`).*?(?=`)/g)
+    .join("; ");
 
   const [keyword] = advice.split(" ");
   const { entries } = documentOf(primary.source).clusters.at(-1);

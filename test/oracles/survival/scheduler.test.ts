@@ -163,7 +163,7 @@ withOracle(
 
     test("with four members of MinIO, one host holds its quorum, and cannot be drained", async () => {
       const text = production("k8s").replace("minio(6)", "minio(4)");
-      expect(errorsOf(compileText(text))).toContain("minio keeps 2 of 4");
+      expect(errorsOf(compileText(text))).toContain("minio would have 2 of its 4");
       const running = await install(text, "k8s", render);
       await running.settle();
       expect(await endangered(running)).toEqual(["minio: 2 of 4"]);

@@ -121,8 +121,8 @@ describe("check of a hand-written file", () => {
       "compose.yaml": withMinio,
       "milvus/compose.yaml": milvus({ standalone: joined }),
     });
-    expect(errors).toContain('"minio", which on network shop_default is a service of compose.yaml');
-    expect(errors).toContain('standalone connects to "etcd", but any container');
+    expect(errors).toMatch(/\[ambiguous-host\].*"minio".*"shop_default".*compose\.yaml/);
+    expect(errors).toMatch(/\[ambiguous-host\].*"standalone".*"etcd"(?!.*compose\.yaml)/);
   });
 
   test("is quiet once the help is followed", async () => {

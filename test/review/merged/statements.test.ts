@@ -95,6 +95,23 @@ describe("an error", () => {
     expect(labels.map(({ span }) => textOfSpan(span))).toEqual(["authorization on"]);
   });
 
+  test.each([
+    "common.security.authorizationEnabled: true",
+    "common.security.authorizationEnabled: true\ncommon.security.defaultRootPassword: made-up",
+    "common.security.authorizationEnabled: true\ncommon.security.managementMetricsOnly: true",
+  ])("has a help that builds, if an override sets %j", async (keys) => {
+    const own = userFile(keys);
+    const { help } = (await diagnosticsOf({ own })).find(
+      ({ code }) => code === "shadowed-statement",
+    );
+    const [, statements] = /`(authorization on[^`]*)`/.exec(help);
+    expect(statements.includes("management open")).toBe(!keys.includes("managementMetricsOnly"));
+
+    const after = await diagnosticsOf({ own, statements });
+    const isWrong = ({ code, severity }) => severity === "error" || code === "unused-allow";
+    expect(after.filter(isWrong)).toEqual([]);
+  });
+
   test("shows no password", async () => {
     const text = await differences({
       statements: 'config { kafka.saslPassword "made-up-too" }',

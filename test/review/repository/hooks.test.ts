@@ -354,7 +354,7 @@ test.each(["check", "check-yaml"])(
   async (id) => {
     commit({ "compose.yaml": compose });
     stage({ "compose.yaml": compose.replace("services:", "servces:") });
-    expect(await runHook(id)).toMatch(/^0 note.*was a deployment of Milvus in HEAD/);
+    expect(await runHook(id)).toMatch(/^0 note\[partly-checked\].* in HEAD/);
 
     stage({ "compose.yaml": "services: { web: { image: nginx } }\n" });
     expect(await runHook(id, "--strict")).toMatch(/^0 note/);

@@ -140,7 +140,9 @@ function checkWay(
         "data to it through a route that you set up yourself.",
       help:
         "Add `target k8s { service load-balancer }`, or an `ingress` or `gateway`." +
-        (needsLoginChoice ? ' With any of them, also choose `authorization on { root secret "NAME" }` or `authorization off`.' : ""),
+        (needsLoginChoice
+          ? ' With any of them, also add `authorization on { root secret "NAME" }` or `authorization off`.'
+          : ""),
     });
   if (has("clients"))
     report("clients", {
