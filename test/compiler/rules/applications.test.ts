@@ -203,7 +203,7 @@ test("one answer names each later failure too, and no password in an address", (
   const faults = applicationFaults(application(variables), withLogin);
   expect(faults.map(({ help }) => help)).toEqual([
     "Set MILVUS_URI to http://USER:PASSWORD@milvus:19530.",
-    "List milvus in no_proxy, with no space after a comma.",
+    "Add milvus to no_proxy, with no spaces after the commas.",
   ]);
   expect(JSON.stringify(faults)).not.toContain("4711");
 });

@@ -11,7 +11,7 @@ import { casesOf } from "./cases.ts";
 const compile = await createCompiler({});
 const check = (text) => compile([{ name: "a.mvs", text }]).diagnostics;
 const errorsIn = (diagnostics) => diagnostics.filter(({ severity }) => severity === "error");
-const saysReplace = ({ help }) => /\breplace|instead of|in place of/i.test(help);
+const saysReplace = ({ help }) => /\breplac(?:e|ing)|instead of|in place of/i.test(help);
 
 /** Other mistakes of the program may remain, but the edits must add none. */
 function expectNoNewError(text, diagnostics, edits) {

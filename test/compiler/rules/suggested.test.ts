@@ -17,7 +17,7 @@ const offers: readonly (readonly [code: string, program: string, titles: readonl
   [
     "single-member",
     `cluster a distributed < milvus 2.6.27; ${production}; storage kafka(3), minio(4), etcd(1) >`,
-    ["write `etcd(3)`"],
+    ["use `etcd(3)`"],
   ],
   [
     "single-member",
@@ -41,19 +41,19 @@ const offers: readonly (readonly [code: string, program: string, titles: readonl
     "workload-exceeds-memory",
     `cluster a distributed < milvus 2.6.27; workload { vectors 10M; dim 768 };
      querynode x2 { memory 8Gi } >`,
-    ["write `memory 19Gi`", "write `querynode x6`"],
+    ["use `memory 19Gi`", "use `querynode x6`"],
   ],
   [
     "workload-exceeds-memory",
     `cluster a distributed < milvus 2.6.27; workload { vectors 10M; dim 768 };
      querynode x1 { memory 8Gi }; expose querynode.metrics 127.0.0.1:9091 >`,
-    ["write `memory 38Gi`"],
+    ["use `memory 38Gi`"],
   ],
   [
     "workload-exceeds-memory",
     `cluster a distributed < milvus 2.6.27; workload { vectors 10M; dim 768 };
      querynode x2 { memory 1Gi } >`,
-    ["write `memory 19Gi`"],
+    ["use `memory 19Gi`"],
   ],
   [
     "bucket-in-endpoint",
@@ -79,19 +79,19 @@ const offers: readonly (readonly [code: string, program: string, titles: readonl
   [
     "short-start-period",
     "cluster a distributed < milvus 2.6.27; healthcheck { interval 5s; start 10s; retries 3 } >",
-    ["write `start 90s`"],
+    ["use `start 90s`"],
   ],
   [
     "workload-exceeds-memory",
     `cluster a distributed < milvus 2.6.27; workload { vectors 10M; dim 768 };
      querynode x1 { memory 11Gi } >`,
-    ["write `memory 38Gi`", "write `querynode x4`"],
+    ["use `memory 38Gi`", "use `querynode x4`"],
   ],
   [
     "workload-exceeds-memory",
     `cluster a standalone < milvus 2.6.27; workload { vectors 5M; dim 768 };
      standalone x1 { memory 8Gi } >`,
-    ["write `memory 21Gi`"],
+    ["use `memory 21Gi`"],
   ],
 ];
 
@@ -154,7 +154,7 @@ test("the same position in two files is not the same place", () => {
   }));
   const own = rules.filter(({ code }) => code === "conflicting-objects");
   const [first] = compileSources(files, { rules: own }).diagnostics;
-  expect(first?.fixes.map(({ title }) => title)).toEqual(["write `namespace b`"]);
+  expect(first?.fixes.map(({ title }) => title)).toEqual(["use `namespace b`"]);
 });
 
 test("there is no fix that would have to change two files", () => {

@@ -56,7 +56,9 @@ test.each([
   ["process", "2.5.27", false],
 ])("`survive %s` on %s names etcd's missing keepalive: %s", (unit, version, isNamed) => {
   const text = followHelps(cluster(`survive ${unit}`, version));
-  expect(described(compileText(text)).includes("lost silently")).toBe(isNamed);
+  expect(compileText(text).diagnostics.some(({ variant }) => variant === "keepalive")).toBe(
+    isNamed,
+  );
 });
 
 const readme = "querynode x2; proxy x2; storage pulsar,minio(4),etcd(3)";

@@ -94,7 +94,7 @@ describe("Woodpecker's log", () => {
         );
       expect(await edit("woodpecker")).toMatchObject({
         exit: 1,
-        output: expect.stringContaining("restart in turn"),
+        output: expect.stringContaining("allow manual-step"),
       });
       expect((await edit("woodpecker", '; allow manual-step "stopped"')).exit).toBe(0);
       expect((await edit("kafka")).exit).toBe(0);

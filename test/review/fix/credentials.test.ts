@@ -50,12 +50,8 @@ test.each([
 });
 
 test.each([
-  [
-    "Milvus has a user of its own",
-    rootLogin("shop", "secret-4711"),
-    { MINIO_ACCESS_KEY_ID: "milvus" },
-  ],
-  ["takes its login from an env_file", { env_file: "minio.env" }, {}],
+  ["its own user", rootLogin("shop", "secret-4711"), { MINIO_ACCESS_KEY_ID: "milvus" }],
+  ["from an `env_file`", { env_file: "minio.env" }, {}],
 ])("it is skipped: %s", async (reason, minio, own) => {
   const { login, text } = await fixed(minio, own, ...unsafely);
   expect(text).toContain(reason);

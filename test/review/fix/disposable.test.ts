@@ -49,7 +49,7 @@ test.each([
   const before = [...comments, yamlOf(example)].join("\n");
 
   const fixed = await fix({ [main]: before });
-  expect(fixed.errors).not.toMatch(/unused-allow|skipped|left:/);
+  expect(fixed.errors).not.toMatch(/unused-allow|skipped|not replaced:/);
   expect((await diff(before, fixed.files[main])).exit).toBe(0);
 });
 

@@ -52,7 +52,7 @@ describe("check", () => {
       /`repository` and `tag`.*assumes.*--chart/,
     );
     expect((await findingsIn(resource("mode: cluster")))[0].help).toMatch(
-      /silo.*assumes.*operators/,
+      /silo.*assumes.*1\.3\.11/,
     );
     expect((await findingsIn(onChart("5.0.19")))[0].help).not.toContain("assumes");
   });
@@ -75,7 +75,7 @@ describe("Helm values", () => {
     const files = { [main]: values("image: { all: { tag: v2.2.16 } }") };
     const refused = await fix(files, "--unsafe-fixes");
     expect(refused.files).toEqual(files);
-    expect(refused.errors).toContain("name it with --chart VERSION");
+    expect(refused.errors).toContain("`--chart VERSION`");
 
     const ran = await fix(files, "--unsafe-fixes", "--chart", "4.0.34");
     expect(imageIn(parse(ran.files[main]).minio)).toBe(copy);
@@ -84,7 +84,7 @@ describe("Helm values", () => {
   test("get Kafka and its ZooKeeper", async () => {
     const { files, errors } = await fix({ [main]: onChart("4.2.12", kafka) }, "--unsafe-fixes");
     const written = parse(files[main]).kafka;
-    expect(errors).not.toContain("left:");
+    expect(errors).not.toContain("not replaced:");
     expect([written, written.zookeeper].map(imageIn)).toEqual([
       "bitnamilegacy/kafka:3.1.0",
       "bitnamilegacy/zookeeper:3.7.0",
@@ -162,10 +162,10 @@ test.each([
       ),
     },
   ],
-  ["own start command", { "a.yaml": withMinio("minio/minio", "command: [/start.sh]") }],
+  ["custom start command", { "a.yaml": withMinio("minio/minio", "command: [/start.sh]") }],
   ["`mc alias set`", { "a.yaml": withClient("minio/mc", "config, host, add") }],
   ["stop Milvus before", { [main]: values("cluster: { enabled: false }") }],
-  ["not pulled", { [main]: values("minio: { image: { pullPolicy: Never } }") }],
+  ["pulled from a registry", { [main]: values("minio: { image: { pullPolicy: Never } }") }],
   ["anchor", { [main]: values("minio: &store { enabled: true }", "etcd: *store") }],
   [
     "--merge",
@@ -185,7 +185,7 @@ test.each([
 ])("an image stays, with the reason: %s", async (reason, files) => {
   const ran = await fix(files, "--unsafe-fixes", "--no-render");
   expect(ran.files).toEqual(files);
-  expect(ran.errors.split("left:")[1], ran.errors).toContain(reason);
+  expect(ran.errors.split("not replaced:")[1], ran.errors).toContain(reason);
 });
 
 test.each([

@@ -41,7 +41,7 @@ test.each([
   [
     "a store without a volume",
     { "compose.yaml": yamlOf({ minio: [withdrawn, "volumes:"] }) },
-    /a public copy.*Caution: minio has no volume/,
+    /a public copy.*Caution: \\?"minio\\?" has no volume/,
   ],
   [
     "an upgrade",
@@ -62,7 +62,7 @@ test("a reason that binds only the fixer is no caution", async () => {
 test("a program's finding says without --fix why its fix is skipped", async () => {
   const store = `storage woodpecker, minio(4) { sync on; heal on; ${withdrawn.replace(/: (.*)/, ' "$1"')} }`;
   const report = await check({ "a.mvs": `cluster a distributed < milvus 2.6.27; ${store} >` });
-  expect(report).toContain("stop Milvus before you deploy this edit");
+  expect(report).toContain("stop Milvus before you deploy this change");
 });
 
 test("the count is that of the fixes which are then made", async () => {

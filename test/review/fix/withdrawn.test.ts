@@ -9,7 +9,7 @@ import { milvusc } from "../../support/command-line.ts";
 
 const main = "compose.yaml";
 const fix = (files, ...words) => milvusc(["check", "--fix-yaml", ...words], { files });
-const lastLines = ({ errors }) => errors.split(/withdrawn images? \w+ left:\n/)[1];
+const lastLines = ({ errors }) => errors.split(/withdrawn images? \w+ not replaced:\n/)[1];
 
 const copied = "minio/minio:RELEASE.2024-12-18T13-15-44Z";
 const copy = copied.replace("minio/", "milvusdb/");
@@ -31,7 +31,7 @@ test.each([
 ])("a copy is safe for %s", async (_, example, from, to) => {
   const ran = await fix({ [main]: yamlOf(example) });
   expect(ran.files[main], ran.errors).toBe(yamlOf(example).replace(from, to));
-  expect(ran.errors).not.toMatch(/left:|restarts nothing/);
+  expect(ran.errors).not.toMatch(/not replaced:|restart anything/);
 });
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
   const files = { [main]: yamlOf(example), "compose.prod.yaml": "services: { etcd: { cpus: 2 } }" };
   const safe = await fix(files);
   expect(safe.files).toEqual(files);
-  expect(lastLines(safe)).toContain(`${image}: --unsafe-fixes would use ${successor}`);
+  expect(lastLines(safe)).toContain(`${image}: its fix (use ${successor}`);
 
   const unsafe = await fix(files, "--unsafe-fixes");
   expect(unsafe.files[main], unsafe.errors).toBe(files[main].replace(image, successor));
@@ -52,13 +52,13 @@ test.each([
 
 test.each([
   ["no public image", { minio: "image: minio/minio:RELEASE.2020-12-03T00-03-10Z" }],
-  ["call `silo`", uploads(recent, "command: sh -c 'mkdir /data/a && minio server /data'")],
+  ["`silo`", uploads(recent, "command: sh -c 'mkdir /data/a && minio server /data'")],
   ["/root/.minio", uploads(recent, "volumes: [./u:/data, ./c:/root/.minio/certs]")],
-  ["uploads has no volume", uploads(copied, "volumes: [./uploads:/other]")],
-  ["do not show that cache", { cache: "image: bitnami/redis:7.2" }],
+  ['"uploads" has no volume', uploads(copied, "volumes: [./uploads:/other]")],
+  ['whether "cache" keeps', { cache: "image: bitnami/redis:7.2" }],
   ["`mc alias set`", client("mc config host add s http://minio:9000 a b")],
   ["use ZooKeeper", kafka("latest", "KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181")],
-  ["is accepted", `# milvusc: allow unavailable-image "cached"\n${yamlOf(uploads(copied))}`],
+  ["`allow`", `# milvusc: allow unavailable-image "cached"\n${yamlOf(uploads(copied))}`],
 ])("the last lines say why an image is left: %s", async (reason, example) => {
   const files = { "milvus.yaml": yamlOf(example) };
   const ran = await fix(files, "milvus.yaml", "--unsafe-fixes");
@@ -82,8 +82,8 @@ test("they name images in other files, but no comment, chart, mirror or excluded
 });
 
 test.each([
-  [copied, /milvusdb\/minio.*operators before 1\.3\.11.*needs pgsty\/silo/],
-  ["minio/minio:RELEASE.2023-03-20T20-16-18Z", /use pgsty\/silo.*before and since 1\.3\.11/],
+  [copied, /milvusdb\/minio.*before 1\.3\.11.*needs pgsty\/silo/],
+  ["minio/minio:RELEASE.2023-03-20T20-16-18Z", /use pgsty\/silo.*before and after 1\.3\.11/],
 ])("the successor of %s names the operators that it fits", async (image, words) => {
   const written = `image: { repository: ${image.replace(":", ", tag: ")} }`;
   const text = resource(`dependencies: { storage: { inCluster: { values: { ${written} } } } }`);

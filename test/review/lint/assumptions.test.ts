@@ -44,7 +44,7 @@ test.each([
   },
 ])("the archived repository has neither Woodpecker nor Pulsar 3: %#", async (files) => {
   const messages = (await check(files)).findings.map(({ message }) => message).join("\n");
-  expect(messages).toContain("archived, so milvusc assumes chart 4.0.31");
+  expect(messages).toContain("archived, so milvusc assumes Helm chart 4.0.31");
   expect(messages).not.toMatch(/woodpecker|pulsarv3/i);
 });
 

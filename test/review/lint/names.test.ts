@@ -30,6 +30,6 @@ test("check and import name the service of an open port", async () => {
   const { diagnostics } = await importDeployment([source], { project: "shop" });
   for (const found of [await check([source]), diagnostics])
     expect(found.map(({ message }) => message)).toContain(
-      "the metrics port of vectors is open to other hosts",
+      'the metrics port of "vectors" is open to other hosts',
     );
 });

@@ -26,8 +26,8 @@ const networks = ["default", "milvus"];
 
 test("an application in another folder gets the address and the network, and the advice ends the finding", async () => {
   expect(await findingsIn(inOwnFolder(client("localhost")))).toEqual([
-    "bot/compose.yaml: Set MILVUS_URI to http://milvus:19530. Give app `networks: [default, milvus]`. " +
-      "Add `milvus: { name: vectors_default, external: true }` to the `networks` at the top of its file.",
+    'bot/compose.yaml: Set MILVUS_URI to http://milvus:19530. Add `networks: [default, milvus]` to "app". ' +
+      "In the same file, add `milvus: { name: vectors_default, external: true }` to the top-level `networks`.",
   ]);
   expect(await findingsIn(inOwnFolder(client("milvus")))).toHaveLength(1);
   expect(

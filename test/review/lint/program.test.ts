@@ -27,11 +27,8 @@ const others = Object.fromEntries(
 
 test.each([
   ["mem_limit: 64m", "insufficient-memory: odd is limited to 64Mi"],
-  [
-    "image: milvusdb/milvus:v2.5.27",
-    "image-version-mismatch: odd would run Milvus 2.5.27, not 2.6.27",
-  ],
-  ["ports: [9092:9091]", "exposed-metrics: the metrics port of odd"],
+  ["image: milvusdb/milvus:v2.5.27", "image-version-mismatch: odd would run Milvus 2.5.27"],
+  ["ports: [9092:9091]", 'exposed-metrics: the metrics port of "odd"'],
   ["LOG_LEVEL: loud", 'invalid-config-value: "log.level"'],
 ])("%s is found in any service of a role, once", async (line, finding) => {
   const usual = ["mem_limit: 8g", "ports: [127.0.0.1:9091:9091]", "LOG_LEVEL: warn"];
@@ -65,7 +62,7 @@ test.each([
 
 test("a default of the chart still counts", async () => {
   expect(await found(values("etcd: { persistence: { size: 3Gi } }"))).toContain(
-    "small-etcd-disk: a disk of 3Gi is smaller than etcd's quota of 4Gi",
+    "small-etcd-disk: etcd's 3Gi disk is smaller than its 4Gi storage quota",
   );
 });
 

@@ -17,7 +17,7 @@ test("a finding of several files is shown once, with its other places", async ()
 
 test.each(["json", "sarif"])("%s has each of them", async (format) => {
   const { output } = await milvusc(["check", ".", "--format", format], { files });
-  expect(output.match(/the metrics port of standalone is open/g)).toHaveLength(3);
+  expect(output.match(/the metrics port of \\"standalone\\" is open/g)).toHaveLength(3);
 });
 
 test("another chart gets one line for its values and templates, and its subchart one", async () => {
@@ -36,7 +36,7 @@ test("another chart gets one line for its values and templates, and its subchart
   const { errors, exit } = await milvusc(["check", "."], { files: chart });
   expect(errors.match(/^note\[.*/gm)).toEqual([
     expect.stringMatching(/not checked: helm is not on the PATH .* own\/charts\/extra\/Chart.yaml/),
-    expect.stringMatching(/not checked: it is not Milvus' own, .* own\/Chart.yaml/),
+    expect.stringMatching(/not checked: it isn't the official Milvus chart, .* own\/Chart.yaml/),
   ]);
   const verbose = await milvusc(["check", ".", "--verbose"], { files: chart });
   expect(verbose.errors).toContain("helm template own | milvusc check -");
@@ -52,5 +52,7 @@ test("an Ingress in a file beside the values is checked with them", async () => 
         "    service:\n      name: shop-milvus\n      port: { name: metrics }\n",
     },
   });
-  expect(errors).toContain("Ingress web opens the metrics port of proxy to other hosts");
+  expect(errors).toContain(
+    'the metrics port of "proxy" is open to other hosts through Ingress web',
+  );
 });

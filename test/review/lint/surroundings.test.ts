@@ -87,8 +87,8 @@ test.each([
     "compose.yaml": yamlOf({ kafka: [...kafkaWithDisk, `image: ${image}`], standalone }),
   });
   expect(/(\w+)\[incompatible-dependency/.exec(said)?.[1]).toBe(severity);
-  if (severity === "warning") expect(said).toContain("cannot log in to Kafka 4 with SCRAM");
-  if (severity === "note") expect(said).toContain("only if Kafka is older than 4.0");
+  if (severity === "warning") expect(said).toContain("Kafka 4 with SCRAM");
+  if (severity === "note") expect(said).toContain("older than 4.0");
 });
 
 const parent = (repository = "https://zilliztech.github.io/milvus-helm", version = "5.0.19") =>
@@ -126,10 +126,10 @@ test.each([
     { "app.yaml": object("Application a", `spec: { source: ${source} }`) },
   ]) {
     const said = await report(files);
-    expect([said.includes("not Milvus' own"), said.includes("[unknown-chart-key]")], said).toEqual([
-      isOther,
-      !isOther,
-    ]);
+    expect(
+      [said.includes("the official Milvus Helm chart"), said.includes("[unknown-chart-key]")],
+      said,
+    ).toEqual([isOther, !isOther]);
   }
 });
 
@@ -163,10 +163,10 @@ test.each(["restrat: always", "hibernate: true"])(
     const said = await report({
       "compose.yaml": yamlOf({ etcd: wrong, minio: wrong, standalone: wrong }),
     });
-    expect(said.match(/\[unknown-field|and here/g)).toEqual([
+    expect(said.match(/\[unknown-field|also here/g)).toEqual([
       "[unknown-field",
-      "and here",
-      "and here",
+      "also here",
+      "also here",
     ]);
   },
 );
@@ -177,8 +177,8 @@ test("a field that may be new is not to be removed", async () => {
     "27, queryNode: { statefulSet: { enabled: true }, hibernation: 1 } }",
   );
   const said = await report({ "a.yaml": text });
-  expect(said.match(/no field "\w+"|keep the field/g)).toEqual([
-    'no field "hibernation"',
+  expect(said.match(/field called "\w+"|keep the field/g)).toEqual([
+    'field called "hibernation"',
     "keep the field",
   ]);
 });
@@ -198,7 +198,7 @@ test.each([
   async (tag, version, roles) => {
     const text = resource("mode: cluster", `components: { image: example.com:5000/db:${tag} }`);
     const findings = await report({ "a.yaml": text, ".milvusc.yaml": `milvus: ${version}\n` });
-    expect(/starts the roles of Milvus (\d\.\d)/.exec(findings)?.[1]).toBe(roles);
+    expect(/start the roles for Milvus (\d\.\d)/.exec(findings)?.[1]).toBe(roles);
   },
 );
 
@@ -212,7 +212,7 @@ test.each([
     "a.yaml": cluster.replace("name: search", "name: search, namespace: shop"),
     "b.yaml": `apiVersion: v1\nkind: Namespace\nmetadata: { name: ${name}, labels: ${labels} }\n`,
   };
-  expect(await count(files, "the operator's pods cannot meet")).toBe(times);
+  expect(await count(files, "the operator's pods can't meet")).toBe(times);
 });
 
 test.each([
@@ -233,7 +233,7 @@ test.each([manifests(), resource("mode: standalone")])(
   async (text) => {
     const shouted = text.replace(/(?<=kind: )\w+/, (kind) => kind.toUpperCase());
     expect(await report({ "a.yaml": shouted })).toMatch(
-      /^error\[invalid-field\]: "kind" cannot be/m,
+      /^error\[invalid-field\]: "kind" can't be/m,
     );
   },
 );
@@ -257,7 +257,7 @@ test.each([
   ${role("proxy", network)}
 networks: { front: {} }
 `;
-  expect(await count({ "compose.yaml": text }, "Add `default` to the `networks` of proxy")).toBe(
+  expect(await count({ "compose.yaml": text }, 'Add `default` to the `networks` of "proxy"')).toBe(
     times,
   );
 });

@@ -39,7 +39,9 @@ test("files that repeat their Namespace are no alternatives", async () => {
 test("one note names the Services and claims that the files lack", async () => {
   const [note, ...more] = await check([{ name: "a.yaml", text: manifests() }]);
   expect([note.code, more]).toEqual(["partly-checked", []]);
-  expect(note.message).toMatch(/Service etcd .* Service minio .* PersistentVolumeClaim milvus /);
+  expect(note.message).toMatch(
+    /Service "etcd" .* Service "minio" .* PersistentVolumeClaim "milvus" /,
+  );
 });
 
 test("a template gets its error, and the findings that do not depend on its marks", async () => {

@@ -149,7 +149,9 @@ test.each([
   "rootCoord: { replicaCount: 1 }\nqueryNode: { resourcesPreset: small }",
 ])("another publisher's chart gets one note that says so: %s", async (text) => {
   const all = await check([{ name: "values.yaml", text }]);
-  expect(all.map(({ message }) => message)).toEqual([expect.stringContaining("not Milvus' own")]);
+  expect(all.map(({ message }) => message)).toEqual([
+    expect.stringContaining("the official Milvus Helm chart"),
+  ]);
 });
 
 test("an object that has its values elsewhere gets a note with the way on", async () => {

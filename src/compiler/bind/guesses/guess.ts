@@ -90,7 +90,10 @@ function readValues(attempt: Attempt, span: Span): Guess | undefined {
     (isCompound ? answerValues({ ...question, word }, [...parts, ...values]) : undefined);
   if (error === undefined || answer === undefined) return undefined;
 
-  const { help, advisedStatement } = adviceFor(withBlockKept(answer, attempt), question);
+  const { help, advisedStatement } = adviceFor(withBlockKept(answer, attempt), {
+    ...question,
+    written,
+  });
   return {
     error: { ...error, help, advisedStatement, fixes: [], covers: { span, isAnswered: true } },
     keywords: listKeywords(answer),

@@ -22,7 +22,7 @@ export function withLastHelp(
   const answer = isForeignWord ? answerTo(question) : undefined;
   if (answer !== undefined) {
     const whole = withBlockKept(answer, { written, scope });
-    const { help, advisedStatement } = adviceFor(whole, question);
+    const { help, advisedStatement } = adviceFor(whole, { ...question, written });
     return { ...error, help, advisedStatement };
   }
 

@@ -73,7 +73,7 @@ function chooseError(
 
 /** The answer replaces the guess, so only the other statements count as declaring a store. */
 function advise({ written, siblings, scope }: Attempt, answer: Answer): Translation {
-  const question = { ...scope.surroundings, word: written.name.text };
+  const question = { ...scope.surroundings, word: written.name.text, written };
   if (scope.owner !== undefined) return adviceFor(answer, question);
 
   const others = siblings.filter((entry) => entry !== written);
