@@ -22,7 +22,7 @@ test.each(refusedAtUp)("Docker refuses %j", async (lines) => {
     {
       code: "invalid-field",
       severity: /max_attempts|o: bind/.test(lines) ? "warning" : "error",
-      why: expect.stringMatching(/^The file is accepted/),
+      why: expect.stringMatching(/^The file will be accepted/),
     },
   ]);
 });

@@ -67,7 +67,7 @@ describe.each(Object.entries(handWritten))(
       expect(await review()).toContain(
         tool === "flux" ? "passes" : 'Jobs "bookie-init" and "pulsar-init"',
       );
-      expect((await milvusc("check", "--all", ".")).includes('"nodeSelector" appears twice')).toBe(
+      expect((await milvusc("check", "--all", ".")).includes('duplicate "nodeSelector"')).toBe(
         way !== "sources",
       );
     });
