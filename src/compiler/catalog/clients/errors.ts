@@ -354,8 +354,8 @@ const table = {
     fact: "the client couldn't connect. This line doesn't say why",
     help:
       "Pass the full traceback to `milvusc explain` instead. PyMilvus prints the cause further up, after " +
-      "`details =`. Node prints it after `Last error:`, C# after `--->`, and Java sometimes after `Caused " +
-      "by:`. Java and Go often don't print a cause.",
+      "`details =`. Node prints it after `Last error:`, C# after `--->`, and Java sometimes after " +
+      "`Caused by:`. Java and Go often don't print a cause.",
     ownTexts: [
       "Fail connecting to server",
       "Failed to create new connection using",

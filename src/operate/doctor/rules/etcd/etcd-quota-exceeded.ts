@@ -65,8 +65,8 @@ export const etcdQuotaExceeded = defineSystemRule({
     "etcd keeps old revisions until they're compacted. Once it reaches its quota, it refuses writes until you " +
     "disarm the alarm.",
   help:
-    "Raise the quota. In the etcd container, run `etcdctl compact REVISION`, `etcdctl defrag` and `etcdctl " +
-    "alarm disarm`, then restart Milvus. You won't lose any data.",
+    "Raise the quota. In the etcd container, run `etcdctl compact REVISION`, `etcdctl defrag` and " +
+    "`etcdctl alarm disarm`, then restart Milvus. You won't lose any data.",
   source: "etcd.io/docs/v3.5/op-guide/maintenance; milvus-io/milvus#44614",
   messages: {
     exceeded: message`etcd has reached its storage quota${"quota"} and refuses writes`,

@@ -39,9 +39,9 @@ export const deletedNamespace = defineSystemRule({
         ? { commands: [toolStep(system, `patch persistentvolume ${names} -p ${retain}`)] }
         : {
             help:
-              "milvusc found no PVCs left in the namespace. To see which volumes were retained, run `kubectl " +
-              "get persistentvolumes`. Once the namespace is gone, `milvusc apply` will start with new, empty " +
-              "volumes.",
+              "milvusc found no PVCs left in the namespace. To see which volumes were retained, run " +
+              "`kubectl get persistentvolumes`. Once the namespace is gone, `milvusc apply` will start with " +
+              "new, empty volumes.",
           }),
       params: { name: place },
     });

@@ -32,9 +32,9 @@ const helps = {
     "Don't delete the PVCs, because milvusc found no other complete copy of their data. Bring back the disks " +
     "or the data store's other replicas, or restore a backup of all the data stores.",
   crowding:
-    "First, add a node in the same zone to replace the lost one. When it's ready and uncordoned, run `milvusc " +
-    "doctor` again. Don't delete the PVCs before then, or their new volumes will be placed permanently next to " +
-    "the other replicas.",
+    "First, add a node in the same zone to replace the lost one. When it's ready and uncordoned, run " +
+    "`milvusc doctor` again. Don't delete the PVCs before then, or their new volumes will be placed " +
+    "permanently next to the other replicas.",
   renewable:
     "If the disks are permanently lost, run the commands below, which give one replica of each data store an " +
     "empty volume. Then run `milvusc doctor` again to get the commands for the next replicas, and an extra " +

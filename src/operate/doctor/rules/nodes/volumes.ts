@@ -7,7 +7,7 @@ import type { Member, System } from "../../system.ts";
 
 export type Claim = Objects["claims"][number];
 
-export const recipe = '"Replace a lost node" in `milvusc explain kubernetes`';
+export const recipe = '"Replace a lost node" in `milvusc explain lost-node`';
 
 /** A member of MinIO that returns is ready, but has not caught up. */
 export const beforeNextDrain = "Before you drain another node, follow `milvusc explain drain`.";

@@ -55,8 +55,8 @@ export const movedProject = defineSystemRule({
       ...(mountsScript && {
         help:
           "Apply your files from the new directory, keeping the same project name. The new containers will " +
-          "reuse the existing volumes. If the directory changes often, as in CI, replace `data-check-script " +
-          "file` (which mounts data-check.sh) with `data-check-script extends`.",
+          "reuse the existing volumes. If the directory changes often, as in CI, replace " +
+          "`data-check-script file` (which mounts data-check.sh) with `data-check-script extends`.",
       }),
       at: serviceSpanOf(first, "volumes"),
       seen: [

@@ -175,7 +175,7 @@ function adviseOnQueue(system: System, queues: readonly Member[]): Advice {
     help:
       `First, stop the applications that write to Milvus. ${steps} Never delete the queue's messages manually, ` +
       "because they contain rows that haven't been flushed. If you can't enlarge the disk, continue with " +
-      '"Empty a full queue" in `milvusc explain disks`.',
+      '"Empty a full queue" in `milvusc explain queue-disk`.',
     commands: [...deletions, ...restart(system, queues)],
   };
 }

@@ -16,9 +16,9 @@ export const unreadableFile = defineSystemRule({
     "A mounted file keeps its owner and permissions from the host. Milvus 3.0 runs as user 999, and a newly " +
     "created key is only readable by its owner.",
   help:
-    "Give the container's group read access to the file. For Milvus 3.0, run `chgrp 999 FILE` and `chmod g+r " +
-    "FILE` on the host. If you use SELinux, also label the file. On Kubernetes, set `fsGroup` or the volume's " +
-    "`defaultMode`.",
+    "Give the container's group read access to the file. For Milvus 3.0, run `chgrp 999 FILE` and " +
+    "`chmod g+r FILE` on the host. If you use SELinux, also label the file. On Kubernetes, set `fsGroup` or " +
+    "the volume's `defaultMode`.",
   source: "docs.docker.com/reference/compose-file/services/#secrets",
   messages: { denied: message`${"who"} can't read ${"path"}: permission denied` },
   check(system, report) {

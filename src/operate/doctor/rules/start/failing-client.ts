@@ -145,8 +145,8 @@ function adviseOnSearch(client: Client, { isEarly }: Failure, system: System): R
       `Check that the application connects to ${url}${milvus.requiresLogin ? " with the right credentials" : ""}.`,
     container.pod &&
       "Make sure that a NetworkPolicy allows its pods to reach Milvus (see `clients` in `milvusc explain target k8s`).",
-    "The cause may appear earlier in the application's logs. To test each possible cause, run `milvusc explain " +
-      "Fail connecting to server`.",
+    "The cause may appear earlier in the application's logs. To test each possible cause, run " +
+      "`milvusc explain Fail connecting to server`.",
   ];
   const place = container.application?.namespace ?? system.place;
   return {

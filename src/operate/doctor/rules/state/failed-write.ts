@@ -12,8 +12,8 @@ export const failedWrite = defineSystemRule({
   symptoms: ["inserts, flushes or loads fail or hang, although Milvus can list its collections"],
   why: "The test sends the same requests as a client, so your clients will fail at the same step.",
   help:
-    "Fix the problem that Milvus reports above. If it doesn't report one, read the logs, then run `milvusc " +
-    "doctor` again.",
+    "Fix the problem that Milvus reports above. If it doesn't report one, read the logs, then run " +
+    "`milvusc doctor` again.",
   source: "the test requests of `milvusc doctor`",
   messages: {
     failed: message`the write test failed at the "${"step"}" step, in a temporary collection`,

@@ -89,8 +89,8 @@ export function withProcedureFirst(found: readonly Diagnostic[]): readonly Diagn
   );
   if (procedure === undefined) return found;
   const help =
-    "First, finish the interrupted operation above, or undo it as its script describes. Then run `milvusc " +
-    "doctor` again.";
+    "First, finish the interrupted operation above, or undo it as its script describes. Then run " +
+    "`milvusc doctor` again.";
   const others = found
     .filter((finding) => finding !== procedure && !expected.includes(finding.code))
     .map((finding) => ({

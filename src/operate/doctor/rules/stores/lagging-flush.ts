@@ -26,8 +26,8 @@ export const laggingFlush = defineSystemRule({
     "skips them without reporting an error.",
   help:
     "If the object store is failing, repair it. Otherwise, pause the applications that write to Milvus until " +
-    "this warning goes away. If you're running out of time, increase the queue's retention (see `milvusc " +
-    "explain disks`).",
+    "this warning goes away. If you're running out of time, increase the queue's retention (see " +
+    "`milvusc explain queue-disk`).",
   source: "milvus-io/milvus#45210, milvus-io/milvus#53581",
   messages: { lags: message`Milvus is ${"period"} behind in flushing rows to the object store` },
   check(system, report) {

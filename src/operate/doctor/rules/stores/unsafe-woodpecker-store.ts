@@ -13,8 +13,9 @@ export const unsafeWoodpeckerStore = defineSystemRule({
     "An object store server doesn't catch up on the writes that it missed while it was down. When the next " +
     "server goes down, parts of the log appear to be missing, and Milvus drops those rows.",
   help:
-    "Stop Milvus before you take the servers down one at a time, as node drains do (see `milvusc explain " +
-    "drain`). To remove the risk, migrate to Kafka or Pulsar, or to a cloud provider's object store.",
+    "Stop Milvus before you take the servers down one at a time, as node drains do (see " +
+    "`milvusc explain drain`). To remove the risk, migrate to Kafka or Pulsar, or to a cloud provider's object " +
+    "store.",
   source: "measured: milvusc explain verification",
   messages: {
     unsafe: message`Woodpecker, the Milvus write-ahead log, will lose rows if the ${"store"} servers restart one
