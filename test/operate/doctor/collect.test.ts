@@ -279,7 +279,7 @@ describe("what cannot be looked at", () => {
   test("an engine that hangs", async () => {
     const { seen } = await observeWith(() => ({ status: "late" }), [], { files });
     expect((await analyse(seen)).status).toBe("unseen");
-    expect(await reportOf(seen)).toContain("the containers: docker did not answer in time");
+    expect(await reportOf(seen)).toContain("the containers: docker timed out");
   });
 
   test("a log that cannot be read is listed", async () => {
@@ -297,7 +297,7 @@ describe("what cannot be looked at", () => {
 
   test("exit code 2 without an engine, and without a deployment", async () => {
     const { exit, output } = await milvusc(["doctor"], { files });
-    expect([exit, output]).toEqual([2, expect.stringContaining("docker is not installed")]);
+    expect([exit, output]).toEqual([2, expect.stringContaining("docker isn't installed")]);
     const elsewhere = observeWith(docker(containers()), ["other"], {
       files: { "other/notes.txt": "" },
     });

@@ -148,7 +148,7 @@ describe("a Helm release", () => {
   });
 
   test.each([
-    [{ status: "missing" }, "helm is not installed"],
+    [{ status: "missing" }, "helm isn't installed"],
     [{ status: 1, errors: "Error: release: not found" }, "Helm has no release with that name"],
   ])("without an answer of Helm, the pods are still compared", async (history, why) => {
     const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
