@@ -355,7 +355,7 @@ function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeL
   const unhardened = deployment.components.filter((one) => isWritten(pathOf(one)));
 
   const help =
-    "If this version starts with both settings, you can add them yourself. See `milvusc explain compose`.";
+    "If this version starts with both settings, you can add them yourself. See `milvusc explain compose-options`.";
   for (const store of unhardened.filter(hasVersion))
     ignored("ownVersion", pathOf(store), { store: store.group }, help);
 
@@ -366,6 +366,6 @@ function checkOwnImages({ deployment }: Layout, { ignored, isWritten }: ComposeL
     found.map(pathOf),
     { components: found.map(({ name }) => name).join(", ") },
     "If the image is only a mirror, use `registry` instead of `image`. Otherwise, add both settings yourself " +
-      "(see `milvusc explain compose`).",
+      "(see `milvusc explain compose-options`).",
   );
 }

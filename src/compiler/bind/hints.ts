@@ -35,4 +35,4 @@ export function webUiHint(role: string): string {
 
 export const literalKafkaUser =
   "To keep the Kafka user name in the cluster file, set `kafka.saslUsername` in `config`. See `milvusc " +
-  "explain security`.";
+  "explain queues`.";

@@ -37,7 +37,7 @@ export function withStopTimeout(
     record.writtenOr(
       path,
       written?.words,
-      "the default grace period (see `milvusc explain sizes`)",
+      "the default grace period (see `milvusc explain scaling`)",
     );
     if (wanted !== undefined)
       return { ...component, stopSeconds: Math.ceil(wanted), isStopSet: true };

@@ -6,7 +6,7 @@ const ingress = 'target TARGET > ingress "HOST"';
 
 export const publicByDefault =
   "The load balancer accepts connections from any address, unless you set `source-ranges` or add your cloud's " +
-  "annotation for internal load balancers. See `milvusc explain kubernetes`.";
+  "annotation for internal load balancers. See `milvusc explain external-access`.";
 
 /** The rows for `labels` and `annotations` in the block of one kind of object. */
 function metadataTerms(block: string, subject: string): readonly Term[] {
@@ -58,7 +58,7 @@ export const accessTerms: readonly Term[] = [
   {
     words: "| internal scheme",
     in: "service ingress",
-    note: "Each cloud has its own annotation for this. See `milvusc explain kubernetes`.",
+    note: "Each cloud has its own annotation for this. See `milvusc explain external-access`.",
   },
   {
     words: "| ports containerPort targetPort",

@@ -158,7 +158,7 @@ export const workloadTerms: readonly Term[] = [
     words: "ResourceQuota | quota LimitRange",
     note:
       "Create this object yourself, using the `Quota:` line at the top of the generated files. See `milvusc " +
-      "explain sizes`.",
+      "explain shared-clusters`.",
   },
   {
     words: "| activeStandby",

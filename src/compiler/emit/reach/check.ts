@@ -61,7 +61,7 @@ function checkClosedNamespace({ origins }: Resolved, table: ReachTable, report: 
     at: origins.placeOf(["targets", "k8s", "namespace"]),
     params: { namespace },
     why: "In a dedicated namespace, the network policies only let other pods connect to DNS.",
-    help: "Remove `dedicated`, or allow clients from another namespace (see `milvusc explain kubernetes`).",
+    help: "Remove `dedicated`, or allow clients from another namespace (see `milvusc explain network-policies`).",
   });
 }
 

@@ -8,7 +8,7 @@ export const unusedSecret = defineRule({
   summary: "no container uses a secret",
   why: "It looks as if the password or certificate is set, but it has no effect.",
   help: "Remove the setting that refers to this secret.",
-  source: "`milvusc explain security`",
+  source: "`milvusc explain authentication`",
   messages: {
     idle: message`no container reads the secret "${"secret"}" (${"purpose"})`,
   },

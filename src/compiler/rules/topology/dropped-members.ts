@@ -19,7 +19,7 @@ export const droppedMembers = defineRule({
     "number over. If that replica fails, there's no other to take over.",
   help: "Repeat the number of replicas in this cluster.",
   dataWarning: dataWarnings.otherMembers,
-  source: "`milvusc explain environments`",
+  source: "`milvusc explain inheritance`",
   messages: {
     dropped: message`${"product"} has 1 replica here, but ${"count"} in the cluster that this one extends`,
   },

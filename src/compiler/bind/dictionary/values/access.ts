@@ -24,7 +24,7 @@ const ingress = {
 
 const publicUntilAnnotated =
   "The load balancer is public until you add your cloud's annotation for internal load balancers. See " +
-  "`milvusc explain kubernetes`.";
+  "`milvusc explain external-access`.";
 
 export const accessRows: readonly ValueRow[] = [
   {
@@ -239,7 +239,7 @@ export const accessRows: readonly ValueRow[] = [
     when: /^/,
     note:
       "Refer to the Secret where it is needed, as in `credentials secret NAME` or `root secret NAME`. To " +
-      "create it, see `milvusc explain security`.",
+      "create it, see `milvusc explain authentication`.",
   },
   {
     words: "tls ssl useSSL secure https",
@@ -263,7 +263,7 @@ export const accessRows: readonly ValueRow[] = [
     ...row,
     note:
       "`tls` applies to client connections and to `external` data stores. For traffic within the cluster, see " +
-      "`milvusc explain security`.",
+      "`milvusc explain tls`.",
   })),
   ...Object.entries({
     "access-key": "user username access id accessKeyId",

@@ -132,7 +132,7 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^(?:eks|gke|aks|aws|gcp|azure|k3s|kind|minikube)\b/i,
     write: "target k8s",
-    note: "For cloud-specific settings, see `milvusc explain kubernetes`.",
+    note: "For cloud-specific settings, see `milvusc explain clouds`.",
   },
   { words: "version", in: "helm", when: /^([3-9]\.\d+\.\d+)$/, write: "HERE > chart $1" },
   { words: "name", in: "helm", when: /^([a-z][a-z\d-]*)$/, write: "HERE > release $1" },
@@ -299,7 +299,7 @@ export const clusterRows: readonly ValueRow[] = [
     in: "cluster",
     when: /^/,
     note:
-      "Give each tenant its own cluster or `group`. See `milvusc explain environments` and `milvusc explain " +
+      "Give each tenant its own cluster or `group`. See `milvusc explain tenants` and `milvusc explain " +
       "groups`.",
   },
   {

@@ -20,7 +20,7 @@ export const lostEtcdMember = defineSystemRule({
     "failure may stop Milvus.",
   help:
     "Remove the member from etcd, then add it again with an empty volume. It will copy the data from the other " +
-    "members. For the commands on Compose, see `milvusc explain compose`.",
+    "members. For the commands on Compose, see `milvusc explain lost-node`.",
   source: "etcd.io/docs/v3.5/op-guide/runtime-configuration",
   messages: {
     lost: message`${"who"} has lost its data and can't rejoin the etcd cluster`,

@@ -8,7 +8,7 @@ import { adviseOnMemory, memorySpanOf } from "./queries.ts";
 
 const adviceWithRoom =
   "There's free memory now, so an earlier spike or another process caused the swapping. If searches are " +
-  "slow, give the container or its host more memory. To disable swap, see `milvusc explain sizes`.";
+  "slow, give the container or its host more memory. To disable swap, see `milvusc explain linux-server`.";
 
 export const swappedMemory = defineSystemRule({
   code: "swapped-memory",
