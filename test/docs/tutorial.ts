@@ -28,17 +28,17 @@ export const steps = [...page.matchAll(step)].map(
 /** The parts of long outputs that the page leaves out. */
 const omissions = [
   // Around the remedy of a refused `build`.
-  /(?<=^error\[data-left-behind\].*)^1 error\n.*?(?=^To make the move)/ms,
-  /(?<=^To make the move[^\n]*\n).*/ms,
+  /(?<=^error\[data-left-behind\].*)^1 error\n.*?(?=^To migrate, run)/ms,
+  /(?<=^To migrate, run[^\n]*\n).*/ms,
   // The progress of the first `apply`.
-  /(?<=^dev, compose: new\n.*--wait\n)\n.*?(?=^Milvus is ready)/ms,
+  /(?<=^Cluster .* new cluster\n.*--wait\n)\n.*?(?=^Milvus is ready)/ms,
   // Around the proof and the last lines of `import`.
   /^warning\[joined-store\].*?(?=^Same data)/ms,
   /^ {2}published ports:.*?(?=^created cluster)/ms,
   // The progress of a backup or a restore.
   /(?:^\[\d+:\d\d\] Step .*\n)+/m,
   // The doctor's list of questions.
-  /^Looking at (?!.*: new$).*?(?=^error|^Milvus is ready)/ms,
+  /^Inspecting (?!.* new cluster$).*?(?=^error|^Milvus is ready)/ms,
 ];
 
 export function shortened(output: string): string {
