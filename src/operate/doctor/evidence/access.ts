@@ -12,12 +12,12 @@ const firstDockerWithClosedLoopback = "28.0.0";
 
 const lanLine =
   "Before Docker 28, other hosts on the same LAN can reach ports that are published on 127.0.0.1. Upgrade " +
-  'Docker, or see `milvusc explain linux-server`.';
+  "Docker, or see `milvusc explain linux-server`.";
 
 /** docs.docker.com/engine/network/packet-filtering-firewalls */
 const ufwLine =
   "Other hosts can connect without authentication, and ufw doesn't block ports that Docker publishes. See " +
-  '`milvusc explain linux-server`.';
+  "`milvusc explain linux-server`.";
 
 /** Returns a sentence for each way in. Only root's Docker forwards packets past the host's firewall. */
 export function describeAccess(system: System): readonly string[] {

@@ -133,7 +133,7 @@ function planMemberMove(member: Member, goal: Goal, system: System): Remedy {
       help: `Moving ${member.name} can lose rows, so resolve the unsafe-woodpecker-store warning first.`,
     };
 
-  const check = `Both before and after, check that the data stores have caught up, as described under ${recipe}.`;
+  const check = `Both before and after, check that the data stores have caught up, as described in ${recipe}.`;
   if (!isPinned(member, goal, system))
     return {
       help:
