@@ -263,7 +263,7 @@ describe.each(onKubernetes)("%s on Kubernetes", (target) => {
     if (manager.startsWith("Argo")) world.helm.history = [];
     world.edit(program(target, memory));
     await expectRefusal(world, /milvusc explain gitops/);
-    expect(world.host.written.errors).toContain(`${manager} owns ${milvus}`);
+    expect(world.host.written.errors).toContain(`${manager} manages ${milvus}`);
   });
 
   test("refuses an unfinished job, also with TAKE_OVER", async () => {
@@ -354,7 +354,7 @@ test("an `allow` accepts data at risk", async () => {
     program("helm", 'config { minio.bucketName other }; allow data-left-behind "copied"'),
   );
   const { exit, output } = await world.apply();
-  expect([exit, output]).toEqual([0, expect.stringContaining("Allowed: copied")]);
+  expect([exit, output]).toEqual([0, expect.stringMatching(/`allow`: copied/)]);
   expect(output).toContain("After this apply, remove `allow data-left-behind`");
 
   expect((await world.apply()).output).toContain("Remove `allow data-left-behind`");

@@ -23,7 +23,7 @@ test("a cluster that runs under its folder's name keeps that project", async () 
   site.rename("shop-2");
   for (const name of [undefined, "shop"]) {
     site.include(name);
-    expect((await site.milvusc("apply")).said).toMatch(/refused: .*Write `name: shop-1`/s);
+    expect((await site.milvusc("apply")).said).toMatch(/refused: .*`name: shop-1`/s);
   }
 
   site.include("shop-1");
