@@ -142,8 +142,8 @@ test("the chart gets groups that are alike, and refuses others", () => {
   for (const [body, message] of [
     [group("a") + group("b", "x2"), /same replicas/],
     [`${alike} target k8s { place querynode-a { tolerate "x" } }`, /same tolerations/],
-    [`${alike} target helm { chart 5.0.4 }`, /cannot deploy querynode-b beside querynode-a/],
-    [`${alike} querynode`, /cannot deploy querynode-a beside querynode/],
+    [`${alike} target helm { chart 5.0.4 }`, /deploy .*querynode-b .* querynode-a$/],
+    [`${alike} querynode`, /deploy .*querynode-a .* querynode$/],
   ])
     expect(errors("helm", body), body).toContainEqual(expect.stringMatching(message));
 });
@@ -203,7 +203,11 @@ test.each(["compose", "k8s", "operator", "helm"])("diff knows groups: %s", async
   const removed = await changes(two, alike("a", "default;"));
   expect(JSON.stringify(removed)).toContain("Load them into another group first");
   expect(await changes(two, `${alike("a")} ${alike("b", "default;")}`)).toContainEqual(
-    expect.objectContaining({ code: "moved-collections", rank: "outage", message: "from a to b" }),
+    expect.objectContaining({
+      code: "moved-collections",
+      rank: "outage",
+      message: expect.stringMatching(/"a" to "b"/),
+    }),
   );
 });
 

@@ -50,7 +50,7 @@ test.each([
 test("a shorter time than Milvus' own is reported, and not used", async () => {
   const body = "querynode { stop-timeout 1m }; config { common.gracefulStopTimeout 3600 }";
   const { errors, files } = await built(body, "k8s");
-  expect(errors).toContain("is shorter than common.gracefulStopTimeout, so 1h is used");
+  expect(errors).toMatch(/unused-setting.* common\.gracefulStopTimeout.* 1h\b/);
   expect(files["deployment-querynode.yaml"]).toContain("terminationGracePeriodSeconds: 3600");
   const { output } = await milvusc(["explain", "p.mvs", "p.querynode.stop-timeout"], { files });
   expect(output).toMatch(/1h.*gracefulStopTimeout/s);

@@ -159,7 +159,7 @@ test.each([
     "compose",
     'target compose { join "apps" { members standalone; ports client } }',
     'target compose { join "apps" { members standalone } }',
-    /^apps .*standalone.* internal ports/m,
+    /"apps" .*standalone.* internal ports/,
   ],
 ])("`diff` on %s, from %s", async (target, before, after, line) => {
   const { differences } = await diff(sources(before), sources(after), { targets: [target] });

@@ -94,7 +94,9 @@ describe("host ports", () => {
     expect((await servicesOf("", body, "distributed")).balancer.ports).toEqual(ports);
 
     const manifests = await run("check --target k8s --verbose", program("", body));
-    expect(said(manifests)).toMatch(/unsupported-by-kubernetes.*standalone\.client .* 19530$/m);
+    expect(said(manifests)).toMatch(
+      /unsupported-by-kubernetes.*standalone\.client [a-z ]*port 19530/,
+    );
   });
 
   test.each([

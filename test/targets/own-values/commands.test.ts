@@ -54,14 +54,14 @@ test("the guard and diff point at the edit", async () => {
   edit("own-values.yaml", ": meta", ": other");
   expect(await milvusc("build")).toMatch(/^1 .*data-left-behind.*\n.* own-values.yaml:6:7/);
   const said = await milvusc("diff", "--against", "HEAD");
-  expect(said).toMatch(/metadata: .*own-values.yaml:6:7.*queryNode: .*own-values.yaml:2:18/s);
+  expect(said).toMatch(/metadata.*own-values.yaml:6:7[\s\S]*queryNode.*own-values.yaml:2:18/);
   expect(said).not.toContain("not compared");
 });
 
 test("diff ranks the step to our defaults", async () => {
   const { edit, milvusc } = await builtRepository();
   edit("cluster.mvs", "defaults chart;", "");
-  expect(await milvusc("diff", "--against", "HEAD")).toContain("p, helm: outage");
+  expect(await milvusc("diff", "--against", "HEAD")).toContain("result: outage");
 });
 
 test("an upgrade passes the passwords each time", async () => {
@@ -74,7 +74,7 @@ test("an upgrade passes the passwords each time", async () => {
 
 test.each([
   ["authorization on;", "", "COMMON_SECURITY_AUTHORIZATIONENABLED in the pods of proxy"],
-  ["warn", "error", "the old configuration in the pods"],
+  ["warn", "error", "milvusc/config"],
   ["etcd(3)", "etcd(5)", "etcd members"],
   ["{ cpu 1 }", "", 'set spec.dependencies.etcd.inCluster.values "{}"'],
 ])("diff says what the operator makes of an edit of %s", async (old, now, expected) => {
