@@ -191,5 +191,5 @@ test("the recipe for `apply --move` also works on Kubernetes", async () => {
     program: programOf("standalone", version, stores, k8s),
   });
   expect(result["move.sh"]).toContain("move_etcd etcd 3");
-  expect(result["kustomization.yaml"]).toContain("etcd(1)");
+  expect(result["kustomization.yaml"]).toContain("metadata in etcd under by-dev");
 });
