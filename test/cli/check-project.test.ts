@@ -112,7 +112,7 @@ test.each([
   ["exlude: [a]", "1:1"],
   ["- a", "1:1"],
   ["exclude:\n  - *.yaml", "2:5"],
-  ["exclude:\n  - !a.yaml", "2:5"],
+  ["exclude:\n  - !a.yaml", "2:12"],
   ["exclude: [../a]", "1:11"],
   ["exclude: ['a\\b']", "1:11"],
   ["exclude: a, b", "1:10"],

@@ -94,7 +94,10 @@ test.each([
   [`${folder}; external s3 "s3.example.com:443" { bucket vectors }`, /unsupported-backup.* s3 /],
   [`${folder}; external kafka "kafka.example.com:9092"`, /unsupported-backup.* kafka /],
   [`${folder}; storage etcd { disk off }`, /unsupported-backup.* etcd.*«disk off»/],
-  [`${folder}; storage rocksmq; standalone { disk off }`, /cannot copy standalone/],
+  [
+    `${folder}; storage rocksmq; standalone { disk off }`,
+    /unsupported-backup.* standalone.*«disk off»/,
+  ],
   [
     'backup { to "./v//etcd/b" }; target compose { data all "./v/" }',
     /inside the data folder of etcd/,

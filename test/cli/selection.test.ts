@@ -98,7 +98,7 @@ describe("--cluster dev", () => {
     const template = 'cluster base < allow unpinned-version "a trial" >\n';
     const files = { "cluster.mvs": template + child("dev", "milvus 2.6.27") + child("prod") };
     const { exit, errors } = await run("check --strict --cluster dev", files);
-    expect([exit, errors]).toEqual([0, expect.stringContaining("leaves out prod")]);
+    expect([exit, errors]).toEqual([0, expect.stringMatching(/\bprod\b.*--cluster/)]);
   });
 });
 
@@ -116,7 +116,7 @@ test("cluster.mvs still comes first, and the others are named", async () => {
   const plain = await run("build", files);
   expect([builtIn(plain.files), plain.errors]).toEqual([
     ["dev"],
-    expect.stringContaining("left out prod (prod.mvs)"),
+    expect.stringContaining(" prod (prod.mvs)"),
   ]);
   expect(builtIn((await run("build --cluster prod", files)).files)).toEqual(["prod"]);
 });

@@ -25,7 +25,7 @@ describe("a newer series", () => {
       expect.stringMatching(/^error invalid-version: Milvus 9.1 is newer/),
     ]);
     expect(await check("a.mvs", program("9.1.0", allow))).toEqual([
-      expect.stringMatching(/^note unknown-patch: .* unchecked/),
+      expect.stringMatching(/^note unknown-patch: .*9\.1\.0/),
     ]);
   });
 

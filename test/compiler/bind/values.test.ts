@@ -103,7 +103,8 @@ test.each([
 });
 
 test("the help for a setting that only the external store itself has", async () => {
-  const text = 'cluster a distributed < milvus 2.6.27; external kafka "k:9093" { sync on } >';
+  const text =
+    'cluster a distributed < milvus 2.6.27; external kafka "k:9093" { sync on }; target k8s { } >';
   expect((await check([{ name: "a.mvs", text }]))[0].help).toMatchSnapshot();
 });
 
