@@ -149,8 +149,8 @@ function reportUnusedLogin({ report }: DeployContext, credentials: Bound, produc
         at,
         params: { name, secret },
         help:
-          'Remove this setting, and put both the user name and the password in the Secret. Use `keys "USER" ' +
-          '"PASSWORD"` to say which keys contain them.' +
+          "Remove this setting, and put both the user name and the password in the Secret. To say which keys " +
+          'contain them, give `credentials secret` a block with `keys "USER" "PASSWORD"`.' +
           (product === "kafka" ? ` ${literalKafkaUser}` : ""),
       });
     else if (secret === undefined && name === "keys")

@@ -11,7 +11,7 @@ import { casesOf, sectionsOf } from "./cases.ts";
 
 /** Lower case except names, and no full stop. */
 const lowerCase =
-  /^(?:[^A-Z]|[A-Z_]{3}|(?:Attu|Garage|Helm|Kafka|Kubernetes|Milvus|MinIO|Pulsar|RustFS|SeaweedFS) ).*[^.]$/;
+  /^(?:[^A-Z]|[A-Z_]{3}|(?:Attu|Garage|Helm|Kafka|Kubernetes|Milvus|MinIO|Pulsar|RustFS|SeaweedFS|Woodpecker)(?:'s)? ).*[^.]$/;
 
 /** Saves time, because each example is checked several times. */
 const known = new Map<string, Pick<ReturnType<typeof compileText>, "diagnostics">>();

@@ -94,7 +94,7 @@ test.each([
 
 test("the patch says that it halves the capacity, and a plain --fix leaves it out", async () => {
   const text = cluster(`survive host; ${readme}`);
-  expect((await patched(text)).warnings[0]).toContain("must fit 1 query node, not 2");
+  expect((await patched(text)).warnings[0]).toContain("must fit on 1 query node, instead of 2");
   expect((await fix([{ name: "a.mvs", text }])).count).toBe(0);
 });
 
@@ -118,7 +118,7 @@ test("the `storage` line keeps the user's settings, but shows no password", asyn
 
 test("`survive node` is not corrected to `zone`", () => {
   const { diagnostics } = compileText(cluster("survive node of 5"));
-  expect(diagnostics).toMatchObject([{ help: "Write `survive host of 5`.", fixes: [] }]);
+  expect(diagnostics).toMatchObject([{ help: "Use `survive host of 5`.", fixes: [] }]);
 });
 
 test("a goal changes no output", () => {
@@ -165,7 +165,7 @@ test("the smallest share of the nodes must hold a copy, and the fix keeps a rang
     cluster(`workload { vectors 10M; dim 768 }; querynode x5..8; ${twice}`),
   );
   const { fixes } = diagnostics.find(({ code }) => code === "workload-exceeds-memory");
-  expect(fixes.map(({ title }) => title)).toEqual(["write `querynode x6..8`"]);
+  expect(fixes.map(({ title }) => title)).toEqual(["use `querynode x6..8`"]);
 });
 
 test.each([

@@ -18,7 +18,7 @@ test.each([
     "example.com/zilliz/attu:v2.6.",
     "Attu",
   ],
-  ["expose minio 9000", "expose minio 127.0.0.1:9000", "closes ports"],
+  ["expose minio 9000", "expose minio 127.0.0.1:9000", "close ports"],
   ["expose minio.console 0.0.0.0:9001", "127.0.0.1:9001", "closes ports"],
   ["expose standalone.metrics 9091", "127.0.0.1:9091", "closes ports"],
 ])("%s", async (body, result, warning) => {
@@ -49,12 +49,12 @@ test.each([
   ["expose minio 9000; target k8s { }", "inside Kubernetes", {}],
   [
     'expose minio 9000; target compose { out "." }',
-    "S3_ENDPOINT of app",
+    'S3_ENDPOINT in "app"',
     { "compose.override.yaml": application },
   ],
   [
     "expose etcd 2379",
-    "store of b",
+    'cluster "b"',
     { "b.mvs": 'cluster b standalone < milvus 2.6.27; external etcd "db.example.com:2379" >' },
   ],
 ])("%s stays: %s", async (body, reason, around) => {

@@ -127,7 +127,7 @@ test.each([
   ]) {
     const said = await report(files);
     expect(
-      [said.includes("the official Milvus Helm chart"), said.includes("[unknown-chart-key]")],
+      [said.includes("the official Milvus"), said.includes("[unknown-chart-key]")],
       said,
     ).toEqual([isOther, !isOther]);
   }

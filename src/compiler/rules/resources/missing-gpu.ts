@@ -20,7 +20,7 @@ export const missingGpu = defineRule({
   severity: "warning",
   summary: "a GPU index is used, but a role that builds or searches it has no GPU",
   why: "Milvus will reject the index, or fail to build or load it.",
-  help: "Add `gpu 1` to these roles, or choose another index type.",
+  help: "Give each of these roles a GPU with `gpu 1`, or choose another index type.",
   source: "zilliztech/knowhere src/index/index_factory.cc; milvus-io/milvus#34220",
   messages: { lacking: message`the ${"index"} index needs a GPU, but none is set for ${"roles"}` },
   examples: {

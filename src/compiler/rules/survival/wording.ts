@@ -48,7 +48,7 @@ export function causeText({ cause, part, lost }: PartFailure, { pools }: Topolog
     case "leaders":
       return `${kept} nodes left, but each in-memory replica needs its own`;
     case "no-fit":
-      return `${forCopies}, but each one needs ${nodesForData}`;
+      return `${forCopies}, but one full copy of the data needs ${nodesForData}`;
     case "unknown-fit":
       return `${forCopies}, and the data may not fit`;
     default:
