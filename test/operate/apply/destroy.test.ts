@@ -208,7 +208,7 @@ describe("the operator's object store", () => {
     world.kubernetes.put(change);
     const { output } = await world.destroy(["--dry-run"]);
     expect(output).toMatch(
-      new RegExp(`Helm release shop-minio: only stopped, because .*${reason}`),
+      new RegExp(`Helm release shop-minio: .*not uninstalled, because .*${reason}`),
     );
     expect(output).toContain('"storage":{"inCluster":{"deletionPolicy":"Retain"');
     expect(output).toContain("deployment/shop-minio milvusc/store-of=shop");

@@ -169,7 +169,7 @@ test("only a ready copy is offered and planned, with its time", async () => {
   );
 
   putCopy(world, "changed", "5Gi");
-  await expectNoChange(world, "--rollback --yes", 1, /data-etcd-0 had 5Gi, not 10Gi/);
+  await expectNoChange(world, "--rollback --yes", 1, /data-etcd-0 was 5Gi.* 10Gi/);
 
   putCopy(world, "restored");
   await expectNoChange(
@@ -249,7 +249,7 @@ test("an old tag does not hide a ready copy", async () => {
 test("after a plain downgrade, the advised upgrade keeps the copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "3.0.6");
   putCopy(world, "changed");
-  await expectNoChange(world, "--yes", 1, /--upgrade in-place.*code: existing-copy/s);
+  await expectNoChange(world, "--yes", 1, /existing rollback copy.*--upgrade in-place/);
   await expectNoChange(world, "--upgrade in-place --dry-run", 0, /still has the rollback copy/);
 });
 

@@ -73,7 +73,7 @@ const delays = [
   ],
   ["a query", withError(unanswered, "unserved-request"), "waiting for a test query"],
   ["an old pod", stopping, 'waiting for old pod "querynode-1"'],
-  ["an old pod behind a login", { ...blind, stopping: ["querynode-1"] }, "old pod querynode-1"],
+  ["an old pod behind a login", { ...blind, stopping: ["querynode-1"] }, 'old pod "querynode-1"'],
   ["a doctor without time", late, "waiting for the health checks"],
 ];
 

@@ -91,14 +91,16 @@ test.each([
   ["a store", 1, true],
 ])("%s has its whole time to stop", async (_, index, isFinal) => {
   const { live, execute, signals } = createStoppingPods();
-  await expect(execute({ ...deletionOf([live[index]]), isFinal })).rejects.toThrow("still running");
+  await expect(execute({ ...deletionOf([live[index]]), isFinal })).rejects.toThrow(
+    "waiting for pods to stop",
+  );
   expect(signals).toEqual([]);
 });
 
 test("without the right to exec, the long stop is named once", async () => {
   const { live, execute, warnings } = createStoppingPods('cannot create resource "pods/exec"');
   await expect(execute({ ...deletionOf([live[0]]), isFinal: true })).rejects.toThrow(
-    "still running",
+    "waiting for pods to stop",
   );
   expect(warnings).toEqual([expect.stringContaining("pods/exec")]);
 });
@@ -109,7 +111,7 @@ test("a namesake stays, and an object that is gone is no error", async () => {
   await execute(deletionOf(live));
 
   world.kubernetes.put({ kind: "Service", metadata: { name: "attu" } });
-  await expect(execute(deletionOf(live))).rejects.toThrow("Service attu was replaced");
+  await expect(execute(deletionOf(live))).rejects.toThrow(/Service attu .*was replaced/);
   expect(world.kubernetes.objects.has("Service attu")).toBe(true);
 });
 

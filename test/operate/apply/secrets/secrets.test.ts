@@ -236,7 +236,7 @@ test("a .env in Git gets no password, and `check` reports it once it has one", a
   await expectRefusal(world, "tracked-secrets");
   expect(await check()).not.toContain("committed-passwords");
   milvus.stored = "committed-1";
-  expect(await check()).toContain("Git tracks deploy/.env, which holds passwords");
+  expect(await check()).toContain("committed-passwords");
 });
 
 test.each([true, false])("`build` takes a tracked .env out of Git first: %s", async (isTracked) => {
