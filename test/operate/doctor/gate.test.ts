@@ -156,7 +156,7 @@ test.each([
 });
 
 test.each([
-  [["--timeout", "soon"], "--timeout takes a time"],
+  [["--timeout", "soon"], "--timeout expects a duration"],
   [["--timeout", "1m", "--from", "a.json"], "--from cannot be combined with --timeout"],
 ])("%j is refused", async (words, reason) => {
   expect(await milvusc(["doctor", ...words])).toMatchObject({
@@ -166,8 +166,8 @@ test.each([
 });
 
 test.each([
-  [{ "--config -": { status: "late" } }, "could not see"],
-  [{ "9091/healthz": reply(500, "Abnormal") }, "is not serving"],
+  [{ "--config -": { status: "late" } }, "couldn't tell"],
+  [{ "9091/healthz": reply(500, "Abnormal") }, "isn't serving"],
 ])("with a store that is down and %j, `apply` says: %s", async (answers, sentence) => {
   const diagnosis = await examine({ answers: { ...answers, "/minio/health/cluster": reply(503) } });
   expect(describeService(diagnosis)).toContain(sentence);

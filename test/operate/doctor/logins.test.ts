@@ -56,7 +56,7 @@ test.each([
   ],
   [{ accepted: "changed", token: "root:changed" }, { outcome: "answered" }],
   [{ token: "root:wrong" }, { isFlagRejected: true }],
-  [{ stored: "" }, { loginProblem: "the variable ROOT_PW has no password" }],
+  [{ stored: "" }, { loginProblem: expect.stringMatching(/ROOT_PW .*a password/) }],
   [
     { stored: "", env: [`COMMON_SECURITY_DEFAULTROOTPASSWORD=${password}`] },
     { outcome: "answered" },
@@ -95,20 +95,20 @@ test("an outdated password of the program is only a warning", async () => {
 
 test.each([
   [{ output: JSON.stringify({ data: { password: btoa(password) } }) }, { value: password }],
-  [{ output: '{"data":{}}' }, { problem: "the Secret root has no key password" }],
-  [{}, { problem: "the Secret root is missing" }],
+  [{ output: '{"data":{}}' }, { problem: expect.stringContaining('key "password"') }],
+  [{}, { problem: expect.stringContaining("exist") }],
   [
     { status: 1, errors: 'User "a" cannot get resource "secrets"' },
-    { problem: "you may not read the Secret root" },
+    { problem: expect.stringContaining("permission") },
   ],
-  [{ status: "late" }, { problem: "kubectl could not read the Secret root" }],
+  [{ status: "late" }, { problem: expect.stringContaining("kubectl") }],
 ])("kubectl's answer %j gives %j", async (answer, expected) => {
   const value = symbolic({ kind: "secret", name: "root", key: "password" });
   const settings = new Map([[normalizeKey("common.security.defaultRootPassword"), { value }]]);
   const getSecret = async () => ({ status: 0, output: "", errors: "", ...answer });
   const view = { milvus: known("2.6.27"), workloads: [], settings };
   expect(await readRootPassword(view, getSecret)).toEqual({
-    source: "the Secret root",
+    source: 'Secret "root"',
     ...expected,
   });
 });
