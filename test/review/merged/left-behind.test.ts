@@ -13,24 +13,24 @@ describe("a backup", () => {
     findings("value-left-behind", { ...parts, statements: `${backup}; ${statements}` });
 
   test.each([
-    ["this password of root", { statements: "authorization on", own: rootPassword }],
+    ["root password", { statements: "authorization on", own: rootPassword }],
     [
-      "a password of root that p.yaml may set",
+      "root password that p.yaml",
       {
         statements: "authorization on",
         settings: 'passwords "p.yaml" "extraConfigFiles[user.yaml]"',
       },
     ],
     [
-      "this password of root",
+      "root password",
       {
         statements: "authorization on",
         settings: `passwords "p.yaml" "extraConfigFiles[user.yaml][common.security.defaultRootPassword]"`,
         own: userFile("log.level: warn"),
       },
     ],
-    ["the TLS of Milvus", { own: userFile("common.security.tlsMode: 1\nproxy.http.port: 8080") }],
-    ["this login for minio", { own: "minio: { existingSecret: objects }" }],
+    ["TLS", { own: userFile("common.security.tlsMode: 1\nproxy.http.port: 8080") }],
+    ["credentials for minio", { own: "minio: { existingSecret: objects }" }],
     ["minio.useVirtualHost", { statements: s3, own: "externalS3: { useVirtualHost: true }" }],
     [
       "this cloud identity",
@@ -40,7 +40,7 @@ describe("a backup", () => {
       },
     ],
     [
-      "the cloud identity of the ServiceAccount shop",
+      'ServiceAccount "shop"',
       {
         statements: s3,
         target: "operator",
