@@ -29,7 +29,15 @@ describe("the command", () => {
   test("prints each consequence, and ends with what restarts", async () => {
     const { exit, errors } = await fixAll(files, "--strict");
     expect(exit).toBe(0);
-    expect(errors).toMatchInlineSnapshot();
+    expect(errors).toMatchInlineSnapshot(`
+      "compose.yaml:
+        fixed exposed-metrics: publish port 9091 of "standalone" on 127.0.0.1 only
+          warning: Other hosts will no longer be able to reach port 9091 of "standalone".
+        fixed missing-restart-policy: add \`restart: unless-stopped\` to "etcd"
+      fixed 2 problems in 1 YAML file
+      deploying compose.yaml will restart etcd and standalone and cause an outage
+      "
+    `);
   });
 
   test("--diff writes neither YAML nor programs", async () => {

@@ -19,8 +19,8 @@ test.each([
     "Attu",
   ],
   ["expose minio 9000", "expose minio 127.0.0.1:9000", "close ports"],
-  ["expose minio.console 0.0.0.0:9001", "127.0.0.1:9001", "closes ports"],
-  ["expose standalone.metrics 9091", "127.0.0.1:9091", "closes ports"],
+  ["expose minio.console 0.0.0.0:9001", "127.0.0.1:9001", "close ports"],
+  ["expose standalone.metrics 9091", "127.0.0.1:9091", "close ports"],
 ])("%s", async (body, result, warning) => {
   const text = programOf(body);
   const safe = await milvusc(["check", "--fix"], { files: { "a.mvs": text } });
