@@ -43,6 +43,7 @@ const targetNames: Readonly<Record<string, string>> = {
   k8s: "Kubernetes",
   helm: "Helm",
   operator: "Milvus Operator",
+  yaml: "YAML",
 };
 
 /** Returns `Cluster "shop" (Compose)`. A deployment in existing YAML is named by its path, without that first word. */

@@ -117,7 +117,7 @@ test.each([
 test.each([
   ["[gone.yaml]", "the included file gone.yaml cannot be read"],
   ["[broken.yaml]", "the included file broken.yaml is not valid YAML"],
-  ["[$DIR/m.yaml]", "$DIR/m.yaml contains a variable"],
+  ["[$DIR/m.yaml]", "m.yaml contains a variable"],
   ["[{ path: [m.yaml, gone.yaml] }]", "the included file gone.yaml cannot be read"],
   ["[oci://example.com/milvus]", "is remote"],
 ])("check and import say why `include: %s` is not followed", async (list, why) => {

@@ -133,7 +133,7 @@ describe("in hand-written files", () => {
     };
     const report = await diff(write("a-marker"), write("b-marker"), [], "yaml", others);
 
-    expect(report).toMatch(/standalone: \w+ changed/);
+    expect(report).toMatch(/"standalone".*\(\w+ changed\)/);
     expect(report).not.toContain("marker");
   });
 });

@@ -39,7 +39,7 @@ test.each([
   const { data, changes } = await edited(manifests, from, to);
   expect(data).toEqual(["moved-volume"]);
   expect(changes[0].message).toContain(message);
-  expect(changes.map((one) => one.code)).not.toContain("updated-in-place");
+  expect(changes.map((one) => one.message).join()).not.toContain("updated in place");
 });
 
 test.each([

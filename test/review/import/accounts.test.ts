@@ -37,9 +37,7 @@ test("a neighbour that dials a port which changes is named", async () => {
   });
   const { report } = await imported(file(text));
   expect(report).toContain("minio.address minio:9010 -> minio:9000");
-  expect(report).toMatch(
-    /:\d+: uploader seems to connect to port 9010 of minio: change that to 9000/,
-  );
+  expect(report).toMatch(/:\d+: "uploader" .*port 9010 of "minio".* 9000/);
 });
 
 test("an option of etcd is kept as a variable", async () => {
@@ -63,5 +61,5 @@ test("the node's disk is refused where it would hide objects", async () => {
   const input =
     "cluster a standalone < milvus 2.5.27; storage local; target helm { node-disk on } >";
   const { exit, errors } = await milvusc(["build", "-", "--target", "helm"], { input });
-  expect([exit, errors]).toEqual([1, expect.stringContaining("the folder that holds the objects")]);
+  expect([exit, errors]).toEqual([1, expect.stringContaining("mount the node's disk over")]);
 });

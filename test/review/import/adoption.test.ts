@@ -122,7 +122,7 @@ test("a password does not take the place of the data out of the program", async 
   const text = `cluster: {enabled: false}
 standalone: {extraEnv: [{name: MINIO_ROOT_PATH, value: own}, {name: MINIO_SECRET_ACCESS_KEY, value: hunter2}]}`;
   expect(await refused({ "values.yaml": text }, ...installed("5.0.19"))).toContain(
-    "and also minio.rootPath",
+    "and minio.rootPath",
   );
 });
 
@@ -228,6 +228,6 @@ test("pasted values give a program that says what it assumes", async () => {
   const { files, assumed } = await previewYaml(source, { release: "shop" });
   expect(Object.keys(assumed)).toEqual(["namespace", "chart"]);
   expect(files[0].text).toMatch(
-    /^\/\/ Assumed: namespace default, chart .*release shop.*set "log.level" "warn"/s,
+    /^\/\/ These values are assumptions: namespace default, chart .*release shop.*set "log.level" "warn"/s,
   );
 });

@@ -48,7 +48,7 @@ test("release, namespace, chart and version are never assumed", async () => {
 test("manifests are only checked", async () => {
   const files = { "a.mvs": "cluster a standalone < milvus 2.6.27 >" };
   const { output } = await milvusc(["build", "a.mvs", "--target", "k8s"], { files });
-  expect(await refused({ "all.yaml": output })).toContain("can only be checked");
+  expect(await refused({ "all.yaml": output })).toContain("checked but not imported");
 });
 
 test("other objects in the file are left to the user", async () => {
@@ -65,7 +65,9 @@ test("empty input is not taken for the chart's defaults", async () => {
 
 test("--chart does not make Milvus of another chart's values", async () => {
   const text = Array.from({ length: 20 }, (_, index) => `option${index}: 1\n`).join("");
-  expect(await refused({ "values.yaml": text }, ...installed("5.0.19"))).toContain("no Milvus");
+  expect(await refused({ "values.yaml": text }, ...installed("5.0.19"))).toContain(
+    "doesn't deploy Milvus",
+  );
 });
 
 test.each(["2.2.0", "2.2.16"])("the tenant of an external Pulsar is kept: %s", async (version) => {

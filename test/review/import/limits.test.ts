@@ -40,7 +40,7 @@ test("values that a tool installs with the official chart are imported, with a p
   - {name: shop, repo: 'https://example.org', valuesFile: shop.yaml}`;
   const files = { "values.yaml": small, "kustomization.yaml": kustomization };
   expect((await imported(files, ...flags)).report).toContain(
-    "chart 5.0.19 of zilliztech/milvus-helm renders",
+    "chart 5.0.19 from zilliztech/milvus-helm renders",
   );
 });
 

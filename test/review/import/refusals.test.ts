@@ -115,7 +115,7 @@ test("no command stops a container whose data is in memory", async () => {
     file(standalone({ milvus: { volumes: [], tmpfs: "/var/lib/milvus" } })),
   );
   expect(report).not.toContain(" stop ");
-  expect(report).toContain("Restore a backup");
+  expect(report).toContain("`milvusc explain backups`");
 });
 
 test("the owner states what a script sets, and the report says that it rests on that", async () => {
@@ -157,7 +157,9 @@ test("the script of a store is reported at its line, and its folder is never gue
 
 test("a service without replicas is named at its line", async () => {
   const text = standalone({ milvus: { deploy: { replicas: variable("WITH_MILVUS:-0") } } });
-  expect(await refused(file(text))).toContain(`:${lineOf(text, "replicas")}: milvus is turned off`);
+  expect(await refused(file(text))).toContain(
+    `:${lineOf(text, "replicas")}: service "milvus" is turned off`,
+  );
   await imported(file(text, { ".env": "WITH_MILVUS=1" }));
 });
 

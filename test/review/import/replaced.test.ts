@@ -94,12 +94,12 @@ describe("on a network that another project's `minio` is on", () => {
   test("import refuses a new name that the other project has", async () => {
     const rival = shop["shop/compose.yaml"].replace("minio", "proxy");
     expect(await refused({ ...renamed, "shop/compose.yaml": rival })).toMatch(
-      /shop\/compose.yaml:1: .* proxy on the network office/,
+      /shop\/compose.yaml:1: .* "proxy" on network "office"/,
     );
   });
 
   test("import asks for a look if no file shows that project", async () => {
-    expect((await imported(renamed)).report).toContain("on the network office is called balancer");
+    expect((await imported(renamed)).report).toContain('on network "office" is named balancer');
   });
 
   test.each(["check", "build"])("`%s` warns of a program whose store joins", async (command) => {
@@ -113,7 +113,7 @@ describe("on a network that another project's `minio` is on", () => {
       return output + errors;
     };
     expect(await run("standalone, minio")).toContain(
-      'minio takes the name "minio" on network office',
+      'has the host name "minio" on network "office"',
     );
     expect(await run("standalone")).not.toContain("ambiguous-host");
     expect(await run("standalone, minio", 'allow ambiguous-host "never both"')).not.toMatch(

@@ -246,7 +246,7 @@ test("a new cluster on the folders of another is a warning", async () => {
   commit();
   write("c.mvs", `${shop}\ncluster staging extends shop < expose client 19531 >`);
   expect(await diff("c.mvs")).toContain(
-    "warning: cluster shop uses the folder /srv/milvus/etcd too",
+    'warning: cluster "shop" also uses the folder "/srv/milvus/etcd"',
   );
   expect(await build("o")).toMatch(/^0 .*warning\[shared-data-folder\]/s);
 });

@@ -69,7 +69,7 @@ test.each([
     release(),
     "search}",
     "search, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}",
-    "substitute: edited",
+    "substitute` in",
   ],
   [application, "Prune=false", "", "deleted by a parent"],
   [

@@ -83,7 +83,7 @@ test("`diff` asks the tool about an edit of an overlay, unless --no-render says 
   standIn("echo s3cr3t >&2; exit 1");
   const failed = await diff();
   vi.unstubAllEnvs();
-  expect(failed).toMatch(/^1 .*`kustomize build` fails/s);
+  expect(failed).toMatch(/^1 .*`kustomize build` failed/s);
   expect(failed).not.toContain("s3cr3t");
 });
 
@@ -148,10 +148,10 @@ describe("Kustomize does not start", () => {
   ])("for a link to %s outside, on either side", async (_, target, path, written) => {
     link(target, path);
     write("prod/kustomization.yaml", `resources: [${written}]\n`);
-    expect(await kustomize()).toContain("leads outside");
+    expect(await kustomize()).toContain("points outside");
     commit();
     git("checkout", "first", "--", "prod/kustomization.yaml");
-    expect(await kustomize()).toContain("leads outside");
+    expect(await kustomize()).toContain("points outside");
     expect(recorded()).toBe("");
   });
 

@@ -159,7 +159,7 @@ describe("a release of Flux or Argo CD", () => {
     edit(flux, "    cluster:", "    log: { level: warn }\n    cluster:");
     expect(await diff()).toMatch(/^0 [^\n]*outage\n.*\nwarning: [^\n]*that part: valuesFrom/s);
     edit(flux, "    cluster:", "    externalS3: { bucketName: other }\n    cluster:");
-    expect(await diff()).toMatch(/^1 .*externalS3.bucketName changed/s);
+    expect(await diff()).toMatch(/^1 .*changing externalS3.bucketName/s);
   });
 
   test("is read together with its files of values", async () => {
@@ -230,13 +230,13 @@ describe.each([
     expect(await diff()).toMatch(/^0 .*a new cluster\n/);
     commit();
     expect(await diff()).toBe(`0 5 deployments: nothing changes; not fully read: ${file}\n`);
-    expect(await diff(file)).toMatch(/^0 .*its files are unchanged\nwarning: .*cannot be read/);
+    expect(await diff(file)).toMatch(/^0 .*its files are unchanged\nwarning: couldn't read/);
     edit(file, "one", "two");
     expect(await diff(".", "--format", "json")).toMatch(/^1 .*"unknown-data"/s);
     expect(await diff(file)).toMatch(/^1 /);
     const [comment] = /# milvusc: allow[^`]+/.exec(await diff());
     write(file, `${comment}\n${read(file)}`);
-    expect(await diff()).toMatch(/^0 .*Allowed: REASON/s);
+    expect(await diff()).toMatch(/^0 .*`allow`: REASON/s);
   });
 });
 
@@ -283,7 +283,7 @@ describe("the project file", () => {
       ".milvusc.yaml",
       `allow:\n  - { code: data-left-behind, paths: [${file}], reason: retired }\n`,
     );
-    expect(await diff()).toMatch(/^0 .*Allowed: retired/s);
+    expect(await diff()).toMatch(/^0 .*`allow`: retired/s);
     expect(await milvusc("check", "--all", ".")).not.toContain("unused-allow");
   });
 
@@ -293,7 +293,7 @@ describe("the project file", () => {
       "allow:\n  - { code: data-left-behind, paths: [flux/], reason: copied }\n",
     );
     edit(flux, "-vectors", "-other");
-    for (const path of [".", flux]) expect(await diff(path)).toMatch(/^0 .*Allowed: copied/s);
+    for (const path of [".", flux]) expect(await diff(path)).toMatch(/^0 .*`allow`: copied/s);
     commit();
     edit(flux, "-other", "-third");
     for (const path of [".", flux]) expect(await diff(path)).toMatch(/^1 /);

@@ -21,6 +21,8 @@ export type Ports = readonly [number, number] | string;
 export interface Grant {
   /** What is reached, or what connects out, as messages name it. */
   readonly subject: string;
+  /** How the peer gets in, such as `from outside Kubernetes`. Empty for a plain connection. */
+  readonly way: string;
   /** The same in both tables, also if a standalone becomes a proxy. */
   readonly key: string;
   readonly direction: "ingress" | "egress";

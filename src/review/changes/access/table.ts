@@ -41,7 +41,8 @@ function chooseKey(workload: Workload): string {
 export function createGrant(workload: Workload, peer: Peer, ...way: readonly string[]): Grant {
   const key = chooseKey(workload);
   return {
-    subject: [workload.component, ...way].join(" "),
+    subject: workload.component,
+    way: way.join(" "),
     key: [key, ...way].join(" "),
     direction: "ingress",
     peer,

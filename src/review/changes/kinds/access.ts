@@ -55,7 +55,7 @@ function findAccessChanges(
     const grant = group[0] as ExtraGrant;
     const subjects = [...new Set(group.map(({ subject }) => subject))];
     const others = describeOthers(grant, verb);
-    const own = quoteObject(subjects.join(", "));
+    const own = describeSubjects(group);
     const isInbound = grant.direction === "ingress";
     const [from, to] = isInbound ? [others, own] : [own, others];
     const ability = verb === "gains" ? "will be able" : "will no longer be able";
@@ -80,6 +80,13 @@ function opensAccess({ direction, peer, key }: ExtraGrant, comparison: Compariso
     isOwnNetwork(peer) &&
     compareAccess(comparison).loses.some((lost) => lost.key === key && isOwnNetwork(lost.peer));
   return direction === "ingress" && !isRenamed;
+}
+
+function describeSubjects(grants: readonly ExtraGrant[]): string {
+  const phrases = [...groupBy(grants, ({ way }) => way)].map(([way, own]) =>
+    `${quoteObject(own.map(({ subject }) => subject).join(", "))} ${way}`.trim(),
+  );
+  return listed(phrases);
 }
 
 function describeOthers({ direction, peer, unaffected }: ExtraGrant, verb: Verb): string {

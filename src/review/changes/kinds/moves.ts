@@ -50,11 +50,13 @@ function describeCause(before: Store, after: Store): string {
       const value = store.names[name];
       return value === undefined ? "the default" : `"${shownValue(value, other.names[name])}"`;
     };
+    const labelOf = (name: string): string =>
+      name.includes(".") ? name : `the ${after.product} ${labelOfName(name)}`;
     const edits = names.map(
       (name) =>
-        `${labelOfName(name)} from ${shown(before, after, name)} to ${shown(after, before, name)}`,
+        `${labelOf(name)} from ${shown(before, after, name)} to ${shown(after, before, name)}`,
     );
-    return `changing the ${after.product} ${listed(edits)}`;
+    return `changing ${listed(edits)}`;
   }
   return `switching from ${shownStore(before, after)} to ${shownStore(after, before)}`;
 }
