@@ -145,7 +145,7 @@ test("before the first build, all is new", async () => {
 
 test("without `out`, a plain diff says what it needs", async () => {
   write("cluster.mvs", read("cluster.mvs").replace(/out "[^"]*";?/g, ""));
-  expect(await milvusc("diff")).toMatch(/^2 milvusc: missing NEW\n.*write `out "DIR"`/);
+  expect(await milvusc("diff")).toMatch(/^2 milvusc: missing NEW\n.*add `out "DIR"`/);
 });
 
 test.each([[[]], [["cluster.mvs"]]])(
