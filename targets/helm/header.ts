@@ -130,7 +130,7 @@ function startSteps(layout: Installation): readonly InstallStep[] {
   }
 
   const file = chartFile(layout);
-  const copy = `copy the chart ${file} beside ${valuesFile}. Where to get it: milvusc explain helm`;
+  const copy = `put the chart ${file} next to ${valuesFile} (to get it, see \`milvusc explain helm\`).`;
   return [
     file === undefined
       ? { label: "Once", action: addRepository, isShared: true }

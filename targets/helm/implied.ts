@@ -31,7 +31,7 @@ function noteOn(leaf: Leaf, layout: Installation): string | undefined {
 
   const isSwitch = key === "enabled" && extraSections.includes(section);
   if (isSwitch && value === false && section !== consoleSection)
-    return "The cluster file doesn't need this part of the chart, but it can run anyway.";
+    return "The cluster file doesn't need this part of the chart, but the chart may still run it.";
   if (key === "broker.replicaCount" && pulsarSections.some((name) => name === section))
     return "This is the number of brokers. `pulsar(N)` only sets the number of bookies.";
   if (isSamePath(path, ["metrics", "enabled"]) && value === false)

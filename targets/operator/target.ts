@@ -183,7 +183,7 @@ function listSteps(
   const controller = `the Milvus operator (zilliztech/milvus-operator ${needed} or later) in the cluster.`;
   const bucket: InstallStep = {
     label: "Before",
-    action: "create the bucket. The operator does not start Milvus without it.",
+    action: "create the bucket. The operator won't start Milvus without it.",
     isManual: true,
   };
   const others: InstallStep = {

@@ -118,6 +118,6 @@ function problemOf(issue: z.core.$ZodIssue): Problem {
     case "too_big":
       return { path, problem: issue.origin === "number" ? "is out of range" : "must not be empty" };
     default:
-      return { path, problem: "does not match ir.schema.json" };
+      return { path, problem: "doesn't match ir.schema.json" };
   }
 }

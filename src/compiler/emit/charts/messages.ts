@@ -8,7 +8,7 @@ export const subchartMessages = {
   lost: message`${"setting"} has no effect on ${"component"}, because Helm chart ${"chart"} doesn't read ${"key"}`,
   metadata: message`\`--target ${"target"}\` can't add ${"keys"} to ${"objects"}`,
   class: message`\`--target ${"target"}\` can't set \`${"setting"}\` for ${"components"}`,
-  absent: message`\`--target ${"target"}\` doesn't create a ${"kind"} for ${"components"}`,
+  absent: message`\`--target ${"target"}\` creates no ${"kind"} for ${"components"}`,
   account: message`all Milvus roles share one ServiceAccount, so "${"key"}" will be "${"value"}" for all of them`,
   unused: message`\`${"setting"}\` has no effect, because the cluster has no ${"what"}`,
   identity: message`the Helm charts ignore \`cluster-name\`, and name the message queue after the release`,

@@ -41,7 +41,7 @@ export const sharedCodes = defineCodes({
       unexposed: message`\`to\` lists ${"port"}, but that port isn't exposed`,
       lockedOut: message`${"port"} is exposed, but no \`clients\` statement allows anyone to connect to it`,
       outside: message`\`clients\` will block connections that arrive through ${"what"}`,
-      controller: message`\`clients\` must include the namespace where the ${"what"} runs`,
+      controller: message`\`clients\` must include the namespace where the ${"what"}'s pods run`,
       unpublished: message`the network policies will block the ${"type"} Service, because the client port isn't
         exposed outside the namespace`,
       noPolicies: message`\`${"setting"}\` has no effect with \`network-policies off\``,
@@ -50,7 +50,7 @@ export const sharedCodes = defineCodes({
         ${"cloud"}`,
       noClaim: message`\`storage-class\` has no effect, because ${"component"} doesn't have its own disk`,
       noGpu: message`\`spare-gpu\` has no effect, because no query, data or index node has GPUs`,
-      object: message`\`--target ${"target"}\` doesn't generate a ${"kind"}${"owner"}`,
+      object: message`\`--target ${"target"}\` doesn't generate any ${"kind"}${"owner"}`,
       label: message`the label "${"key"}" is reserved for pod selectors`,
       monitor: message`milvusc doesn't deploy ${"component"} on Kubernetes, where \`monitor\` uses your existing
         monitoring stack`,

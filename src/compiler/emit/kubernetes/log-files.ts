@@ -69,6 +69,6 @@ export function checkLogFiles(
       "logFolder",
       ["logFiles", "folder"],
       { folder },
-      "Remove the folder. If the cluster is only for Compose, add `target compose { }`.",
+      "Remove the folder's path from `log-files`. If the cluster is only for Compose, add `target compose { }`.",
     );
 }

@@ -268,7 +268,7 @@ export function exemptions(
     found.push({
       score: "container-security-context-readonlyrootfilesystem",
       linter: "no-read-only-root-fs",
-      reason: "it is not known where in its image this program writes",
+      reason: "milvusc doesn't know which folders this container writes to",
     });
   return found;
 }

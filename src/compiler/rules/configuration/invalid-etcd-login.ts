@@ -15,7 +15,7 @@ export const invalidEtcdLogin = defineRule({
   source: "milvus-io/milvus#32365, #27555, #28895; pull requests #30226, #31633",
   messages: {
     empty: message`"etcd.auth.enabled" is true, but "${"key"}" is empty`,
-    early: message`Milvus ${"version"} can't authenticate to etcd, which needs Milvus ${"first"} or later`,
+    early: message`Milvus ${"version"} can't authenticate to etcd, because that needs Milvus ${"first"} or later`,
   },
   examples: {
     wrong: 'milvus 2.5.27; external etcd "e:2379"; config { etcd.auth.enabled true }',

@@ -40,7 +40,7 @@ export const mistakenEndpoint = defineRule({
       report("other", {
         at: publicationPath(publication),
         params: { published, meant, port },
-        help: `Specify the endpoint: \`${meant}\`, or \`${published}\` if the current behaviour is what you want.`,
+        help: `Specify the endpoint: \`${meant}\`, or \`${published}\` to keep publishing the same one.`,
       });
     }
   },

@@ -24,7 +24,8 @@ export const missingLocalDisk = defineRule({
   help: "Set `disk` for the query nodes, or add a `workload` so that milvusc calculates it.",
   source: "milvus-io/milvus pkg/util/paramtable/component_param.go (LOCAL_STORAGE_SIZE) @2.6.11",
   messages: {
-    capped: message`${"components"} can only store ${"size"} of memory-mapped files, because \`disk\` isn't set`,
+    capped: message`with \`--target k8s\`, ${"components"} can only store ${"size"} of memory-mapped files, because
+      \`disk\` isn't set`,
   },
   examples: {
     wrong: `distributed < querynode { memory 128Gi }; ${mapping} >`,

@@ -94,7 +94,7 @@ function roomParams({ component: { name, count }, otherBytes, bytes }: Room, { c
   return {
     role: otherBytes > 0 ? `${role} together with the other groups` : role,
     total: formatAmount(bytes),
-    scope: copies > 1 ? `for each of the ${copies} in-memory replicas` : "in total",
+    scope: copies > 1 ? `for one of the ${copies} in-memory replicas` : "in total",
   };
 }
 

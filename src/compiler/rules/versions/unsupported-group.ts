@@ -11,7 +11,7 @@ export const unsupportedGroup = defineRule({
   help: "Upgrade Milvus (see `milvusc explain upgrades`), or move the role out of the group.",
   source: "milvus-io/milvus#46402, #48632",
   messages: {
-    early: message`Milvus ${"version"} can't put a ${"role"} in a resource group, which needs Milvus ${"first"} or
+    early: message`Milvus ${"version"} can't put ${"role"} in a resource group, because that needs Milvus ${"first"} or
       later`,
   },
   examples: {
