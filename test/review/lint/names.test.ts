@@ -11,8 +11,10 @@ const renamed = (example) => ({
   text: yamlOf(example).replace(/(?<=^ {2}|[{,] )standalone:/gm, "vectors:"),
 });
 
-/** `standalone` as a name. The mode follows "a" or `run`, and statements are in backticks. */
-const namesOurs = ({ message }) => /(?<!\ba |\brun |[`"])\bstandalone\b/.test(message);
+/** `standalone` as a name, and not as the mode or a statement. A host that the file refers to is the user's own word. */
+const namesOurs = ({ message, params }) =>
+  ![params?.host, params?.workload].includes("standalone") &&
+  /(?<!\ba |\brun |`)\bstandalone\b(?! mode)/.test(message);
 
 test("no example of a rule calls the service `vectors` standalone", async () => {
   const messages = [];
