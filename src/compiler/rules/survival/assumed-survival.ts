@@ -95,7 +95,7 @@ export const assumedSurvival = defineRule({
   why: "milvusc can only check what the cluster file's statements deploy.",
   help:
     "Check the assumption yourself, and then accept it with `allow assumed-survival for " +
-    "NAME`. Without `for`, the `allow` accepts every assumption.",
+    'NAME "REASON"`. Without `for`, the `allow` accepts every assumption.',
   source: "zilliztech/milvus-helm charts/milvus 5.0.19, the StatefulSets of its subcharts",
   messages,
   examples: {
