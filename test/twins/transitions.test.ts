@@ -136,7 +136,7 @@ test.each([
       files: { ...built.files, ...included(`${block} data minio key "next"`, override) },
     });
 
-    expect(/files set where (\w+) stores/.exec(errors)?.[1]).toBe(refused);
+    expect(/files set the data location for (\w+),/.exec(errors)?.[1]).toBe(refused);
     expect(files["move.sh"]?.match(/^ *plan_copy /gm).length).toBe(refused ? undefined : 3);
   },
 );

@@ -94,7 +94,7 @@ export const check: Command = {
       value: "RISK",
       choices: ["data", "start"],
       summary:
-        "exit with code 1 on warnings about data loss (`data`), or about data loss and startup failures (`start`)",
+        "exit with code 1 on warnings about data loss (`data`), or also startup and connection failures (`start`)",
     },
     {
       name: "against",

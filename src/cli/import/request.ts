@@ -109,7 +109,7 @@ function scriptsOf(options: readonly string[]): Map<string, Record<string, strin
     // The command that a refusal prints has these words in place of the real ones.
     if (service === undefined || name === "NAME" || value === "VALUE")
       throw new UsageError(
-        "--script-sets expects SERVICE:NAME=VALUE",
+        "--script-sets needs a service, followed by the name and value of the setting that its script sets",
         "Example: --script-sets milvus:minio.bucketName=docs",
       );
     scripts.set(service, { ...scripts.get(service), ...(name && { [name]: value }) });

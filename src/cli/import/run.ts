@@ -75,7 +75,8 @@ function checkOptions({ host, operands, has }: Call): void {
     );
 
   const rival = ["script", "check"].find((name) => has(name));
-  if (has("in-place") && rival) throw new UsageError(`--in-place does not work with --${rival}`);
+  if (has("in-place") && rival)
+    throw new UsageError(`--in-place cannot be combined with --${rival}`);
   if (has("in-place") && operands.includes("-"))
     throw new UsageError(
       "--in-place cannot edit standard input",

@@ -104,6 +104,9 @@ export function hasOtherContent(
   return ![contentHash(content), yamlHash(content, documents)].includes(stamp.hash);
 }
 
+/** Why `build` refuses an edited file. Migration scripts that users have saved search its output for these words. */
+export const editedReason = "it was edited after milvusc wrote it";
+
 /** Whether a value or a comment has changed since milvusc wrote the file. */
 export async function isEdited({ path, text }: OutputFile, { hash }: Stamp): Promise<boolean> {
   const content = hashedText(text);

@@ -51,7 +51,7 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
   const statement = `allow ${allowCodeOf(change)} "REASON"`;
   const addition = isProgram
-    ? `\`${statement}\` to the cluster file`
+    ? `\`${statement}\` to the cluster`
     : `the comment \`# milvusc: ${statement}\``;
   const sentences = [
     change.help,

@@ -10,6 +10,7 @@ import { compareText, groupBy } from "../../base/text/lists.ts";
 import { isNewerRelease, toolVersion } from "../../base/version.ts";
 import type { OutputFile } from "../../compiler/emit/artifact.ts";
 import {
+  editedReason,
   isEdited,
   isFromSource,
   isWrittenAt,
@@ -202,8 +203,6 @@ function purposeOf({ source, target, cluster }: Stamp): string {
 export function isFromNewerRelease({ state, before = "" }: FileState): boolean {
   return state === "refused" && isNewerRelease(readStamp(before)?.toolVersion);
 }
-
-export const editedReason = "it was edited after milvusc wrote it";
 
 /** Whether Git may have made the file out of two builds. Without its markers, such a file looks edited. */
 export function mayBeMerged({ state, reason, before = "" }: FileState): boolean {

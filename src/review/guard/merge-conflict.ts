@@ -7,12 +7,12 @@ import { type History, openHistory } from "../../base/host/git-history.ts";
 import { GitError, type Host } from "../../base/host/host.ts";
 import { hasConflict, isResolutionOf, sideOfConflict } from "../../base/text/conflicts.ts";
 import { pathWord } from "../../base/text/shell.ts";
-import { isEdited, readStamp } from "../../compiler/emit/stamp.ts";
+import { editedReason, isEdited, readStamp } from "../../compiler/emit/stamp.ts";
 import { folderText } from "../repository/files/folders.ts";
 import { contentOf } from "../repository/files/sources.ts";
 import { realFolder } from "./destinations.ts";
 import { filesInGit, isEmitted, withRestored } from "./earlier/in-git.ts";
-import { editedReason, type FileState, mayBeMerged } from "./file-states.ts";
+import { type FileState, mayBeMerged } from "./file-states.ts";
 
 export interface Merge {
   /** A file that only milvusc and Git have written no longer counts as edited. */

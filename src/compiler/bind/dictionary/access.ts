@@ -85,7 +85,7 @@ export const accessTerms: readonly Term[] = [
     words: "| grpc protocol backendProtocol paths pathType",
     in: "ingress gateway",
     note:
-      "Remove this setting. The Ingress sends every path on this host name to Milvus as gRPC. For REST, add " +
+      "Remove this setting. Every path on this host name is sent to Milvus as gRPC. For REST, add " +
       '`rest "HOST"`.',
   },
   {

@@ -1,11 +1,8 @@
 /** Words the refusal of a build as one of `apply`. `milvusc build` prints the same findings at length. */
 
+import { editedReason } from "../../../compiler/emit/stamp.ts";
 import { isUnaccepted } from "../../../review/changes/kind.ts";
-import {
-  editedReason,
-  type FileState,
-  isFromNewerRelease,
-} from "../../../review/guard/file-states.ts";
+import { type FileState, isFromNewerRelease } from "../../../review/guard/file-states.ts";
 import type { FolderPlan } from "../../../review/guard/folder-plan.ts";
 import type { BuildPlan } from "../../../review/guard/plan.ts";
 import { type Refusal, refusalCodeOf } from "../codes/index.ts";

@@ -1,12 +1,12 @@
 /** Tells the scripts whether compose.yaml was edited by hand. They refuse to replace such a file. */
 
 import { shellWord } from "../../../base/text/shell.ts";
-import { hasOtherContent, readStamp } from "../../../compiler/emit/stamp.ts";
+import { editedReason, hasOtherContent, readStamp } from "../../../compiler/emit/stamp.ts";
 import { checkServicesName } from "../../../compiler/model/service-names.ts";
 import type { View } from "../../../compiler/read/view.ts";
 
 /** The words with which `milvusc build` refuses the file. */
-const edited = ": it was edited after milvusc wrote it";
+const edited = `: ${editedReason}`;
 const refusal = `compose.yaml${edited}`;
 
 /** Returns a command that prints the refusal, if any. `checkCommand` is the `build --check` of the file in `folder`. */

@@ -77,7 +77,7 @@ const movedMetadata = defineChange({
   code: "moved-metadata",
   rank: "data",
   summary: "Milvus switches to a different metadata store",
-  why: "Milvus will show no collections, and later it will delete their files.",
+  why: "The new location is empty, so Milvus will show no collections, and later it will delete their files.",
   help: "Revert the change, or copy the metadata to the new location first.",
   source:
     "measured: milvusc explain verification; milvus-io/milvus internal/datacoord/garbage_collector.go",
@@ -92,8 +92,9 @@ const movedMetadata = defineChange({
       const isWeekly = isAtLeast(versionOf(comparison.after) ?? "2.4.0", "2.4.0");
       return {
         why:
-          `Milvus will start with no collections, and after ${isWeekly ? "a week" : "an hour"} it will start ` +
-          "deleting their files. If you revert before then, you'll get everything back.",
+          "The new location is empty, so Milvus will start with no collections, and after " +
+          `${isWeekly ? "a week" : "an hour"} it will start deleting their files. ` +
+          "If you revert before then, you'll get everything back.",
       };
     }),
 });

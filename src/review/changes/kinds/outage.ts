@@ -117,7 +117,7 @@ function seaweedUpdateReason({
   return {
     why:
       "SeaweedFS will keep its data, but requests will fail until it's ready again. " +
-      `It's being updated because its old version ${loss}.`,
+      `Its old version ${loss}.`,
     causes: [
       ["components", name, "image"],
       ["components", name],

@@ -114,7 +114,12 @@ export const sharedData = defineChange({
     if (!comparison.isOtherInstallation || !sharesData(comparison)) return [];
     const { message, causes, at } = describeOtherPlace(comparison, platform);
     return [
-      { object: "all data", message: `${message}, but the location of the data won't`, causes, at },
+      {
+        object: "all data",
+        message: `${message}, but the location of the data will stay the same`,
+        causes,
+        at,
+      },
     ];
   },
 });

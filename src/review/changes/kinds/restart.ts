@@ -55,7 +55,7 @@ const rollingRestart = defineChange({
   code: "rolling-restart",
   rank: "restart",
   summary: "containers are replaced without an interruption",
-  why: "Enough containers keep running, or only web UIs and jobs restart.",
+  why: "Either enough containers will keep running, or only web UIs and jobs will restart.",
   source: "kubernetes.io/docs/concepts/workloads/controllers, Deployment and StatefulSet",
   example: {
     target: "k8s",
@@ -132,7 +132,7 @@ const otherReplicas = defineChange({
   code: "other-replicas",
   rank: "restart",
   summary: "the number of replicas changes",
-  why: "Replicas are started or stopped, and the others keep running.",
+  why: "Replicas will be added or removed while the others keep running.",
   source: "measured: milvusc explain verification",
   example: {
     target: "k8s",
@@ -239,7 +239,7 @@ const leftInPlace = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "something stays in effect although the files no longer have it",
-  why: "Applying the new files doesn't remove what they no longer contain.",
+  why: "Applying the new files doesn't remove what they no longer contain, so it will stay in effect.",
   source: "kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config",
   example: {
     target: "k8s",

@@ -89,7 +89,7 @@ function authorizationPins(cluster: MigratedCluster): readonly Pin[] {
     {
       path: [["authorization", "off"]],
       why: "it would not build, because a load balancer, Ingress or gateway now needs `authorization on` or `off`",
-      alternative: "To require a login instead, see `milvusc explain passwords`.",
+      alternative: "To require authentication instead, see `milvusc explain passwords`.",
     },
   ];
 }

@@ -17,7 +17,7 @@ export function findOutsideEdit({
   const amended = new Set([before, after].flatMap((view) => listAmended(view, before)));
   if (amended.size > 0)
     return adviseProgram(
-      `Your application's Compose files set where ${listed([...amended])} stores its data`,
+      `Your application's Compose files set the data location for ${listed([...amended])}`,
     );
 
   const hash = mainFileHash(before);

@@ -93,7 +93,7 @@ export function queueSwitch(comparison: Comparison, platform: Platform): Step | 
       `#    curl ${asRoot}-X POST localhost:${metricsPort}/management/wal/alter -H 'Content-Type: application/json' ` +
         `-d '{"target_wal_name": "${queue}"}'`,
       `# 3. Wait until ${role} logs "successfully updated mq.type configuration in etcd".`,
-      '# 4. Add `allow data-left-behind "REASON"` to the cluster file, with a new reason, and build again.',
+      '# 4. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
       ...(forget === undefined
         ? ["# 5. Apply the new files."]
         : [

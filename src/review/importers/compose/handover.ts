@@ -184,7 +184,7 @@ function foreignFiles({ old, exists, mainFiles }: OldFiles): string[] {
 function firstBuild(build: string): string[] {
   const stage = "staged-import";
   return [
-    `# Until ${ours} is there, \`build\` would take another Compose file of this folder for the running one, and stop.`,
+    `# Until ${ours} is there, \`build\` would mistake another Compose file here for the running one, and stop.`,
     `if ! ${isBuilt}; then`,
     ...indented([
       `[ ! -e ${ours} ] || ${refuse(`rename your ${ours} first`)}`,

@@ -73,13 +73,13 @@ export function proof(view: View, { old, emitted, passwords }: ProofFiles): Comm
   const source = hasParent ? "." : `${chartName} --version ${version}`;
   const files = [...(hasParent ? old : []), emitted, ...(passwords ? [passwords] : [])];
   return [
-    "# A manifest holds Secrets, and only its owner can read a file of mktemp.",
+    "# The manifests contain Secrets, so they go into mktemp files, which only you can read.",
     `installed=$(mktemp); trap 'rm -f "$installed"' EXIT`,
     `tidy() { ${comparable}; }`,
     `helm get manifest ${release} -n ${namespace} | tidy | grep . >"$installed"`,
     `render() { helm template ${release} ${source} -n ${namespace} --validate --no-hooks \\`,
     `  ${files.map((file) => `-f ${pathWord(file)}`).join(" ")} "$@"; }`,
-    "# The charts of etcd and Pulsar render an upgrade otherwise than an installation.",
+    "# The etcd and Pulsar charts render different manifests for an upgrade than for an installation.",
     "new=$(render --is-upgrade)",
     `render | tidy | cmp -s "$installed" - || changes=$(printf '%s\\n' "$new" | tidy | diff -U0 "$installed" -) ||`,
     ...showChanges,
