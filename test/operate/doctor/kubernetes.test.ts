@@ -126,7 +126,15 @@ describe("a Helm release", () => {
       status: "failed",
       description: "conflict with kubectl",
     };
-    const { finding, calls } = await examine({ history: [deployed, failed] });
+    // Without a PVC, the advice would be to export the data before anything is applied.
+    const withClaim = milvus();
+    Object.assign(withClaim.spec, {
+      volumes: [{ name: "data", persistentVolumeClaim: { claimName: "shop-milvus" } }],
+    });
+    Object.assign(withClaim.spec.containers[0], {
+      volumeMounts: [{ name: "data", mountPath: "/var/lib/milvus" }],
+    });
+    const { finding, calls } = await examine({ history: [deployed, failed], pods: [withClaim] });
     expect(finding("failed-release")).toMatchObject({
       variant: "failed",
       params: { revision: "2", name: "shop" },

@@ -68,24 +68,25 @@ test("a stopped cluster without the data check starts its stores first, because 
   expect(commands).toEqual([expect.stringMatching(/^docker start \S+-etcd-1 \S+-minio-1$/)]);
 });
 
+test("a paused container is unpaused, and its advice says so", async () => {
+  const seen = JSON.parse(savedText("0.4/stopped-container.paused"));
+  const [{ help, commands }] = (await analyse(seen)).diagnostics;
+  expect(commands).toEqual([expect.stringMatching(/^docker unpause /)]);
+  expect(help).toMatch(/unpause/i);
+});
+
 test("a rule whose help starts or changes a container declares that", () => {
   const words =
     /(?<!not |the )\b(?:start|restart|recreate|apply|raise|set|add|upgrade|correct|fix(?! the problem| its))\b/i;
   const harmless = systemRules.filter(({ effect, help }) => effect === "none" && words.test(help));
   expect(harmless.map(({ code }) => code).sort()).toEqual(
     [
-      // These only mention a later start, or a start with other data.
-      ...[
-        "refused-start",
-        "missing-data",
-        "disagreeing-stores",
-        "shared-metadata",
-        "missing-linger",
-      ],
-      // These change volumes, a client or the shell.
-      ...["deleted-namespace", "misdirected-client", "rejected-login"],
-      // These print no step that replaces a container.
-      ...["failed-release", "unenforced-policies", "unsynced-folder", "incomplete-objects"],
+      // These say how to bring data back or keep it. A safe step in front of that would hide the urgent one.
+      ...["refused-start", "missing-data", "disagreeing-stores", "deleted-namespace"],
+      // This one stops a second instance, which must not wait for anything else.
+      "shared-metadata",
+      // These change a client, the shell or the host. A step that replaces a container declares that itself.
+      ...["misdirected-client", "rejected-login", "missing-linger"],
     ].sort(),
   );
 });

@@ -8,7 +8,7 @@ const patienceSeconds = 1800;
 export const failedRelease = defineSystemRule({
   code: "failed-release",
   severity: "warning",
-  effect: "none",
+  effect: "replaces",
   summary: "the last install or upgrade of the Helm release didn't finish",
   symptoms: ["`another operation (install/upgrade/rollback) is in progress`"],
   why: "Helm may have updated only some of the release's resources.",

@@ -3,7 +3,7 @@ import { defineSystemRule, message } from "../../rule.ts";
 export const unenforcedPolicies = defineSystemRule({
   code: "unenforced-policies",
   severity: "warning",
-  effect: "none",
+  effect: "replaces",
   summary: "a connection succeeds although the NetworkPolicies forbid it",
   symptoms: ["network policies have no effect"],
   why: "Any pod can reach etcd and the internal Milvus ports, which have no authentication.",

@@ -74,7 +74,19 @@ function wasTerminated(member: Member): boolean {
   return stopTimeOf(member) !== undefined && !signal?.text.includes("signal=interrupt");
 }
 
-function helpFor(system: System, areStoresFirst: boolean, lacksImage: boolean): string | undefined {
+/** Returns the action that brings the containers back, without a full stop. */
+function describeRestart(paused: number, total: number): string {
+  if (paused === 0) return "Start the container again";
+  if (paused < total) return "Unpause the paused containers and start the others again";
+  return `Unpause the ${paused === 1 ? "container" : "containers"}`;
+}
+
+function helpFor(
+  system: System,
+  areStoresFirst: boolean,
+  lacksImage: boolean,
+  action: string,
+): string {
   if (isKubernetes(system))
     return "Scale the workload back up, or check its events to see why it has no pods.";
   if (areStoresFirst)
@@ -91,10 +103,10 @@ function helpFor(system: System, areStoresFirst: boolean, lacksImage: boolean): 
     );
   if (isStartUnguarded(system) && contentsOf(system) === undefined)
     return (
-      "Start the container again, unless you've replaced etcd's data. milvusc couldn't check that etcd matches " +
+      `${action}, unless you've replaced etcd's data. milvusc couldn't check that etcd matches ` +
       "the object store, and Milvus deletes any files that etcd doesn't list."
     );
-  return undefined;
+  return `${action}.`;
 }
 
 /** Returns a hint that a logout may have stopped rootless Podman, if it is unknown whether lingering is enabled. */
@@ -172,6 +184,12 @@ export const stoppedContainer = defineSystemRule({
       stores.length === 0 && canApply
         ? apply(system)
         : onEach(system, "start", stores.length > 0 ? stores : [...stopped, ...unstarted]);
+    const pausedCount = new Set(paused.map(quoteName)).size;
+    const action = describeRestart(pausedCount, names.length);
+    const pauseCause =
+      pausedCount === names.length
+        ? "A paused container keeps its memory, but answers no requests until it's unpaused."
+        : undefined;
     const images = absent.length > 0 ? (system.machine?.absentImages ?? []) : [];
     const scaling = withoutPodsOf(system)
       // A store needs the number of members that it had, which nothing here tells.
@@ -185,9 +203,10 @@ export const stoppedContainer = defineSystemRule({
       seen: [
         ...all.slice(0, 5).map((one) => stateOf(one, system)),
         ...absent.map((name) => `"${name}" has no ${isKubernetes(system) ? "pod" : "container"}`),
-        ...images.map((image) => `image ${image} isn't present on this host`),
+        ...images.map((image) => `image ${image} hasn't been pulled or loaded`),
       ],
       why:
+        pauseCause ??
         hostCause ??
         (wasKilled && !isNormal
           ? "Exit code 137 means that the container was killed: manually, because it took too long to stop, or " +
@@ -203,7 +222,7 @@ export const stoppedContainer = defineSystemRule({
         : absent.length === 0 && all.every(({ role }) => role === "other")
           ? "warning"
           : "error",
-      help: helpFor(system, stores.length > 0, images.length > 0),
+      help: helpFor(system, stores.length > 0, images.length > 0, action),
       commands: isKubernetes(system)
         ? [toolStep(system, "get deployments,statefulsets"), ...scaling]
         : [...onEach(system, "unpause", paused), ...(names.length > paused.length ? start : [])],

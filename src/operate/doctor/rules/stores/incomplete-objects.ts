@@ -15,7 +15,7 @@ export const incompleteObjects = defineSystemRule({
   code: "incomplete-objects",
   severity: "warning",
   harm: "data",
-  effect: "none",
+  effect: "replaces",
   summary: "a MinIO or Silo server is missing its share of some objects",
   symptoms: ["`NoSuchKey` while a node is down", "segment files are missing after a disk was lost"],
   why:
@@ -35,6 +35,7 @@ export const incompleteObjects = defineSystemRule({
       report("failed", {
         at: serviceSpanOf(failed[0]),
         seen: failed.flatMap(describeHealing),
+        effect: "starts",
         help: afterFailure,
         commands: [logs(system, { ...failed[0], restarts: 0 })],
         params: { who: namesOf(failed) },
@@ -50,6 +51,7 @@ export const incompleteObjects = defineSystemRule({
       at: serviceSpanOf(first),
       seen: lacking.flatMap(describeHealing),
       ...(healsItself(first) && {
+        effect: "none",
         help:
           "The server will heal these objects the next time it checks its disk. If you need to drain or " +
           "replace a node now, heal the object store first with the command below.",

@@ -9,7 +9,7 @@ export const unsyncedFolder = defineSystemRule({
   code: "unsynced-folder",
   severity: "warning",
   harm: "data",
-  effect: "none",
+  effect: "replaces",
   summary: "`sync on` has no effect, because `chattr +S` failed",
   symptoms: ["acknowledged rows are missing after a power failure"],
   why:
