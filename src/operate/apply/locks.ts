@@ -74,7 +74,8 @@ export function labelProcess({ user }: Environment): Readonly<Record<string, str
 
 /** `run` is what TAKE_OVER must name. */
 export function lockRefusal(place: string, procedure: Procedure, run: string | undefined): Refusal {
-  const { job: name, step, holder, since, finish: command, trace, isUnfinished } = procedure;
+  const { job, step, holder, since, finish: command, trace, isUnfinished } = procedure;
+  const name = job.replace(/^move\b/, "migration");
   const seen = [
     trace,
     step && `Current step: ${step}`,

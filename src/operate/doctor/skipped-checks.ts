@@ -52,7 +52,7 @@ const kinds = {
   "engine-events": { effect: "none", text: message`container engine events` },
   images: { effect: "none", text: message`container images` },
   volumes: { effect: "none", text: message`the volumes` },
-  "volume-locations": { effect: "none", text: message`the volumes' locations on the host` },
+  "volume-locations": { effect: "none", text: message`where the volumes are located` },
   secrets: { effect: "none", text: message`the Secrets whose values should be masked in logs` },
   folder: { effect: "none", text: message`the directory ${"path"}` },
   host: { effect: "none", text: message`the host's CPU, ports and directories` },

@@ -40,7 +40,7 @@ const oldFaultAdvice =
   "The cluster already had this problem before your change. Follow the help above, then run " +
   "`milvusc apply` again.";
 const waitAdvice =
-  "Milvus will keep loading in the background, so you don't need to revert your change. To keep " +
+  "Milvus will continue in the background, so you don't need to revert your change. To keep " +
   "waiting, run `milvusc apply` again, or use a longer --timeout.";
 
 const mostNames = 4;

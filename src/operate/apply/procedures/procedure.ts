@@ -205,8 +205,8 @@ function refuseRename(
     code: "renamed-service",
     reason: `service "${old.name}" can't be renamed to "${now.name}" during the ${name}`,
     remedy: [
-      `Keep \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\` until the ` +
-        `${name} is done.`,
+      `Set \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\`, and ` +
+        `keep it until the ${name} is done.`,
     ],
   };
 }

@@ -102,7 +102,9 @@ export function createSessions(
       if (value !== undefined && (ended.status === 0 || Array.isArray(value))) return value;
       note(
         what,
-        ended.status === 0 ? { ...ended, status: 1, errors: `${program} printed no JSON` } : ended,
+        ended.status === 0
+          ? { ...ended, status: 1, errors: `${program} didn't print valid JSON` }
+          : ended,
       );
       return undefined;
     };
@@ -110,7 +112,7 @@ export function createSessions(
       const value = await json(what, command, values);
       const result = value === undefined ? undefined : schema.safeParse(value);
       if (result?.success === false)
-        gaps.push(skipped(what, `${program} printed JSON of an unknown form`));
+        gaps.push(skipped(what, `${program} printed JSON in an unexpected format`));
       return result?.data;
     };
     const extend = (seconds: number): void => {

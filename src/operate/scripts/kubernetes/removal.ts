@@ -41,7 +41,9 @@ export function protectData(view: View, { stop, erase }: Removal): Removal {
       erase: untilFailure(erase),
     };
 
-  const message = `Nothing was stopped, because ${listed([...new Set(names)])} has no PVC and would lose its data.`;
+  const stores = [...new Set(names)];
+  const verb = stores.length === 1 ? "has" : "have";
+  const message = `Nothing was stopped, because ${listed(stores)} ${verb} no PVC, so the data would be lost.`;
   return {
     stop: [`echo ${shellWord(message)} >&2; false`],
     erase: untilFailure([...stop, ...erase]),

@@ -44,7 +44,7 @@ export function rollingNotes(
     pausing.length === 0
       ? `Every role${hasCdc ? " except cdc" : ""} will always have a ready pod. Requests may be ` +
         "delayed by a few seconds while a coordinator or streaming node hands off its work."
-      : "These roles will be briefly unavailable, because their old pod stops before the new one " +
+      : "These roles will be unavailable for a time, because their old pod stops before the new one " +
         `starts: ${listed(pausing)}. Requests that need them will fail until the new pod is ready. ` +
         `To avoid that, set ${listed(statements)}, build and apply that change, and then plan the ` +
         "upgrade again. `milvusc build` shows what that change will restart.",
@@ -119,7 +119,7 @@ function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOpti
     effect:
       (pausing.length === 0
         ? "Milvus keeps running."
-        : `Milvus is briefly unavailable while these roles restart: ${listed(pausing)}.`) +
+        : `Requests that need these roles fail while they restart: ${listed(pausing)}.`) +
       " Both versions run at the same time until this step finishes.",
     check: {
       title: `Everything is healthy and runs Milvus ${versionOf(after)}. No rows are missing, and searches find them.`,

@@ -105,7 +105,7 @@ function copyStep({ running, platform, hasData }: PlanContext): Step {
       ...externalNotes(running),
     ],
     commands: runStep("copy"),
-    effect: "Milvus will be down from now until the end of the next step.",
+    effect: "Milvus will be down from this step until the end of the next step.",
     back: {
       title: "Start Milvus again. The data hasn't been changed.",
       commands: runStep("cancel"),

@@ -74,7 +74,7 @@ export function pinnedStores(before: Resolved, after: Resolved): readonly Pinned
     const [from, to] = [part.image, now?.image ?? ""];
     const risk = riskOfImageChange({ product, members: part.count, from, to });
     if (risk === undefined && majorOf(now) === majorOf(part)) return [];
-    const change = `The edit sets \`image\`, because ${product} would otherwise be upgraded to ${releaseOf(to)}`;
+    const change = `The edit sets \`image\`, because ${product} would otherwise change to ${releaseOf(to)}`;
     const why = risk
       ? `${change}. ${risk.why}`
       : `${change}, which hasn't been tested with existing data.`;

@@ -26,7 +26,7 @@ const notice = defineNotices({
   },
   "too-few-domains": {
     effect: "none",
-    text: message`\`${"purpose"}\` needs ${"needed"} separate nodes or zones for ${"names"}, but ${"supply"}. Add
+    text: message`\`${"purpose"}\` needs ${"needed"} separate ${"units"} for ${"names"}, but ${"supply"}. Add
       nodes before you start the cluster for the first time, because a volume may be tied to where it was
       created.`,
   },
@@ -76,7 +76,8 @@ export function checkSpread(
       const names = listed([...new Set(group.map(({ part }) => part.group))]);
       const needed = Math.max(...group.map((shortage) => shortage.needed));
       const purpose = deployment.survival ? `survive ${deployment.survival.unit}` : "spread";
-      return notice("too-few-domains", { names, supply, purpose, needed });
+      const units = group.some(({ unit }) => unit === "zone") ? "zones" : "nodes";
+      return notice("too-few-domains", { names, supply, purpose, needed, units });
     }),
   };
 }

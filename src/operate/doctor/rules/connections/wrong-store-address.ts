@@ -7,7 +7,7 @@ export const wrongStoreAddress = defineSystemRule({
   severity: "error",
   effect: "replaces",
   mayBeEffect: true,
-  summary: "Milvus uses the wrong port, protocol, certificate or bucket name for its object store",
+  summary: "Milvus uses the wrong port, protocol, certificate or bucket name for a data store",
   symptoms: [],
   why: "A server responds at the configured address, but not in the way that Milvus expects.",
   help:

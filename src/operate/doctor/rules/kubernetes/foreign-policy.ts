@@ -15,7 +15,7 @@ export const foreignPolicy = defineSystemRule({
     "store, allow them with `expose` and `clients` in your cluster file instead.",
   source: "kubernetes.io/docs/concepts/services-networking/network-policies",
   messages: {
-    admits: message`other workloads can reach ${"stores"} because of network ${"policies"}`,
+    admits: message`other workloads are allowed to reach ${"stores"} because of network ${"policies"}`,
   },
   check({ isolation }, report) {
     const admissions = isolation?.admissions ?? [];

@@ -21,7 +21,7 @@ field() { kube get "$1" --ignore-not-found -o jsonpath="$2"; }
 list_if_allowed() {
   kube get "$@" 2>"$work/refusal" && return 0
   grep -q -e '(Forbidden)' -e "doesn't have a resource type" "$work/refusal" || fail "$(cat "$work/refusal")"
-  echo "Not checked: $1 (you don't have permission to list them)." >&2
+  echo "Not checked: $1 (you can't list them in this cluster)." >&2
 }
 
 # check_access [PROGRAM...]: chooses the context, and checks programs and rights.
