@@ -478,7 +478,7 @@ function moduleOf(path: string): string {
 }
 
 function importsOf({ text }: Source): string[] {
-  const pattern = /(?:^|\n)(?:import|export)\b[^;]*?\bfrom\s+"([^"]+)"|\bimport\(\s*"([^"]+)"/g;
+  const pattern = /(?:^|\n)(?:import|export)\b[^;=(]*?\bfrom\s+"([^"]+)"|\bimport\(\s*"([^"]+)"/g;
   return [...text.matchAll(pattern)].map((match) => (match[1] ?? match[2]) as string);
 }
 

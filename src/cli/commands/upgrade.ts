@@ -60,7 +60,7 @@ export const upgrade: Command = {
     "[FILE] --to X.Y.Z --script FILE",
   ],
   about: [
-    "Prints the steps to upgrade a cluster that has data: any intermediate versions, what to change in FILE, " +
+    "Prints the steps to upgrade a cluster that has data: the intermediate versions, what to change in FILE, " +
       "and the commands to run. Each step explains how to verify it and how to roll it back. Printing a plan " +
       "doesn't run anything or write any file. The exit code is 1 if there is no upgrade path, or no way to " +
       "roll back.",

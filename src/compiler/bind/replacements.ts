@@ -14,8 +14,9 @@ import { nested } from "./dictionary/term.ts";
 import { findReplaced } from "./repeats.ts";
 
 /** A statement for another cluster is left out, as in "write `ingress off` in a child". */
-const advisedStatement =
-  /\b(?:write|add|use|set) `([^` ]+ [^`]+)`(?!(?: or `[^`]+`)? (?:to an? |in(?:to)? (?!`|the (?!cluster)|this |its )))/gi;
+const elsewhere = /(?: or `[^`]+`)? (?:to an? |in(?:to)? (?!`|the (?!cluster)|this |its ))/;
+const advice = /\b(?:write|add|use|set) `([^` ]+ [^`]+)`/;
+const advisedStatement = new RegExp(`${advice.source}(?!${elsewhere.source})`, "gi");
 const saysReplace = /\b(?:to replace|replacing|replaces) (?:your|any)|\binstead of|\bin place of/;
 const namedBlock = /(?<=the block of `)[\w-]+|(?<=the `)[\w-]+(?=[^`]*` block)/;
 /** No block takes these, and an error in each block around the diagnostic would be slow to make. */

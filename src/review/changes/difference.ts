@@ -32,7 +32,6 @@ import {
   sourcesOf,
   withoutFiles,
 } from "./files/snapshot.ts";
-import { newClusterNote } from "./headings.ts";
 import { canApply } from "./installers.ts";
 import { findKeptNodes } from "./kept-nodes.ts";
 import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
@@ -68,6 +67,9 @@ import {
 } from "./unread.ts";
 import { harmlessUnread, unreadOnBothSides, type ViewWithFiles } from "./unread-parts.ts";
 import { needOfWorkload } from "./workload-needs.ts";
+
+/** The `note` of a cluster that the old files don't have. Scripts may read it from the JSON. */
+export const newClusterNote = "new";
 
 const notice = defineNotices({
   "unreadable-file": { effect: "none", text: message`couldn't read ${"file"} (${"why"})` },

@@ -1,6 +1,6 @@
 /** The headings of a plan, which `diff` and `apply` share, and the short labels of the ranks. */
 
-import type { Difference } from "./difference.ts";
+import { type Difference, newClusterNote } from "./difference.ts";
 import { type Change, isAtLeastRank, type Rank } from "./kind.ts";
 
 /** The labels on the `result:` line. `--fail-on` accepts them too. */
@@ -16,9 +16,6 @@ export const titles: Readonly<Record<Rank, string>> = {
 export const titleWithoutRestart = "no interruption";
 
 const accessTitle = "opens access";
-
-/** The `note` of a cluster that the old files don't have. Scripts may read it from the JSON. */
-export const newClusterNote = "new";
 
 const effects: Readonly<Record<Rank, string>> = {
   nothing: titles.nothing,

@@ -57,7 +57,7 @@ export function renderAdoption(adoption: Adoption): string {
       blankFile(passwords, view),
     ),
     ...section(
-      "Warning: any change that replaces these pods will DELETE their data",
+      "Warning: a change that replaces these pods will DELETE their data",
       linesOf(adoption.unsaved),
     ),
     ...section("Note", [

@@ -6,8 +6,7 @@
 
 import { defineNotices, message } from "../../../base/diagnostics/notice.ts";
 import { groupBy } from "../../../base/text/lists.ts";
-import { asDeleted, type Difference } from "../../changes/difference.ts";
-import { newClusterNote } from "../../changes/headings.ts";
+import { asDeleted, type Difference, newClusterNote } from "../../changes/difference.ts";
 import { oncePerFile, type Tree } from "../files/tree.ts";
 import { chartInputs } from "../inputs/charts.ts";
 import { templatesIn } from "../inputs/inputs.ts";
