@@ -43,7 +43,7 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
       [loses('any pod in namespace "batch"'), gains('any pod in namespace "jobs"')],
     ],
     ["clients namespace «web, batch|batch, web»", []],
-    ["«clients namespace web»", [loses('anyone except any pod in namespace "web"')]],
+    ["«clients namespace web»", [loses('arbitrary clients except any pod in namespace "web"')]],
     ["«clients namespace web|»", [gains("anyone")]],
     [
       "clients namespace web «{ pod-label app shop }»",
@@ -136,7 +136,7 @@ test("an application that leaves Milvus' network is locked out, and another serv
 
 test.each([
   ["milvus", "ports: [{ port: «19530|grpc» }]", []],
-  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", [loses("anyone")]],
+  ["milvus", "ports: [{ port: 19530«, protocol: UDP» }]", [loses("arbitrary clients")]],
   ["other", "ports: [{ port: «19530|80» }]", []],
   [
     "milvus",

@@ -92,8 +92,12 @@ function describeSubjects(grants: readonly ExtraGrant[]): string {
 function describeOthers({ direction, peer, unaffected }: ExtraGrant, verb: Verb): string {
   const isAnywhere = direction === "egress" && peer.kind === "anybody";
   const others = isAnywhere ? "any address" : describePeer(peer);
-  if (verb === "gains" || unaffected.length === 0) return others;
-  return `${others} except ${listed([...new Set(unaffected.map(describePeer))])}`;
+  if (verb === "gains") return others;
+
+  // "Anyone will no longer be able to connect" would not be English.
+  const losers = direction === "ingress" && peer.kind === "anybody" ? "arbitrary clients" : others;
+  if (unaffected.length === 0) return losers;
+  return `${losers} except ${listed([...new Set(unaffected.map(describePeer))])}`;
 }
 
 function describeScope({ ports }: ExtraGrant, verb: Verb): string {
