@@ -121,7 +121,8 @@ const pointers: Readonly<Record<string, string>> = {
   restart:
     "`milvusc apply` restarts whatever a change affects. To force a restart, see `milvusc explain stopping`.",
   backup:
-    "Backups are set up in the cluster file. To make or restore one, see `milvusc explain backups`.",
+    "Backups are set up in the cluster file. To make one, see `milvusc explain backups`. To restore one, see " +
+    "`milvusc explain restore`.",
 };
 
 async function findCommand(name: string): Promise<Command> {

@@ -79,7 +79,7 @@ function firewallNotes({ authorization, tls }: Deployment, table: ReachTable): r
   const isOpen = entrances.some(({ from }) => from.kind === "anybody");
   if (!isOpen || authorization || tls === "mutual") return [];
   return [
-    "Note:     Docker bypasses ufw, so ufw won't protect the published port. See `milvusc explain compose`.",
+    "Note:     Docker bypasses ufw, so ufw won't protect the published port. See `milvusc explain linux-server`.",
   ];
 }
 

@@ -39,7 +39,7 @@ export function restoreLines(
           `Restore: to load a backup of "${original}" into this cluster, run: ${commandFor(`${original}/BACKUP`)}`,
         ]),
     "Restore: these steps restore into a new cluster, and leave this one unchanged. Try them before you need " +
-      "them (see `milvusc explain backups`).",
+      "them (see `milvusc explain restore`).",
     `        1. Save these two lines as ${copy}.mvs, next to ${file}:`,
     ...copyProgram(deployment, target).map((line) => `           ${line}`),
     ...(deployment.ownValues?.[target]

@@ -20,7 +20,7 @@ const closedManagement =
   "These fixes protect port 9091, which affects the web UI and backups. See `milvusc explain security`.";
 const longStops =
   "With these fixes, a Milvus node that is shutting down can wait up to 30 minutes for " +
-  "another node to take over. See `milvusc explain stopping`.";
+  "another node to take over. See `milvusc explain scaling`.";
 const pins =
   "These fixes pin the current defaults. If the cluster is already running, make " +
   "sure that they match its Milvus version and message queue.";

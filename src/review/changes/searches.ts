@@ -232,6 +232,6 @@ function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {
   const field = `\`terminationGracePeriodSeconds: ${wholeHandoverSeconds}\``;
   return after.chart !== undefined
     ? `To allow more time in future rollouts, patch ${field} into the Deployment (see \`milvusc explain ` +
-        `changes\`). ${later}`
+        `gitops-changes\`). ${later}`
     : `To allow more time in future rollouts, set ${field}. ${later}`;
 }

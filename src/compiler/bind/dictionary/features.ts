@@ -169,7 +169,7 @@ export const featureTerms: readonly Term[] = [
   {
     words: "| restore snapshots",
     in: "cluster backup",
-    note: "Remove this setting. Use `backup` to make backups. To restore one, see `milvusc explain backups`.",
+    note: "Remove this setting. Use `backup` to make backups. To restore one, see `milvusc explain restore`.",
   },
   {
     words: "| embedding rerank openai",

@@ -41,7 +41,7 @@ export const expiringQueue = defineRule({
         params: { queue, age: formatDuration(age.seconds) },
         help:
           "Remove the variable, so that the queue keeps a week of writes. Its disk " +
-          "must be large enough for them. See `milvusc explain disks`.",
+          "must be large enough for them. See `milvusc explain queue-disk`.",
       });
       return;
     }

@@ -33,7 +33,7 @@ export const unrestorableBackup = defineRule({
             "These backups use the binlog format. milvus-backup still accepts that format for Milvus 3, but " +
             "defaults to the snapshot format there.",
           help:
-            "Test a restore (see `milvusc explain backups`), and then add `allow " +
+            "Test a restore (see `milvusc explain restore`), and then add `allow " +
             'unrestorable-backup "restored on DATE"`.',
         });
       return;

@@ -125,7 +125,7 @@ async function cancelRolling(cluster: Cluster, rolling: Rolling, view: View): Pr
     afterwards: [],
     wayBack: [
       "If a pod has already started with the new version, finish the upgrade or restore the backup " +
-        "(see `milvusc explain backups`).",
+        "(see `milvusc explain restore`).",
     ],
   };
 }

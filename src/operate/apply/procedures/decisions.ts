@@ -172,7 +172,7 @@ export function chooseRollback(
   const remedy = other
     ? [`Set \`milvus ${other}\` again in the cluster file, to match the installed version.`]
     : [
-        "You can only return to an older Milvus version by restoring a backup. See `milvusc explain backups`.",
+        "You can only return to an older Milvus version by restoring a backup. See `milvusc explain restore`.",
       ];
   return { kind: "refuse", refusal: { code: "missing-copy", reason, remedy } };
 }

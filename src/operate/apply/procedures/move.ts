@@ -209,7 +209,7 @@ function toProcedure(cluster: Cluster, script: string, notes: readonly string[])
     wayBack: [`To abandon the migration, run \`${writeScript}\`, and then \`sh move.sh back\`.`],
     afterLoss: [
       "The migration kept the old data, so don't run --delete-copy.",
-      "To go back, restore a backup from before the migration. See `milvusc explain backups`.",
+      "To go back, restore a backup from before the migration. See `milvusc explain restore`.",
     ],
   };
 }

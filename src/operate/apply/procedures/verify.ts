@@ -87,7 +87,7 @@ interface Verdict {
 }
 
 const restoreAdvice =
-  "To go back, restore a backup into a new cluster. See `milvusc explain backups`.";
+  "To go back, restore a backup into a new cluster. See `milvusc explain restore`.";
 
 function judgeRows(
   before: Count,

@@ -66,7 +66,7 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
       reason: `milvusc doesn't know an upgrade path from Milvus ${from} to ${to}`,
       remedy: [
         `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new ` +
-          "cluster. See `milvusc explain backups`.",
+          "cluster. See `milvusc explain restore`.",
       ],
     };
 

@@ -191,6 +191,6 @@ export function gitOpsNotes(versions: readonly ClusterVersion[]): readonly strin
   return [
     "If you use Argo CD or Flux, suspend it first and run `export SUSPENDED=1`. Before the last " +
       `step, ${copy}add the \`allow\` statement that \`milvusc diff\` asks for, then build, commit ` +
-      "and push. Only resume it after that. See `milvusc explain gitops`.",
+      "and push. Only resume it after that. See `milvusc explain gitops-upgrades`.",
   ];
 }

@@ -131,7 +131,7 @@ function replaceStep(context: RollingContext, job: UpgradeJob, options: PlanOpti
         `be able to read the new data. Instead, revert your changes to ${files} and restore the ` +
         `backup into a new cluster, "${copyName(before.resolved.deployment)}", which will run next ` +
         "to this one. Anything written after the backup started will be lost. Count the rows, and " +
-        "then point your clients to the new address. See `milvusc explain backups`.",
+        "then point your clients to the new address. See `milvusc explain restore`.",
       commands: job.steps.some(({ name }) => name === "restore") ? runStep("restore") : [],
     },
     cancel: {

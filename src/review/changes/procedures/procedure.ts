@@ -150,7 +150,7 @@ function mirrorInstructions({
     commands: [
       "# 1. Stop Milvus, but leave its data stores running.",
       `# 2. Copy everything from ${shownStore(before, after)} to ${shownStore(after, before)}.`,
-      "#    `milvusc explain moving-data` shows how, with `mc mirror`.",
+      "#    `milvusc explain moving-stores` shows how, with `mc mirror`.",
       '# 3. Add `allow data-left-behind "REASON"` to the cluster, with a new reason, and build again.',
       "# 4. If the build prints a command for confirming copied data, run it. Then apply the new files.",
     ],
@@ -197,7 +197,7 @@ function backupInstructions(
     title: `${why} Instead, use a backup to move the collections into a new cluster:`,
     commands: [
       `# 1. Revert the change. If cluster "${cluster}" has no backup \`to s3\`, add one and apply it. ` +
-        "See `milvusc explain backup`.",
+        "See `milvusc explain backups`.",
       "# 2. Stop all writes, and make a backup.",
       `# 3. Restore the backup into a new cluster that has your change. See \`milvusc explain ${page}\`.`,
     ],

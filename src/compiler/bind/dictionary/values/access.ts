@@ -5,7 +5,7 @@ import type { ValueRow } from "./row.ts";
 const admits = "allow allowFrom permit access clients restrict firewall only";
 const policies = "network networkPolicy isolate isolation";
 const otherClients =
-  "`clients` blocks all other clients. On Compose, see `milvusc explain security`.";
+  "`clients` blocks all other clients. On Compose, see `milvusc explain compose-networks`.";
 const joins =
   "`join` connects to an existing Docker network, whereas `network` would create a new one.";
 
