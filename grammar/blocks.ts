@@ -171,6 +171,7 @@ export const targetBlocks = {
         "COMPONENT:member KEY:text VALUE:optional-text",
         {
           keyBy: ["component", "key"],
+          details: ["A label can't use environment variables."],
           example: 'target compose { label standalone "traefik.enable" "true" }',
         },
       ),

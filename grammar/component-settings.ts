@@ -93,6 +93,12 @@ export const after = entry(
   "off | COMPONENTS:member…",
   {
     default: "only the automatic order, in which Milvus starts after its data stores",
+    details: [
+      "With `proxy { after querynode }`, the proxy waits for all query nodes on Compose, but for only one " +
+        "on Kubernetes.",
+      "On Kubernetes, adding `after` restarts the component that waits. Every later pod waits too, so no " +
+        "new proxy can start while all query nodes are down.",
+    ],
     example: "proxy { after mixcoord, querynode }",
     list: "values",
   },

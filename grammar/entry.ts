@@ -23,6 +23,8 @@ export interface Entry {
   readonly default?: string;
   /** An example, which tests compile. */
   readonly example?: string;
+  /** Paragraphs about special cases, which only `milvusc explain` and the reference show. */
+  readonly details?: readonly string[];
   /** Set if a value that is written here, or the default of its variable, is a secret. No report prints it. */
   readonly holds?: "password" | "login" | "webhook";
   /** Steps for changing a password, key or certificate in a running cluster. */

@@ -189,6 +189,7 @@ const kubernetes = {
       "`service`",
     forObject("text"),
     {
+      details: ["With Helm and the operator, `{{ }}` in the text isn't evaluated as a template."],
       example: 'target k8s { annotate pod all "example.com/owner" "search" }',
       keyBy: ["kind", "component", "key"],
     },
@@ -197,6 +198,7 @@ const kubernetes = {
     "adds a label to one kind of object, such as `pod`, or to all kinds with `object`. KIND defaults to `service`",
     forObject("label-value"),
     {
+      details: ["With Helm and the operator, `{{ }}` in the text isn't evaluated as a template."],
       example: "target k8s { label object all team search }",
       keyBy: ["kind", "component", "key"],
     },
@@ -218,6 +220,10 @@ const spareGpu = {
 
 export const kubernetesBlocks = {
   k8s: entry("settings for Kubernetes manifests", "", {
+    details: [
+      "A build for `k8s` ignores the settings in `target helm` and `target operator`. milvusc warns about " +
+        "that, unless `target k8s` is empty or has its own `out` or namespace.",
+    ],
     example: "target k8s { namespace milvus; storage-class fast-ssd }",
     settings: {
       ...kubernetes,

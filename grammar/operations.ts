@@ -62,6 +62,10 @@ export const backup = entry(
   "backs up all collections to a folder or an object store. Without a schedule, you start each backup manually",
   "off | SCHEDULE:schedule |",
   {
+    details: [
+      "With Helm and the operator, only one cluster per namespace can have backups, because the CronJob is " +
+        "always named `backup`.",
+    ],
     example:
       'backup "0 2 * * *" { keep 7; to s3 "s3.example.com:443" { bucket dumps; credentials secret "dumps" } }',
     child: "merges",

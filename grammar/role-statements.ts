@@ -7,7 +7,10 @@ const nodeSettings = {
   gpu: entry(
     "GPUs for each replica, as a count or a list of device IDs",
     "devices DEVICES:text… | COUNT:positive",
-    { list: "values" },
+    {
+      list: "values",
+      details: ["With Helm, if one role has `gpu`, all roles use Milvus's GPU image."],
+    },
   ),
   ...common,
   mount,

@@ -81,6 +81,16 @@ export const statements = {
     {
       default:
         "etcd, MinIO and the message queue recommended for the Milvus version, with one replica each",
+      details: [
+        "If you set `image` for SeaweedFS, it must be 4.18 or later. Releases before 4.43 can lose data.",
+        "With `storage woodpecker(4)`, Woodpecker puts the object store's password into YAML without quotes. " +
+          "The password must therefore start with a letter or digit, contain no spaces, and not end with a " +
+          "colon.",
+        "MinIO and Kafka report that they're ready before they can serve requests. On Kubernetes 1.34 and " +
+          "later, their pods therefore restart at least 30 seconds apart. The `k8s` target always includes that " +
+          "pause. With Helm, `milvusc apply` and `gitops` add it, but a plain `helm upgrade` doesn't. With the " +
+          "operator, only `milvusc apply` adds it.",
+      ],
       example: "storage minio(4) { disk 500Gi }, etcd(3), kafka(3)",
       list: "items",
       child: "merges",
@@ -107,6 +117,10 @@ export const statements = {
             "`off` keeps the image's default behavior",
           "on | off",
           {
+            details: [
+              "On Compose and `k8s`, `sync on` also protects a new bookie's identity and Kafka's " +
+                "`bootstrap.checkpoint`.",
+            ],
             default:
               "on. You must set it explicitly for a replicated object store that stores Woodpecker's log",
           },
@@ -124,7 +138,13 @@ export const statements = {
         "journal-disk": entry(
           "for Pulsar with several replicas: size of each bookie's journal disk, in addition to `disk`",
           "AMOUNT:quantity",
-          { default: "50Gi" },
+          {
+            default: "50Gi",
+            details: [
+              "With Helm and the operator, milvusc adds `disk` and `journal-disk` together, and gives 80% to the " +
+                "data and 20% to the journal.",
+            ],
+          },
         ),
         "zookeeper-disk": entry(
           "for Pulsar with several replicas: disk size of each ZooKeeper server",
@@ -233,6 +253,10 @@ export const statements = {
     "NAME:name internal | NAME:name",
     {
       default: "`backend` for all components, and `frontend` for those with published ports",
+      details: [
+        "On Kubernetes, members of an `internal` network can still use DNS, and Prometheus and the operator " +
+          "can still reach them.",
+      ],
       example: "network frontend { members proxy }; network backend internal { members all }",
       keyBy: ["name"],
       child: "replaces-all",
@@ -254,6 +278,12 @@ export const statements = {
   workload,
   config: entry("Milvus settings, using the keys from milvus.yaml", "file FILE:path |", {
     default: "the defaults in your Milvus version's milvus.yaml",
+    details: [
+      "Keys that determine where the data is stored, such as `etcd.rootPath`, aren't allowed in the block " +
+        'of `config file "milvus.yaml" { … }`.',
+      "If a key such as `log.file.rootPath` specifies a folder, the files in it are lost when Kubernetes " +
+        "replaces the pod.",
+    ],
     example: "config { proxy.maxNameLength 128 }",
     child: "merges",
     open: entry(
@@ -277,6 +307,10 @@ export const statements = {
   ),
   authorization: entry("whether clients must authenticate to Milvus", "on | off", {
     default: "`off`",
+    details: [
+      "`authorization on` without `root` is an error. If you set the root password some other way, add " +
+        '`allow default-root-password "REASON"`.',
+    ],
     example: 'authorization on { root secret "milvus-root" }',
     child: "merges",
     settings: {

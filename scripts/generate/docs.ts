@@ -5,7 +5,10 @@ import { dictionaryPage } from "./dictionary.ts";
 import { powerCutsPage, powerCutsPath } from "./durability.ts";
 import { environmentsPage, environmentsPath } from "./environments.ts";
 import { factsPage } from "./facts.ts";
+import { impactPage, impactPath } from "./impact.ts";
+import { jsonPage } from "./json.ts";
 import { commandsPage, rulesPage } from "./pages.ts";
+import { permissionsPage } from "./permissions.ts";
 import { refusalsPage } from "./refusals.ts";
 import { requirementsPage } from "./requirements.ts";
 import { troubleshootingPage } from "./troubleshooting.ts";
@@ -20,6 +23,9 @@ export async function generate(): Promise<Record<string, string>> {
     [environmentsPath]: environmentsPage(),
     [powerCutsPath]: powerCutsPage(),
     "docs/reference/commands.md": commandsPage(),
+    [impactPath]: impactPage(),
+    "docs/reference/json.md": jsonPage(),
+    "docs/reference/permissions.md": permissionsPage(),
     "docs/reference/refusals.md": refusalsPage(),
     "docs/reference/requirements.md": await requirementsPage(),
     "docs/reference/rules.md": rulesPage(),

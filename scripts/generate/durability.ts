@@ -7,10 +7,10 @@ import { table } from "./pages.ts";
 export const powerCutsPath = "docs/operate/power-cuts.md";
 
 const head = [
-  "store",
-  "with `sync off`, a write reaches the disk",
-  "milvusc adds by default",
-  "mount option instead",
+  "Data store",
+  "With `sync off`, a write reaches the disk",
+  "What milvusc adds by default",
+  "Alternative mount option",
 ];
 
 export function powerCutsPage(): string {
@@ -23,7 +23,7 @@ export function powerCutsPage(): string {
   ]);
 
   const page = readFileSync(powerCutsPath, "utf8");
-  return page.replace(/^\| store \|.*(?:\n\|.*)*/m, () => table(head, rows));
+  return page.replace(/^\| Data store \|.*(?:\n\|.*)*/m, () => table(head, rows));
 }
 
 function listCells({ onDisk, switches = [], folder, mountOption }: Durability): string[] {

@@ -27,7 +27,9 @@ export function environmentsPage(): string {
   });
 
   const page = readFileSync(environmentsPath, "utf8");
-  return page.replace(/^\| Block \|.*(?:\n\|.*)*/m, () => table(["Block", "In", "Replaces"], rows));
+  return page.replace(/^\| Block \|.*(?:\n\|.*)*/m, () =>
+    table(["Block", "Used in", "What it replaces"], rows),
+  );
 }
 
 /** Returns the outermost blocks that are not merged. `standby-of` is not inherited at all. */
@@ -39,9 +41,12 @@ function listReplaced(entries: Entries, owner = top): readonly Block[] {
       return inner.flatMap((entries) => listReplaced(entries ?? {}, place));
     }
     if (settings === undefined || name === "standby-of") return [];
-    if (child === "replaces-all") return { name, owner, replaced: "all of the parent's" };
+    if (child === "replaces-all")
+      return { name, owner, replaced: "all of the parent's blocks of this kind" };
 
-    const replaced = keyBy ? `the parent's with the same ${keyBy.join(" and ")}` : "the parent's";
+    const replaced = keyBy
+      ? `the parent's block with the same ${keyBy.join(" and ")}`
+      : "the parent's block";
     return { name, owner, replaced };
   });
 }

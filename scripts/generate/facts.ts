@@ -48,10 +48,10 @@ export function factsPage(): string {
     .map((one) => `| ${one.checked} | ${one.kind} | ${one.name} | ${one.value} | ${one.source} |`);
   return `# Facts that age
 
-\`npm run generate\` writes this list, the oldest fact first.
-[README.md](README.md#facts-that-age) says how to refresh each kind.
+These facts go out of date as other projects publish releases. \`npm run generate\` lists them here, starting with
+the one that was checked longest ago. [README.md](README.md#facts-that-age) explains how to refresh each kind.
 
-| checked | kind | of | value | source |
+| Last checked | Kind | Subject | Value | Source |
 |---|---|---|---|---|
 ${rows.join("\n")}
 `;

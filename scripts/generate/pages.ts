@@ -5,6 +5,7 @@ import type { Command } from "../../src/cli/command.ts";
 import { commands as registry } from "../../src/cli/commands/index.ts";
 import { allChanges } from "../../src/operate/codes.ts";
 import { allCodes, type Code } from "../../src/review/codes.ts";
+import { commandDetails } from "./command-details.ts";
 
 const commands: readonly Command[] = await Promise.all(
   Object.values(registry).map((load) => load()),
@@ -32,24 +33,24 @@ const isShared = (option: Option): boolean =>
 export function commandsPage(): string {
   return page([
     "# Commands",
-    "`milvusc COMMAND --help` shows the same in the terminal, with more examples. `-` as a file is standard input.",
+    "For help in your terminal, with more examples, run `milvusc COMMAND --help`. To read standard input, pass `-` as the file.",
     table(
-      ["command", "use it to"],
+      ["Command", "Use it to"],
       commands.map(({ name, summary }) => [`[\`${name}\`](#${name})`, summary]),
     ),
     "## Exit codes",
     table(
-      ["code", "meaning"],
+      ["Code", "Meaning"],
       [
         ["0", "success"],
-        ["1", "errors in a file, or what `--strict`, `--check` or `--fail-on` rejects"],
-        ["2", "an invalid command line, or a file that cannot be read"],
+        ["1", "a file has errors, or `--strict`, `--check` or `--fail-on` found a problem"],
+        ["2", "the command line is invalid, or a file can't be read"],
         ["70", "a bug in milvusc"],
       ],
     ),
     "## Shared options",
-    "Each command lists those that it takes.",
-    table(["option", "meaning"], sharedOptions.map(optionRow)),
+    "Several commands accept these options. Each command's section lists the ones that apply to it.",
+    table(["Option", "Meaning"], sharedOptions.map(optionRow)),
     ...commands.flatMap(commandSection),
   ]);
 }
@@ -69,30 +70,37 @@ function commandSection({ name, usage, about, options, examples }: Command): str
       usage.map((form) => `milvusc ${name} ${form}`.trimEnd()),
     ),
     ...about.map(escaped),
-    ...(rows.length === 0 ? [] : [table(["option", "meaning"], rows)]),
+    ...(rows.length === 0 ? [] : [table(["Option", "Meaning"], rows)]),
     ...(shared.length === 0 ? [] : [`[Shared options](#shared-options): ${shared.join(", ")}.`]),
+    ...Object.entries(commandDetails[name] ?? {}).flatMap(([topic, details]) => [
+      `${topic}:`,
+      details.map((detail) => `* ${detail}`).join("\n"),
+    ]),
     ...(pipelines.length === 0 ? [] : [fenced("sh", pipelines)]),
   ];
 }
 
 const rulesIntroduction = `# Rules
 
-Each diagnostic has a code. \`milvusc explain CODE\` shows its reason, its source, a wrong and a right example, and
-whether it applies to YAML files. On the site, each code links to a page with the same.
+Every error, warning and note has a code. Run \`milvusc explain CODE\` to see why it matters, a wrong and a right
+example, the evidence behind it, and whether it also applies to your existing YAML. On the website, each code links to
+that explanation.
 
 ## Severities
 
-| severity | meaning | exit code of \`check\` |
+| Severity | Meaning | Exit code of \`check\` |
 |---|---|---|
-| error | the cluster cannot start or work, loses data, or exposes something that must stay closed | 1 |
-| warning | it works, but this is bad practice, or a setting has no effect | 0, or 1 with \`--strict\` |
-| note | nothing is wrong. If it asks for nothing, only \`check --verbose\` prints it | 0 |
+| error | The cluster won't start or work, will lose data, or exposes something that must stay private. | 1 |
+| warning | The cluster works, but it goes against good practice, or a setting has no effect. | 0, or 1 with \`--strict\` |
+| note | Nothing is wrong. Notes that need no action only appear with \`check --verbose\`. | 0 |
 
-A severity can depend on the cluster's \`environment\`: \`development\`, \`test\` or \`production\`. For example, "warning; error in
-production" below means an error with \`environment production\`, and a warning otherwise. A rule may report a harmless case
-with a lower severity, such as a web UI with a secret password.
+Some severities depend on whether the cluster's \`environment\` is \`development\`, \`test\` or \`production\`. For example,
+"warning; error in production" means an error with \`environment production\`, and a warning otherwise. A rule may also
+lower its severity in a harmless case, such as an exposed web UI that has a secret password.
 
 ## Accept a finding
+
+To silence a warning or a note, add \`allow\` with its code and your reason:
 
 \`\`\`mvs
 cluster trial standalone <
@@ -102,28 +110,31 @@ cluster trial standalone <
 >
 \`\`\`
 
-\`allow\` silences warnings and notes, never errors. The exceptions are decisions about a running cluster, such as
-[\`data-left-behind\`](../existing/changes.md), \`manual-step\`, and \`shared-data-folder\` for different stores of one cluster.
-In [YAML files](../existing/checking-yaml.md), write \`# milvusc: allow CODE "reason"\`.
+In [your existing YAML](../existing/checking-yaml.md), add the comment \`# milvusc: allow CODE "reason"\` instead.
 
-\`check --fix\` applies a fix only if there is exactly one correct form. All other fixes are suggestions.
+You can't silence errors, except those that ask you to decide about a running cluster. Examples are
+[\`data-left-behind\`](../existing/changes.md), \`manual-step\`, and \`shared-data-folder\` when two data stores of the same
+cluster share a folder.
+
+\`check --fix\` only applies a fix if there's exactly one way to correct the problem. Other fixes are only suggested.
 
 ## What is not checked
 
-A file does not say which processor or which storage classes a host has. [The doctor](../troubleshoot/doctor.md) checks the host.`;
+These rules only read files, so they can't tell which processor your host has, or which storage classes exist. To check
+those, run [\`milvusc doctor\`](../troubleshoot/doctor.md).`;
 
 export function rulesPage(): string {
   return page([
     rulesIntroduction,
     "## All codes",
     ...[...groupBy(allCodes(), ({ group }) => group)].flatMap(([group, codes]) => [
-      `### ${group}`,
-      table(["code", "severity", "what is wrong"], codes.map(codeRow)),
+      `### ${capitalize(group)}`,
+      table(["Code", "Severity", "Problem"], codes.map(codeRow)),
     ]),
     "## Kinds of change",
-    "[`milvusc diff`](../existing/changes.md) reports these.",
+    "[`milvusc diff`](../existing/changes.md) reports these changes, each with its [impact](impact.md).",
     table(
-      ["code", "rank", "what changes"],
+      ["Code", "Impact", "What changes"],
       allChanges.map(({ code, rank, summary }) => [`\`${code}\``, rank, summary]),
     ),
   ]);
@@ -153,6 +164,10 @@ function describeSeverities({
 
 export function page(blocks: readonly string[]): string {
   return `<!-- Generated by \`npm run generate\`. -->\n\n${blocks.join("\n\n")}\n`;
+}
+
+export function capitalize(text: string): string {
+  return text.replace(/^(?!etcd)./, (first) => first.toUpperCase());
 }
 
 export function fenced(language: string, lines: readonly string[]): string {

@@ -1,50 +1,55 @@
-/** Generates docs/reference/requirements.md: the minimum versions, and what each target deploys. */
+/** Generates docs/reference/requirements.md: the minimum versions, what each target deploys, and older versions. */
 import milvusc from "../../package.json" with { type: "json" };
 import { minimumVersions } from "../../src/compiler/catalog/minimum-versions.ts";
 import { isUndeployable, products } from "../../src/compiler/catalog/products.ts";
 import { stableVersion } from "../../src/compiler/catalog/version.ts";
 import { build } from "../../src/index.ts";
 import { oldestMinor } from "../../targets/k8s/target.ts";
+import { olderVersionsSections } from "./older-versions.ts";
 import { page, table } from "./pages.ts";
 
 const targets = ["compose", "k8s", "helm", "operator"] as const;
 
 const tools = [
-  ["Node", milvusc.engines.node.replace(">=", ""), "milvusc itself, its hooks and the Action"],
+  [
+    "Node",
+    milvusc.engines.node.replace(">=", ""),
+    "milvusc itself, its Git hooks and the GitHub Action",
+  ],
   [
     "Docker",
     minimumVersions.docker,
-    "`compose`. Older releases keep current images from starting threads",
+    "`compose`. On older releases, current images can't start threads",
   ],
   ["Docker", minimumVersions.quickStartDocker, "only `quick-start on`"],
   [
     "Docker Compose",
     minimumVersions.compose,
     "`compose`. Avoid 2.29.0, which interpolates an included file twice, " +
-      "and 2.32.0 and 2.32.1, which drop `depends_on` beside `extends`",
+      "and 2.32.0 and 2.32.1, which drop `depends_on` from a service that uses `extends`",
   ],
   [
     "podman-compose",
     minimumVersions.podmanCompose,
-    "`compose` on Podman. Older releases run health checks in a shell, which etcd's image lacks",
+    "`compose` on Podman. Older releases run health checks in a shell, which the etcd image doesn't have",
   ],
   ["Podman", minimumVersions.podman, "only `host.docker.internal`"],
-  ["Kubernetes", `1.${oldestMinor}`, "`k8s`, whose pods use `preStop: sleep`"],
+  ["Kubernetes", `1.${oldestMinor}`, "`k8s`, because its pods use `preStop: sleep`"],
   ["Helm", minimumVersions.helm, "`helm`"],
   [
     "Flux's helm-controller",
     minimumVersions.helmController,
-    "only `gitops flux` with the Woodpecker service, whose HelmRelease may have `serverSideApply`",
+    "only `gitops flux` with the Woodpecker service, because that HelmRelease may use `serverSideApply`",
   ],
   [
-    "Milvus operator",
+    "Milvus Operator",
     minimumVersions.operator,
     `\`operator\`. Autoscaling needs ${minimumVersions.autoscalingOperator}`,
   ],
   [
-    "Prometheus operator",
+    "Prometheus Operator",
     minimumVersions.prometheusOperator,
-    "only `monitor` with Pulsar, whose bookies may send no Content-Type",
+    "only `monitor` with Pulsar, because its bookies may not send a Content-Type header",
   ],
   ["pymilvus", minimumVersions.pymilvus, "only `standby.py`"],
   ["milvus-backup", minimumVersions.milvusBackup, "only `standby.py seed`"],
@@ -67,10 +72,11 @@ export async function requirementsPage(): Promise<string> {
   return page([
     "# Versions and targets",
     "## Minimum versions\n<!-- keywords: requirements, prerequisites, supported versions -->",
-    table(["tool", "at least", "needed for"], tools),
+    table(["Tool", "Minimum version", "Needed for"], tools),
     "## What each target deploys\n<!-- keywords: support matrix -->",
-    table(["statement", ...targets], await Promise.all(statements.map(supportRow))),
-    "Where a target cannot deploy an object store, run the store yourself, and name it with `external s3`.",
+    table(["Statement", ...targets], await Promise.all(statements.map(supportRow))),
+    "If your target can't deploy the object store that you want, run it yourself and connect to it with `external s3`.",
+    ...olderVersionsSections(),
   ]);
 }
 

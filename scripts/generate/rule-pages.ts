@@ -40,7 +40,7 @@ function changePage(kind: ChangeKind): string {
   const { target, before, after } = kind.example;
   const language = /^cluster .*</m.test(before) ? "mvs" : "text";
   return page([
-    ...opening(kind, `**Rank** in [\`milvusc diff\`](../existing/changes.md): ${kind.rank}.`),
+    ...opening(kind, `**Impact** in [\`milvusc diff\`](../existing/changes.md): ${kind.rank}.`),
     "## Before",
     `For the target \`${target}\`:`,
     example(language, before),
@@ -54,7 +54,7 @@ function refusalPage(kind: RefusalKind): string {
   return page(
     opening(
       kind,
-      "This is one of the [refusals](../reference/refusals.md) of `apply` and `destroy`.",
+      "This is one of the reasons why `apply` and `destroy` [refuse to run](../reference/refusals.md).",
     ),
   );
 }
@@ -85,7 +85,8 @@ async function findingOf({ code, wrong, severities }: Code, language: string): P
 
 function inYaml({ yaml }: Code): string[] {
   if (yaml === undefined) return [];
-  if ("reason" in yaml) return [`This rule does not run on YAML files. ${escaped(yaml.reason)}`];
+  if ("reason" in yaml)
+    return [`milvusc doesn't check this in your existing YAML. ${escaped(yaml.reason)}`];
   return [
     "## Wrong in YAML",
     example("yaml", yaml.wrong),
@@ -97,7 +98,7 @@ function inYaml({ yaml }: Code): string[] {
 function closing({ code, source }: Code | ChangeKind): string[] {
   return [
     `Source: ${escaped(source)}`,
-    `\`milvusc explain ${code}\` shows this in a terminal. See also [all rules](../reference/rules.md).`,
+    `To read this in your terminal, run \`milvusc explain ${code}\`. See also [all rules](../reference/rules.md).`,
   ];
 }
 

@@ -4,24 +4,25 @@ import { groupBy } from "../../src/base/text/lists.ts";
 import { type Signature, signatures } from "../../src/compiler/catalog/signatures.ts";
 import type { SystemRule } from "../../src/operate/doctor/rule.ts";
 import { systemRules } from "../../src/operate/doctor/rules/index.ts";
-import { escaped, page, table } from "./pages.ts";
+import { explanationOf } from "../../src/review/codes.ts";
+import { capitalize, escaped, page, table } from "./pages.ts";
 
 const introduction = `# Troubleshooting
 
-Run \`milvusc doctor\` in the folder of your deployment first. [The doctor](doctor.md) looks for every fault on this page,
-and prints the remedy with the names of your containers.
+Start by running [\`milvusc doctor\`](doctor.md) in your deployment's folder. It checks for every problem on this page,
+and prints a fix that uses your own container names.
 
-To look a fault up yourself, search this page for the exit code or the symptom, or run \`milvusc explain 'LOG LINE'\`.
-\`docker compose ps --all\` shows exit codes, and \`docker compose logs SERVICE\` shows a log.
+To look up a problem yourself, search this page for the exit code or the symptom, or run \`milvusc explain 'LOG LINE'\`.
+On Compose, \`docker compose ps --all\` shows the exit codes, and \`docker compose logs SERVICE\` shows a service's log.
 
-The parentheses after a log message say how we know it. "Reproduced in our tests" means that it appeared when the tests
-caused that fault in a real cluster. Any other message comes only from the public thread or the source file named there.
-\`milvusc explain CODE\` names the sources of a cause and its remedy.`;
+Each log message is followed by its source. "Reproduced in our tests" means that the message appeared when the tests
+caused the problem in a real cluster. The other messages are only known from the public thread or source file that's
+listed. For the sources behind a cause and its fix, run \`milvusc explain CODE\`.`;
 
 const printers: Readonly<Record<Signature["from"], string>> = {
-  milvus: "In Milvus' log",
-  etcd: "In etcd's log",
-  server: "In the log of Milvus or a store",
+  milvus: "In the Milvus log",
+  etcd: "In the etcd log",
+  server: "In the log of Milvus or a data store",
   engine: "From Docker or Podman",
 };
 
@@ -34,10 +35,10 @@ export function troubleshootingPage(): string {
     introduction,
     "## By exit code",
     table(
-      ["you see", "likely cause"],
+      ["What you see", "Likely cause"],
       exits.sort(([one = ""], [other = ""]) => exitCodeIn(one) - exitCodeIn(other)),
     ),
-    "## Causes and remedies",
+    "## Causes and fixes",
     ...systemRules.flatMap(section),
   ]);
 }
@@ -50,24 +51,21 @@ function exitCodeIn(symptom: string): number {
   return Number(/\d+/.exec(symptom)?.[0]);
 }
 
-function section({ code, summary, symptoms, why, help }: SystemRule): readonly string[] {
+function section(rule: SystemRule): readonly string[] {
+  const { code, summary, symptoms, help } = rule;
   const messages = signatures.filter((signature) => signature.code === code);
   // The table at the top has the exit codes.
   const signs = symptoms.filter((symptom) => !isExitCode(symptom));
 
-  const sentence = summary.startsWith("etcd")
-    ? summary
-    : summary.replace(/^./, (first) => first.toUpperCase());
-
   return [
     `### ${code}`,
-    `${escaped(sentence)}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
+    `${escaped(capitalize(summary))}.${signs.length > 0 ? ` You may see: ${escaped(signs.join("; "))}.` : ""}`,
     ...[...groupBy(messages, ({ from }) => printers[from])].flatMap(([printer, printed]) => [
       `${printer}:`,
       messageList(printed),
     ]),
-    `**Cause.** ${escaped(why)}`,
-    `**Remedy.** ${escaped(help)}`,
+    `**Cause.** ${escaped(explanationOf(rule) ?? "")}`,
+    `**Fix.** ${escaped(help)}`,
   ];
 }
 

@@ -48,10 +48,30 @@ export function knownCodes(): readonly string[] {
   return names;
 }
 
+/** Returns the reason for a code, followed by its background. */
+export function explanationOf({
+  why,
+  background,
+}: {
+  readonly why?: string;
+  readonly background?: string;
+}): string | undefined {
+  return [why, background].filter(Boolean).join(" ") || undefined;
+}
+
 function fromGroup([group, table]: Group): Code[] {
   return Object.entries(table).map(([code, definition]) => {
-    const { severity, summary, why, background, help, source = language, examples } = definition;
-    return { code, group, severity, summary, why: why ?? background, help, source, ...examples };
+    const { severity, summary, help, source = language, examples } = definition;
+    return {
+      code,
+      group,
+      severity,
+      summary,
+      why: explanationOf(definition),
+      help,
+      source,
+      ...examples,
+    };
   });
 }
 
@@ -70,9 +90,9 @@ function fromFileRule({ yaml: { examples }, ...rule }: FileRule): Code {
 }
 
 function described(rule: Description, group: string, wrong: string, right: string): Code {
-  const { code, severity, summary, why, source } = rule;
+  const { code, severity, summary, source } = rule;
   const help = withDataWarning(rule.help, rule.dataWarning);
-  const shared = { code, group, summary, why, help, source, wrong, right };
+  const shared = { code, group, summary, why: explanationOf(rule), help, source, wrong, right };
   if (typeof severity === "string") return { ...shared, severity };
   const all = Object.values(severity);
   const strictest = (["error", "warning"] as const).find((one) => all.includes(one)) ?? "note";

@@ -31,8 +31,8 @@ export const beforeRules: readonly Group[] = [
 export const afterRules: readonly Group[] = [
   ["rules", ruleCodes],
   ["targets k8s, helm and operator", { ...sharedCodes, ...partialEffectCodes }],
-  ["own values", { ...ownValueCodes, ...passwordFileCodes }],
-  ["who reaches what", reachCodes],
+  ["Helm overrides", { ...ownValueCodes, ...passwordFileCodes }],
+  ["network access", reachCodes],
   ...targetEntries.map(({ name, codes }): Group => [`target ${name}`, codes]),
   ["changes to a running cluster", changeCodes],
   ["IR files", irCodes],

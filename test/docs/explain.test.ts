@@ -53,6 +53,13 @@ test("a statement and its page lead to each other", async () => {
   expect(await explain("compose")).toMatch(/\nAll settings: milvusc explain target compose\n$/);
 });
 
+test("a statement shows its details, and a code its background", async () => {
+  expect(await explain("target", "compose", "label")).toContain("environment variables");
+  expect(await explain("partly-checked")).toContain("allow: [{ code: partly-checked");
+  expect(await explain("duplicate-host-port")).toContain("`context`");
+  expect(await explain("low-room")).toContain("2.5.6");
+});
+
 test("takes the file name that the headers of earlier releases give", async () => {
   expect(await explain("docs/helm.md")).toBe(await explain("helm"));
 });

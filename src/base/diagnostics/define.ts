@@ -50,7 +50,7 @@ export interface CodeDefinition {
   /** One line that describes the defect, for the list of all codes. */
   readonly summary: string;
   readonly why?: string;
-  /** Like `why`, but shown only by `milvusc explain`. Use it if the message is clear on its own. */
+  /** Follows `why` in `milvusc explain` and the reference, but isn't printed with each finding. */
   readonly background?: string;
   readonly help?: string;
   /** Is added to every help of this code. See data-warnings.ts. */

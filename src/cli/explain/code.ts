@@ -8,7 +8,7 @@ import { allChanges } from "../../operate/codes.ts";
 import type { SystemRule } from "../../operate/doctor/rule.ts";
 import { systemRules } from "../../operate/doctor/rules/index.ts";
 import type { ChangeKind } from "../../review/changes/kind.ts";
-import { allCodes, type Code } from "../../review/codes.ts";
+import { allCodes, type Code, explanationOf } from "../../review/codes.ts";
 import { block, page, table } from "../help.ts";
 
 /** Returns the tables of `explain --all`. */
@@ -100,11 +100,12 @@ function changeText({ code, rank, summary, why, help, example, source }: ChangeK
   ]);
 }
 
-function faultText({ code, severity, summary, symptoms, why, help, source }: SystemRule): string {
+function faultText(rule: SystemRule): string {
+  const { code, severity, summary, symptoms, help, source } = rule;
   const texts = signatures.flatMap((one) => (one.code === code ? `"${one.text}"` : []));
   return page([
     `${code} (${severity}, reported by \`milvusc doctor\`)\n${summary}`,
-    `Why: ${why}`,
+    `Why: ${explanationOf(rule)}`,
     `Help: ${help}`,
     block("Symptoms", [...symptoms, ...texts]),
     `Source: ${source}`,

@@ -67,6 +67,7 @@ export function topicText(words: readonly string[]): string | undefined {
       block("Usage", usageOf(usage as string, entry)),
       block("Arguments", table(argumentsOf(entry))),
       entry.default ? `Default: ${entry.default}` : "",
+      ...(entry.details ?? []).map((paragraph) => wrap(paragraph, 80).join("\n")),
       block("Settings", Object.entries(settingsOf(entry)).flatMap(settingLines)),
       block("To change it in a running cluster", changeLines(entry)),
       block("Example", entry.example ? [entry.example] : []),

@@ -31,6 +31,8 @@ export interface Description<M extends Messages = Messages> {
   readonly severity: Severity | Readonly<Record<Environment, Severity | "off">>;
   readonly summary: string;
   readonly why: string;
+  /** Follows `why` in `milvusc explain` and the reference, but isn't printed with each finding. */
+  readonly background?: string;
   readonly help: string;
   /** Set it if `diff` ranks the advised edit as data at risk. It is added to every help. */
   readonly dataWarning?: string;

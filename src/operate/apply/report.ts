@@ -27,11 +27,18 @@ export interface Report {
 /** Takes the secrets out of a text. It must see each text before that is escaped. */
 type Hide = (text: string) => string;
 
+export type ReportJson = ReturnType<typeof toReportJson>;
+
 /** Returns the JSON of `diff` with further keys. Later releases may only add keys. */
 export function renderJsonReport(report: Report, hide: Hide): string {
+  const hideText = (_: string, value: unknown) => (typeof value === "string" ? hide(value) : value);
+  return `${JSON.stringify(toReportJson(report), hideText, 2)}\n`;
+}
+
+function toReportJson(report: Report) {
   const { outcome, subject, plan, refusals, failure } = report;
   const { fields = [], removed = [], kept = [], unchecked = [], notes = [] } = plan ?? {};
-  const document = {
+  return {
     version: 1,
     outcome,
     subject,
@@ -45,9 +52,6 @@ export function renderJsonReport(report: Report, hide: Hide): string {
     refusals,
     failure,
   };
-
-  const hideText = (_: string, value: unknown) => (typeof value === "string" ? hide(value) : value);
-  return `${JSON.stringify(document, hideText, 2)}\n`;
 }
 
 /** Returns a comment for a pull request. */

@@ -119,7 +119,8 @@ export const fileCodes = defineCodes({
     why: "There may be problems that milvusc didn't report.",
     background:
       "`check --strict` fails if a deployment wasn't checked at all. Follow the note's help, or accept it in " +
-      ".milvusc.yaml with `allow: [{ code: partly-checked, paths: [PATH], reason: REASON }]`.",
+      ".milvusc.yaml with `allow: [{ code: partly-checked, paths: [PATH], reason: REASON }]`. If a chart " +
+      "takes some values from outside the repository, milvusc renders it with only the remaining values.",
     source: "milvusc explain checking-yaml",
     messages: {
       parts: message`some checks were skipped: ${"parts"}`,

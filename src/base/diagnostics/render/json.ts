@@ -4,9 +4,15 @@ import type { Span } from "../../text/source.ts";
 import type { Diagnostic } from "../diagnostic.ts";
 import { forPrograms } from "./limit.ts";
 
+export interface DiagnosticsJson {
+  readonly version: number;
+  readonly diagnostics: readonly ReturnType<typeof diagnosticJson>[];
+  readonly omitted?: number;
+}
+
 export function renderJson(diagnostics: readonly Diagnostic[]): string {
   const { shown, omittedCount } = forPrograms(diagnostics);
-  const report = {
+  const report: DiagnosticsJson = {
     version: 1,
     diagnostics: shown.map(diagnosticJson),
     ...(omittedCount === 0 ? {} : { omitted: omittedCount }),

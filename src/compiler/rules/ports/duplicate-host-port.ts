@@ -31,6 +31,9 @@ export const duplicateHostPort = defineWorkspaceRule({
   severity: "error",
   summary: "a host port is published twice",
   why: 'The second container will fail to start with "port is already allocated".',
+  background:
+    "If two Compose clusters publish the same port, that's an error if they have the same `host` or `context`. " +
+    "Otherwise it's a note, and only if their cluster files are in the same folder.",
   help: "Publish one of them on another port.",
   source: "milvus-io/milvus#29469",
   messages: {

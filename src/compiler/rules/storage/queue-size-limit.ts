@@ -29,9 +29,10 @@ export const queueSizeLimit = defineRule({
   why:
     "Milvus keeps accepting rows when flushing falls behind, such as during a bulk load or an object store " +
     "outage. It then skips whatever the queue has deleted, without reporting an error.",
+  background: "If the limit is set with `env`, milvusc only checks its default value.",
   help:
     'Set the size limit to "-1", so that the queue only deletes by age. Its disk must then be large ' +
-    "enough for all writes in the retention period. See `milvusc explain disks`.",
+    "enough for all writes in the retention period. See `milvusc explain queue-disk`.",
   source: "milvus-io/milvus#53581; measured by bench/cluster/events.py",
   messages: {
     size: message`the size limit in ${"setting"} lets ${"queue"} delete rows that Milvus hasn't flushed yet`,

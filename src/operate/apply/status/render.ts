@@ -97,8 +97,14 @@ function alignColumns(table: readonly (readonly string[])[]): readonly string[] 
   );
 }
 
+export type StatusJson = ReturnType<typeof toStatusJson>;
+
 /** Returns the document of `--format json`. Later releases only add fields to it. */
 export function renderJsonStatus(status: Status): string {
+  return `${JSON.stringify(toStatusJson(status), null, 2)}\n`;
+}
+
+function toStatusJson(status: Status) {
   const { cluster, target, subject, state, missing, address, otherFolder, lastApply } = status;
   const components = status.components.map(
     ({ name, state, ready, replicas, versions, restarts }) => ({
@@ -110,7 +116,7 @@ export function renderJsonStatus(status: Status): string {
       restarts,
     }),
   );
-  const document = {
+  return {
     cluster,
     target,
     subject,
@@ -128,5 +134,4 @@ export function renderJsonStatus(status: Status): string {
         }
       : null,
   };
-  return `${JSON.stringify(document, null, 2)}\n`;
 }

@@ -25,6 +25,9 @@ export const lowRoom = defineSystemRule({
   why:
     "Milvus stops loading segments at 90% of its memory or 95% of its local disk. It keeps accepting inserts " +
     "until the kernel kills it, and after that the collections may no longer fit.",
+  background:
+    "Milvus 2.5.6 and later report an index build up to two minutes late, so during a bulk load, run `milvusc " +
+    "doctor` again before you act.",
   help: "Raise the limit, add query nodes, or release collections that you don't search.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go @2.6.11",
   messages: { low: message`the ${"resource"} on ${"who"} is nearly full` },
