@@ -58,13 +58,16 @@ const slow = [
 
 /** The slow tests that write goldens with `UPDATE=1`. `npm run goldens` runs them after the quick ones. */
 const slowGoldens = [
+  "compiler/bind/values",
   "compiler/rules/{alone,installers}",
   "compiler/rules/conditions/*",
   "operate/apply/destroy",
   "operate/apply/refusals/refusals",
   "review/changes/migration",
+  "review/fix/command",
   "review/import/{compose,in-place,kubernetes,refusals}",
   "review/lint/refused",
+  "targets/own-values/passwords",
 ].map((name) => `${name}.test.ts`);
 
 const needOtherPrograms = ["oracles/**", "live/**"];
