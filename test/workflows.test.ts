@@ -36,7 +36,7 @@ test("CI or the gate runs each test file", { timeout: 300_000 }, () => {
     ...filesOfMode("oracles", /test\/oracles\/\{.*/.exec(read(".ci/run"))[0]),
     ...[...listJobs("2.6", "2.6"), imageJob([])].map(({ file }) => file),
   ];
-  const patterns = ["*.test.*", "*.spec.*", ":!fixtures"];
+  const patterns = ["*.test.*", "*.spec.*", ":!*.snap", ":!fixtures"];
   const files = linesOf(
     "git",
     "ls-files",
