@@ -118,7 +118,7 @@ test("the guide to rules lists the statements that a YAML file reaches", async (
     decompile(view, { name: "a", purpose: "check" }).cluster.settings.forEach(collect);
   }
   const page = readFileSync("src/compiler/rules/README.md", "utf8");
-  const [, reached, lost] = /That program has only (.*?)It never has\s(.*?)\n\n/s.exec(page);
+  const [, reached, lost] = /contains\sonly\s(.*?)It\snever\scontains\s(.*?)\n\n/s.exec(page);
   const wordsOf = (text) => [...text.matchAll(/`([a-z-]+)`/g)].map(([, word]) => word);
   const inner = ["standalone", "access-key", "secret-key", "certificate"];
   expect([...keywords].sort()).toEqual([...new Set([...wordsOf(reached), ...inner])].sort());
