@@ -60,5 +60,5 @@ test("the page on compatibility leads to the steps for an update", async () => {
 
 test("`explain drain`, which the warnings name, prints the procedure", async () => {
   const { output } = await milvusc(["explain", "drain"]);
-  expect(output).toMatch(/^# Drain a Kubernetes node\n.*mc admin heal.*milvusc destroy/s);
+  expect(output).toMatch(/^# Drain a Kubernetes node\n.*mc admin heal.*milvusc stop/s);
 });
