@@ -89,7 +89,7 @@ function follow({ exit, errors }) {
   const commands = errors
     .slice(errors.search(/^Next/m))
     .replace(/^Next.*/gm, 'cd "$top"')
-    .replace(/point Argo CD at the folder (.*): see.*/, "kubectl apply -k $1")
+    .replace(/point Argo CD at the folder (.*) \(see .*/, "kubectl apply -k $1")
     .replace(/(?:\n +\w+=<.*>)+/g, (lines) => ` <<<'${lines.replace(/<.*>/g, "a-long-value")}'`)
     .replace(/^ +(?:[A-Z][a-z ]+: +)?/gm, "")
     .match(/^(?:cd|kubectl|helm|for) (?:.*<<<'[^']*'|.*)/gm);

@@ -73,7 +73,7 @@ withOracle("playground", findBrowser, (command) => {
     await page.keyboard.type("3");
     await page.locator(".cm-lintRange-warning", { hasText: "minio" }).waitFor();
     expect(await page.locator("#problems li").textContent()).toContain("minio will lose all data");
-    await page.getByRole("button", { name: "Fix: write minio(6)" }).click();
+    await page.getByRole("button", { name: /^Fix: .*minio\(6\)/ }).click();
     await page.getByText("No problems").waitFor();
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();

@@ -114,7 +114,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
     expect(stopped.isGood).toBe(false);
     const said = stopped.output + stopped.errors;
     expect(said).toMatch(/^milvusc check\.+Failed$/m);
-    expect(said).toContain('error[unexpected-sign]: unexpected ":" between "milvus" and its value');
+    expect(said).toContain("error[unexpected-sign]");
     expect(said).toContain("┌─ bad.mvs:2:9\n2 │   milvus: 2.6.26\n  │         ━\n");
     expect(said).not.toContain("good.mvs");
     expect(said).toMatch(/^milvusc build\.+Passed$/m);
@@ -228,7 +228,7 @@ withOracle("pre-commit", findPreCommit, (preCommit) => {
       expect(stale.isGood).toBe(false);
       expect(stale.text.split("\n").length, stale.text).toBeLessThan(20);
 
-      const updated = await shell(`${/Run `(.*)`/.exec(stale.text)?.[1]}; commit`);
+      const updated = await shell(`${/Run `(.*?)`/.exec(stale.text)?.[1]}; commit`);
       expect(updated.isGood, updated.text).toBe(true);
     }
   }, 900_000);

@@ -76,7 +76,7 @@ withOracle("site", findBrowser, (command) => {
   test("the front page says what milvusc is, and each code has a page with its examples", () => {
     const textOf = (name) => readFileSync(join(folder, name), "utf8").replace(/<[^>]*>/g, "");
     expect(textOf("index.html")).toMatch(
-      /compiles a short program.*cluster prod.*npm install.*data at risk/s,
+      /Milvus vector database.*cluster prod.*npm install.*data at risk/s,
     );
     expect(textOf("examples.html")).toContain("standby-of");
     // A program can allow these refusals, but their causes are in no program.
@@ -88,7 +88,7 @@ withOracle("site", findBrowser, (command) => {
   test.for([
     ["operate/lock.html", "operate/state.html#unlock-a-cluster"],
     ["operate/", "contents.html#operate"],
-    ["deploy/podman.html#selinux", "deploy/compose.html#selinux"],
+    ["deploy/compose.html#selinux", "deploy/podman.html#selinux"],
     ["deploy/helm-reference.html#flux", "deploy/gitops.html#flux"],
     ["existing/changes.html#ranks", "reference/impact.html#impact-levels"],
     ["reference/compatibility.html#from-09", "changelog.html#updating-from-an-older-release"],
@@ -109,7 +109,7 @@ withOracle("site", findBrowser, (command) => {
   test("the copy button of a diff copies the text after the change", async ({ onTestFinished }) => {
     const page = await browser.newPage({ permissions: ["clipboard-read", "clipboard-write"] });
     onTestFinished(() => page.close());
-    await page.goto(`${address}configure/sizes.html`, { waitUntil: "networkidle" });
+    await page.goto(`${address}operate/scaling.html`, { waitUntil: "networkidle" });
 
     const block = page.locator(".language-diff", { hasText: "- querynode x2" }).first();
     await block.hover();
@@ -179,7 +179,7 @@ withOracle("site", findBrowser, (command) => {
       ["scale", "operate/scaling"],
       ["increase memory", "operate/scaling"],
       ["renew certificate", "configure/tls"],
-      ["unlock", "operate/apply"],
+      ["unlock", "operate/state"],
       ["change port", "operate/connecting"],
       ["exceeded-quota", "rules/exceeded-quota"],
     ])(

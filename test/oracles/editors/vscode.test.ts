@@ -154,7 +154,7 @@ withOracle("vscode", findEditor, (command) => {
 
     // On a busy machine, the menu does not always open at the first try.
     const offersFix = async () => {
-      if (await page.getByText("write 2.6.27").isVisible()) return true;
+      if (await page.getByText("use 2.6.27").isVisible()) return true;
       await page.keyboard.press("Control+.");
       return false;
     };
