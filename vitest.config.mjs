@@ -61,6 +61,7 @@ const slowGoldens = [
   "compiler/bind/values",
   "compiler/rules/{alone,installers}",
   "compiler/rules/conditions/*",
+  "compiler/survival/goal",
   "operate/apply/destroy",
   "operate/apply/refusals/refusals",
   "review/changes/migration",
@@ -68,6 +69,7 @@ const slowGoldens = [
   "review/import/{compose,in-place,kubernetes,refusals}",
   "review/lint/refused",
   "targets/own-values/passwords",
+  "targets/standby",
 ].map((name) => `${name}.test.ts`);
 
 const needOtherPrograms = ["oracles/**", "live/**"];

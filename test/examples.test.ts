@@ -39,13 +39,13 @@ test("the examples have no finding, also beside each other", async () => {
 
 /** These are true, and no cluster file can change what the charts' stores do. */
 const notesOnCharts = [
-  "note: `survive` assumes that you wait for minio to heal between node drains, because the Helm chart can't enforce that",
-  "note: `survive` assumes that the pods of minio are spread out, but the Helm chart only makes that a scheduling preference",
-  "note: etcd 3.5.25-r1 can return stale values after a member pauses or the leader changes",
+  "note assumed-survival healing",
+  "note assumed-survival spread",
+  "note known-data-loss etcd",
 ];
 
-/** The chart has no value for it either, so Helm alone needs a patch. */
-const noteOnStop = "note: `--target helm` has no setting for the grace period of Milvus";
+/** The chart has no value for the grace period either, so Helm alone needs a patch. */
+const noteOnStop = "note unsupported-by-helm stop";
 
 test.each(targets)(
   "the starters for $name have no finding that a program can avoid",
@@ -55,15 +55,15 @@ test.each(targets)(
         const text = starter(mode, name, "shop", environment);
         const findings = await check([{ name: "cluster.mvs", text }]);
         const hasGoalOnCharts = /helm|operator/.test(name) && text.includes("survive host");
-        const notes = name === "helm" ? notesOnCharts.toSpliced(2, 0, noteOnStop) : notesOnCharts;
+        const notes = name === "helm" ? [...notesOnCharts, noteOnStop] : notesOnCharts;
 
         expect(text).not.toMatch(/^ *allow /m);
         expect
           .soft(
-            findings.map(({ severity, message }) => `${severity}: ${message}`),
+            findings.map(({ severity, code, variant }) => `${severity} ${code} ${variant}`).sort(),
             `${mode} ${environment}`,
           )
-          .toEqual(hasGoalOnCharts ? notes : []);
+          .toEqual(hasGoalOnCharts ? notes.toSorted() : []);
       }
   },
 );

@@ -96,7 +96,7 @@ describe("--out", () => {
     host.writeFile("deploy/compose.yaml", edited);
     const refused = await milvuscOn(host, out);
     expect(refused.exit).toBe(1);
-    expect(refused.errors).toContain("deploy/compose.yaml: it was edited after milvusc wrote it");
+    expect(refused.errors).toMatchSnapshot("edited");
     expect(refused.files["deploy/compose.yaml"]).toBe(edited);
     const forced = await milvuscOn(host, [...out, "--force"]);
     expect(forced.files).toEqual(files);
@@ -104,7 +104,7 @@ describe("--out", () => {
       files: { "a.mvs": two, "deploy/test/compose.yaml": "services: {}\n" },
     });
     expect(foreign.exit).toBe(1);
-    expect(foreign.errors).toContain("it was not written by milvusc");
+    expect(foreign.errors).toMatchSnapshot("foreign");
     expect(Object.keys(foreign.files)).not.toContain("deploy/dev/compose.yaml");
   });
 
@@ -148,7 +148,7 @@ describe("--out", () => {
     const checked = await milvuscOn(host, [...out, "--check"]);
     expect(checked.exit).toBe(1);
     expect(checked.output).toContain("--- deploy/old/compose.yaml\n+++ /dev/null\n");
-    expect(checked.errors).toContain("deploy is out of date (1 file");
+    expect(checked.errors).toMatchSnapshot();
     const ran = await milvuscOn(host, out);
     expect(ran.errors).toContain("removed deploy/old/compose.yaml\n");
     expect(host.kindOf("deploy/old")).toBe("nothing");
@@ -245,12 +245,7 @@ describe("--out", () => {
     host.writeFile("deploy/.env.example", `${example}MINE=1\n`);
     host.writeFile("a.mvs", dev);
     const ran = await milvuscOn(host, out);
-    expect(ran.errors).toContain(
-      "wrote deploy/compose.yaml\n" +
-        "kept deploy/.env.example: it was edited after milvusc wrote it\n" +
-        "kept deploy/compose.backup.yaml: it is a copy of compose.yaml\n" +
-        "kept deploy/dev/compose.yaml: it is a copy of compose.yaml\n",
-    );
+    expect(ran.errors.match(/^(?:wrote|kept) .*/gm)).toMatchSnapshot();
     expect(Object.keys(ran.files)).toEqual(Object.keys(host.files()));
     expect(ran.files["deploy/compose.backup.yaml"]).toBe(main);
   });
@@ -295,7 +290,7 @@ describe("--out", () => {
     });
     const ran = await milvuscOn(host, out);
     expect(ran).toMatchObject({ exit: 1, files: { "a.mvs": dev, "deploy/compose.yaml": mine } });
-    expect(ran.errors).toContain("was not overwritten");
+    expect(ran.errors).toMatchSnapshot();
   });
 
   test.each([

@@ -36,6 +36,8 @@ test("the output for a whole repository is that of the golden", async () => {
   expect([exit, errors]).toEqual([0, fs.readFileSync(`${fixture}.txt`, "utf8")]);
 });
 
+const summaryOf = (report: string) => report.match(/^checked .*/gm);
+
 describe("the search", () => {
   test("follows .gitignore: nested, taken back, and from above the named folder", async () => {
     const names = "a/x.yml a/old.yml a/keep/old.yml a/out/x.yml a/keep/out/x.yml a/mine.yml".split(
@@ -54,10 +56,9 @@ describe("the search", () => {
 
   test("exits with 2 if no file deploys Milvus", async () => {
     const files = { "a.yaml": "milvus: { host: db }", "values.yaml": "etcd: { enabled: true }" };
-    expect(await milvusc(["check", "."], { files })).toMatchObject({
-      exit: 2,
-      errors: expect.stringContaining("no YAML files that deploy Milvus"),
-    });
+    const { exit, errors } = await milvusc(["check", "."], { files });
+    expect(exit).toBe(2);
+    expect(errors).toMatchSnapshot();
   });
 
   test("checks a file once if several operands have it", async () => {
@@ -69,7 +70,7 @@ describe("the search", () => {
   test("counts a fragment as not checked", async () => {
     const files = { "gpu.yml": "services: { db: { image: milvusdb/milvus:v2.6.27-gpu } }" };
     const { errors } = await milvusc(["check", "."], { files });
-    expect(errors).toMatch(/checked nothing: .*; 1 file could not be checked\n$/);
+    expect(summaryOf(errors)).toMatchSnapshot();
   });
 
   test("finds values that never say milvus", async () => {
@@ -119,9 +120,7 @@ describe("the search", () => {
     const template = "kind: Pod\nimage: {{ .Values.milvus.image }}\n";
     const files = { "t/a.yaml": template, "t/b.yaml": template };
     expect(await found(files)).toEqual(["t/a.yaml partly-checked"]);
-    expect((await milvusc(["check", "."], { files })).errors).toContain(
-      "2 files could not be checked",
-    );
+    expect(summaryOf((await milvusc(["check", "."], { files })).errors)).toMatchSnapshot();
     expect(await found(files, ["t/a.yaml"])).toEqual(["t/a.yaml unfilled-template"]);
     expect(await found({ "a.yml": `${good} x: [` })).toEqual(["a.yml invalid-yaml"]);
   });
@@ -142,10 +141,8 @@ describe("the search", () => {
         errors += text;
       };
       expect(await run(["check", "--strict", cwd], { ...createNodeHost(), writeError })).toBe(1);
-      expect(errors).toContain("huge.yaml was not checked: it is larger than 4 MiB");
-      expect(errors).toContain(
-        "checked 1 deployment in 1 YAML file: 1 warning; 1 file could not be",
-      );
+      expect(errors).toMatch(/huge\.yaml .* 4 MiB/);
+      expect(summaryOf(errors)).toMatchSnapshot();
     },
   );
 });
@@ -155,14 +152,9 @@ describe("a folder with programs", () => {
   const files = { "a.mvs": closed, "old/compose.yaml": open };
 
   test("names --all on a terminal, and in a pipe", async () => {
-    expect((await milvusc(["check", "."], { files, ...terminal })).errors).toBe(
-      "checked 1 cluster file: no problems; add --all to check 1 YAML deployment too\n",
-    );
-    expect(await milvusc(["check", "."], { files })).toMatchObject({
-      exit: 0,
-      errors: "checked 1 cluster file: no problems; add --all to check 1 YAML deployment too\n",
-      output: "",
-    });
+    const { errors } = await milvusc(["check", "."], { files, ...terminal });
+    expect(errors).toMatchSnapshot();
+    expect(await milvusc(["check", "."], { files })).toMatchObject({ exit: 0, errors, output: "" });
   });
 
   test("gets both with --all or `all: true`, but not the emitted files", async () => {
@@ -170,9 +162,7 @@ describe("a folder with programs", () => {
       files,
     });
     const both = await milvusc(["check", ".", "--all"], { files: built.files });
-    expect(both.errors).toContain(
-      "checked 1 cluster file and 1 deployment in 1 YAML file: 1 warning; --fix-yaml --unsafe-fixes can fix up to 1\n",
-    );
+    expect(summaryOf(both.errors)).toMatchSnapshot();
     expect(await found({ ...files, ".milvusc.yaml": "all: true" })).toHaveLength(1);
   });
 
@@ -203,12 +193,12 @@ describe("a file without Milvus", () => {
 
   test("is only counted among others", async () => {
     const words = ["check", "--strict", ...Object.keys(foreign), "a.yml"];
-    expect(
-      await milvusc(words, { files: { ...foreign, "a.yml": good }, ...terminal }),
-    ).toMatchObject({
-      exit: 0,
-      errors: "checked 1 deployment in 1 YAML file: no problems; 6 files don't deploy Milvus\n",
+    const { exit, errors } = await milvusc(words, {
+      files: { ...foreign, "a.yml": good },
+      ...terminal,
     });
+    expect(exit).toBe(0);
+    expect(errors).toMatchSnapshot();
   });
 
   test("does not stop the check of the manifests beside it", async () => {

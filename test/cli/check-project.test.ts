@@ -146,7 +146,7 @@ test("a project file without its dot gets a warning, and a workflow of that name
   const checked = async (text) =>
     (await milvusc(["check", "."], { files: { ...program, "milvusc.yaml": text } })).errors;
   expect(await checked("exclude: [old/]\n")).toMatch(
-    /ignored-project-setting.*Rename it to .milvusc.yaml/s,
+    /ignored-project-setting.*help: .* \.milvusc\.yaml/s,
   );
   expect(await checked("on: push\njobs: {}\n")).toBe("");
 });

@@ -59,19 +59,15 @@ describe("as text", () => {
   });
 
   test.each([
-    [
-      ["a.mvs", "a.mvs#b"],
-      2,
-      "a.mvs has several clusters: a, b\nSelect one of them, for example: a.mvs#a",
-    ],
-    [["a.mvs#a", "a.mvs#c"], 2, 'unknown cluster "c"'],
-    [["a.mvs#a"], 2, "missing FILE"],
-    [["a.mvs#a", "template.mvs"], 2, "no cluster in template.mvs"],
-    [["wrong.mvs", "wrong.mvs"], 1, 'unknown statement "atu"'],
-  ])("%j is reported", async (words, exit, message) => {
+    [["a.mvs", "a.mvs#b"], 2],
+    [["a.mvs#a", "a.mvs#c"], 2],
+    [["a.mvs#a"], 2],
+    [["a.mvs#a", "template.mvs"], 2],
+    [["wrong.mvs", "wrong.mvs"], 1],
+  ])("%j is reported", async (words, exit) => {
     const ran = await compare(words, files);
     expect(ran).toMatchObject({ exit, output: "" });
-    expect(ran.errors).toContain(message);
+    expect(ran.errors).toMatchSnapshot();
   });
 });
 

@@ -50,5 +50,6 @@ test("the scripts for backups use the context", async () => {
 
 test.each(["", "--all", "$(id)"])("%j is no context", async (name) => {
   const { exit, errors } = await build(program("k8s", "", { block: `context "${name}"` }));
-  expect([exit, errors]).toEqual([1, expect.stringContaining("the name of a context")]);
+  expect(exit).toBe(1);
+  expect(errors.match(/^error.*/gm)).toMatchSnapshot();
 });

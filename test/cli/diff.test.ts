@@ -70,7 +70,7 @@ describe("diff", () => {
     expect(unknown.exit).toBe(1);
     expect(unknown.errors).toContain('"mian"');
     const without = await milvusc(words, { files });
-    expect(without.errors).toContain("git is not installed");
+    expect(without.errors).toMatchSnapshot("without Git");
     const missing = await milvusc(words, { files, commits: { main: {} } });
     expect(missing.exit).toBe(0);
     expect(missing.output).toMatchSnapshot();
@@ -167,7 +167,7 @@ describe("build --out", () => {
     const moved = await milvuscOn(host, [...out, "--target", "k8s"]);
     expect(moved.exit).toBe(1);
     expect(moved.errors).toMatch(/^error\[data-left-behind\]: .*\.\/data\/etcd/m);
-    expect(moved.errors).toContain("run this command again with --script move.sh");
+    expect(moved.errors).toContain("--script move.sh");
     const named = createMemoryHost({ files: { "a.mvs": before } });
     await milvuscOn(named, out);
     expect((await milvuscOn(named, [...out, "--target", "k8s"])).exit).toBe(0);

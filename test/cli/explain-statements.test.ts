@@ -24,19 +24,11 @@ test("explains every statement and setting", async () => {
 });
 
 test("explains a whole statement", async () => {
-  expect((await milvusc(["explain", "target", "operator"])).output).toContain(`\
-target operator: settings for the Milvus Operator
-
-Usage:
-  target operator { … }
-
-Settings:
-  name NAME
-      name of the custom resource (default: the name of the cluster)
-`);
+  const operator = await milvusc(["explain", "target", "operator"]);
+  expect(operator.output.split("\n").slice(0, 8).join("\n")).toMatchSnapshot();
   const { output } = await milvusc(["explain", "expose"]);
   expect(output).toContain("Usage:\n  expose WHAT off\n  expose WHAT env VARIABLE PORT\n");
-  expect(output).toContain("  PORT      a port such as 19530 or 127.0.0.1:19530\n");
+  expect(output).toMatch(/^ {2}PORT {6}\S.* 127\.0\.0\.1:19530$/m);
   expect(output).toContain("\nExample:\n  expose minio.console 127.0.0.1:9001\n");
   expect((await milvusc(["explain", "minio"])).output).toMatch(/^storage: /);
   expect((await milvusc(["explain", "s3"])).output).toMatch(/^external: /);
@@ -49,7 +41,7 @@ test("a product leads to its pages", async () => {
 
 test("explains how to change a password", async () => {
   const { output } = await milvusc(["explain", "authorization", "root"]);
-  expect(output).toContain("\nTo change it in a running cluster:\n  1. Put the new value");
+  expect(output.match(/^.*\n {2}1\. .*/m)[0]).toMatchSnapshot();
 });
 
 async function build(statement: string, target: string): Promise<string> {

@@ -202,12 +202,9 @@ describe("the next steps", () => {
   });
 
   test("say who reaches the port, and which line lets others in", async () => {
-    expect(await steps("")).toMatch(
-      /from this machine, without authentication\n.*`expose client 19530`/,
-    );
-    expect(await steps("expose client 19530")).toContain(
-      "http://127.0.0.1:19530 from this machine and from other hosts, without authentication\n",
-    );
+    const connectLines = async (body) => /^ *Connect:.*(?:\n {4,}.*)*/m.exec(await steps(body))[0];
+    expect(await connectLines("")).toMatchSnapshot("closed");
+    expect(await connectLines("expose client 19530")).toMatchSnapshot("open");
   });
 
   test("name missing certificates, and the address on a shared network", async () => {

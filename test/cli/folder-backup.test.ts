@@ -100,7 +100,7 @@ test.each([
   ],
   [
     'backup { to "./v//etcd/b" }; target compose { data all "./v/" }',
-    /inside the data folder of etcd/,
+    /unsupported-backup.* etcd «to "\.\/v\/\/etcd\/b"»/,
   ],
 ])("%s is one error", (body, expected) => {
   const errors = described(compileText(program(body))).match(/^error.*/gm);

@@ -85,17 +85,13 @@ quay.io:
   });
 
   test.each([
-    [["plain.mvs", "--mirror"], 2, '`registry "HOST/PATH"`'],
-    [
-      ["a.mvs", "--mirror", "--format", "skopeo"],
-      2,
-      "--mirror cannot be combined with --format skopeo",
-    ],
-    [["template.mvs"], 2, "no cluster"],
-    [["wrong.mvs"], 1, 'unknown statement "atu"'],
-  ])("%j is reported", async (words, exit, message) => {
+    [["plain.mvs", "--mirror"], 2],
+    [["a.mvs", "--mirror", "--format", "skopeo"], 2],
+    [["template.mvs"], 2],
+    [["wrong.mvs"], 1],
+  ])("%j is reported", async (words, exit) => {
     const ran = await images(...words);
     expect(ran).toMatchObject({ exit, output: "" });
-    expect(ran.errors).toContain(message);
+    expect(ran.errors).toMatchSnapshot();
   });
 });

@@ -115,6 +115,5 @@ test("does not overwrite", async () => {
   const own = { "cluster.mvs": "mine" };
   const ran = await milvusc(["init"], { files: own });
   expect(ran).toMatchObject({ exit: 1, files: own });
-  expect(ran.errors).toContain("cluster.mvs already exists");
-  expect(ran.errors).toContain("in an empty folder");
+  expect(ran.errors).toMatchSnapshot();
 });

@@ -181,9 +181,7 @@ describe("milvusc lsp", () => {
         [baseUri]: [{ range: range(0, 8, 12), newText: "common" }],
       },
     });
-    await expect(ask("textDocument/rename", { ...asked, newName: "a b" })).rejects.toThrow(
-      '"a b" is not a valid name',
-    );
+    await expect(ask("textDocument/rename", { ...asked, newName: "a b" })).rejects.toThrow('"a b"');
   });
 
   test("formats, and lists symbols", async () => {

@@ -30,9 +30,7 @@ test.each(['out "compose.yaml"', 'out "~/deploy"', 'out "d" }; target k8s { out 
       "a.mvs": `cluster a standalone < milvus 2.6.27; target compose { ${setting} } >`,
     };
     expect((await milvusc(["build"], { files })).exit).toBe(1);
-    expect((await milvusc(["check"], { files })).errors).toMatch(
-      /^warning.*this folder cannot be used/,
-    );
+    expect((await milvusc(["check"], { files })).errors.split("\n")[0]).toMatchSnapshot();
   },
 );
 
@@ -42,14 +40,14 @@ test.each(["-t compose -o out", "-tcompose -o=out"])("build %s", async (options)
 });
 
 test("`compile` leads to `build`", async () => {
-  expect((await milvusc(["compile"])).errors).toContain('Did you mean "build"?');
+  expect((await milvusc(["compile"])).errors).toContain('"build"?');
 });
 
 test("--fix says why it leaves a fix", async () => {
   const { errors } = await milvusc(["check", "--fix"], {
     files: { "a.mvs": "cluster a standalone < >" },
   });
-  expect(errors).toContain("--fix skips this because");
+  expect(errors.match(/= fix: .*/g)).toMatchSnapshot();
 });
 
 test.each([

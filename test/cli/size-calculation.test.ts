@@ -64,5 +64,7 @@ test("a written disk for AISAQ is judged by the default index", async () => {
     return milvusc(["check", "a.mvs", "--target", "k8s"], { files: { "a.mvs": program(body) } });
   };
   expect((await checked("200Gi")).errors).not.toContain("workload-exceeds-memory");
-  expect((await checked("100Gi")).errors).toContain("but the index needs");
+  expect(
+    (await checked("100Gi")).errors.match(/^.*\[workload-exceeds-memory\].*/gm),
+  ).toMatchSnapshot();
 });

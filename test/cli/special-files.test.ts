@@ -52,10 +52,7 @@ test("files and folders whose names are not UTF-8 are reported", async () => {
   fs.writeFileSync(named(".txt"), "");
   fs.mkdirSync(named(""));
   const errors = await errorsOf(["check", folder], folder);
-  expect(errors.match(/^.*not UTF-8.*$/gm)).toEqual([
-    "error[invalid-encoding]: skipped this file because its name is not valid UTF-8",
-    "warning[invalid-encoding]: skipped this folder because its name is not valid UTF-8",
-  ]);
+  expect(errors.match(/^\w+\[invalid-encoding\].*/gm)).toMatchSnapshot();
   fs.unlinkSync(named(".mvs"));
   fs.unlinkSync(named(".txt"));
   fs.rmdirSync(named(""));

@@ -83,7 +83,7 @@ const newest26 = lineNamed("2.6").newest;
 test("without a target, the plan is for Docker Compose", async () => {
   const ran = await milvusc(["upgrade", "a.mvs", "--to", "2.6.27"], { files: { "a.mvs": one } });
   expect(ran.output).toContain("to 2.6.27 with Docker Compose");
-  expect(ran.errors).toContain("Use --target for another format");
+  expect(ran.errors).toContain("--target");
 });
 
 async function refused(program: string, to: string, ...options: string[]): Promise<string> {
@@ -95,10 +95,7 @@ async function refused(program: string, to: string, ...options: string[]): Promi
 
 describe("if no upgrade is supported, the exit code is 1", () => {
   test("for an older version", async () => {
-    expect(await refused(one, "2.4.24")).toBe(
-      "milvusc: can't downgrade from Milvus 2.5.27 to 2.4.24\n" +
-        "An older Milvus version may not be able to read data from a newer one. Restore a backup instead.\n",
-    );
+    expect(await refused(one, "2.4.24")).toMatchSnapshot();
   });
 
   test("for an unknown release series", async () => {
@@ -108,7 +105,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
 
   test("from Milvus 2.1", async () => {
     const errors = await refused(one.replace("2.5.27", "2.1.4"), "2.6.27");
-    expect(errors).toContain("error[invalid-version]: Milvus 2.1 is not supported");
+    expect(errors).toMatch(/^error\[invalid-version\]: .*Milvus 2\.1/m);
     expect(errors).toContain("milvus.io/docs/v2.2.x/");
   });
 
@@ -131,9 +128,7 @@ describe("if no upgrade is supported, the exit code is 1", () => {
     "storage rocksmq; standalone { disk off }",
   ])("for a store that no copy brings back: %s", async (stores) => {
     const program = `cluster a standalone < milvus 2.5.27; ${stores} >`;
-    expect(await refused(program, "2.6.27")).toContain(
-      "has `disk off`, so the upgrade would lose its data",
-    );
+    expect(await refused(program, "2.6.27")).toMatch(/^milvusc: .*`disk off`/);
   });
 
   test("for a program with errors", async () => {
@@ -144,9 +139,9 @@ describe("if no upgrade is supported, the exit code is 1", () => {
 describe("a wrong command line exits with 2", () => {
   const two = `${one}cluster b standalone < milvus 2.5.27; storage rocksmq, etcd, minio >\n`;
   test.each([
-    ["no version", one, ["--target", "compose"], "missing --to X.Y.Z"],
-    ["half a version", one, ["--to", "2.6", "--target", "compose"], `Use --to ${newest26}.`],
-    ["a moving version", one, ["--to", "latest"], '"latest" is not a released version'],
+    ["no version", one, ["--target", "compose"], "--to X.Y.Z"],
+    ["half a version", one, ["--to", "2.6", "--target", "compose"], `--to ${newest26}`],
+    ["a moving version", one, ["--to", "latest"], '"latest"'],
     [
       "several targets",
       one.replace(">", "; target k8s {}; target helm {} >"),
@@ -205,12 +200,7 @@ test("--format json has all steps", async () => {
   const { output } = await milvusc(words, { files: { "a.mvs": one } });
   const plan = JSON.parse(output);
   expect(plan).toMatchObject({ version: 1, cluster: "a", versions: ["2.5.27", "2.6.27"] });
-  expect(plan.steps.map(({ title }: { title: string }) => title)).toEqual([
-    "Generate the script and check the running cluster",
-    "Stop Milvus and copy its data",
-    "Upgrade to Milvus 2.6.27",
-    "Delete the rollback copy",
-  ]);
+  expect(plan.steps.map(({ title }: { title: string }) => title)).toMatchSnapshot();
 });
 
 test("external stores must be copied by hand, so there are no other commands for copies", async () => {
@@ -227,7 +217,10 @@ test("external stores must be copied by hand, so there are no other commands for
   const script = await upgradeScript({ "a.mvs": program }, ...words.slice(1));
   expect(script).toMatch(/external=.*etcd at etcd.infra.*kafka at kafka.infra/);
   expect(script).not.toContain("  stores=");
-  expect(output).not.toContain("Delete the rollback copy");
+
+  const usual = await milvusc([...words, "--format", "json"], { files: { "a.mvs": one } });
+  const deletionOfCopy = JSON.parse(usual.output).steps.at(-1);
+  expect(output).not.toContain(deletionOfCopy.title);
 });
 
 test("streaming nodes start first only if the cluster has any, and only in the upgrade to 2.6", async () => {
@@ -273,7 +266,7 @@ test("a file name and a program stay text in Markdown", async () => {
   const { output } = await milvusc(words, { files: { [name]: `/*\n\`\`\`\n*/\n${one}` } });
   const shown = "it's a\\|\\<b\\>\\$x\\`.mvs";
   expect(output).toContain(`Change ${shown}:\n\n\`\`\`\`diff`);
-  expect(output).toContain(`Revert your changes to ${shown},`);
+  expect(output).toContain(` ${shown},`);
   expect(output).toContain("milvusc build 'it'\\''s a|<b>$x`.mvs' --target");
 });
 

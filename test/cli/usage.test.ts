@@ -32,56 +32,47 @@ test("version", async () => {
 });
 
 describe("a wrong command line exits with 2 and suggests a correction", () => {
-  const wrong: readonly (readonly [words: readonly string[], text: string])[] = [
-    [["biuld"], 'unknown command "biuld"\nDid you mean "build"?'],
-    [["frobnicate"], 'unknown command "frobnicate"\nUse one of: build, apply, status, logs'],
-    [["down"], "run `milvusc stop`"],
-    [["plan"], "run `milvusc apply --dry-run`"],
-    [["restart"], "see `milvusc explain stopping`"],
-    [["backup"], "see `milvusc explain backups`"],
-    [["logs", "--tail", "many"], "--tail expects a number of lines"],
-    [["logs", "--since", "2027-01-05"], "--since expects a duration or a time"],
-    [["logs", "proxy", "etcd"], "expected one component"],
-    [["--verison"], "unknown option --verison"],
-    [["toString"], 'unknown command "toString"'],
-    [["compare"], "missing FILE\nUse `milvusc compare FILE[#CLUSTER] FILE[#CLUSTER]`."],
-    [["check", "--formt", "json"], "has no option --formt\nDid you mean --format?"],
-    [["check", "a.mvs", "--format"], "missing value: --format FORMAT"],
-    [["check", "a.mvs", "--format="], "missing value: --format FORMAT"],
-    [
-      ["check", "a.mvs", "--format", "jsn"],
-      'unknown value of --format "jsn"\nDid you mean "json"?',
-    ],
-    [["check", "a.mvs", "--as", "prod"], 'unknown value of --as "prod"'],
-    [["check", "a.mvs", "--strict=yes"], "--strict does not take a value"],
-    [["check", "a.mvs", "--format", "json", "--format=json"], "--format may be used only once"],
-    [["check", "-", "--fix"], "--fix cannot change standard input"],
-    [["check", "missing.mvs"], "cannot read missing.mvs: no such file or folder"],
-    [["check", "empty"], "(.mvs) in empty"],
-    [["check", "a.mvs", "--root", "nowhere"], "--root nowhere is not a folder"],
-    [["build", "a.mvs", "--out", "x"], "missing --target NAME\nUse one of:\n  compose "],
-    [
-      ["build", "a.mvs", "--target", "compsoe"],
-      'unknown target "compsoe"\nDid you mean "compose"?',
-    ],
-    [["build", "a.mvs", "--target", "compose", "--check"], "Add --out DIR."],
-    [["build", "a.mvs", "--target", "compose", "--cluster", "deb"], 'Did you mean "dev"?'],
-    [["build", "template.mvs", "--target", "compose"], "no cluster found"],
-    [
-      ["build", "two.mvs", "--target", "compose"],
-      "cannot write 2 clusters to standard output: dev, test",
-    ],
-    [["graph", "a.mvs", "b.mvs"], 'unexpected argument "b.mvs"'],
-    [["explain", "duplicate-host-prot"], 'Did you mean "duplicate-host-port"?'],
-    [["explain", "nonsense"], "Run `milvusc explain --all` for a list of names."],
-    [["explain", "a.mvs"], "a.mvs CLUSTER.COMPONENT.SETTING"],
-    [["explain", "a.mvs", "dve.etcd"], 'unknown cluster "dve"\nDid you mean "dev"?'],
-    [["explain", "a.mvs", "dev.etc.cpu"], 'Did you mean "etcd"?'],
-    [["explain", "a.mvs", "dev.etcd.memroy"], 'Did you mean "memory"?'],
-    [["explain", "a.mvs", "dev.config.no.such"], 'no configuration key "no.such"'],
-    [["init", "cluster"], 'unknown kind "cluster"'],
-    [["completion", "bsh"], 'unknown shell "bsh"\nDid you mean "bash"?'],
-    [["completion"], "missing shell"],
+  const wrong = [
+    "biuld",
+    "frobnicate",
+    "down",
+    "plan",
+    "restart",
+    "backup",
+    "logs --tail many",
+    "logs --since 2027-01-05",
+    "logs proxy etcd",
+    "--verison",
+    "toString",
+    "compare",
+    "check --formt json",
+    "check a.mvs --format",
+    "check a.mvs --format=",
+    "check a.mvs --format jsn",
+    "check a.mvs --as prod",
+    "check a.mvs --strict=yes",
+    "check a.mvs --format json --format=json",
+    "check - --fix",
+    "check missing.mvs",
+    "check empty",
+    "check a.mvs --root nowhere",
+    "build a.mvs --out x",
+    "build a.mvs --target compsoe",
+    "build a.mvs --target compose --check",
+    "build a.mvs --target compose --cluster deb",
+    "build template.mvs --target compose",
+    "build two.mvs --target compose",
+    "graph a.mvs b.mvs",
+    "explain duplicate-host-prot",
+    "explain nonsense",
+    "explain a.mvs",
+    "explain a.mvs dve.etcd",
+    "explain a.mvs dev.etc.cpu",
+    "explain a.mvs dev.etcd.memroy",
+    "explain a.mvs dev.config.no.such",
+    "init cluster",
+    "completion bsh",
+    "completion",
   ];
   const files = {
     "a.mvs": "cluster dev standalone < milvus 2.6.27 >\n",
@@ -90,9 +81,9 @@ describe("a wrong command line exits with 2 and suggests a correction", () => {
     "template.mvs": "cluster base < milvus 2.6.27 >\n",
     "empty/readme.txt": "",
   };
-  test.each(wrong)("%j", async (words, text) => {
-    const { exit, output, errors } = await milvusc(words, { files });
-    expect(errors).toContain(text);
+  test.each(wrong)("%s", async (line) => {
+    const { exit, output, errors } = await milvusc(line.split(" "), { files });
+    expect(errors).toMatchSnapshot();
     expect(errors.startsWith("milvusc: ")).toBe(true);
     expect({ exit, output }).toEqual({ exit: 2, output: "" });
   });

@@ -68,12 +68,9 @@ test("the picture is that of `graph` for the selected target", async () => {
     pictures.set(target, output);
   }
   const labels = /(?<=>)(?:balancer|1st|reachable [a-zK ]+)(?=<)/g;
-  expect([...pictures.values()].map((svg) => [...new Set(svg.match(labels))].sort())).toEqual([
-    ["1st", "balancer", "reachable from other hosts"],
-    ["1st", "reachable from inside Kubernetes"],
-    ["reachable from inside Kubernetes"],
-    ["reachable from inside Kubernetes"],
-  ]);
+  expect(
+    [...pictures.values()].map((svg) => [...new Set(svg.match(labels))].sort()),
+  ).toMatchSnapshot();
 });
 
 test.each(["k8s", "helm", "operator"])(

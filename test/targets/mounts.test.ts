@@ -85,12 +85,13 @@ describe.each(["k8s", "helm", "operator"])("%s", (target) => {
 });
 
 test.each([
-  ['mount "/a"', 'setting "from"'],
-  ['mount "a" { from "./a" }', "an absolute path in the container"],
-  ['mount "/a/../milvus" { from "./a" }', "an absolute path in the container"],
-  ['mount "/a" { configmap a; secret a }', '"configmap" or "secret"'],
-])("%s is an error", async (setting, message) => {
+  'mount "/a"',
+  'mount "a" { from "./a" }',
+  'mount "/a/../milvus" { from "./a" }',
+  'mount "/a" { configmap a; secret a }',
+])("%s is an error", async (setting) => {
   const { exit, errors } = await built(`standalone { ${setting} }`, "compose");
-  expect([exit, errors]).toEqual([1, expect.stringContaining(message)]);
+  expect(exit).toBe(1);
+  expect(errors.match(/^error.*|= help: .*/gm)).toMatchSnapshot();
   expect(errors).toContain("\n1 error\n");
 });

@@ -34,8 +34,7 @@ test.each(["k8s", "helm", "operator"])("%s has a Service port for it", async (ta
 test("without `tls`, the error says where REST is", async () => {
   const { exit, errors } = await built("standalone", "expose standalone.rest 8080", "compose");
   expect(exit).toBe(1);
-  expect(errors).toContain('"standalone" has no separate port for REST');
-  expect(errors).toContain("the client port also serves REST");
+  expect(errors).toMatchSnapshot();
   expect((await built("standalone", "expose standalone.rest off", "compose")).exit).toBe(0);
 });
 

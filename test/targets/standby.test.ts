@@ -50,22 +50,15 @@ describe("the pair", () => {
   });
 
   test.each([
-    [west(), 'this file has no cluster "east" «east»'],
-    [east("standby-of east"), "a cluster cannot be its own standby «east»"],
-    [
-      `cluster east < >\n${west()}`,
-      '"east" is neither standalone nor distributed, so it cannot be a primary or a standby «east»',
-    ],
-    [
-      east("standby-of west") + west(),
-      '"east" is already part of another primary and standby pair «standby-of east»',
-    ],
-    [
-      east() + west("", '{ address est "http://e:1" }'),
-      '"est" is neither this standby nor its primary «est»',
-    ],
-  ])("%s", (text, problem) => {
-    expect(described(compileText(text))).toBe(`error[invalid-primary] ${problem}`);
+    ["a missing primary", west(), "east"],
+    ["its own standby", east("standby-of east"), "east"],
+    ["a primary without a mode", `cluster east < >\n${west()}`, "east"],
+    ["two standbys of each other", east("standby-of west") + west(), "standby-of east"],
+    ["the address of a third cluster", east() + west("", '{ address est "http://e:1" }'), "est"],
+  ])("%s is an error", (_, text, place) => {
+    const report = described(compileText(text));
+    expect(report).toMatch(new RegExp(`^error\\[invalid-primary\\] .* «${place}»$`));
+    expect(report).toMatchSnapshot();
   });
 
   test("cdc of a standalone only compares the record of the data check", () => {
@@ -134,7 +127,9 @@ describe.each(targets.map(({ name }) => name))("%s", (target) => {
 test("an upgrade plan says which cluster goes first", () => {
   const [resolved] = compileText(east() + west()).resolved;
   const stop = { resolved, view: { workloads: [] }, reasons: [] };
-  expect(changeNotes(stop, stop, platform).join()).toContain("upgrade the current standby first");
+  expect(
+    changeNotes(stop, stop, platform).filter((note) => note.includes("standby")),
+  ).toMatchSnapshot();
 });
 
 test("the script reaches each cluster on its own target, and holds no password", () => {

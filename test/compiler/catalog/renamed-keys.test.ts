@@ -30,24 +30,22 @@ test("each old name wins over a new one that is missing or has its default, and 
 const [now, old] = ["msgChannel", "common"].map((section) => `${section}.chanNamePrefix`);
 const both = `${now}.cluster "by-dev"; ${old}.cluster old`;
 
-// The last column is what milvusc 0.4 recorded.
+// The fourth column is the variant of the finding. The last is what milvusc 0.4 recorded.
 test.each([
-  ["2.6.27", both, "old", "overrides its new name", "/by-dev"],
-  ["2.4.11", both, "old", "overrides its new name", "/by-dev"],
-  ["2.4.9", both, "by-dev", "has no effect", "/by-dev"],
-  ["2.6.27", `${now}.cluster own; ${old}.cluster old`, "own", "has no effect", "/own"],
-  ["2.6.27", `${now}.cluster own; ${old}.cluster own`, "own", "has no effect", "/own"],
-  ["2.6.27", `${old}.cluster old`, "old", "renamed", "/old"],
-  ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "renamed", "/by-dev"],
-])("Milvus %s with %s uses the channels %s", (version, keys, prefix, message, recorded) => {
+  ["2.6.27", both, "old", "wins", "/by-dev"],
+  ["2.4.11", both, "old", "wins", "/by-dev"],
+  ["2.4.9", both, "by-dev", "both", "/by-dev"],
+  ["2.6.27", `${now}.cluster own; ${old}.cluster old`, "own", "both", "/own"],
+  ["2.6.27", `${now}.cluster own; ${old}.cluster own`, "own", "both", "/own"],
+  ["2.6.27", `${old}.cluster old`, "old", "old", "/old"],
+  ["2.6.27", `${old}.rootCoordDml old`, "by-dev", "old", "/by-dev"],
+])("Milvus %s with %s uses the channels %s", (version, keys, prefix, variant, recorded) => {
   const { resolved, diagnostics } = compileProgram(
     `cluster a standalone < milvus ${version}; storage rocksmq; config { ${keys} } >`,
   );
   const { deployment } = resolved[0];
   expect(deployment.dataNames.channelPrefix).toBe(prefix);
-  expect(diagnostics.find(({ code }) => code === "deprecated-config-key").message).toContain(
-    message,
-  );
+  expect(diagnostics.find(({ code }) => code === "deprecated-config-key").variant).toBe(variant);
   const stores = "etcd(1)/by-dev minio(1)/a-bucket/files rocksmq";
   expect(storedValues(deployment).join("")).toBe(stores + recorded);
   expect(storedData(deployment)).toBe(stores + recorded.replace("/by-dev", ""));

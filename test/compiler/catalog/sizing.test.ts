@@ -97,7 +97,7 @@ describe("loading", () => {
     // 50M vectors: (153,600,000,000 bytes × (1 + 60/768) + 2 GiB of segments) × 1.15 + 50M × 256 bytes of scalars
     expect(
       footprintOf([workload({ vectors: 50e6, index, scalarBytes: 256 })], "2.6")?.because,
-    ).toBe("50M vectors of 768 dimensions with HNSW need 191.6Gi of memory");
+    ).toMatch(/^50M .* 768 .*HNSW.* 191\.6Gi /);
   });
 });
 

@@ -45,9 +45,7 @@ test("the header says what each store holds", () => {
   const { resolved } = compileText(
     "cluster a distributed < milvus 2.5.27; storage kafka, minio(4), etcd(3) >",
   );
-  expect(dataSentence(resolved[0].deployment)).toBe(
-    "metadata in etcd (3 members) under by-dev; objects in minio (4 replicas) under a-bucket/files; messages in kafka",
-  );
+  expect(dataSentence(resolved[0].deployment)).toMatchSnapshot();
 });
 
 describe("does not change with", () => {

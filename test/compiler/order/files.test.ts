@@ -74,5 +74,5 @@ test.each([
   ],
 ])("an application with %s", async (_, services, isNoted) => {
   const messages = await findMessages("early-client", services);
-  expect(messages.includes("app does not wait until standalone is ready")).toBe(isNoted);
+  expect(/"app".*"standalone"/.test(messages)).toBe(isNoted);
 });

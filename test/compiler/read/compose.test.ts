@@ -133,34 +133,24 @@ test.each(
 });
 
 test.each([
-  ["the env_file a.env cannot be read (none)", overridden("milvus: { env_file: a.env }")],
-  ["./my.yaml cannot be read (none)", mounting("user.yaml")],
-  ["my.yaml is not valid YAML", mounting("user.yaml", "a: [")],
+  ["an env_file is missing", overridden("milvus: { env_file: a.env }")],
+  ["a mounted file is missing", mounting("user.yaml")],
+  ["a mounted file is broken", mounting("user.yaml", "a: [")],
+  ["a mounted milvus.yaml has no root path", mounting("milvus.yaml", "log: { level: info }")],
+  [".env is unreadable", overridden("", { ".env": null })],
+  ["the override file is unreadable", overridden("", { "compose.override.yaml": null })],
+  ["the entrypoint is a script", overridden("milvus: { entrypoint: /start.sh }")],
   [
-    "the mounted milvus.yaml doesn't set minio.rootPath",
-    mounting("milvus.yaml", "log: { level: info }"),
-  ],
-  [".env cannot be read (none)", overridden("", { ".env": null })],
-  [
-    "compose.override.yaml cannot be read (none)",
-    overridden("", { "compose.override.yaml": null }),
-  ],
-  ["the command of milvus runs a script", overridden("milvus: { entrypoint: /start.sh }")],
-  [
-    "the command of milvus runs a script",
+    "a shell command sets a variable",
     overridden('milvus: { command: [sh, -c, "MINIO_BUCKETNAME=x milvus run standalone"] }'),
   ],
-  [
-    'milvusc doesn\'t follow `volumes_from` in service "blobs"',
-    overridden("blobs: { volumes_from: [other] }"),
-  ],
-  ["${S3} has no value", withVariables("MINIO_ADDRESS: $S3")],
-  [
-    "second is another Milvus instance in the same files",
-    overridden("second: { command: milvus run standalone }"),
-  ],
-])("the object store is unknown if %s", async (why, files) => {
-  expect((await storesIn(files))[1]).toBe(`unknown: ${why}`);
+  ["the store has `volumes_from`", overridden("blobs: { volumes_from: [other] }")],
+  ["a variable is unset", withVariables("MINIO_ADDRESS: $S3")],
+  ["there are two standalone instances", overridden("second: { command: milvus run standalone }")],
+])("the object store is unknown if %s", async (_, files) => {
+  const [, store] = await storesIn(files);
+  expect(store).toMatch(/^unknown: /);
+  expect(store).toMatchSnapshot();
 });
 
 test.each([

@@ -102,7 +102,7 @@ describe("check", () => {
     };
     const files = { "compose.yaml": compose({ ...garage, beside: "networks: { own: {} }" }) };
     const { output, errors } = await milvusc(["check", "compose.yaml"], { files });
-    expect(output + errors).toContain("standalone shares no network with s3");
+    expect((output + errors).match(/^error.*/gm)).toMatchSnapshot();
   });
 });
 

@@ -201,9 +201,6 @@ test("one answer names each later failure too, and no password in an address", (
     no_proxy: "localhost",
   };
   const faults = applicationFaults(application(variables), withLogin);
-  expect(faults.map(({ help }) => help)).toEqual([
-    "Set MILVUS_URI to http://USER:PASSWORD@milvus:19530.",
-    "Add milvus to no_proxy, with no spaces after the commas.",
-  ]);
+  expect(faults.map(({ help }) => help)).toMatchSnapshot();
   expect(JSON.stringify(faults)).not.toContain("4711");
 });

@@ -26,7 +26,7 @@ test("after an edit of the version, the help names the key of the new series", a
   const [finding] = await check([
     { name: "a.mvs", text: `cluster a standalone < milvus 3.0.6; ${key} >` },
   ]);
-  expect(finding.message).toContain("does not protect port 9091 in Milvus 3.0");
+  expect(finding.message).toMatchSnapshot();
   expect(finding.help).toContain("common.security.adminAuthEnabled");
 });
 

@@ -94,7 +94,7 @@ test.each([
 
 test("the patch says that it halves the capacity, and a plain --fix leaves it out", async () => {
   const text = cluster(`survive host; ${readme}`);
-  expect((await patched(text)).warnings[0]).toContain("must fit on 1 query node, instead of 2");
+  expect((await patched(text)).warnings[0]).toMatchSnapshot();
   expect((await fix([{ name: "a.mvs", text }])).count).toBe(0);
 });
 

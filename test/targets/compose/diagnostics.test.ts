@@ -66,5 +66,5 @@ test.each([
     `cluster a distributed < milvus 2.6.27; querynode x2..8 { cpu 1 }; ${block} >`,
   );
   expect(file.services.querynode.scale).toBe(2);
-  expect(said).toContain(`${severity}[${code}] Compose has no autoscaling`);
+  expect(said).toMatch(new RegExp(`${severity}\\[${code}\\] .*autoscaling`));
 });

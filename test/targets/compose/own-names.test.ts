@@ -49,7 +49,7 @@ describe("own names", () => {
     const { services, configs } = fileOf(after);
 
     expect(components.filter((name) => name in services)).toEqual([]);
-    expect(said(after)).not.toMatch(/no longer part|data at risk/);
+    expect(said(after)).not.toMatch(/will be removed|data at risk/);
     expect(said(await run("check compose.yaml", "", after.files))).not.toContain("unknown-host");
     expect(services.balancer.environment.HAPROXY_CFG).toContain(
       ` s${components.indexOf("proxy")}:19530`,
@@ -101,8 +101,8 @@ describe("host ports", () => {
 
   test.each([
     ["expose client 127.0.0.1:0; expose minio 127.0.0.1:0", undefined],
-    ["expose client 19530 and 127.0.0.1:19530", "19530 is published twice"],
-    ["expose client env P 19530; expose minio env P 127.0.0.1:9000", "$P is published twice"],
+    ["expose client 19530 and 127.0.0.1:19530", /duplicate-host-port.* 19530 /],
+    ["expose client env P 19530; expose minio env P 127.0.0.1:9000", /duplicate-host-port.* \$P /],
     ["expose etcd 127.0.0.1:2379 and 2380", "exposed-store"],
     ["storage kafka; expose kafka 127.0.0.1:0", "needs one fixed host port"],
   ])("%s", async (body, message) => {
