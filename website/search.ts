@@ -30,10 +30,11 @@ export function searchSections(file: string): SearchSection[] {
 
 /**
  * Returns the weight of a result, by its address. A rule's page has one word in its title and little text, so it would
- * outrank the guide. VitePress copies this function's source into the page, so it can use nothing from outside.
+ * outrank the guide, and so would a short step of the tutorial. VitePress copies this function's source into the page,
+ * so it can use nothing from outside.
  */
 export function weighResult(address: string): number {
-  return /\/(?:rules|reference)\/|troubleshooting\./.test(address) ? 0.7 : 1;
+  return /\/(?:rules|reference)\/|(?:troubleshooting|tutorial)\./.test(address) ? 0.7 : 1;
 }
 
 /** Returns the words of a text, and also each whole code such as `exceeded-quota`. VitePress copies this source too. */
