@@ -40,7 +40,7 @@ describe.each(["compose", "k8s"])("a rebuild of 0.7's output for %s", (target) =
     expect(restarted.filter((name) => !["standalone", "data-check"].includes(name))).toEqual([
       "seaweedfs",
     ]);
-    expect(errors).toContain("SeaweedFS restarts");
+    expect(errors.match(/SeaweedFS .*/g)).toMatchSnapshot();
     expect(store).toContain("-s3.port.lance=0");
   });
 

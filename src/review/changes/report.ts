@@ -117,7 +117,7 @@ function warningsFor(
     report("interrupted-service", "outage", {
       at: spanOfChange(interrupted[0], program),
       params: { what: summarize(interrupted) },
-      why: joinSentences(interrupted.map(({ why }) => why)),
+      why: joinReasons(interrupted),
       help: joinSentences([
         ...interrupted.map(({ help = "" }) => help),
         changeCodes["interrupted-service"].help,
@@ -139,6 +139,12 @@ function joinSentences(sentences: readonly string[]): string {
   const hint = sentences.some((text) => text.endsWith(hintAtApply)) ? [hintAtApply] : [];
   const others = sentences.map((text) => text.replace(hintAtApply, "").trim());
   return [...new Set(others), ...hint].filter((text) => text !== "").join(" ");
+}
+
+/** Different outages can end with the same sentence, such as the one about reloading. Only its last use is kept. */
+function joinReasons(outages: readonly Change[]): string {
+  const sentences = joinSentences(outages.map(({ why }) => why)).split(/(?<=\.) (?=[A-Z])/);
+  return sentences.filter((one, index) => sentences.lastIndexOf(one) === index).join(" ");
 }
 
 function spanOfChange(change: Change, program: Resolved): Span {
