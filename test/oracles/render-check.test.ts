@@ -57,7 +57,7 @@ withOracle("renderers", findRenderers, (searched) => {
       "a template that fails",
       { "chart/templates/a.yaml": '{{ fail "no" }}' },
       [],
-      "`helm template` fails",
+      "`helm template` failed",
     ],
   ])("with %s, the note says why the chart was not checked", async (_, files, flags, why) => {
     writeAll({ ...chart, ...files });

@@ -60,7 +60,7 @@ function* listViolations(finding, fix, before, after) {
     findings.filter(({ code, message }) => code === finding.code && message === finding.message)
       .length;
   if (countIn(after) >= countIn(before)) yield "the finding stays";
-  if (/restart|in turn|outage/i.test(`${fix.title} ${fix.warning}`))
+  if (/restart|one at a time|outage/i.test(`${fix.title} ${fix.warning}`))
     yield "the fix predicts a restart";
 
   for (const [index, { components }] of before.clusters.entries())

@@ -112,9 +112,9 @@ test.each(fixtures)("check of %s", async (fixture) => {
   const hasFinding = /^(?:error|warning)\[|^ *= risk:/m.test(errors);
   if (hasFinding) expect(lastLine, errors).toMatch(/\d+ (?:error|warning)/);
   if (/ not checked: /.test(errors))
-    expect(lastLine, errors).toMatch(/not (?:be )?checked|in part/);
+    expect(lastLine, errors).toMatch(/not (?:be )?checked|partly checked/);
   if (/some checks were skipped/.test(errors))
-    expect(lastLine, errors).toMatch(/in part|could not be checked/);
+    expect(lastLine, errors).toMatch(/partly checked|could not be checked/);
 
   const gaps = Object.keys(notes).filter(
     (code) => notes[code] === "gap" && code !== "partly-checked",

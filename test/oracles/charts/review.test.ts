@@ -41,7 +41,7 @@ withOracle("helm", findHelms, ([tool]) => {
     if (!isAtLeast(/ chart=(\S+)/.exec(files[0].text)[1], "4.2.38")) known.push("strict-liveness");
     // The program has this finding under another code.
     const isAnnounced = (finding) =>
-      /^unreachable-milvus: Deployment \S+-attu connects to Milvus without TLS/.test(finding) &&
+      /^unreachable-milvus: "Deployment \S+-attu" connects to Milvus without TLS/.test(finding) &&
       ofProgram.some(({ message }) => /\bTLS\b.* attu\b/.test(message));
     const rendered = objects.map((object) => stringify(object, { version: "1.1" })).join("---\n");
     const findings = await check([{ name: "rendered.yaml", text: rendered }], { environment });

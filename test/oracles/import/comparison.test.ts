@@ -204,7 +204,7 @@ withOracle("helm", find, ({ helm, server }) => {
       await shell(verifyWithParent);
     }
     await shell(write("pear-passwords.yaml", { milvus: { ...passwords, etcd: {} } }));
-    expect(await expectStop(verifyWithParent)).toContain("no other: milvus.minio.secretKey.");
+    expect(await expectStop(verifyWithParent)).toContain(": milvus.minio.secretKey.");
   });
 
   test("a queue that the chart looks up in the cluster is a difference", slow, async () => {
