@@ -1,6 +1,7 @@
 /** How edits of a program are ranked, and what `allow` accepts. */
 import { describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 import { built, distributed as D, diffOn, edited, standalone as S } from "./support.ts";
 
 const targets = ["compose", "k8s", "helm", "operator"];
@@ -142,12 +143,9 @@ describe("no data is at risk", () => {
     async (target) => {
       const disk = (size: string) =>
         S(`storage woodpecker, minio(4) { sync on; heal on; disk ${size} }`);
-      expect((await edited(disk("100Gi"), disk("50Gi"), target)).errors).toContain(
-        "apply --move` copies the data into new PVCs",
-      );
-      expect((await edited(disk("50Gi"), disk("100Gi"), target)).errors).toContain(
-        "Run `milvusc apply`, which resizes the PVCs",
-      );
+      expect((await edited(disk("100Gi"), disk("50Gi"), target)).errors).toContain("apply --move`");
+      const grown = await edited(disk("50Gi"), disk("100Gi"), target);
+      expect(linesWith("`milvusc apply`", grown.errors)).toMatchSnapshot();
     },
   );
 });
@@ -188,7 +186,7 @@ describe("under the operator, etcd's StatefulSet is never deleted", () => {
       "b.yaml": resource("{ podManagementPolicy: OrderedReady }"),
     };
     const { output } = await milvusc(["diff", "a.yaml", "b.yaml"], { files });
-    expect(output).toContain("Revert the change. Don't delete its StatefulSet");
+    expect(linesWith("StatefulSet", output)).toMatchSnapshot();
   });
 });
 
@@ -218,9 +216,7 @@ describe("allow data-left-behind", () => {
     async (target) => {
       const accepted = await edited(S(), S(`storage etcd(3); ${allow}`), target);
       expect(accepted.exit).toBe(0);
-      expect(accepted.errors).toMatch(
-        /accepted data at risk: .*metadata \(allowed: copied in March\)/,
-      );
+      expect(linesWith("copied in March)", accepted.errors)).toMatchSnapshot();
       const later = await edited(S(`storage etcd(3); ${allow}`), S(allow), target);
       expect(later.exit).toBe(1);
       expect(later.errors).toContain("only applied to an earlier change");

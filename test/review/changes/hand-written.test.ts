@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { resource } from "../../compiler/read/support.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { createMemoryHost } from "../../support/memory-host.ts";
+import { linesWith } from "../lines.ts";
 import { diffOn, handWritten, standalone } from "./support.ts";
 
 function compared(old, now, ...flags) {
@@ -115,19 +116,21 @@ test.each([
 });
 
 test.each([
-  ["[gone.yaml]", "the included file gone.yaml cannot be read"],
-  ["[broken.yaml]", "the included file broken.yaml is not valid YAML"],
-  ["[$DIR/m.yaml]", "m.yaml contains a variable"],
-  ["[{ path: [m.yaml, gone.yaml] }]", "the included file gone.yaml cannot be read"],
-  ["[oci://example.com/milvus]", "is remote"],
-])("check and import say why `include: %s` is not followed", async (list, why) => {
+  "[gone.yaml]",
+  "[broken.yaml]",
+  "[$DIR/m.yaml]",
+  "[{ path: [m.yaml, gone.yaml] }]",
+  "[oci://example.com/milvus]",
+])("check and import say why `include: %s` is not followed", async (list) => {
   const files = {
     "compose.yaml": `include: ${list}`,
     "broken.yaml": "a: [",
     "m.yaml": handWritten,
   };
-  for (const command of ["check", "import"])
-    expect((await milvusc([command, "compose.yaml"], { files })).errors).toContain(why);
+  for (const command of ["check", "import"]) {
+    const { errors } = await milvusc([command, "compose.yaml"], { files });
+    expect(linesWith(/^(?:note\[| {2}compose.yaml:)/, errors)).toMatchSnapshot(command);
+  }
 });
 
 test("an allow comment counts in the included file that has the finding", async () => {

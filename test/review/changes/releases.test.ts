@@ -252,16 +252,12 @@ describe("a PVC that the chart no longer renders", () => {
 });
 
 test.each([
-  [flux, { "spec.releaseName": "b" }, "Flux will uninstall the old release first"],
-  [
-    withFields(argo, pruning),
-    { "spec.source.helm.releaseName": "b" },
-    "Argo CD will prune the old release",
-  ],
-  [argo, { "spec.source.helm.releaseName": "b" }, "keep running until a sync prunes it"],
-])("a renamed release: %#", async (old, fields, why) => {
+  ["Flux", flux, { "spec.releaseName": "b" }],
+  ["Argo CD with pruning", withFields(argo, pruning), { "spec.source.helm.releaseName": "b" }],
+  ["Argo CD without pruning", argo, { "spec.source.helm.releaseName": "b" }],
+])("a renamed release under %s", async (_, old, fields) => {
   const { changes } = await edited(old, fields);
-  expect(changes.find(({ code }) => code === "renamed-cluster").why).toContain(why);
+  expect(changes.find(({ code }) => code === "renamed-cluster").why).toMatchSnapshot();
 });
 
 describe("`values` beside `valuesObject`", () => {

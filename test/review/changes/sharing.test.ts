@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { createRepository } from "../../support/repository.ts";
 import { standalone } from "../import/files.ts";
+import { linesWith } from "../lines.ts";
 
 const folders = [];
 afterEach(() => {
@@ -57,10 +58,8 @@ test("a renamed project on the same data folders is data at risk", async () => {
   });
   const { files } = await milvusc(["build"], { files: program("a") });
   const { exit, errors } = await milvusc(["build"], { files: { ...files, ...program("b") } });
-  expect([exit, errors]).toEqual([
-    1,
-    expect.stringContaining('from "a" to "b", but the location of the data'),
-  ]);
+  expect(exit).toBe(1);
+  expect(linesWith(/^error/, errors)).toMatchSnapshot();
 });
 
 describe("a second cluster on the data of the first", () => {

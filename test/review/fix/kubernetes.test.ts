@@ -152,40 +152,47 @@ test.each([
 });
 
 test.each([
-  ["has no volume", { [main]: values("minio: { persistence: { enabled: false } }") }],
-  ["has no volume", { "a.yaml": withMinio(copied, undefined, "emptyDir: {}") }],
   [
-    "has no volume",
+    "the chart's MinIO has no volume",
+    { [main]: values("minio: { persistence: { enabled: false } }") },
+  ],
+  ["MinIO uses an emptyDir", { "a.yaml": withMinio(copied, undefined, "emptyDir: {}") }],
+  [
+    "the operator's MinIO has no volume",
     {
       "a.yaml": resource(
         "dependencies: { storage: { inCluster: { values: { persistence: { enabled: false } } } } }",
       ),
     },
   ],
-  ["custom start command", { "a.yaml": withMinio("minio/minio", "command: [/start.sh]") }],
-  ["`mc alias set`", { "a.yaml": withClient("minio/mc", "config, host, add") }],
-  ["stop Milvus before", { [main]: values("cluster: { enabled: false }") }],
-  ["pulled from a registry", { [main]: values("minio: { image: { pullPolicy: Never } }") }],
-  ["anchor", { [main]: values("minio: &store { enabled: true }", "etcd: *store") }],
+  ["a script starts MinIO", { "a.yaml": withMinio("minio/minio", "command: [/start.sh]") }],
+  ["a job uses a removed command", { "a.yaml": withClient("minio/mc", "config, host, add") }],
+  ["Woodpecker's log is on several servers", { [main]: values("cluster: { enabled: false }") }],
+  ["the image is never pulled", { [main]: values("minio: { image: { pullPolicy: Never } }") }],
   [
-    "--merge",
+    "an alias shares the values",
+    { [main]: values("minio: &store { enabled: true }", "etcd: *store") },
+  ],
+  [
+    "another file of values sets the image",
     {
       [main]: values(),
       "base.yaml": values(`minio: { image: { repository: ${siloImage.replace(":", ", tag: ")} } }`),
     },
   ],
   [
-    "prod/kustomization.yaml sets this image",
+    "an overlay sets the image",
     {
       "base/a.yaml": withMinio(copied),
       "prod/kustomization.yaml":
         "resources: [../base/a.yaml]\nimages: [{ name: minio/minio, newTag: latest }]",
     },
   ],
-])("an image stays, with the reason: %s", async (reason, files) => {
+])("an image stays, with the reason, if %s", async (_, files) => {
   const ran = await fix(files, "--unsafe-fixes", "--no-render");
   expect(ran.files).toEqual(files);
-  expect(ran.errors.split("not replaced:")[1], ran.errors).toContain(reason);
+  expect(ran.errors).toContain("not replaced:\n");
+  expect(ran.errors.split("not replaced:\n")[1]).toMatchSnapshot();
 });
 
 test.each([

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { programOf } from "../../../src/compiler/rules/examples.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 
 const withdrawn = "minio/minio:RELEASE.2023-03-20T20-16-18Z";
 const fixAll = (text, files = {}) =>
@@ -38,30 +39,21 @@ const application = `services:
 `;
 
 test.each([
-  [`storage minio { image "${withdrawn}@sha256:${"a".repeat(64)}" }`, "digest", {}],
-  [`storage minio { image "${withdrawn}"; disk off }`, "no volume", {}],
-  [
-    `storage woodpecker, minio(4) { sync on; heal on; image "${withdrawn}" }`,
-    "Woodpecker's log",
-    {},
-  ],
-  ["expose minio 192.168.1.5:9000", "on purpose", {}],
-  ["expose minio 9000; target k8s { }", "inside Kubernetes", {}],
-  [
-    'expose minio 9000; target compose { out "." }',
-    'S3_ENDPOINT in "app"',
-    { "compose.override.yaml": application },
-  ],
+  [`storage minio { image "${withdrawn}@sha256:${"a".repeat(64)}" }`, {}],
+  [`storage minio { image "${withdrawn}"; disk off }`, {}],
+  [`storage woodpecker, minio(4) { sync on; heal on; image "${withdrawn}" }`, {}],
+  ["expose minio 192.168.1.5:9000", {}],
+  ["expose minio 9000; target k8s { }", {}],
+  ['expose minio 9000; target compose { out "." }', { "compose.override.yaml": application }],
   [
     "expose etcd 2379",
-    'cluster "b"',
     { "b.mvs": 'cluster b standalone < milvus 2.6.27; external etcd "db.example.com:2379" >' },
   ],
-])("%s stays: %s", async (body, reason, around) => {
+])("%s stays, with the reason", async (body, around) => {
   const text = programOf(body);
   const { files, errors } = await fixAll(text, around);
   expect(files["a.mvs"]).toBe(text);
-  expect(errors).toMatch(new RegExp(`--fix skips this because .*${reason}`));
+  expect(linesWith("--fix ", errors)).toMatchSnapshot();
 });
 
 test("a finding that the project file accepts stays", async () => {

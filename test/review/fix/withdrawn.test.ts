@@ -98,7 +98,5 @@ test("the images of a copied chart and its subcharts share one line", async () =
     files[`${folder}/values.yaml`] = values;
   }
 
-  expect(lastLines(await fix(files))).toBe(
-    "  chart: 4 in this chart, though your values may not use them: bitnami/kafka, minio/mc\n",
-  );
+  expect(lastLines(await fix(files))).toMatchSnapshot();
 });

@@ -178,7 +178,7 @@ describe("the application includes the output", () => {
     for (const { output, errors } of [ofBuild, await milvuscOn(host, ["check", "c.mvs"])]) {
       expect(/(\w+)\[ignored-project\]/.exec(output + errors)?.[1]).toBe(severity);
       expect((output + errors).includes(`Add \`name: ${project}\``)).toBe(severity === "warning");
-      expect(errors).not.toContain("Write `project");
+      expect(errors).not.toContain('`project "');
     }
   });
 

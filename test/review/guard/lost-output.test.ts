@@ -255,17 +255,17 @@ describe("the build says what it compared with", () => {
       write("cluster.mvs", shop(`standalone { memory ${memory}Gi }`));
       const said = await milvusc("build");
       expect(said).toMatch(/^0 /);
-      return said.match(/(?:compared|first build of) .*/g).join("\n");
+      return said.match(/(?:Compared|first build) .*/g).map(withoutCommit);
     };
+    const withoutCommit = (line: string): string => line.replace(/\b[0-9a-f]{10}\b/, "HASH");
+
     expect(first).toContain("first build of shop\n");
-    expect(await lineAfter("commit", 9)).toBe("Compared with the previous build in deploy");
-    expect(await lineAfter("rm -r deploy", 10)).toBe(
-      "Compared with the previous build of deploy, as stored in Git",
-    );
-    expect(await lineAfter("rm -r deploy; commit", 11)).toMatch(
-      /as stored in Git in commit \w{10}$/,
-    );
-    expect(await lineAfter("rm -rf deploy .git", 12)).toBe("first build of shop");
+    expect({
+      folder: await lineAfter("commit", 9),
+      git: await lineAfter("rm -r deploy", 10),
+      commit: await lineAfter("rm -r deploy; commit", 11),
+      nothing: await lineAfter("rm -rf deploy .git", 12),
+    }).toMatchSnapshot();
   });
 
   test("Git is not started while the earlier files are there", async () => {
@@ -321,7 +321,7 @@ describe("the build says what it compared with", () => {
     shell("commit; rm deploy/statefulset-etcd.yaml");
     write("cluster.mvs", program(grown));
     expect(await milvusc("build")).toMatch(
-      /^1 .*etcd\(1\).*git restore deploy\/statefulset-etcd.yaml\n/s,
+      /^1 .*\[data-left-behind\].*git restore deploy\/statefulset-etcd.yaml\n/s,
     );
     write("cluster.mvs", program(""));
     expect(await milvusc("build")).toMatch(/^0 .*as stored in Git\n/s);

@@ -127,19 +127,17 @@ describe("a plain build", () => {
   });
 
   test.each([
-    [
-      dev("x") + prod("./x/"),
-      'cluster.mvs:8:17: clusters "dev" and "prod" have the same output folder, "x"',
-    ],
-    [cluster("a", 'target k8s { out "x" }; target helm { out "x" }'), "targets k8s and helm"],
-    [dev("../x"), "../x is outside the root folder"],
-    [dev("/etc/x"), "is outside the root folder"],
-    [dev("~/x"), 'environment variables, as in "~/x"'],
-    [dev("cluster.mvs"), "cluster.mvs is a file"],
-    [dev("compose.yaml"), "compose.yaml looks like a file name"],
-  ])("refuses a folder: %#", async (program, message) => {
+    ["of two clusters", dev("x") + prod("./x/")],
+    ["of two targets", cluster("a", 'target k8s { out "x" }; target helm { out "x" }')],
+    ["above the root", dev("../x")],
+    ["with an absolute path", dev("/etc/x")],
+    ["in the home folder", dev("~/x")],
+    ["that is a file", dev("cluster.mvs")],
+    ["that is named like a file", dev("compose.yaml")],
+  ])("refuses a folder %s", async (_, program) => {
     const { exit, errors, files } = await run("build", program);
-    expect(errors).toContain(message);
+    const [message] = errors.split("\n");
+    expect(message).toMatchSnapshot();
     expect([exit, Object.keys(files)]).toEqual([1, ["cluster.mvs"]]);
     expect(await run("diff", program)).toMatchObject({
       exit: 1,

@@ -2,7 +2,9 @@
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { createRepository } from "../../support/repository.ts";
+import { linesWith } from "../lines.ts";
 import { application, embedded, inVolumes, standalone, variable } from "./files.ts";
+import { obstaclesIn } from "./support.ts";
 
 const main = "compose.yaml";
 const override = "compose.override.yaml";
@@ -48,54 +50,61 @@ test.each([
 
 test.each([
   [
-    "with the variables of .env.example, etcd would look for its data in a different location",
+    "a template of .env sets a relative data folder",
     { [main]: standalone(), ".env.example": "DATA=./data" },
   ],
   [
-    "in a clone without .env, `image` of milvus would change",
+    "only .env has the Milvus version",
     { [main]: standalone().replace("v2.6.27", variable("TAG:-v2.6.26")), ".env": "TAG=v2.6.27" },
   ],
   [
-    "STORE determines where",
+    "only .env has the address of the object store",
     {
       [main]: withVariables({ MINIO_ADDRESS: variable("STORE") }),
       ".env": "STORE=s3.example.com:443",
     },
   ],
   [
-    "Git ignores this file",
+    "Git ignores an env_file",
     { [main]: standalone({ milvus: { env_file: "own.env" } }), "own.env": "LOG_LEVEL=warn" },
   ],
   [
-    `-f ${production}, the password of "minio" would change`,
+    "a further file sets a password",
     amended("{minio: {environment: {MINIO_SECRET_KEY: walnut77secret}}}"),
   ],
-  ['Compose would fail, because "mem_limit"', amended("{etcd: {mem_limit: 3g}}")],
-  ["would be given both", amended("{milvus: {environment: {minio.region: eu-west-1}}}")],
-  ["which every clone would need", { [main]: standalone(), ".gitignore": "milvus*" }],
-  ["would be given --name twice", amended("{etcd: {environment: {ETCD_NAME: own}}}")],
-  ['change service "copy"', amended(`{copy: {extends: {file: ${main}, service: minio}}}`)],
+  ["a further file sets mem_limit", amended("{etcd: {mem_limit: 3g}}")],
   [
-    "ETCD_SNAPSHOT_COUNT of etcd would lose its effect",
+    "a further file spells a variable differently",
+    amended("{milvus: {environment: {minio.region: eu-west-1}}}"),
+  ],
+  ["Git ignores the output folder", { [main]: standalone(), ".gitignore": "milvus*" }],
+  ["a further file names the etcd member", amended("{etcd: {environment: {ETCD_NAME: own}}}")],
+  ["a further file extends MinIO", amended(`{copy: {extends: {file: ${main}, service: minio}}}`)],
+  [
+    "a further file gives etcd an env_file",
     { ...amended("{etcd: {env_file: etcd.conf}}"), "etcd.conf": "ETCD_SNAPSHOT_COUNT=7" },
   ],
   [
-    `without ${override}, etcd stores /etcd inside`,
+    "only the override file gives etcd a volume",
     {
       [main]: standalone({ etcd: { volumes: [] } }),
       [override]: "services: {etcd: {volumes: [./own:/etcd]}}",
     },
   ],
-])("it writes nothing, and says: %s", async (words, files) => {
+])("it writes nothing if %s", async (_, files) => {
   const { importing, git } = committed(files);
-  expect(await importing()).toContain(words);
+  const said = await importing();
+  expect(said).toMatch(/^1 /);
+  expect(obstaclesIn(said.slice(2))).toMatchSnapshot();
   expect(String(git("status", "--porcelain"))).toBe("");
 });
 
 test("a password that is only a local edit does not reach the program", async () => {
   const { importing, write } = committed({ [main]: application });
   write(main, application.replaceAll("hunter2", "private"));
-  expect(await importing()).toMatch(/^1 .*can't preserve this password/s);
+  const said = await importing();
+  expect(said).toMatch(/^1 /);
+  expect(obstaclesIn(said.slice(2))).toMatchSnapshot();
 });
 
 test("an included file is imported into the project that includes it", async () => {
@@ -151,7 +160,9 @@ test("another stack with a MinIO of the same name is no obstacle", async () => {
     [main]: standalone(),
     "tracing.yaml": `services: {minio: ${minio}}`,
   });
-  expect(await importing()).toMatch(/^0 .*tracing.yaml is treated as a separate deployment/s);
+  const said = await importing();
+  expect(said).toMatch(/^0 /);
+  expect(linesWith("tracing.yaml", said)).toMatchSnapshot();
 });
 
 test("a refusal for a further file ends with `exclude`", async () => {

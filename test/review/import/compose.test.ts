@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { importDeployment } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
 import { composeFiles, distributed, embedded, inVolumes, standalone, variable } from "./files.ts";
-import { expectRendered, imported, refused } from "./support.ts";
+import { expectRendered, imported, obstaclesIn, refused } from "./support.ts";
 
 const file = (text: string, more = {}) => ({ "docker-compose.yml": text, ...more });
 const milvus = (fields: object) => standalone({ milvus: fields });
@@ -107,8 +107,8 @@ test("no password reaches the program or the report", async () => {
   expect(program).toContain("authorization on { root env MILVUS_ROOT_PASSWORD; management open }");
   expect(program).toContain("secret-key env KEY }");
   const line = text.split("\n").findIndex((one) => one.includes("hunter3")) + 1;
-  expect(report).toContain(
-    `docker-compose.yml:${line}: put this value into .env as MILVUS_ROOT_PASSWORD`,
+  expect(report).toMatch(
+    new RegExp(`docker-compose.yml:${line}: .* \\.env .*MILVUS_ROOT_PASSWORD=`),
   );
 });
 
@@ -132,37 +132,53 @@ test("an override file counts, and is moved out of the way", async () => {
 });
 
 test.each([
-  ["--milvus VERSION", milvus({ image: "milvusdb/milvus:latest" })],
-  ["does not support Milvus 2.1.4", milvus({ image: "milvusdb/milvus:v2.1.4" })],
-  ["embedded-etcd stores /milvus/default.etcd inside", embedded()],
-  ["etcd stores /etcd inside", standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } })],
+  ["the tag latest", milvus({ image: "milvusdb/milvus:latest" })],
+  ["Milvus 2.1", milvus({ image: "milvusdb/milvus:v2.1.4" })],
+  ["an embedded etcd outside the volume", embedded()],
   [
-    "minio stores /objects inside",
+    "an etcd whose volume is mounted elsewhere",
+    standalone({ etcd: { volumes: ["./etcd:/etcd-data"] } }),
+  ],
+  [
+    "a MinIO on an anonymous volume",
     standalone({ minio: { volumes: [{ type: "volume", source: "", target: "/objects" }] } }),
   ],
-  ['in which folder service "minio"', standalone({ minio: { command: undefined } })],
-  ["milvus.env", milvus({ env_file: "milvus.env" })],
-  ["runs a script", milvus({ command: "sh -c './prepare && milvus run standalone'" })],
+  ["a MinIO without a command", standalone({ minio: { command: undefined } })],
+  ["a missing env_file", milvus({ env_file: "milvus.env" })],
+  ["a startup script", milvus({ command: "sh -c './prepare && milvus run standalone'" })],
   [
-    "can't express the path",
+    "a variable in the middle of a path",
     standalone({ etcd: { volumes: [`./${variable("STAGE:-dev")}/etcd:/etcd`] } }),
   ],
-  ["the closest one", inVolumes({ minio: { command: "minio server /objects/inner" } })],
-  ["only part of a cluster", distributed("querynode")],
-  ["also pass the file that declares it", inVolumes({}, { volumes: {} })],
-  ['needs the name "etcd"', standalone({ app: { image: "shop:1", container_name: "etcd" } })],
-  ["--bookkeeper-dir", distributed().replace("pulsar standalone", "$& --bookkeeper-dir data/own")],
-  ["network_mode", milvus({ network_mode: "service:etcd" })],
-  ["its own startup scripts", standalone({ minio: { image: "bitnami/minio:2024" } })],
-  ["require MinIO", standalone({ minio: { image: "minio/minio:RELEASE.2020-12-03T00-03-10Z" } })],
   [
-    "mapping for s3",
+    "objects in a subfolder of the volume",
+    inVolumes({ minio: { command: "minio server /objects/inner" } }),
+  ],
+  ["a missing role", distributed("querynode")],
+  ["an undeclared volume", inVolumes({}, { volumes: {} })],
+  [
+    "an application with the name of a data store",
+    standalone({ app: { image: "shop:1", container_name: "etcd" } }),
+  ],
+  [
+    "a custom folder for Pulsar",
+    distributed().replace("pulsar standalone", "$& --bookkeeper-dir data/own"),
+  ],
+  ["a network_mode", milvus({ network_mode: "service:etcd" })],
+  ["Bitnami's MinIO", standalone({ minio: { image: "bitnami/minio:2024" } })],
+  ["an old MinIO", standalone({ minio: { image: "minio/minio:RELEASE.2020-12-03T00-03-10Z" } })],
+  [
+    "a store in extra_hosts",
     milvus({ environment: { MINIO_ADDRESS: "store:9000" }, extra_hosts: ["store:192.0.2.1"] }),
   ],
-  ["doesn't deploy Milvus", "services: {app: {image: shop}}"],
+  ["a file without Milvus", "services: {app: {image: shop}}"],
   ["invalid YAML", "services: ["],
-])("it refuses, and says: %s", async (words, text) => {
-  expect(await refused(file(text))).toContain(words);
+])("it refuses %s", async (_, text) => {
+  expect(obstaclesIn(await refused(file(text)))).toMatchSnapshot();
+});
+
+test("the error of invalid YAML is shown with the refusal", async () => {
+  expect(await refused(file("services: ["))).toContain("error[invalid-yaml]");
 });
 
 test("standard input has no folder that names the project", async () => {

@@ -1,6 +1,6 @@
 /** Import writes `group` for nodes that name their resource group, and keeps where collections are loaded. */
 import { expect, test } from "vitest";
-import { imported, installed, refused } from "./support.ts";
+import { imported, installed, obstaclesIn, refused } from "./support.ts";
 
 const label = "MILVUS_SERVER_LABEL_RESOURCE_GROUP";
 const oneLine = (text: string) => text.replace(/\s+/g, " ").replaceAll(";", "");
@@ -45,7 +45,7 @@ test.each([
   ["", ""],
   ["hot", "Cold_1"],
 ])("the labels %j and %j cannot be kept", async (first, second) => {
-  expect(await refused(compose(first, second))).toContain(`its own value for ${label}`);
+  expect(obstaclesIn(await refused(compose(first, second)))).toMatchSnapshot();
 });
 
 test("the chart's groups", async () => {

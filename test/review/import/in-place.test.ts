@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
 import { application, distributed, inVolumes, standalone, variable } from "./files.ts";
-import { expectRendered, refused } from "./support.ts";
+import { expectRendered, obstaclesIn, refused } from "./support.ts";
 
 const main = "docker-compose.yml";
 const app = { image: "shop:1", depends_on: ["milvus"] };
@@ -90,31 +90,31 @@ test("what an override file says about Milvus stays there", async () => {
 });
 
 test.each([
-  ["stores /etcd inside", standalone({ etcd: { volumes: [] } }), {}],
-  ["querynode4 and querynode5 would be renamed", distributed(), {}],
-  ["a variable that isn't set", standalone().replaceAll("DATA:-.", "DATA"), {}],
-  ["DATA is a relative path", standalone(), { ".env": "DATA=./data" }],
+  ["etcd has no volume", standalone({ etcd: { volumes: [] } }), {}],
+  ["services would be renamed", distributed(), {}],
+  ["the data folder is an unset variable", standalone().replaceAll("DATA:-.", "DATA"), {}],
+  ["the data folder is a relative path in .env", standalone(), { ".env": "DATA=./data" }],
   [
-    "yml:2: one of the Milvus services defines the YAML anchor &data",
+    "a Milvus service defines an anchor",
     `${standalone().replace("etcd:", "$& &data")}x-a: *data\n`,
     {},
   ],
-  ['change service "copy"', standalone({ copy: { extends: "minio", image: "a" } }), {}],
+  ["another service extends MinIO", standalone({ copy: { extends: "minio", image: "a" } }), {}],
   [
-    'network "default" has options',
+    "the default network has options",
     standalone({}, { networks: { default: { enable_ipv6: true } } }),
     {},
   ],
   [
-    '"db" uses a volume or network key',
+    "another service uses the key data-check",
     standalone(
       { db: { image: "db", volumes: ["data-check:/data"] } },
       { volumes: { "data-check": { name: "orders" } } },
     ),
     {},
   ],
-])("it writes nothing, and says: %s", async (words, text, more) => {
-  expect(await refused({ [main]: text, ...more }, "--in-place")).toContain(words);
+])("it writes nothing if %s", async (_, text, more) => {
+  expect(obstaclesIn(await refused({ [main]: text, ...more }, "--in-place"))).toMatchSnapshot();
 });
 
 test.each([
@@ -197,7 +197,7 @@ test.each([
 ])("a build between the two imports passes, and points to the second: %#", async (text, more) => {
   const plain = await run(`import ${main} --out cluster.mvs`, { [main]: text, ...more });
   const built = await run("build", plain.files);
-  expect(built.errors).toContain("switch over to them with `milvusc import --in-place`");
+  expect(built.errors).toContain("`milvusc import --in-place`");
   expect((await inPlace(built.files)).files[main]).toContain("include: [milvus/compose.yaml]");
 });
 
@@ -210,7 +210,7 @@ test("an unset variable leads to .env, and then to the same import", async () =>
   const environment = { ETCD_ENDPOINTS: "etcd:2379", MINIO_ADDRESS: variable("OBJECTS") };
   const files = { [main]: standalone({ app, milvus: { environment } }) };
   const report = await refused(files, "--in-place");
-  expect(report).toContain("set its variable in .env");
+  expect(obstaclesIn(report)).toMatchSnapshot();
 
   const again = /milvusc (import .*)/.exec(report)[1];
   const ran = await run(again, { ...files, ".env": "OBJECTS=minio:9000" });

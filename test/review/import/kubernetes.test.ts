@@ -2,8 +2,9 @@
 import { expect, test } from "vitest";
 import { diff, importDeployment } from "../../../src/index.ts";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 import { helmValues, resource } from "./files.ts";
-import { expectRendered, imported, installed, refused } from "./support.ts";
+import { expectRendered, imported, installed, obstaclesIn, refused } from "./support.ts";
 
 test.each([
   ["helm", helmValues["the chart's cluster with Pulsar"][1]],
@@ -48,13 +49,15 @@ test("release, namespace, chart and version are never assumed", async () => {
 test("manifests are only checked", async () => {
   const files = { "a.mvs": "cluster a standalone < milvus 2.6.27 >" };
   const { output } = await milvusc(["build", "a.mvs", "--target", "k8s"], { files });
-  expect(await refused({ "all.yaml": output })).toContain("checked but not imported");
+  expect(
+    obstaclesIn(await refused({ "all.yaml": output })).replace(/:\d+:/, ":"),
+  ).toMatchSnapshot();
 });
 
 test("other objects in the file are left to the user", async () => {
   const text = `{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }\n---\n${resource({})}`;
   const { report } = await imported({ "m.yaml": text }, "--namespace", "shop");
-  expect(report).toContain("m.yaml:1: keep Namespace shop in a file of your own");
+  expect(linesWith("Namespace shop", report)).toMatchSnapshot();
 });
 
 test("empty input is not taken for the chart's defaults", async () => {
@@ -117,9 +120,7 @@ test.each(["milvus.yaml", "user.yaml"])("a resource that mounts its own %s", asy
     volumes: [{ name: "own", configMap: { name: "own" } }],
     volumeMounts: [{ name: "own", mountPath: `/milvus/configs/${subPath}`, subPath }],
   };
-  expect(await refused({ "m.yaml": resource({ components }) })).toContain(
-    "ConfigMap own is not in the files",
-  );
+  expect(obstaclesIn(await refused({ "m.yaml": resource({ components }) }))).toMatchSnapshot();
 });
 
 test("a default.yaml in the values replaces the chart's addresses", async () => {
@@ -128,7 +129,6 @@ test("a default.yaml in the values replaces the chart's addresses", async () => 
 });
 
 test("a resource that Kubernetes refuses for its mode is not imported", async () => {
-  expect(await refused({ "m.yaml": resource({ mode: "distributed" }) })).toMatch(
-    /m\.yaml:\d+: mode is neither standalone nor cluster/,
-  );
+  const report = await refused({ "m.yaml": resource({ mode: "distributed" }) });
+  expect(obstaclesIn(report)).toMatchSnapshot();
 });

@@ -70,7 +70,7 @@ test("comments go with their values, or the report names them", async () => {
   expect(apart.program).toMatch(/\/\/ Less ran out of memory.\n +memory ..12Gi/);
   expect(apart.created["cluster.values.yaml"]).toContain("# For the log shipper.\nlog:");
   expect(inline.program).toMatch(/\/\/ For the log shipper.\n +set "log.format"/);
-  expect(apart.report).toContain("comments at values.yaml:14, values.yaml:15 weren't");
+  expect(apart.report).toContain(" values.yaml:14, values.yaml:15 ");
   expect(JSON.stringify([apart, inline])).not.toContain("hunter");
 });
 

@@ -1,37 +1,46 @@
 /** Inputs for which "Same data" would be a guess or would hide a loss, and those that only look so. */
 import { expect, test } from "vitest";
 import { yamlOf } from "../../../src/compiler/rules/yaml-examples.ts";
-import { imported, installed, refused } from "./support.ts";
+import { imported, installed, obstaclesIn, refused } from "./support.ts";
 
 const flags = installed("5.0.19");
 const small = "cluster: {enabled: false}\npulsarv3: {enabled: false}\n";
 const parent = "apiVersion: v2\nname: shop\ndependencies: [{name: milvus, version: 5.0.19}]";
 
 test.each([
-  ["`milvus.milvus`", "milvus: {milvus: {cluster: {enabled: false}}}", { "Chart.yaml": parent }],
-  ["`milvus.milvus`", "milvus: {enabled: true, milvus: {pulsarv3: {}}}", { "Chart.yaml": parent }],
   [
-    "`milvus.milvus`",
+    "two levels of parents",
+    "milvus: {milvus: {cluster: {enabled: false}}}",
+    { "Chart.yaml": parent },
+  ],
+  [
+    "two levels of parents, with an empty section",
+    "milvus: {enabled: true, milvus: {pulsarv3: {}}}",
+    { "Chart.yaml": parent },
+  ],
+  [
+    "a subchart that is a parent too",
     "milvus: {enabled: true}",
     { "Chart.yaml": parent, "charts/milvus/Chart.yaml": parent.replace("shop", "milvus") },
   ],
-  ["belong to the chart shop", small, { "Chart.yaml": "apiVersion: v2\nname: shop" }],
+  ["a chart that has no dependency", small, { "Chart.yaml": "apiVersion: v2\nname: shop" }],
   [
-    "another repository",
+    "another repository in fleet.yaml",
     small,
     { "fleet.yaml": "helm: {chart: 'oci://example.org/milvus', valuesFiles: [values.yaml]}" },
   ],
   [
-    "another repository",
+    "another repository in helmfile.yaml",
     small,
     {
       "helmfile.yaml": `repositories: [{name: own, url: 'https://example.org'}]
 releases: [{name: search, chart: own/milvus, values: [./values.yaml]}]`,
     },
   ],
-  ["doesn't use any of these values", "apps: {vectors: {cluster: {enabled: false}}}", {}],
-])("values of another chart are refused: %s", async (words, values, others) => {
-  expect(await refused({ "values.yaml": values, ...others }, ...flags)).toContain(words);
+  ["values that the chart doesn't read", "apps: {vectors: {cluster: {enabled: false}}}", {}],
+])("values of another chart are refused: %s", async (_, values, others) => {
+  const report = await refused({ "values.yaml": values, ...others }, ...flags);
+  expect(obstaclesIn(report)).toMatchSnapshot();
 });
 
 test("values that a tool installs with the official chart are imported, with a proviso", async () => {

@@ -1,8 +1,9 @@
 /** Each refusal of `import` names a line and a workaround, and that leads to a program. */
 import { expect, test } from "vitest";
 import { milvusc } from "../../support/command-line.ts";
+import { linesWith } from "../lines.ts";
 import { embedded, standalone, variable } from "./files.ts";
-import { expectRendered, imported, installed, refused, scripted } from "./support.ts";
+import { expectRendered, imported, installed, obstaclesIn, refused, scripted } from "./support.ts";
 
 const file = (text, more = {}) => ({ "docker-compose.yml": text, ...more });
 const sed = [
@@ -92,8 +93,8 @@ test("a store that stays in the old file is neither stopped nor removed", async 
 test("what would be refused after a copy of the data is reported before it", async () => {
   const text = standalone({ milvus: { volumes: [], environment: { ETCD_ENDPOINTS: undefined } } });
   const report = await refused(file(text));
-  expect(report).toContain('inside the "milvus" container');
-  expect(report).toContain(`:${lineOf(text, " milvus:")}: milvusc can't tell where etcd runs`);
+  expect(report).toContain(`:${lineOf(text, " milvus:")}: `);
+  expect(obstaclesIn(report)).toMatchSnapshot();
 });
 
 test("a file above the folder leads to --root, and the switch builds without it", async () => {
@@ -130,7 +131,7 @@ test("the owner states what a script sets, and the report says that it rests on 
     ...settings.flatMap((one) => ["--script-sets", `milvus:${one}`]),
   );
   expect(program).toContain('minio.bucketName env BUCKET "docs"');
-  expect(report).toContain("Same data, provided that the startup script of milvus");
+  expect(linesWith(/^Same data/, report)).toMatchSnapshot();
   expect(report).toContain("the script in command of milvus");
   await expectBuild({ ...files, "a.mvs": program }, report);
   expect(program + report).not.toContain("hunter");
@@ -178,15 +179,18 @@ const parent = {
 };
 
 test.each([
-  ["Pass the parent's values.yaml first", { "prod.yaml": "milvus: {enabled: true}", ...parent }],
-  ["Pass the parent's values.yaml first", { "values.yaml": parent["values.yaml"] }],
   [
-    "doesn't list the chart",
+    "a file other than values.yaml comes first",
+    { "prod.yaml": "milvus: {enabled: true}", ...parent },
+  ],
+  ["there is no Chart.yaml", { "values.yaml": parent["values.yaml"] }],
+  [
+    "the chart comes from another repository",
     { ...parent, "Chart.yaml": chart.replace("}", ", repository: oci://example.org/bitnami}") },
   ],
-  ["uses chart 5.0.4", { ...parent, "Chart.yaml": chart.replace("5.0.19", "5.0.4") }],
-])("values of a parent chart are refused: %s", async (words, files) => {
-  expect(await refused(files, ...installed("5.0.19"))).toContain(words);
+  ["Chart.yaml has another version", { ...parent, "Chart.yaml": chart.replace("5.0.19", "5.0.4") }],
+])("values of a parent chart are refused if %s", async (_, files) => {
+  expect(obstaclesIn(await refused(files, ...installed("5.0.19")))).toMatchSnapshot();
 });
 
 test("values of a parent chart lead to no command that changes the chart", async () => {

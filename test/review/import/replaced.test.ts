@@ -4,7 +4,7 @@ import { parse, stringify } from "yaml";
 import { milvusc } from "../../support/command-line.ts";
 import { values } from "../repository/support.ts";
 import { distributed, inVolumes, standalone } from "./files.ts";
-import { imported, installed, refused, scripted } from "./support.ts";
+import { imported, installed, obstaclesIn, refused, scripted } from "./support.ts";
 
 const main = "docker-compose.yml";
 
@@ -112,9 +112,7 @@ describe("on a network that another project's `minio` is on", () => {
       const { output, errors } = await milvusc([command, "vectors/a.mvs"], { files });
       return output + errors;
     };
-    expect(await run("standalone, minio")).toContain(
-      'has the host name "minio" on network "office"',
-    );
+    expect(await run("standalone, minio")).toMatch(/\[ambiguous-host\].*"minio".*"office"/);
     expect(await run("standalone")).not.toContain("ambiguous-host");
     expect(await run("standalone, minio", 'allow ambiguous-host "never both"')).not.toMatch(
       /\[(?:ambiguous-host|unused-allow)/,
@@ -138,8 +136,7 @@ test.each(["minio 9000", "minio：9000", "minio;9000"])(
     const report = await refused({
       [main]: standalone({ milvus: { environment: { MINIO_ADDRESS: address } } }),
     });
-    expect(report).toContain("isn't in the form HOST:PORT");
-    expect(report).not.toContain("needs the name");
+    expect(obstaclesIn(report)).toMatchSnapshot();
   },
 );
 

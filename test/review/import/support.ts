@@ -38,6 +38,13 @@ export async function refused(files: Record<string, string>, ...flags: string[])
   return ran.errors;
 }
 
+/** Returns the obstacles of a refusal and their helps, without the commands that follow them. */
+export function obstaclesIn(report: string): string {
+  const obstacles = /^Cannot import .*\n((?: {2}.*\n)+)/m.exec(report)?.[1];
+  expect(obstacles, report).toBeDefined();
+  return String(obstacles).replace(/^ {2}/gm, "").trimEnd();
+}
+
 export const installed = (chart: string) => [
   "--release",
   "search",

@@ -31,7 +31,5 @@ test("check and import name the service of an open port", async () => {
   const source = renamed({ standalone: "ports: [9091:9091]" });
   const { diagnostics } = await importDeployment([source], { project: "shop" });
   for (const found of [await check([source]), diagnostics])
-    expect(found.map(({ message }) => message)).toContain(
-      'the metrics port of "vectors" is open to other hosts',
-    );
+    expect(found.find(({ code }) => code === "exposed-metrics")?.message).toContain('"vectors"');
 });

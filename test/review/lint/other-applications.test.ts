@@ -25,10 +25,7 @@ const joining = (name: string) => ({ networks: { milvus: { name, external: true 
 const networks = ["default", "milvus"];
 
 test("an application in another folder gets the address and the network, and the advice ends the finding", async () => {
-  expect(await findingsIn(inOwnFolder(client("localhost")))).toEqual([
-    'bot/compose.yaml: Set MILVUS_URI to http://milvus:19530. Add `networks: [default, milvus]` to "app". ' +
-      "In the same file, add `milvus: { name: vectors_default, external: true }` to the top-level `networks`.",
-  ]);
+  expect(await findingsIn(inOwnFolder(client("localhost")))).toMatchSnapshot();
   expect(await findingsIn(inOwnFolder(client("milvus")))).toHaveLength(1);
   expect(
     await findingsIn(inOwnFolder(client("milvus", { networks }), joining("vectors_default"))),

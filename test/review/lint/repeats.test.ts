@@ -34,10 +34,7 @@ test("another chart gets one line for its values and templates, and its subchart
     "own/charts/extra/templates/deployment.yaml": template,
   };
   const { errors, exit } = await milvusc(["check", "."], { files: chart });
-  expect(errors.match(/^note\[.*/gm)).toEqual([
-    expect.stringMatching(/not checked: helm is not on the PATH .* own\/charts\/extra\/Chart.yaml/),
-    expect.stringMatching(/not checked: it isn't the official Milvus chart, .* own\/Chart.yaml/),
-  ]);
+  expect(errors.match(/^note\[.*/gm)).toMatchSnapshot();
   const verbose = await milvusc(["check", ".", "--verbose"], { files: chart });
   expect(verbose.errors).toContain("helm template own | milvusc check -");
   expect(exit).toBe(0);
@@ -52,7 +49,5 @@ test("an Ingress in a file beside the values is checked with them", async () => 
         "    service:\n      name: shop-milvus\n      port: { name: metrics }\n",
     },
   });
-  expect(errors).toContain(
-    'the metrics port of "proxy" is open to other hosts through Ingress web',
-  );
+  expect(errors).toMatch(/\[exposed-metrics\].*"proxy".* Ingress web/);
 });

@@ -73,10 +73,7 @@ describe("another target", () => {
   const statements = "config { etcd.rootPath a }; target compose { }";
 
   test("names the settings of Milvus that it lacks", async () => {
-    expect(await findings("value-left-behind", { own, statements })).toBe(
-      "warning[value-left-behind] target compose won't get proxy.maxFieldNum and log.format, " +
-        "which you only set in your overrides for helm «target compose»",
-    );
+    expect(await findings("value-left-behind", { own, statements })).toMatchSnapshot();
   });
 
   test("does not need values that only Kubernetes has", async () => {

@@ -164,7 +164,5 @@ test("what only the file of passwords could settle is not checked", async () => 
     settings: `${login}; passwords "p.yaml" "extraConfigFiles[user.yaml]"`,
   };
   expect(await differences(parts)).toBe("");
-  expect(await findings("unchecked-statement", parts)).toContain(
-    "note[unchecked-statement] couldn't check authorization, TLS and where the data is stored, because p.yaml",
-  );
+  expect(await findings("unchecked-statement", parts)).toMatchSnapshot();
 });

@@ -64,7 +64,7 @@ afterAll(() => rmSync(top, { recursive: true, force: true }));
 
 test("a file that the commit lacks is new", async () => {
   write("d.mvs", S("", "d"));
-  expect(await diff("d.mvs")).toBe('0 Cluster "d" (Compose): this is a new cluster\n');
+  expect(await diff("d.mvs")).toMatchSnapshot();
 });
 
 test("a commit may hold UTF-16", async () => {

@@ -137,11 +137,13 @@ test("a forced push is compared with the commit that it replaces", async () => {
 });
 
 test.each([
-  [{}, /^0 nothing is staged.*`pre-commit run --from-ref origin\/main --to-ref HEAD`\n$/],
-  [range("main", "HEAD"), /^0 the range has no commit/],
-  [{ PRE_COMMIT_LOCAL_BRANCH: "refs/heads/work" }, /^0 the whole history is new/],
-])("with %j, the hook says that it has compared nothing", async (variables, report) => {
-  expect(await runHook("diff", variables)).toMatch(report);
+  ["nothing staged", {}],
+  ["an empty range", range("main", "HEAD")],
+  ["a new history", { PRE_COMMIT_LOCAL_BRANCH: "refs/heads/work" }],
+])("with %s, the hook says that it has compared nothing", async (_, variables) => {
+  const report = await runHook("diff", variables);
+  expect(report).toMatch(/^0 /);
+  expect(report).toMatchSnapshot();
 });
 
 test("with --all-files or --files, an edit that is not staged counts too", async () => {

@@ -68,7 +68,7 @@ describe.each([
     stage({ [name]: `\n\n${text}` });
 
     const report = await runHook(id);
-    expect(report).toMatch(/^0 checked .*\nalready in HEAD: \d warning.*`\n$/);
+    expect(report).toMatch(/^0 checked .*\n.* HEAD: \d warning.*`\n$/);
     const words = /`milvusc (.*)`/.exec(report)[1].match(/'.*?'|\S+/g);
     const full = await repository.milvusc(...words.map((word) => word.replaceAll("'", "")));
     expect(codesIn(full)).toContain(code);
@@ -427,7 +427,7 @@ spec: { type: LoadBalancer, selector: { app: milvus }, ports: [{ port: 19530 }] 
       expect(codesIn(await runHook("check"))).toContain("missing-authorization");
 
       stage({ [name]: text.replace("info", "warn") });
-      expect(await runHook("check")).toMatch(/^0 checked .*\nalready in HEAD/);
+      expect(await runHook("check")).toMatch(/^0 checked .*\n.* HEAD: \d warning/);
     },
   );
 

@@ -201,9 +201,7 @@ describe("a template of a chart", () => {
       { "db/milvus.yaml": resource },
       { ...chart, "chart/templates/more.yaml": chart[path] },
     );
-    expect(text).toBe(
-      "new/chart/Chart.yaml (template): this is a new cluster\n\n1 other deployment: nothing changes\n",
-    );
+    expect(text).toMatchSnapshot();
   });
 });
 

@@ -136,7 +136,7 @@ describe("Kustomize does not start", () => {
     write("base/kustomization.yaml", `resources:\n  - milvus.yaml\n  - ${url}\n`);
     commit();
     write("base/kustomization.yaml", "resources: [milvus.yaml]\n");
-    expect(await kustomize()).toBe("base/kustomization.yaml:3 refers to a remote resource");
+    expect(await kustomize()).toMatchSnapshot();
     expect(recorded()).toBe("");
   });
 
@@ -168,7 +168,7 @@ describe("Kustomize does not start", () => {
     write("node_modules/.bin/keep", "");
     standIn("", join(top, "node_modules/.bin"));
     const path = `${top}/node_modules/.bin:node_modules/.bin`;
-    expect(await renderIn(top, path, "kustomize", "prod")).toBe("kustomize is not on the PATH");
+    expect(await renderIn(top, path, "kustomize", "prod")).toMatchSnapshot();
     expect(recorded()).toBe("");
   });
 });
@@ -226,7 +226,7 @@ describe("Helm", () => {
     expect(await helm()).toEqual([]);
     expect(recorded()).toContain("--skip-schema-validation");
     version("5.0.1");
-    expect(await helm()).toContain("doesn't contain the archives");
+    expect(await helm()).toMatchSnapshot();
   });
 });
 
@@ -240,16 +240,15 @@ describe("the result", () => {
   });
 
   test.each([
-    ["echo s3cr3t; echo s3cr3t >&2; exit 1", "`kustomize build` failed for the old files"],
-    [
-      "echo '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }'",
-      "the output of kustomize doesn't contain Milvus",
-    ],
-    ["true", "the output of kustomize doesn't contain Milvus"],
-    ["echo '{ s3cr3t'", "the output of kustomize cannot be read"],
-  ])("of `%s` settles nothing", async (script, reason) => {
+    "echo s3cr3t; echo s3cr3t >&2; exit 1",
+    "echo '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }'",
+    "true",
+    "echo '{ s3cr3t'",
+  ])("of `%s` settles nothing", async (script) => {
     standIn(script);
-    expect(await kustomize()).toBe(reason);
+    const reason = await kustomize();
+    expect(reason).not.toContain("s3cr3t");
+    expect(reason).toMatchSnapshot();
   });
 
   test.each([

@@ -107,43 +107,26 @@ test("a cluster that moves to another program is not said to be removed", async 
 test("--cluster compares that cluster alone", async () => {
   write("new.mvs", "cluster fresh standalone < milvus 2.6.27 >");
   edit(flux, "-vectors", "-other");
-  expect(await diff(".", "--cluster", "fresh")).toBe(
-    '0 Cluster "fresh" (Compose): this is a new cluster\n',
-  );
+  expect(await diff(".", "--cluster", "fresh")).toMatchSnapshot();
   expect(await diff(".", "--cluster", "serch")).toMatch(/^2 .*Did you mean "search"/s);
 });
 
 describe("a release of Flux or Argo CD", () => {
   test.each([
-    [
-      flux,
-      "name: milvus,",
-      "name: vectors,",
-      'release name will change from "milvus" to "vectors"',
-    ],
-    [flux, "  interval:", "  targetNamespace: other\n  interval:", "becomes"],
-    [
-      argo,
-      "namespace: documents",
-      "namespace: other",
-      'namespace name will change from "documents" to "other"',
-    ],
-    [
-      argo,
-      "    helm:",
-      "    helm:\n      releaseName: other",
-      'release name will change from "documents" to "other"',
-    ],
-    [argo, "kubernetes.default.svc", "other.example.com", "move from Kubernetes cluster"],
-    [
-      flux,
-      "  values:",
-      "  valuesFrom: [{ kind: Secret, name: more }]\n  values:",
-      "changed Helm values in valuesFrom",
-    ],
-  ])("in %s: %s becomes %j", async (file, old, now, message) => {
+    [flux, "name: milvus,", "name: vectors,"],
+    [flux, "  interval:", "  targetNamespace: other\n  interval:"],
+    [argo, "namespace: documents", "namespace: other"],
+    [argo, "    helm:", "    helm:\n      releaseName: other"],
+    [argo, "kubernetes.default.svc", "other.example.com"],
+    [flux, "  values:", "  valuesFrom: [{ kind: Secret, name: more }]\n  values:"],
+  ])("in %s: %j becomes %j", async (file, old, now) => {
     edit(file, old, now);
-    expect(await diff()).toMatch(new RegExp(`^1 .*${message}`, "s"));
+    const said = await diff(".", "--format", "json");
+    expect(said).toMatch(/^1 /);
+
+    const changes = JSON.parse(said.slice(2)).differences.flatMap((one) => one.changes);
+    const atRisk = changes.filter(({ rank }) => rank === "data");
+    expect(atRisk.map(({ code, message }) => `${code}: ${message}`)).toMatchSnapshot();
   });
 
   test("takes its namespace from the kustomization that lists it", async () => {
