@@ -324,7 +324,7 @@ describe("the build says what it compared with", () => {
       /^1 .*\[data-left-behind\].*git restore deploy\/statefulset-etcd.yaml\n/s,
     );
     write("cluster.mvs", program(""));
-    expect(await milvusc("build")).toMatch(/^0 .*as stored in Git\n/s);
+    expect(await milvusc("build")).toMatch(/^0 .*as stored in Git\.\n/s);
   });
 
   test("a plain diff agrees", async () => {
