@@ -125,26 +125,33 @@ async function helpsFor(statement, target) {
   return findings.filter(({ severity }) => severity === "error").map(({ help = "" }) => help);
 }
 
-test("a suggested statement has each value of the user, or names what it drops", patience, () =>
-  fc.assert(
-    fc.asyncProperty(
-      heads,
-      settings,
-      pick("k8s", "helm"),
-      async ([head, ...values], block, target) => {
-        const statement =
-          block.length > 0 ? `${head} { ${block.map(([text]) => text).join("; ")} }` : head;
-        const help = (await helpsFor(statement, target)).join("\n");
-        if (!/rite `/.test(help)) return;
+test(
+  "a suggested statement has each value of the user, or names what it drops",
+  patience,
+  async () => {
+    let suggestions = 0;
+    await fc.assert(
+      fc.asyncProperty(
+        heads,
+        settings,
+        pick("k8s", "helm"),
+        async ([head, ...values], block, target) => {
+          const statement =
+            block.length > 0 ? `${head} { ${block.map(([text]) => text).join("; ")} }` : head;
+          const help = (await helpsFor(statement, target)).join("\n");
+          if (!/\b(?:write|add|use|set) `/i.test(help)) return;
+          suggestions += 1;
 
-        const [, dropped = ""] = /leaves out (.*)/s.exec(help) ?? [];
-        const expected = block.filter(([text]) => !dropped.includes(`\`${text.split(" ")[0]}\``));
-        for (const value of [...values, ...expected.flatMap((setting) => setting.slice(1))])
-          expect(help, statement).toContain(value);
-      },
-    ),
-    runs(300),
-  ),
+          const [, dropped = ""] = / omits (.*)/s.exec(help) ?? [];
+          const expected = block.filter(([text]) => !dropped.includes(`\`${text.split(" ")[0]}\``));
+          for (const value of [...values, ...expected.flatMap((setting) => setting.slice(1))])
+            expect(help, statement).toContain(value);
+        },
+      ),
+      runs(300),
+    );
+    expect(suggestions).toBeGreaterThan(0);
+  },
 );
 
 test.each([

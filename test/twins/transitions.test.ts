@@ -52,7 +52,7 @@ test("a volume is not moved onto itself, and the printed edit gives a move", asy
   const { errors, files } = await askForMove("", edit);
   expect(files["move.sh"]).toBeUndefined();
 
-  const [, setting, old, now] = /Write `(.*?)`.*Change `(.*?)` to `(.*?)`/s.exec(errors);
+  const [, setting, old, now] = /`(data .*?)`.*`(volume-options .*?)` to `(.*?)`/s.exec(errors);
   const moved = await askForMove("", `${setting}; ${edit.replace(old, now)}`);
   expect(moved.files["move.sh"]).toContain("minio: from shop_minio to /a");
 });

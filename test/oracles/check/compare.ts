@@ -28,7 +28,7 @@ export async function disagreements(cases, newest, oldest) {
         (naming.includes(code) && !one.before?.includes(message)) ||
         // Nothing more can be said of a file that has lost its format or the image of Milvus.
         (code === "no-milvus" &&
-          (/is not a/.test(message) || !one.text.includes("milvusdb/milvus:"))),
+          (/isn't a Compose file/.test(message) || !one.text.includes("milvusdb/milvus:"))),
     );
     if (refusals[index] === "" && claim) lines.push(`${one.name}: accepted, but ${claim.message}`);
     if (refusals[index] && !isNamed) missed.push({ ...one, refusal: refusals[index] });
