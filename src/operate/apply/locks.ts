@@ -89,7 +89,8 @@ export function lockRefusal(place: string, procedure: Procedure, run: string | u
       reason: `"${place}" is locked because an earlier ${name} hasn't finished`,
       remedy: [
         ...details,
-        `If it's still running, wait for it. Otherwise, to finish it: ${command ?? "run its script again"}`,
+        "If it's still running, wait for it. " +
+          `Otherwise, run ${command ? `\`${command}\`` : "its script again"} to finish it.`,
       ],
     };
   return {

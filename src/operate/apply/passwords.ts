@@ -1,11 +1,13 @@
 /** The file of passwords, which Helm and the operator get on top of the emitted main file. */
 
+import { listed } from "../../base/text/lists.ts";
 import type { SourceFile } from "../../base/text/source.ts";
 import { normalizeKey, rootPasswordKey } from "../../compiler/catalog/configuration.ts";
-import type { KeyPath } from "../../compiler/model/value-keys.ts";
+import { type KeyPath, keyText } from "../../compiler/model/value-keys.ts";
 import { type Fields, fieldsOf } from "../../compiler/read/fields.ts";
 import { fileOf, merged, type YamlFile } from "../../compiler/read/node.ts";
 import {
+  type ExpectedPasswords,
   expectedPasswordsOf,
   isPlaceholder,
   passwordProblems,
@@ -29,14 +31,13 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   if (view.passwords === undefined) return { main, sources: [], refusals: [] };
 
   const source = read(view.passwords);
-  const problems = source ? passwordProblems(source, expectedPasswordsOf(view)) : ["is missing"];
+  const expected = expectedPasswordsOf(view);
+  const problems = source ? passwordProblems(source, expected) : ["is missing"];
   const [values] = main.documents;
   const passwords = source && loadYaml(source).value?.documents[0];
   if (source === undefined || passwords === undefined || problems.length > 0) {
     const reason = `the passwords file ${view.passwords} ${problems.join(", and ")}`;
-    const remedy = [
-      "The file must contain, as nested YAML, the keys that the `passwords` statement in the cluster file lists.",
-    ];
+    const remedy = [describeContents(view.passwords, expected)];
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }
 
@@ -48,6 +49,16 @@ export function withPasswords({ view, read }: Built): WithPasswords {
     sources: [source],
     refusals: [],
   };
+}
+
+function describeContents(file: string, expected: ExpectedPasswords | undefined): string {
+  const top = expected?.hasParent ? ["milvus"] : [];
+  const keys = [
+    ...(expected?.paths ?? []).map((path) => keyText([...top, ...path])),
+    ...(expected?.settings ?? []).map((key) => `${key} in user.yaml`),
+  ];
+  const contents = keys.length > 0 ? listed(keys) : "the cluster's passwords";
+  return `In ${file}, set ${contents}. Use nested YAML, as in a Helm values file.`;
 }
 
 function withValue(tree: Fields, [key = "", ...rest]: KeyPath, value: unknown): Fields {

@@ -58,7 +58,8 @@ export function downgradeRefusal(downgrade: string): Refusal {
     code: "older-milvus",
     reason: `the cluster file has an older Milvus version than the cluster. If you apply it, ${downgrade}`,
     remedy: [
-      "Set the installed version in the cluster file, or pull the commit that has that version.",
+      "Change the `milvus` line in the cluster file to the installed version. If your checkout is just " +
+        "out of date, pull the latest commit instead.",
     ],
   };
 }
@@ -74,7 +75,7 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
 function refuseSeries(change: Change): Refusal {
   return {
     code: refusalCodeOf(change),
-    reason: `changing the minor version of Milvus requires the --upgrade option: ${change.message}`,
+    reason: `${change.message}, which needs the --upgrade option because the minor version changes`,
     remedy: [
       "Run `milvusc apply --upgrade copy`. It stops Milvus and copies the data first, so you can roll back.",
     ],
@@ -90,14 +91,16 @@ export function isRelocation(change: Change): boolean {
 export function refuseRisks(risks: readonly Change[]): Refusal {
   const causes = [...groupBy(risks, ({ code }) => code).values()].map((alike) => {
     const others = alike.slice(1).map(({ store, object }) => store ?? object);
-    const likewise = others.length > 0 ? `, and the same for ${listed([...new Set(others)])}` : "";
+    const likewise =
+      others.length > 0 ? ` (this also applies to ${listed([...new Set(others)])})` : "";
     return summarize(alike.slice(0, 1)) + likewise;
   });
 
   const [first] = risks;
   const isUsedUp = risks.some(({ help }) => help?.includes(usedUpHelp));
   const ofAllow = isUsedUp
-    ? ". Your `allow` statement was already used, and each change needs a new reason"
+    ? ". The `allow` line in the cluster file accepted an earlier change, and won't cover this one unless " +
+      "you give it a new reason"
     : "";
   const ownHelp = risks.some(isRelocation) ? "" : first?.help?.replace(usedUpHelp, "").trim();
   return {
@@ -137,11 +140,13 @@ function refuseStep(change: Change, forget: string | undefined): Refusal {
 
   if (object === "ConfigMap data-check" && forget !== undefined) {
     const advice =
-      "If you've already copied the data, run this so that milvusc's startup data check accepts the " +
-      "new data stores:";
+      "That ConfigMap keeps Milvus from starting on the wrong data. If you've already copied the data to " +
+      "the new data stores, delete the ConfigMap and apply again:";
     return {
       code,
-      reason: `${object} identifies the old data stores and can't be modified`,
+      reason:
+        "this change points Milvus at different data stores, " +
+        `but the read-only ${object} still lists the old ones`,
       remedy: [advice, `  ${forget}`],
     };
   }

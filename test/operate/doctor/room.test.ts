@@ -102,7 +102,7 @@ test("the report shows the room, and the warning names the edit", async () => {
     limit: 4 * gibibyte,
     host: 32 * gibibyte,
   });
-  expect(found.diagnostics[0].help).toContain("set it to 8G");
+  expect(found.diagnostics[0].help).toContain("limit to 8G");
 });
 
 test.each([
@@ -241,7 +241,7 @@ test.each([
   });
   const [{ severity, code, help }] = diagnostics;
   expect(`${severity} ${code}`).toBe(expected);
-  expect(help).toContain("set it to 8G");
+  expect(help).toContain("limit to 8G");
 });
 
 test("a query node below 80 % gets the warning if it could not load a merged segment", async () => {

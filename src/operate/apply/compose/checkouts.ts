@@ -90,8 +90,9 @@ export function refuseOtherProject(
         `a Compose project named "${name}" already exists, and was started from ` +
         `${labelOf(foreign.raw, "project.config_files")}`,
       remedy: [
-        "If that's a different cluster, set another `project` in this cluster's `target compose` block.",
-        "If it's the same cluster, run `milvusc apply` from there. If you used `milvusc import`, " +
+        "If that's a different cluster, rename this one: set `project NEW-NAME` in the " +
+          "cluster file's `target compose` block.",
+        "If it's the same cluster, run `milvusc apply` in that checkout. If you used `milvusc import`, " +
           "follow the steps that it printed.",
       ],
     },
@@ -158,7 +159,10 @@ export function refuseDataInUse(
         ({ name }): Refusal => ({
           code: "data-in-use",
           reason: `${source} is already used by container "${name}", which isn't part of project "${project.name}"`,
-          remedy: ["Give this cluster its own location with `data` in `target compose`."],
+          remedy: [
+            "Two clusters that write to the same files will corrupt the data.",
+            "Set a different folder or volume with `data` in the cluster file's `target compose` block.",
+          ],
         }),
       ),
   );

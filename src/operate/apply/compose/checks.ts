@@ -56,12 +56,14 @@ export interface HostPort {
   readonly address: string | undefined;
 }
 
-export const portRemedy = "Choose a free port with `expose` in the cluster file.";
+export const portRemedy =
+  "Free that port, or choose another host port in the cluster file's `expose` line, " +
+  "such as `expose client 127.0.0.1:19531`.";
 
 /** Returns the next step for mounted files that the engine's host may lack. */
 export function adviseOnMounts(mounted: readonly string[]): string {
   return mounted.some((path) => path.endsWith(checkFileName))
-    ? "Remove `data-check-script file` from the cluster file."
+    ? "Remove `data-check-script file` from the cluster file, so that the script is embedded in compose.yaml."
     : "Copy these files to the host where the containers run, and use their absolute paths in the cluster file.";
 }
 
@@ -212,12 +214,18 @@ async function refuseMissingObjects(
     ...networks.map((name) => ({
       code: "missing-network" as const,
       reason: `network "${name}" doesn't exist`,
-      remedy: ["`join` only connects to an existing network. Start the project that creates it."],
+      remedy: [
+        `The cluster file joins this network, but doesn't create it. ` +
+          "Start the Compose project that creates it, then try again.",
+      ],
     })),
     ...volumes.map((name) => ({
       code: "missing-volume" as const,
       reason: `external volume "${name}" doesn't exist`,
-      remedy: ["In the `data` statement, put the name of an existing volume after `external`."],
+      remedy: [
+        "Correct the name after `external` in the cluster file's `data` line. " +
+          "To list the existing volumes, run `docker volume ls` (or `podman volume ls`).",
+      ],
     })),
   ];
   return uniqueBy(refusals, ({ reason }) => reason);
@@ -233,7 +241,9 @@ function refuseProcessors(
     .map(({ name, limits }) => ({
       code: "too-few-processors",
       reason: `service "${name}" has a limit of ${limits.cpu?.text} CPUs, but the container host only has ${most}`,
-      remedy: [`Lower the limit to \`cpu ..${most}\` or less.`],
+      remedy: [
+        `In the cluster file, lower its CPU limit to ${most} or less, for example with \`cpu ..${most}\`.`,
+      ],
     }));
 }
 

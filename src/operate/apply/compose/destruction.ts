@@ -118,8 +118,8 @@ function refuseDataLoss(
     {
       code: "unkept-data",
       reason:
-        `removing the containers of ${listed(services)} would delete their data, because it isn't ` +
-        "stored on a volume",
+        `\`milvusc destroy\` is meant to keep your data, but the data of ${listed(services)} isn't on a ` +
+        "volume, so it would be deleted with the containers",
       remedy: [
         "To keep the data, migrate it to a volume first. See `milvusc explain moving-data`.",
       ],

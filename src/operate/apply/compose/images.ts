@@ -29,7 +29,8 @@ export function refuseImage(image: string, { details, message }: Failure): Refus
   const errors = details.filter((line) => /error|denied|invalid/i.test(line));
   const cause = errors.at(-1) ?? details.at(-1) ?? message;
   const usualRemedy = /manifest unknown|not found/i.test(cause)
-    ? "Fix the version or the `image` in the cluster file."
+    ? "The registry doesn't have this image or tag. Check the `milvus` version and any `image` or `registry` " +
+      "line in the cluster file."
     : "Check the image name, and check that Docker or Podman can reach the registry and is logged in.";
   const remedy = details.some((line) => line.includes("short-name"))
     ? shortNameRemedy

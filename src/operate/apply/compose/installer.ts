@@ -192,7 +192,7 @@ function refuseMissingInputs({ built, files }: Project): readonly Refusal[] {
   return [
     {
       code: "missing-secret",
-      reason: "a required secret or file is missing",
+      reason: "the containers need variables or files that you haven't provided yet",
       remedy: steps,
     },
   ];

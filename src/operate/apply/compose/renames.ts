@@ -108,7 +108,7 @@ export function refuseRivals(
       code: "occupied-container-name",
       reason: `the container name "${name}" is already taken`,
       remedy: [
-        "Choose a different `container-name`, or rename the existing container:",
+        "Change `container-name` in the cluster file, or rename the existing container:",
         `  ${tool} rename ${name} ${name}-old`,
       ],
     }));

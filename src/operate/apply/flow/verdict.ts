@@ -18,7 +18,7 @@ import type { Session } from "./session.ts";
 const notice = defineNotices({
   "reached-rank": {
     effect: "blocks",
-    text: message`the plan's impact reaches the limit set by \`--fail-on ${"limit"}\``,
+    text: message`\`--fail-on ${"limit"}\` doesn't allow a change with this much impact`,
   },
 });
 

@@ -95,7 +95,12 @@ function explainRejection(ended: Ended, { namespace }: Installation): Refusal {
     return {
       code: "missing-crd",
       reason: `the Helm chart creates a ${kind}, but its CRD isn't installed`,
-      remedy: ["Install that CRD, or remove the statement or Helm value that creates the object."],
+      remedy: [
+        kind === "ServiceMonitor"
+          ? "Install the Prometheus Operator, which provides that CRD. If you don't use it, remove `monitor` " +
+            "(or your Helm override that enables the ServiceMonitor) from the cluster file."
+          : `Install that CRD, or remove the setting that enables the ${kind} from the cluster file.`,
+      ],
     };
 
   const lines = errorLines(ended).slice(-shownLines);

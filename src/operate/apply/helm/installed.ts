@@ -72,7 +72,9 @@ export function refuseRelease(
         reason:
           `Helm release "${namespace.instance}" already exists with a different chart ` +
           `(${latest.chart}), and that chart's objects would be deleted`,
-        remedy: ["Set a different `release` in `target helm`."],
+        remedy: [
+          "Give Milvus its own release: set `release NEW-NAME` in the cluster file's `target helm` block.",
+        ],
       },
     ];
 

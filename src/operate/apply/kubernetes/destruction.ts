@@ -108,9 +108,11 @@ export function refuseDataInPods(
 
   return [...names].map((name) => ({
     code: "data-in-pod",
-    reason: `${name} has no PVC, so removing its pods would delete its data`,
+    reason:
+      `\`milvusc destroy\` is meant to keep your data, but ${name} has no PVC, so its ` +
+      "data would be deleted with its pods",
     remedy: [
-      "Back up what you need, then delete the cluster manually. See `milvusc explain removing`.",
+      "Back up what you need, then delete the cluster yourself. For the commands, run `milvusc explain removing`.",
     ],
   }));
 }
@@ -136,11 +138,12 @@ export function refuseOwnedClaims(
     .filter((object) => deletesClaims(object) || owners.includes(object.metadata.uid))
     .map((object) => ({
       code: "deleted-claim",
-      reason: `deleting ${titleOf(object)} would make Kubernetes delete its PVCs too`,
+      reason: `deleting ${titleOf(object)} would make Kubernetes delete its PVCs and their data too`,
       remedy: [
+        "`milvusc destroy` is meant to keep your data.",
         deletesClaims(object)
-          ? "First set its `persistentVolumeClaimRetentionPolicy` to `Retain`."
-          : "First remove the `ownerReferences` from those PVCs.",
+          ? "Set the StatefulSet's `persistentVolumeClaimRetentionPolicy` to `Retain`, then try again."
+          : "Remove the `ownerReferences` from those PVCs, then try again.",
       ],
     }));
 }

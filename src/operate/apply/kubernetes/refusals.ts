@@ -88,7 +88,9 @@ export function foreignRefusals(
     {
       code: "foreign-object",
       reason: `applying would overwrite objects that don't belong to this cluster: ${listed(foreign.map(titleOf))}`,
-      remedy: ["Give the cluster its own `namespace` in its `target` block."],
+      remedy: [
+        "Install Milvus in its own namespace: set `namespace NEW-NAME` in the cluster file's `target` block.",
+      ],
     },
   ];
 }
@@ -122,7 +124,10 @@ export function otherInstallerRefusals(
       reason:
         `a Milvus cluster named "${namespace.instance}" is already running here, but it was ` +
         `installed a different way (${names})`,
-      remedy: ["In the cluster file, use the `target` that it was installed with."],
+      remedy: [
+        "Change the `target` in the cluster file to match how it was installed: `helm`, `operator`, or `k8s` " +
+          "for plain manifests.",
+      ],
     },
   ];
 }
@@ -198,7 +203,7 @@ export async function checkSecrets(
     else if (lacking.length > 0)
       refusals.set(title, {
         code: "missing-secret-key",
-        reason: `${title} is missing the key ${listed(lacking)}`,
+        reason: `${title} is missing the key ${listed(lacking.map((key) => `"${key}"`))}`,
         remedy: [`Add that key to ${title}.`],
       });
   }

@@ -33,13 +33,15 @@ const sharedStores = [
     kind: "objects",
     code: "shared-bucket",
     remedy:
-      "Each instance would delete the other's files. Give this cluster a different `bucket` or `root-path`.",
+      "Each instance would delete the other's files. " +
+      "In the cluster file, set a different `bucket` or `root-path` (the prefix) for the object store.",
   },
   {
     kind: "metadata",
     code: "shared-root-path",
     remedy:
-      "Each instance would overwrite the other's metadata. Set a different `root-path` for this cluster's etcd.",
+      "Each instance would overwrite the other's metadata. " +
+      "Give this cluster its own prefix: set `root-path NEW-PREFIX` in the cluster file's `external etcd` block.",
   },
 ] as const;
 

@@ -111,7 +111,7 @@ export function refuseStopped({ recordedVersion: version }: ProcedureState): Ref
   const program = `the cluster file that was last applied${version ? ` (with \`milvus ${version}\`)` : ""}`;
   return {
     code: "not-installed",
-    reason: "this option needs an installed Milvus cluster, but none was found",
+    reason: "this option needs a running cluster, but the cluster is stopped or isn't installed",
     remedy: [
       `Start the cluster first: go back to ${program} and run \`milvusc apply\`.`,
       "Then make your change again and repeat this command.",
@@ -123,7 +123,10 @@ function refuseUnknownVersion(image: string): Refusal {
   return {
     code: "unknown-version",
     reason: `couldn't determine the Milvus version from the installed image ${image}`,
-    remedy: ["Revert the change, then follow the plan from `milvusc upgrade --to X.Y.Z`."],
+    remedy: [
+      "Revert your change to the cluster file. Then run `milvusc upgrade --to X.Y.Z` with the version you " +
+        "want, and follow the steps that it prints.",
+    ],
   };
 }
 
@@ -168,7 +171,9 @@ export function chooseRollback(
       ready.flatMap((old) => old.version ?? []),
     );
 
-  const reason = whySpent ?? "the cluster has no rollback copy from an upgrade";
+  const reason =
+    whySpent ??
+    "there's no copy of the old data to roll back to (`milvusc apply --upgrade copy` makes one during an upgrade)";
   const remedy = other
     ? [`Set \`milvus ${other}\` again in the cluster file, to match the installed version.`]
     : [
@@ -208,8 +213,10 @@ function refuseOtherVersion(
   possible: readonly string[],
 ): RollbackChoice {
   const statements = possible.map((old) => `\`milvus ${old}\``).join(" or ");
-  const reason = `can't roll back to Milvus ${version} (the version in the cluster file): the cluster has ${offer}`;
-  const remedy = [`Revert the upgrade in the cluster file, so that it has ${statements}.`];
+  const reason =
+    `the cluster file must have the version that you're rolling back to. It has Milvus ${version}, ` +
+    `but the cluster has ${offer}`;
+  const remedy = [`Set ${statements} in the cluster file, then run this command again.`];
   return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
 }
 
@@ -261,7 +268,8 @@ export function refuseMoveBesideCopy(
     code: "existing-copy",
     reason: `migrating now would make it impossible to restore ${listed(endangered.map(describeCopy))}`,
     remedy: [
-      `When you no longer need to roll back the last upgrade, ${undo}run \`milvusc apply --delete-copy\`.`,
+      `When you no longer need to roll back the last upgrade, ${undo}run \`milvusc apply --delete-copy\` ` +
+        "to delete the copy of the data that the upgrade made.",
       `Then ${redo}run \`milvusc apply --move\`.`,
     ],
   };

@@ -221,7 +221,7 @@ function listHashes({ built }: Cluster): readonly string[] {
 function refuseUnscripted(move: Step | ProcedureObstacle): Decision {
   const reason = "milvusc can't migrate the data for this change automatically";
   const backup =
-    "Back up the collections and restore them instead. See `milvusc explain moving-data`.";
+    "Back up the collections and restore them into a new cluster instead. See `milvusc explain moving-data`.";
   return toRefuse({
     code: isStep(move) && move.isEdit ? "data-left-behind" : "unscripted-move",
     reason: isStep(move) ? reason : `${reason}: ${move.reason}`,

@@ -29,7 +29,7 @@ export function refuseOtherCheckout(
     const otherProgram = there + program.slice(here.length);
     const step =
       host.kindOf(otherProgram) === "nothing"
-        ? "To use that data, set `data` in `target compose` to its absolute path."
+        ? "To use that data, put its absolute path in the `data` line of the cluster file's `target compose` block."
         : `Run \`milvusc apply\` from ${pathWord(dirname(otherProgram))} instead.`;
     return {
       code: "data-left-behind",

@@ -205,8 +205,8 @@ function refuseRename(
     code: "renamed-service",
     reason: `service "${old.name}" can't be renamed to "${now.name}" during the ${name}`,
     remedy: [
-      `Set \`service-name ${nameInProgram(old)} "${old.name}"\` in \`target compose\`, and ` +
-        `keep it until the ${name} is done.`,
+      `Keep the old name for now: set \`service-name ${nameInProgram(old)} "${old.name}"\` in the cluster ` +
+        `file's \`target compose\` block. You can rename the service after the ${name}.`,
     ],
   };
 }

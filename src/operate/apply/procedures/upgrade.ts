@@ -25,7 +25,10 @@ export async function decideCopy(cluster: Cluster): Promise<Decision> {
 
   const diskless = findDiskOff(emitted.running);
   if (diskless) {
-    const remedy = ["If you can recreate the data, run `milvusc apply --upgrade in-place`."];
+    const remedy = [
+      "If you can afford to lose the data, run `milvusc apply --upgrade in-place`, which upgrades without " +
+        "copying it first.",
+    ];
     return toRefuse({ code: "diskless-store", reason: diskless.reason, remedy });
   }
   const secondCopy = refuseSecondCopy(state, cluster.copies, from);
@@ -168,7 +171,8 @@ function refuseRolling(reason: string, help?: string): Decision {
     code: "no-rolling-upgrade",
     reason: `a rolling upgrade isn't possible: ${reason}`,
     remedy: [
-      help ?? "Run `milvusc apply --upgrade copy` instead, which stops Milvus during the upgrade.",
+      help ??
+        "Run `milvusc apply --upgrade copy` instead. It stops Milvus and copies the data first, so you can roll back.",
     ],
   });
 }

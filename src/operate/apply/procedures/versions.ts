@@ -86,13 +86,16 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
   if (next === to) return undefined;
 
   const edit = await describeNextEdit(cluster, from);
+  const option = cluster.request.procedure ?? "--upgrade copy";
+  const effect =
+    option === "--upgrade copy" ? ", which copies the data first so that you can roll back" : "";
   return {
     code: "skipped-version",
     reason: `Milvus can't be upgraded directly from ${from} to ${to}, and must be upgraded to ${next} first`,
     remedy: [
       ...(edit.length > 0 ? edit : [`Set \`milvus ${next}\` in the cluster file.`]),
-      `Then run \`milvusc apply ${cluster.request.procedure ?? "--upgrade copy"}\`. After that, ` +
-        `continue to ${to}.`,
+      `Then run \`milvusc apply ${option}\`${effect}.`,
+      `When that has finished, change the version to ${to} and upgrade again.`,
     ],
   };
 }

@@ -70,9 +70,9 @@ export class Checkouts {
         code: "foreign-project",
         reason: `the Compose project "${this.#project.name}" belongs to ${namesake}`,
         remedy: [
-          "Set a different `project` in this cluster's `target compose` block.",
-          'If it really is the same cluster, add `allow foreign-project "REASON"` with a reason ' +
-            "you haven't used before, and apply again.",
+          "To run both clusters, set `project NEW-NAME` in this cluster file's `target compose` block.",
+          'If both files describe the same cluster, add `allow foreign-project "REASON"` to this file instead, ' +
+            "with a reason you haven't used before.",
         ],
       },
     ];

@@ -111,7 +111,7 @@ const returnToMovedData = [
 function refuseOutdated(changes: readonly Change[]): Refusal {
   return {
     code: "outdated-data",
-    reason: `the cluster file points to old data that a migration left behind: ${summarize(changes)}`,
+    reason: `the data has been migrated, but the cluster file still points to the old location: ${summarize(changes)}`,
     remedy: [
       "Pull the commit that has the new location, or set the new location in the cluster file.",
     ],
@@ -139,7 +139,7 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
       `${last.milvus}\`. Only do that if no newer version has used the data.`,
   ];
   const orForget =
-    "Only if the current cluster file has already run on this data, or the data is gone, " +
+    "If milvusc's saved state is out of date (this cluster file has already run on the data, or the data is gone), " +
     `${describeDismissal(source, history)}`;
   if (code === "other-milvus-line" && source === "record")
     return { ...refusal, remedy: startNewer };

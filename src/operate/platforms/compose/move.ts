@@ -17,6 +17,7 @@ import {
   untilFailure,
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
+import { shownStore } from "../../../review/changes/stores.ts";
 import { contentCopyFor } from "../../scripts/contents.ts";
 import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { type Members, memberCopies } from "./members.ts";
@@ -110,7 +111,9 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
   );
   if (uncopied)
     return {
-      reason: `milvusc has no migration script for this change to ${uncopied.before.product}`,
+      reason:
+        `milvusc has no way to migrate from ${shownStore(uncopied.before, uncopied.after)} to ` +
+        shownStore(uncopied.after, uncopied.before),
     };
   return { files, members };
 }

@@ -196,10 +196,10 @@ function backupInstructions(
   return {
     title: `${why} Instead, use a backup to move the collections into a new cluster:`,
     commands: [
-      `# 1. Revert the change. If cluster "${cluster}" has no backup \`to s3\`, add one and apply it. ` +
-        "See `milvusc explain backups`.",
+      `# 1. Revert the change. If cluster "${cluster}" doesn't back up to S3 yet, set that up first ` +
+        "(see `milvusc explain backups`).",
       "# 2. Stop all writes, and make a backup.",
-      `# 3. Restore the backup into a new cluster that has your change. See \`milvusc explain ${page}\`.`,
+      `# 3. Create a new cluster with your change, and restore the backup into it (see \`milvusc explain ${page}\`).`,
     ],
   };
 }

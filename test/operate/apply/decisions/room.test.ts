@@ -52,7 +52,7 @@ test.each([
 ])("%s is an outage only if the data no longer fits", async (_, nodes) => {
   expect(await check(nodes, holding(5))).toEqual({
     ranks: ["outage too-little-room"],
-    refusal: "the plan's impact reaches the limit set by `--fail-on outage`",
+    refusal: "`--fail-on outage` doesn't allow a change with this much impact",
     lastLine:
       "This was a dry run, so nothing was changed. Applying this plan would interrupt clients.",
   });

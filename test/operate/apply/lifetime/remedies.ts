@@ -76,7 +76,7 @@ export function readRemedies(
 
   for (const [, version] of text.matchAll(/`milvus ([\d.]+)`/g))
     offer("write the named version", { line, edit: { version } });
-  if (/Set the installed version/.test(text))
+  if (/to the installed version/.test(text))
     offer("write the installed version", { line, edit: { version: ran.version } });
   if (
     /explain data-left-behind|Revert th(?:e|is) change(?:\.|, because)|commit that has the new location|Change only the version/.test(

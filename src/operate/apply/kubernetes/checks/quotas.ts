@@ -79,12 +79,14 @@ function checkLimit(quota: KubeObject, key: string, situation: Situation): reado
 
   const refuse = (subject: string, amount: number): readonly Refusal[] => {
     const [allowed, needed] = [hard, amount].map((value) => formatResource(key, value));
-    const reason = `${subject} would need ${needed} of "${key}", but ${titleOf(quota)} only allows ${allowed}`;
+    const reason = `${titleOf(quota)} limits "${key}" to ${allowed}, but ${subject} would need ${needed}`;
     return [
       {
         code: "exceeded-quota",
         reason,
-        remedy: ["Raise the quota, or request less in the cluster file."],
+        remedy: [
+          "Raise the quota, or reduce the replicas, `cpu`, `memory` or `disk` in the cluster file.",
+        ],
       },
     ];
   };

@@ -39,7 +39,8 @@ export async function layOver(
     return refuse(
       `the generated files are also patched by ${listed(overlays.slice(1).map(({ file }) => file))}`,
     );
-  if (overlay.listsFiles) return refuse("it lists individual files instead of the output folder");
+  if (overlay.listsFiles)
+    return refuse("its `resources` list individual generated files instead of their folder");
 
   try {
     const rendered = await render(tools, overlay);

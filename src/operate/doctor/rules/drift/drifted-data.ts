@@ -12,8 +12,8 @@ export const driftedData = defineSystemRule({
     "The running containers keep their data in a different place than your files specify. After the next " +
     "`docker compose up`, Milvus won't find that data.",
   help:
-    "Don't run `docker compose up` yet. Change your files and `.env` to match the running containers, or " +
-    "migrate the data first (see `milvusc explain moving-data`).",
+    "Don't run `docker compose up` yet. Either change your files and `.env` back to match the running " +
+    "containers, or migrate the data before you apply them (see `milvusc explain moving-data`).",
   source: "milvusc explain changes",
   messages: {
     data: message`your files don't match the running containers, and applying them would put data at risk`,
@@ -23,7 +23,7 @@ export const driftedData = defineSystemRule({
     const [first] = all;
     if (first === undefined) return;
     const isPlace = /^(?:moved|renamed)-/.test(first.code);
-    const seen = ["if you apply your files:", ...all.map((change) => change.message)];
+    const seen = ["if you apply your files:", ...new Set(all.map((change) => change.message))];
     report("data", { at: lineFor(first, system), seen, why: isPlace ? undefined : first.why });
   },
 });

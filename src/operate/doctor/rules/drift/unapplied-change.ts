@@ -40,7 +40,9 @@ export const unappliedChange = defineSystemRule({
       at: lineFor(first, system),
       seen: [
         "if you apply your files:",
-        ...byRank.flatMap(([rank, own]) => own.map((one) => `${one.message}; impact: ${rank}`)),
+        ...new Set(
+          byRank.flatMap(([rank, own]) => own.map((one) => `${one.message}; impact: ${rank}`)),
+        ),
       ],
       commands: apply(system, ...(needsForce ? ["--force-recreate", ...changed] : [])),
       params: { effect: effects[first.rank] ?? "" },

@@ -12,7 +12,7 @@ export const unkeptData = defineSystemRule({
   why: "The data will be deleted when the container is removed or recreated.",
   help: "Stop the cluster, copy the data out with `docker cp`, and mount the copy at the same path.",
   source: "docs.docker.com/engine/storage",
-  messages: { unkept: message`there's no persistent volume for the ${"contents"}` },
+  messages: { unkept: message`Milvus has no persistent volume for its ${"contents"}` },
   check(system, report, earlier) {
     const { running, file } = system;
     const stores = (running?.stores ?? []).filter(

@@ -11,8 +11,8 @@ export const absentSecret = defineSystemRule({
   symptoms: ["`CreateContainerConfigError`", '`secret "NAME" not found`', "`couldn't find key`"],
   why: "Kubernetes won't start a container until every Secret and ConfigMap that it refers to exists in its namespace.",
   help:
-    "Create it in this namespace, and the pods will start automatically. If milvusc generated your files, the " +
-    "comment at the top has the command.",
+    "Create it in this namespace, and the pods will start automatically. If milvusc generated your " +
+    "manifests or Helm values, the comments at the top of those files have the command.",
   source: "kubernetes.io/docs/concepts/configuration/secret",
   messages: { absent: message`${"what"} doesn't exist` },
   check(system, report) {

@@ -4,6 +4,23 @@ import { toolStep } from "../../remedies.ts";
 import { defineSystemRule, message } from "../../rule.ts";
 import { eventOf, patienceSeconds } from "./queries.ts";
 
+/** Returns the advice for the most common events. Other events get the rule's general advice. */
+function adviseOn(event: string): { readonly why: string; readonly help: string } | undefined {
+  if (event.includes("violates PodSecurity"))
+    return {
+      why: "The namespace enforces a Pod Security level that this pod doesn't meet.",
+      help:
+        "Change the pod's settings as the event above describes, or ask your Kubernetes administrator to " +
+        "relax the namespace's `pod-security.kubernetes.io/enforce` label.",
+    };
+  if (event.includes("exceeded quota"))
+    return {
+      why: "The pod would exceed a ResourceQuota in this namespace.",
+      help: "Raise the quota that the event above names, or request less. Kubernetes will retry automatically.",
+    };
+  return undefined;
+}
+
 export const refusedPod = defineSystemRule({
   code: "refused-pod",
   severity: "error",
@@ -55,6 +72,7 @@ export const refusedPod = defineSystemRule({
     report("refused", {
       at: undefined,
       seen: [event.message],
+      ...adviseOn(event.message),
       commands,
       params: { who: listed([...new Set(all.map(({ who }) => who))]) },
     });

@@ -4,6 +4,13 @@ import { defineSystemRule, message } from "../../rule.ts";
 import { findStranded } from "../nodes/stranded-volume.ts";
 import { eventOf, withReason } from "./queries.ts";
 
+function adviseOnShortage(resource: string): { readonly why: string; readonly help: string } {
+  return {
+    why: `No suitable node has enough unreserved ${resource} for what the pod requests.`,
+    help: `Lower the pod's ${resource} request, or add a node that has enough ${resource}.`,
+  };
+}
+
 export const unschedulablePod = defineSystemRule({
   code: "unschedulable-pod",
   severity: "error",
@@ -39,6 +46,7 @@ export const unschedulablePod = defineSystemRule({
           (resource && (workload?.requests[resource] ?? workload?.limits[resource])?.at) ??
           workload?.at,
         seen: [error],
+        ...(resource && adviseOnShortage(resource === "cpu" ? "CPU" : resource)),
         severity: isScalingUp ? "note" : "error",
         commands: [toolStep(system, "describe nodes")],
         params: { who: namesOf(all.filter(({ pod }) => !pod?.isInit)) },

@@ -51,10 +51,10 @@ export function adviseOnMemory(
   const raise = edit(
     system,
     writeSetting(system, member, `memory ${wanted}`),
-    `set it to ${wanted.replace("i", isKubernetes(system) ? "i" : "")}`,
+    `set the container's limit to ${wanted.replace("i", isKubernetes(system) ? "i" : "")}`,
   );
   return {
-    help: `To raise the memory limit, ${raise}.${applyProgram(system) ? "" : " Then apply the change."}`,
+    help: `To give it more memory, ${raise}.${applyProgram(system) ? "" : " Then apply the change."}`,
     commands: apply(system),
   };
 }

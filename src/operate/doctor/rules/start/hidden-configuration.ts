@@ -11,8 +11,8 @@ export const hiddenConfiguration = defineSystemRule({
   summary: "a mount hides or replaces the image's milvus.yaml",
   symptoms: ["exit code 134 right after startup"],
   why:
-    "Without the complete milvus.yaml, all Milvus roles try to listen on the same port. The logged error isn't " +
-    "about a port on the host.",
+    "The image's milvus.yaml gives each part of Milvus its own port. Without it, they all " +
+    'try to use the same port inside the container, so the "address already in use" error isn\'t about the host.',
   help:
     "Mount only a file with your changes, at /milvus/configs/user.yaml. If the mount's source file didn't " +
     "exist, Docker or Podman has created a directory with that name, which you need to remove.",
@@ -34,6 +34,12 @@ export const hiddenConfiguration = defineSystemRule({
         ...(mount ? [`${mount.source || "a volume"} is mounted at ${mount.path}`] : []),
         ...finding.seen,
       ],
+      ...(mount &&
+        !mount.path.endsWith("/milvus.yaml") && {
+          help:
+            `Remove the mount at ${mount.path}, which hides that file. To change settings, mount only a ` +
+            `single file with your changes, at ${folder}/user.yaml.`,
+        }),
       commands: apply(system),
     });
   },

@@ -11,8 +11,8 @@ export const rejectedSetting = defineLogRule({
   symptoms: [],
   why: "The server validates its settings at startup, and exits if one is invalid.",
   help:
-    "Fix the setting in the log line above. `milvusc check FILE` can find many invalid settings and show you " +
-    "their lines.",
+    "Correct the setting that the log line above names. To find where it's set, try `milvusc check` on your " +
+    "Compose file, manifests or Helm values.",
   source: "the servers' own error messages",
   message: message`${"who"} rejected a setting at startup`,
 });

@@ -34,6 +34,9 @@ export const refusedContainer = defineSystemRule({
       report("refused", {
         at: serviceSpanOf(first),
         seen: [first.error ?? ""],
+        ...(!/mount|(?:not|is) a directory/i.test(first.error ?? "") && {
+          help: "Correct what the error above names in the container's configuration, then start it again.",
+        }),
         commands: apply(system),
         params: { who: namesOf(all) },
       });

@@ -6,6 +6,9 @@ import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { isLooping, isStore, isUnwell, type Member, quoteName } from "../../system.ts";
 import { endedSilently, firstError, suspectMemory } from "./queries.ts";
 
+const unrecognized =
+  "The container's state and log don't match any problem that milvusc recognizes.";
+
 export const unknownFailure = defineSystemRule({
   code: "unknown-failure",
   severity: "error",
@@ -18,7 +21,7 @@ export const unknownFailure = defineSystemRule({
     "`unhealthy`",
     "`dependency failed to start`, as in `dependency failed to start: container is unhealthy`",
   ],
-  why: "Other containers may only be failing because this one is.",
+  why: unrecognized,
   help:
     "Read the container's logs around the first error. If you ask for help, run `milvusc doctor --save FILE` " +
     "and attach that file.",
@@ -97,6 +100,9 @@ export const unknownFailure = defineSystemRule({
           ? toolStep(system, `describe pod ${shellWord(first.name)}`)
           : logs(system, first),
       ],
+      ...(later.length > 0 && {
+        why: `${unrecognized} The other containers may only be failing because this one is.`,
+      }),
       ...(isSilent && suspectMemory(first)),
       params: { who: quoteName(first), first: later.length > 0 ? " first" : "" },
     });

@@ -8,6 +8,10 @@ import { milvusOf, type System, storeOf } from "../../system.ts";
 const neverEmpty =
   "Never start Milvus with an empty etcd, because it will delete its data files from the object store.";
 
+const etcdHelp =
+  "First, stop the cluster and make a copy of all its data. Then restore a backup or, if etcd has several " +
+  `members, replace the damaged one. ${neverEmpty} For other repairs, run \`milvusc explain damaged-store\`.`;
+
 /** A repair that moves the damaged files aside and deletes nothing. Undefined if none is known. */
 function repairOf(
   { member, signature }: Sighting,
@@ -92,6 +96,10 @@ export const damagedStore = defineSystemRule({
       (sighting) => !isOnlyUnopened(sighting, system),
     );
     if (found[0] !== undefined)
-      report("damaged", { ...findingOf(found, system), ...repairOf(found[0], system) });
+      report("damaged", {
+        ...findingOf(found, system),
+        ...(found.every(({ member }) => member.role === "metadata") && { help: etcdHelp }),
+        ...repairOf(found[0], system),
+      });
   },
 });

@@ -15,8 +15,8 @@ import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
 import { milvusOf, type System } from "../../system.ts";
 
 const bringBack =
-  "Bring back the data store's original directory or volume, or restore a backup of all the data stores. To " +
-  "start over with no data instead, move the data of all the stores aside.";
+  "Put the original directory or volume back, or restore etcd, the object store and the message queue from one " +
+  "backup. To start over with no data instead, move the data of all three aside.";
 
 /** The operator would scale its Deployments up again. */
 function scaleDown(system: System): readonly RemedyStep[] {
