@@ -207,7 +207,7 @@ function checkSharedNetworks(
         "members",
         path,
         { network: key },
-        `Add \`members ${accessRole(deployment)}\` to the network's block. If the network already exists in ` +
+        `Add \`members ${accessRole(deployment)}\` inside this network's braces. If the network already exists in ` +
           "Docker, also replace `network` with `join`.",
       );
     // Compose gives this name to another project's default network.
@@ -244,8 +244,8 @@ function checkClientNetworks({ deployment }: Layout, limits: ComposeLimits): voi
 /** `enable_ipv6` is not written: it recreates the network, and an engine before 27 also needs a subnet for it. */
 function checkIpv6({ deployment }: Layout, { dropped }: ComposeLimits): void {
   const help =
-    "Use an IPv4 address. Or set `enable_ipv6: true` on Milvus's networks in compose.override.yaml, and accept " +
-    "this finding with `allow`.";
+    "Use an IPv4 address. Or set `enable_ipv6: true` on Milvus's networks in compose.override.yaml, and " +
+    'add `allow unsupported-by-compose "REASON"` to the cluster file.';
   for (const { name, addresses } of deployment.externals) {
     const address = addresses.find(({ host }) => host.includes(":") && !isLoopback(host));
     if (address) dropped("ipv6", ["externals", name], { external: name, host: address.host }, help);

@@ -46,7 +46,7 @@ const insertAt = ({ source }, start, text) => ({ span: { source, start, end: sta
 
 /** Returns the edit that adds a statement to the end of the diagnostic's cluster, and a setting in one more block. */
 export function paste(statement, { primary, help }) {
-  if (help.includes(`\`${statement}\` to the network's block`))
+  if (help.includes(`\`${statement}\` inside the braces of`))
     return addToBlock(primary, statement)[0];
 
   const [name] = statement.split(/[ ;]/);

@@ -1,24 +1,32 @@
 /** Sentences that end a help whose edit `milvusc diff` ranks as data at risk. */
 
-export function atRisk(consequence: string): string {
-  return `Be careful with this change if the cluster already has data: ${consequence}`;
+/** `advice` continues the sentence, and says what to do about the data. */
+export function atRisk(advice: string): string {
+  return `If the cluster already has data, ${advice}`;
 }
+
+const readFirst = "read `milvusc explain moving-data` first";
 
 export const dataWarnings = {
   leavesPrerelease: atRisk(
-    "a stable release may not be able to read data that a pre-release wrote. Copy the rows into a new cluster instead.",
+    "copy its rows into a new cluster instead, because a stable release may not read what a pre-release wrote.",
   ),
   otherMembers: atRisk(
-    "with a different number of replicas, the data store will start empty. See `milvusc explain moving-data`.",
+    `${readFirst}, because changing a data store's replica count can recreate it empty.`,
   ),
-  otherStore: atRisk("the new data store will start empty. See `milvusc explain moving-data`."),
-  otherName: atRisk("after the name changes, Milvus won't find its existing data."),
-  otherDisk: atRisk("the new location will be empty until you copy the data there."),
-  otherAddress: atRisk("make sure that the new address points to the same data store."),
-  otherImage: atRisk("a different image may not be able to find or read that data."),
+  otherStore: atRisk(`${readFirst}, because switching data stores doesn't copy that data.`),
+  otherQueue: atRisk(
+    `${readFirst}, because switching message queues leaves unflushed rows in the old queue.`,
+  ),
+  otherName: "A cluster that already has data won't find that data after such a change.",
+  otherDisk: atRisk(
+    "you'll need to copy it over, because this change switches to new, empty storage.",
+  ),
+  otherAddress: atRisk("make sure that Milvus still connects to the same data store afterwards."),
+  otherImage: atRisk("check first that the new image can find and read it."),
   /** For a setting that was ignored until now. */
   takesEffect: atRisk(
-    "Milvus may start looking for it in a different location. Check the change with `milvusc diff` first.",
+    "preview your edit with `milvusc diff`, because it may change where Milvus looks for that data.",
   ),
 } as const;
 

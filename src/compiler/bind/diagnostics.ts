@@ -148,7 +148,7 @@ export const bindCodes = defineCodes({
       kind: message`a cluster can have only one ${"kind"}, but this one has ${"first"} and ${"second"}`,
       either: message`"${"first"}" and "${"second"}" both control the same setting`,
       labels: message`these two "clients" blocks are merged, so a pod can only connect if it has the labels from both`,
-      endpoint: message`"${"name"}" is exposed twice`,
+      endpoint: message`two \`expose\` statements publish the same container port`,
     },
     examples: {
       wrong: "cluster a standalone < milvus 2.6.27; milvus 2.5.27 >",

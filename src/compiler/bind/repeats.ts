@@ -128,8 +128,7 @@ function reportConflict(report: BindReport, earlier: Bound, later: Bound): void 
     report("duplicate-statement", "endpoint", {
       ...places,
       label,
-      params: { name: kind },
-      help: "Remove one of them, or join their ports with `and`.",
+      help: "Remove one of them. To publish both ports, list them in one `expose`, separated by `and`.",
     });
   else if (earlier.keyword !== later.keyword)
     report("duplicate-statement", "either", {

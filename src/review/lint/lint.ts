@@ -30,6 +30,7 @@ import { withoutOwnKeys } from "./own-keys.ts";
 import { isLocal } from "./program.ts";
 import { acrossEnvironments, sharedFileOf } from "./shared-values.ts";
 import { noteOf, uncheckedNote } from "./unread.ts";
+import { withKindsOutsideQuotes } from "./workload-names.ts";
 
 /** What the command line and the project file say about one file. */
 export interface FileOptions extends FileFacts, Pick<ClusterPlan, "environment"> {}
@@ -203,7 +204,7 @@ function findingsOf(found: FoundDeployment, plan: Run): readonly Diagnostic[] {
   // A finding in one file may quote a value of a Secret in another.
   const sources = [...view.files.map(({ source }) => source), ...(view.included ?? [])];
   const clusterPlan = clusterPlanOf(found, plan);
-  const findings = checkClusters(view, reading.reader, clusterPlan);
+  const findings = withKindsOutsideQuotes(checkClusters(view, reading.reader, clusterPlan), view);
   return markChartAssumptions(findings, view, reading.reader, clusterPlan).map((one) =>
     withSafeWords(one, sources),
   );

@@ -138,7 +138,7 @@ function objectAccess(context: Context): readonly Need[] {
       why: "The backup job connects to the object store using only the cluster file's statements, so it may fail.",
       help:
         "Move this setting into the `external` block. If backups work " +
-        "without it, suppress this warning with `allow`.",
+        'without it, add `allow value-left-behind "REASON"` to the cluster file instead.',
     };
   });
 }

@@ -56,7 +56,7 @@ export function checkOtherTarget(
     why: "Overrides only apply to their own target, so the two targets will run Milvus with different settings.",
     help:
       "Move the settings that both targets need into `config` or `variables`. If " +
-      "they differ on purpose, suppress this warning with `allow`.",
+      'they differ on purpose, add `allow value-left-behind "REASON"` to the cluster file instead.',
   });
   return log.diagnostics;
 }

@@ -71,8 +71,8 @@ function queueNeed(deployment: Deployment, rawBytes: number): DiskNeed | undefin
   // Pulsar spreads even one topic, with two copies of each entry.
   const dataDisks = holder.role === "bookie" ? holder.count / 2 : 1;
   return needOf("queue", holder, dataDisks, {
-    "one load": rawBytes,
-    "a second": rawBytes,
+    "writing all the data once": rawBytes,
+    "writing it a second time": rawBytes,
     "the journal": holder.role === "standalone" ? journalFileBytes : 0,
   });
 }

@@ -181,7 +181,9 @@ function checkOverridden(leaves: readonly Leaf[], context: Context): void {
         see: statementAt(from, context),
         severity: "warning",
         params: { key },
-        help: "Remove this override. If another cluster needs it, accept this warning with `allow`.",
+        help:
+          'Remove this override. If another cluster needs it, add `allow own-value-conflict "REASON"` to the ' +
+          "cluster file instead.",
       });
   }
 }

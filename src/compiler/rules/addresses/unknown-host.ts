@@ -79,7 +79,9 @@ export const unknownHost = defineFileRule({
         report("off", {
           ...place,
           params: { what },
-          help: "Enable the bundled data store, or the matching `external…` section of the values.",
+          help:
+            "Enable the bundled data store. To use your own, enable its section instead, such as " +
+            "`externalEtcd` or `externalS3`.",
         });
       else if (hosts.has(host) || !isShort || unread.some(({ hides }) => hides === "all")) continue;
       // In manifests, a name is wrong only if the files have the store under another one, or the whole namespace.

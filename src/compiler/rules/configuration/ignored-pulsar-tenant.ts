@@ -24,7 +24,7 @@ export const ignoredPulsarTenant = defineRule({
   help:
     `For a new cluster, use Milvus ${firstWithPulsarTenant} or later. If the cluster has already run with this ` +
     "release, remove the setting before you upgrade.",
-  dataWarning: atRisk("an upgrade that keeps the setting leaves the messages behind."),
+  dataWarning: atRisk("upgrading with the setting in place will leave its queued messages behind."),
   source: "milvus-io/milvus#46748",
   messages: {
     ignored: message`Milvus ${"version"} ignores "${"key"}" and uses "${"used"}" instead`,

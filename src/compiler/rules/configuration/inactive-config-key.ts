@@ -74,6 +74,7 @@ export const inactiveConfigKey = defineRule({
         report("off", {
           at,
           params: { key, by },
+          help: `Set "${by}" to true, or remove "${key}".`,
           see: off === undefined ? [] : [{ at: off, message: "turned off here" }],
           fixes:
             off === undefined

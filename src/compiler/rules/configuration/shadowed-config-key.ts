@@ -53,7 +53,7 @@ export const shadowedConfigKey = defineRule({
             why:
               `milvusc passes that statement's value in the environment variable ${name}, and environment ` +
               "variables override `config`.",
-            help: "Remove the key. To change the value, change the other statement.",
+            help: "Remove the key from `config`, and set the value only in the other statement.",
             fixes: [remove("the key")],
           });
           continue;

@@ -75,7 +75,7 @@ export const unwritablePath = defineRule({
         at: keyPath(context, key),
         params: { user, path, key },
         ...(key === logFolderKey && {
-          help: "Remove the key, and add `log-files { }`, which keeps the logs in a volume.",
+          help: "Remove the key, and add `log-files { }`, which makes Milvus write its logs to a volume instead.",
         }),
       });
     }

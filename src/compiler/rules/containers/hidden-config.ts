@@ -51,7 +51,11 @@ export const hiddenConfig = defineFileRule({
       const layer = fileAt(role, file);
       if (isFilled) continue;
       if (path === "/milvus")
-        report("program", { ...place, help: "Mount the data volume at /var/lib/milvus instead." });
+        report("program", {
+          ...place,
+          why: "The container won't be able to start Milvus.",
+          help: "Mount the data volume at /var/lib/milvus instead.",
+        });
       else if (pod && mounted.below !== "" && (kind === "none" || kind === "claim"))
         report("folder", place);
       // `undefined-reference` reports a missing key. A folder beside a Compose file may be filled later.

@@ -17,7 +17,9 @@ import type { LintContext } from "../yaml.ts";
 /** A YAML file, or a folder whose name promises settings. */
 const forSettings = /\.ya?ml$|^\/etc\/milvus$|milvus\/conf(?:igs?)?$|^\/conf(?:igs?)?$/;
 
-const dataWarning = atRisk("any bucket or prefix settings in the file will take effect too.");
+const dataWarning = atRisk(
+  "check these settings first, because a different bucket or prefix would hide that data from Milvus.",
+);
 
 export const ignoredConfigFile = defineFileRule({
   code: "ignored-config-file",

@@ -13,7 +13,7 @@ export const tlsPortMismatch = defineRule({
   severity: "error",
   summary: "an external service's `tls` setting doesn't match its port",
   why: "The connection will fail with a timeout or another misleading error.",
-  help: "Change the port or `tls` so that they match.",
+  help: "Use the TLS port with `tls on`, or the unencrypted port without it.",
   dataWarning: dataWarnings.otherAddress,
   source: "milvus-io/milvus#24864, zilliztech/milvus-helm#99",
   messages: {
@@ -52,7 +52,7 @@ export const tlsPortMismatch = defineRule({
     harm: "start",
     needs: ["settings"],
     isTolerated: true,
-    help: "Change the port or the TLS setting so that they match.",
+    help: "Use the TLS port with TLS turned on, or the unencrypted port with TLS turned off.",
     examples: {
       wrong: {
         minio: [],

@@ -47,6 +47,7 @@ export const ignoredSection = defineFileRule({
           key: textOfSpan(at),
           problem: "appears twice, so Helm will discard everything in the first one",
         },
+        why: "When a key is repeated, Helm silently uses only the last one.",
         help: "Merge the two sections.",
         dataWarning: isDataField(textOfSpan(at)) ? dataWarnings.takesEffect : undefined,
       });

@@ -176,7 +176,7 @@ function reportBlocked(
     see: [{ at: ["networks", theirs] as const, message: `${other(first)} is on this network` }],
     component: center,
     fixes: joining(deployment, written, center, others),
-    help: `Put them on the same network. ${reasons(deployment, cut)}`,
+    help: `List them in the \`members\` of the same network. ${reasons(deployment, first, cut.length)}`,
   };
   const on = (name: string) =>
     `${name} is on network${networks(name).length > 1 ? "s" : ""} ${listed(networks(name).map((n) => `"${n}"`))}`;
@@ -190,14 +190,14 @@ function reportBlocked(
   else report("several", { ...place, params: { component: center, others: listed(others) } });
 }
 
-/** Explains why the connections are needed. Lists at most three, to keep the message short. */
-function reasons(deployment: Deployment, cut: readonly Connection[]): string {
-  const shown = cut
-    .slice(0, 3)
-    .map((one) => `${one.from} → ${one.to}:${portsOf(deployment, one).join()} (${one.why})`);
-  const rest = cut.length - shown.length;
-  const more = rest === 0 ? "" : `; and ${counted(rest, "more connection")}`;
-  return `These connections are blocked: ${shown.join("; ")}${more}.`;
+/** Explains why the connections are needed. Names only the first, to keep the message short. */
+function reasons(deployment: Deployment, first: Connection, count: number): string {
+  const { from, to, why } = first;
+  const more =
+    count > 1
+      ? `, and so ${count > 2 ? "are" : "is"} ${counted(count - 1, "other connection")}`
+      : "";
+  return `The connection from ${from} to ${to}:${portsOf(deployment, first).join()} (${why}) is blocked${more}.`;
 }
 
 const except = /\s+except\s+/;

@@ -16,7 +16,7 @@ import { yamlOf } from "../yaml-examples.ts";
 import { isJoinedStore, joinsOf } from "./joins.ts";
 
 const onlyClientsHelp =
-  "Only let `proxy` or `standalone` join the network, plus `minio` if other projects use it.";
+  "List only `proxy` or `standalone` in this network's `members`, plus `minio` if other projects use it.";
 
 export const joinedStore = defineRule({
   code: "joined-store",

@@ -1,5 +1,5 @@
 import { groupBy, listed } from "../../../base/text/lists.ts";
-import type { Span } from "../../../base/text/source.ts";
+import { type Span, textOfSpan } from "../../../base/text/source.ts";
 import { clientProtectionOf } from "../../catalog/listeners.ts";
 import { managementSwitchOf } from "../../catalog/version.ts";
 import type { IrPath } from "../../model/origins.ts";
@@ -133,6 +133,8 @@ function describeSource(row: Reach, deployment: Deployment): string {
   return row.from.kind === "anybody" ? "every pod" : endText(row.from);
 }
 
+const accept = 'add `allow unprotected-port "REASON"` to the cluster file';
+
 function advise(row: Reach, exposures: readonly Exposure[], subject: Subject): Advice {
   const { deployment, table } = subject;
   const join = joinBehind(row, deployment);
@@ -142,12 +144,11 @@ function advise(row: Reach, exposures: readonly Exposure[], subject: Subject): A
   if (kind === "expose")
     return {
       help:
-        "Don't expose the port, and reach a pod with `kubectl port-forward` instead. If " +
-        "those pods need the port, suppress this finding with `allow`.",
+        "Don't expose the port, and reach a pod with `kubectl port-forward` instead. If those pods need the port, " +
+        `${accept}.`,
     };
 
-  const ownPolicies =
-    "If your own network policies already block access, suppress this finding with `allow`.";
+  const ownPolicies = `If your own network policies already block access, ${accept} instead.`;
   const ofChart =
     kind === "chart" ? ", and remove `networkPolicy` from the data store's Helm values" : "";
   if (!hasNetworkPolicies(deployment, table.target))
@@ -175,7 +176,7 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
     return {
       help:
         "Move the other containers to a new network, defined in `target compose` as " +
-        `\`${setting}\`. Then suppress this finding with \`allow\`.`,
+        `\`${setting}\`. Then ${accept}.`,
     };
   }
 
@@ -190,13 +191,14 @@ function adviseOnNetwork(join: Join, exposures: readonly Exposure[], subject: Su
         "load balancer forwards all of its ports to this network.",
     };
 
+  const head = written(join.path);
   const ports = written([...join.path, "ports"] as IrPath);
   const edits = (words: Span) =>
     ports ? replaced(ports, "ports client") : addToBlock(words, "ports client");
   return {
     help:
-      "Add `ports client` to the network's block. A load balancer will then join that " +
-      "network on Milvus's behalf and forward only the client port.",
+      `Add \`ports client\` inside the braces of \`${head ? textOfSpan(head) : "join"}\`. milvusc will then ` +
+      "connect that network to Milvus through a load balancer, which forwards only the client port.",
     fixes: [edit("add `ports client`", edits)],
   };
 }

@@ -120,7 +120,7 @@ function describeCycle(cycle: readonly Step[], keyword: string) {
 
   const reasons = cycle.map(({ waiter, origin }, index) => {
     const next = names[index + 1];
-    if (origin === "written") return `${waiter} starts after ${next} (\`${keyword}\`)`;
+    if (origin === "written") return `${waiter} starts after ${next} (your \`${keyword}\`)`;
     return origin === "derived"
       ? `${waiter} starts after ${next} (added by milvusc, because it needs ${next})`
       : `${waiter} isn't ready until ${next} is (built into Milvus)`;
@@ -136,9 +136,10 @@ function describeCycle(cycle: readonly Step[], keyword: string) {
     see,
     component: first.waiter,
     params: { path: names.join(" → ") },
-    why: "None of them will ever become ready.",
+    why: `None of them will ever become ready: ${reasons.join("; ")}.`,
     help:
-      `Remove ${see.length > 0 ? "one of these dependencies" : "this dependency"}. ` +
-      `The cycle is: ${reasons.join("; ")}.`,
+      see.length > 0
+        ? `Remove one of these \`${keyword}\` entries.`
+        : `Remove this \`${keyword}\` entry.`,
   };
 }

@@ -40,7 +40,7 @@ export const mistakenEndpoint = defineRule({
       report("other", {
         at: publicationPath(publication),
         params: { published, meant, port },
-        help: `Specify the endpoint: \`${meant}\`, or \`${published}\` to keep publishing the same one.`,
+        help: `After \`expose\`, name the endpoint that you mean: \`${meant}\` or \`${published}\`.`,
       });
     }
   },

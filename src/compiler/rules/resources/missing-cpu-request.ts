@@ -12,7 +12,9 @@ export const missingCpuRequest = defineRule({
   why:
     "On a busy Kubernetes node, a container with no CPU request gets the smallest share. Milvus exits if it can't " +
     "renew its etcd lease in time.",
-  help: "Set `cpu`, or add a `workload` so that milvusc calculates it.",
+  help:
+    "Give each of these components a request, such as `cpu 2`. Or describe your data, as in `workload { " +
+    "vectors 5M; dim 768 }`, and milvusc will calculate the requests.",
   source: "stackrox/kube-linter unset-cpu-requirements; zegl/kube-score container-resources",
   messages: { unset: message`no CPU request is set for ${"components"}` },
   examples: {

@@ -21,7 +21,9 @@ export const missingLocalDisk = defineRule({
   summary:
     "query nodes use memory-mapped files, but the generated manifests give them little disk space",
   why: "Milvus will refuse to load more data than fits in that space, however much memory the node has.",
-  help: "Set `disk` for the query nodes, or add a `workload` so that milvusc calculates it.",
+  help:
+    "Give the query nodes a disk size, as in `querynode { disk 100Gi }`. Or describe your data, as in " +
+    "`workload { vectors 5M; dim 768 }`, and milvusc will calculate the size.",
   source: "milvus-io/milvus pkg/util/paramtable/component_param.go (LOCAL_STORAGE_SIZE) @2.6.11",
   messages: {
     capped: message`with \`--target k8s\`, ${"components"} can only store ${"size"} of memory-mapped files, because

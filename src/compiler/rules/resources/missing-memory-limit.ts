@@ -19,7 +19,9 @@ export const missingMemoryLimit = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a process in production has no explicit memory limit",
   why: "The defaults are meant for development. Under load, a process or its host may run out of memory.",
-  help: "Set `memory`, or add a `workload` so that milvusc calculates it.",
+  help:
+    "Give each of these components a limit, such as `memory 8Gi`. Or describe your data, as in `workload " +
+    "{ vectors 5M; dim 768 }`, and milvusc will calculate the limits.",
   source: "stackrox/kube-linter unset-memory-requirements; zegl/kube-score container-resources",
   messages: {
     unset: message`\`memory\` isn't set for ${"components"}`,
@@ -47,7 +49,8 @@ export const missingMemoryLimit = defineRule({
           "The Helm chart adds these pods, and `memory` doesn't apply to them. They can use up " +
           "all the memory on their node.",
         help: hasOwnSizes
-          ? "Set their `resources.limits.memory` in your overrides, to more than their heap and direct memory combined."
+          ? "Set their `resources.limits.memory` in your overrides, to more than their heap and " +
+            "direct memory combined."
           : `Add \`pulsar-limits on\` in \`target ${target}\`.`,
         fixes: hasOwnSizes ? [] : [fix],
       });

@@ -41,7 +41,9 @@ export const workloadExceedsMemory = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the query nodes or the standalone instance are too small for the workload",
   why: "Milvus will refuse to load a collection that doesn't fit, or its query nodes will be killed.",
-  help: "Add memory or replicas, or use a smaller index type. Or remove the sizes and let milvusc calculate them.",
+  help:
+    "Add memory or replicas, or use a smaller index type. If you remove `memory` and the replica count, " +
+    "milvusc will calculate them.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go @2.6.11",
   messages,
   examples: {
@@ -177,7 +179,8 @@ function checkDisk(context: Context, needs: Needs): void {
     ...(!isRefusedByTool && { severity: "warning" }),
     why: hasDiskIndex
       ? "Milvus downloads the index to this disk, and can't load a collection that doesn't fit."
-      : "Milvus keeps memory-mapped files, such as raw vectors, on this disk. Loads and searches fail when it's full.",
+      : "Milvus keeps memory-mapped files, such as raw vectors, on this disk. Loads and searches " +
+        "fail when it's full.",
     help:
       component.role === "standalone"
         ? `Set \`${setting}\`. For a running cluster, see \`milvusc explain disks\`.`

@@ -7,7 +7,8 @@ export const workloadExceedsStandalone = defineRule({
   summary: "the workload is too large for a standalone instance",
   why: "A standalone instance does all its work in one process, so it can't scale beyond one host.",
   help:
-    "Use `distributed`. To migrate an existing standalone instance, back it up and restore the " +
+    "Change `standalone` to `distributed` after the cluster's name. To migrate an existing standalone " +
+    "instance, back it up and restore the " +
     "backup into the new cluster.",
   source: "milvus-io/milvus.io src/parts/sizingCommon/formSection.tsx",
   messages: {

@@ -9,7 +9,9 @@ export const secretInConfig = defineRule({
   severity: { development: "off", test: "off", production: "error" },
   summary: "`config` contains a password in plain text in production",
   why: "Anyone who can read the file, its history or the generated ConfigMap can see the value.",
-  help: 'Use `secret "NAME" "KEY"` instead of the value.',
+  help:
+    'Use `secret "NAME" "KEY"` instead of the value, to read it from a Kubernetes Secret or, ' +
+    "on Compose, from .env.",
   source: "milvus-io/milvus-helm#411; zilliztech/milvus-helm#140, #128, #296",
   messages: { literal: message`the setting "${"key"}" contains a secret in plain text` },
   examples: {

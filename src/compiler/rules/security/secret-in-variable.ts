@@ -37,7 +37,9 @@ export const secretInVariable = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "`variables` contains a password in plain text in production",
   why: "Anyone who can read the file or its history, or inspect the container, can see the value.",
-  help: 'Use `secret "NAME" "KEY"` instead of the value.',
+  help:
+    'Use `secret "NAME" "KEY"` instead of the value, to read it from a Kubernetes Secret or, ' +
+    "on Compose, from .env.",
   source: "12factor.net/config; kubernetes.io/docs concepts/configuration/secret",
   messages: {
     literal: message`the variable ${"name"} contains a secret in plain text`,

@@ -107,7 +107,7 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
 function helpFor(what: string): string {
   return (
     `Use a different ${what} for each cluster. If they run on different Kubernetes ` +
-    'clusters, say which with `context` or `host "NAME"` in each.'
+    'clusters, give each a different `host "NAME"` statement instead.'
   );
 }
 

@@ -76,7 +76,8 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
 });
 
 const uncertainHelp =
-  "Give each cluster its own `project` in `target compose`. If they run on different hosts, say which with `host`.";
+  "Give each cluster its own `project` in `target compose`. If they run on different hosts, give each " +
+  'a different `host "NAME"` statement instead.';
 
 function isCertain(one: Deployment, other: Deployment): boolean {
   return isSameProject(one, other) && isDockerConflictCertain("duplicate-project", one, other);

@@ -42,6 +42,9 @@ export const fixedVolumeName = defineWorkspaceRule({
           at: setting.path,
           in: cluster,
           params: { name: `${project}_${keys[0]}`, project },
+          help:
+            `Use \`data ${setting.subject} key ${words}\` instead of this line. Compose will put the project name in ` +
+            "front, so this project keeps its volume and any other project gets its own.",
           fixes: [write(`data ${setting.subject} key ${words}`)],
         });
       }

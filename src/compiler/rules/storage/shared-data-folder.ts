@@ -121,7 +121,8 @@ export const sharedDataFolder = defineWorkspaceRule({
 });
 
 const uncertainHelp =
-  "Use a different folder or volume for each. If the clusters run on different hosts, say which with `host`.";
+  "Use a different folder or volume for each. If the clusters run on different hosts, give each a " +
+  'different `host "NAME"` statement instead.';
 
 /** A variable can have another value for each cluster, and `..` depends on where each is built. */
 function isCertain(later: DataLocation, earlier: DataLocation): boolean {

@@ -117,7 +117,7 @@ function ownRootPath(
     return [];
   const warning =
     `with \`root-path ${name}\`, cluster "${name}" will start empty, and ` +
-    `"${earlier.deployment.name}" will keep the data under the shared prefixes. If ` +
+    `"${earlier.deployment.name}" will keep the existing data. If ` +
     `"${name}" already has data, give the other cluster a root path instead`;
   return addStatements(`root-path ${name}`)(cluster).map((fix) => ({ ...fix, warning }));
 }

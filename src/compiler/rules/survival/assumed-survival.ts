@@ -92,7 +92,9 @@ export const assumedSurvival = defineRule({
   code: "assumed-survival",
   severity: "note",
   summary: "`survive` depends on an assumption that milvusc can't check from the cluster file",
-  why: "milvusc can only check what the cluster file's statements deploy.",
+  why:
+    "`survive` states which failures the cluster must tolerate, but milvusc can only check that for " +
+    "what it deploys itself.",
   help:
     "Check the assumption yourself, and then accept it with `allow assumed-survival for " +
     'NAME "REASON"`. Without `for`, the `allow` accepts every assumption.',
@@ -127,7 +129,9 @@ export const assumedSurvival = defineRule({
           zones: Math.min(domains, usualDomains),
         },
         ...(why && { why }),
-        help: `${step} To accept the assumption, add \`allow assumed-survival for ${assumption} "REASON"\`.`,
+        help:
+          `${step} If you're sure that the cluster is safe as it is, add ` +
+          `\`allow assumed-survival for ${assumption} "REASON"\` to silence this finding.`,
       });
     }
   },

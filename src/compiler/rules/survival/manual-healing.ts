@@ -24,11 +24,13 @@ export const manualHealing = defineRule({
   why:
     "Without healing, a MinIO or Silo replica doesn't catch up on the writes that it missed. After a node " +
     "upgrade, many files are missing parts, and losing one node's disks would destroy them.",
-  help: "Set `heal on` in the object store's block.",
+  help:
+    "Set `heal on` in the braces after the object store's name in `storage`, so that replicas " +
+    "catch up automatically.",
   source: "minio/minio cmd/mrf.go and cmd/data-scanner.go; measured: milvusc explain verification",
   messages: {
     production: message`after a ${"store"} replica has been down, it won't catch up until you heal it manually`,
-    goal: message`\`survive\` is only met if you heal ${"store"} manually whenever a node has been down`,
+    goal: message`the \`survive\` goal is only met if you heal ${"store"} manually after each node outage`,
   },
   examples: { wrong: example("; heal off"), right: example("") },
   check(context) {

@@ -47,10 +47,9 @@ export const missingStoreChoice = defineRule({
         at,
         params: { store },
         help:
-          "If the cluster is already running, it must keep Woodpecker: run `milvusc build --fix` over its " +
-          "existing output, or add the statements from `milvusc explain drain`. " +
-          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`.`,
-        dataWarning: dataWarnings.otherStore,
+          `For a new cluster, add \`storage ${replicatedQueueFor(targets)}\`. For a running cluster, keep ` +
+          "Woodpecker: run `milvusc build --fix` over its existing output, which adds the statements for that.",
+        dataWarning: dataWarnings.otherQueue,
         fixes: fixStores(place([]), deployment, [leaveWoodpecker(targets)]),
       });
     } else if (missing.length > 0) {

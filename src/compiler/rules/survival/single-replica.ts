@@ -19,7 +19,7 @@ export const singleReplica = defineRule({
   summary:
     "in production, some roles have several replicas, but another role that clients need has only one",
   why: "There's no other replica to take over during a restart or failure.",
-  help: "Add `x2` to the role to run two replicas.",
+  help: "Run two replicas by putting `x2` after the role's name, as in `proxy x2`.",
   source:
     "milvus-io/milvus.io docs, High availability; measured: one proxy of two killed, clients " +
     "go on",

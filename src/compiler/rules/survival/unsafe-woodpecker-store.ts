@@ -13,7 +13,8 @@ import { defineRule, type Environment, message } from "../rule.ts";
 import { values } from "../yaml-examples.ts";
 import { fixStores, leaveWoodpecker } from "./store-patch.ts";
 
-const maintenance = "Stop Milvus before you drain nodes (see `milvusc explain drain`).";
+const maintenance =
+  "Until you switch, stop Milvus before you drain nodes (see `milvusc explain drain`).";
 
 const woodpeckerValues = ["pulsarv3: { enabled: false }", "woodpecker: { enabled: true }"] as const;
 
@@ -24,9 +25,9 @@ export const unsafeWoodpeckerStore = defineRule({
   why:
     "While a replica is down, the object store can report an existing object as missing. Woodpecker, " +
     "Milvus's message queue, mistakes that for the end of its log, and drops acknowledged rows " +
-    "without an error. A routine node upgrade is enough to cause this.",
-  help: `${maintenance} To remove the risk, replace Woodpecker with Kafka or Pulsar, or use a cloud object store.`,
-  dataWarning: dataWarnings.otherStore,
+    "without an error. A routine node upgrade is enough to cause this. Cloud object stores aren't affected.",
+  help: `Use Kafka or Pulsar as the message queue instead of Woodpecker. ${maintenance}`,
+  dataWarning: dataWarnings.otherQueue,
   source:
     "zilliztech/woodpecker server/storage/objectstorage, recoverFromFullListing @0.1.35; measured with Milvus 2.6.11",
   messages: {
@@ -50,13 +51,15 @@ export const unsafeWoodpeckerStore = defineRule({
 
     const { product, members } = store;
     const queue = replicatedQueueFor(targets);
-    const edit = queueWords ? `replace Woodpecker with \`${queue}\`` : `add \`storage ${queue}\``;
+    const edit = queueWords
+      ? `In \`storage\`, replace \`woodpecker\` with \`${queue}\``
+      : `Add \`storage ${queue}\``;
     report("members", {
       at: queueWords ?? ["dependencies", "objects"],
       component: product,
       harm: "data",
       params: { product, members },
-      help: `${maintenance} To remove the risk, ${edit}, or use a cloud object store.`,
+      help: `${edit} to use a different message queue. ${maintenance}`,
       fixes:
         environment === "production"
           ? fixStores(place([]), deployment, [leaveWoodpecker(targets)])

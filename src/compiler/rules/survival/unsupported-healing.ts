@@ -11,7 +11,8 @@ const helps = {
   shell: "Use the same release without `-distroless`, or remove `heal on`.",
   old: "Use a release from November 2023 or later, or remove `heal on`.",
   unknown:
-    "If your image is based on MinIO's or Silo's, suppress this finding with `allow`. Otherwise, remove `heal on`.",
+    "Remove `heal on`. If your image is based on MinIO's or Silo's, you can keep it and " +
+    'add `allow unsupported-healing "REASON"` to the cluster file.',
 };
 
 export const unsupportedHealing = defineRule({

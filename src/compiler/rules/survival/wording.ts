@@ -38,7 +38,6 @@ export function causeText({ cause, part, lost }: PartFailure, { pools }: Topolog
 
   const kept = `${group} would have ${count - lost} of its ${count}`;
   const { copies = 1, nodesForData } = pools.find((pool) => pool.part === name) ?? {};
-  const forCopies = `${kept} nodes left for ${counted(copies, "in-memory replica")}`;
   switch (cause) {
     case "quorum":
       return (
@@ -48,9 +47,9 @@ export function causeText({ cause, part, lost }: PartFailure, { pools }: Topolog
     case "leaders":
       return `${kept} nodes left, but each in-memory replica needs its own`;
     case "no-fit":
-      return `${forCopies}, but one full copy of the data needs ${nodesForData}`;
+      return `${kept} nodes left, but one full copy of the data needs ${nodesForData}`;
     case "unknown-fit":
-      return `${forCopies}, and the data may not fit`;
+      return `${kept} nodes left, which may be too few for ${counted(copies, "in-memory replica")} of the data`;
     default:
       return `${kept} replicas left`;
   }

@@ -38,7 +38,7 @@ export const emptyGroup = defineRule({
         report("named", {
           at: keyPath(context, groupKeys.load),
           params: { key: groupKeys.load, group, role: "querynode" },
-          help: `Use a group that has query nodes: ${listed([...searchers.keys()])}.`,
+          help: `Change the setting to a group with query nodes: ${listed([...searchers.keys()])}.`,
         });
     const primary = values.get(groupKeys.log);
     if (primary && !writers.has(primary))

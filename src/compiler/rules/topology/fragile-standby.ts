@@ -154,6 +154,8 @@ function checkWay(
     report("password", {
       ...place,
       why: "Anyone on the network path between the sites can read them.",
-      help: "Use `tls server`. If the sites have a private link, you can suppress this finding with `allow` instead.",
+      help:
+        'Use `tls server`. If the sites have a private link, you can add `allow fragile-standby "REASON"` to ' +
+        "the cluster file instead.",
     });
 }

@@ -29,6 +29,5 @@ export function loadGroupsOf(deployment: Deployment): readonly string[] {
 
 /** For the notes on where collections are loaded. */
 export const overriddenProperties =
-  "Whenever the coordinator starts, it applies the cluster file's groups and replica count, overriding " +
-  "the properties of collections and databases. For example, 2 in-memory replicas can become 1. Only " +
-  "collections that were loaded with an explicit replica count are exempt.";
+  "Each time the coordinator starts, the cluster file's groups and replica count also override those " +
+  "set on a collection or database, unless the client loaded it with an explicit replica count.";

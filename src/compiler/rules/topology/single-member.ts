@@ -18,7 +18,9 @@ export const singleMember = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a data store has only one replica in production",
   why: "There's no other replica to take over during a restart or disk failure.",
-  help: "Add replicas, or use an `external` service.",
+  help:
+    "Run several replicas by putting a count after the name in `storage`, as in `etcd(3)`, or use " +
+    "an `external` service.",
   dataWarning: dataWarnings.otherMembers,
   source: "milvus-io/milvus.io src/utils/sizingTool.ts",
   messages: {

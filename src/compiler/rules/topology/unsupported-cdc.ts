@@ -54,7 +54,7 @@ export const unsupportedCdc = defineRule({
         params: { product },
         see,
         help,
-        dataWarning: dataWarnings.otherStore,
+        dataWarning: dataWarnings.otherQueue,
       });
     }
   },

@@ -13,7 +13,7 @@ import { values } from "../yaml-examples.ts";
 const firstWithStreaming = "5.0.0";
 
 const dataWarning = atRisk(
-  "a different chart version can give a data store new PVCs. Check with `milvusc diff` first.",
+  "preview the change with `milvusc diff`, because another chart version can give a data store new, empty PVCs.",
 );
 
 export const chartVersionMismatch = defineRule({
@@ -21,7 +21,7 @@ export const chartVersionMismatch = defineRule({
   severity: "error",
   summary: "the Helm chart version doesn't support this Milvus version",
   why: "A chart that was made for a different Milvus version may not start the right roles.",
-  help: "Change `chart` in the `target helm` block.",
+  help: "Set `chart` in the `target helm` block to a version in that range.",
   source: "zilliztech/milvus-helm gh-pages:index.yaml; milvus-io/milvus#50217",
   messages: {
     form: message`"${"chart"}" isn't a valid Helm chart version`,

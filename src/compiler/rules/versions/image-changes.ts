@@ -16,7 +16,9 @@ export function adviceForImage(
   fix: FixMaker,
 ): Pick<RulePlace, "fixes" | "dataWarning"> {
   const risk = riskOfImageChange({ product, members: count, from: image, to });
-  return risk ? { dataWarning: atRisk(`${risk.why} ${risk.help}`) } : { fixes: [fix] };
+  return risk
+    ? { dataWarning: atRisk(`change the version with care: ${risk.why} ${risk.help}`) }
+    : { fixes: [fix] };
 }
 
 /** Returns the setting that gives a product this image: a store's `version` if that selects it, or else `image`. */

@@ -18,7 +18,7 @@ const aboutPulsar = {
   why: "The chart writes to /pulsar, which the images of Pulsar 3.3 and later don't allow.",
   help: "Use Pulsar 3.0, or install Pulsar with its own Helm chart and use it as an external message queue.",
   dataWarning: atRisk(
-    "an older Pulsar version may not be able to read data that a newer one wrote.",
+    "don't downgrade Pulsar, because an older version may not be able to read that data.",
   ),
 };
 

@@ -35,6 +35,7 @@ export const missingQueue = defineRule({
     report("open", {
       at: [],
       params: { queue: queue.product },
+      help: `Add \`storage ${queue.product}\` to keep this queue in later versions.`,
       fixes: [addStatements(`storage ${queue.product}`)],
     });
   },

@@ -9,8 +9,8 @@ export const unpinnedVersion = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the Milvus version isn't pinned",
   why:
-    "The default changes when you update milvusc. `milvusc build` and `milvusc apply` then stop instead of " +
-    "upgrading an existing cluster, but a build into an empty folder or to standard output uses the new version.",
+    "The default changes when you update milvusc. A fresh build will then use a different Milvus " +
+    "version, and `milvusc build` and `milvusc apply` will refuse to update an existing cluster.",
   help: "Pin the version with a `milvus` statement.",
   source: "`milvusc explain milvus`",
   messages: {
@@ -33,9 +33,9 @@ export const unpinnedVersion = defineRule({
     report("open", {
       at: [],
       params: { version: milvusVersion },
-      ...(isOpen && {
-        help: "Pin the version, and also the message queue, because the default queue depends on the version.",
-      }),
+      help: isOpen
+        ? `Add \`${statements.join("; ")}\` to pin the version and its default message queue.`
+        : `Add \`milvus ${milvusVersion}\` to pin the version.`,
       fixes: [addStatements(...statements)],
     });
   },

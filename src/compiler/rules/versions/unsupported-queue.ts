@@ -25,7 +25,7 @@ export const unsupportedQueue = defineRule({
   summary: "the message queue doesn't work with this Milvus version or mode",
   why: "Milvus will panic at startup.",
   help: "Use one of the supported message queues.",
-  dataWarning: dataWarnings.otherStore,
+  dataWarning: dataWarnings.otherQueue,
   source:
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
     "internal/util/streamingutil/util/wal_selector.go @2.6.0",

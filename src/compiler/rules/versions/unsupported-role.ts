@@ -60,7 +60,8 @@ export const unsupportedRole = defineRule({
         });
       } else {
         const its = others.length > 0 ? "their" : "its";
-        report("replaced", { ...place, params: { ...params, successor, its } });
+        const help = `Remove ${listed(names)}, and use ${successor} instead.`;
+        report("replaced", { ...place, params: { ...params, successor, its }, help });
       }
     }
   },
