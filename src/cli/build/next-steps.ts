@@ -6,7 +6,7 @@ import type { Target } from "../../compiler/emit/target.ts";
 import { type GitOpsTool, gitOpsOf } from "../../compiler/model/gitops.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
 import { isKubernetes, isMilvus } from "../../compiler/model/queries.ts";
-import { formatCores, sizeOf } from "../../compiler/model/size.ts";
+import { formatCores, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
 import { joinEnvFiles, readEnvFiles } from "../../compiler/project/env-files.ts";
 import type { Difference } from "../../review/changes/difference.ts";
 import { stepsOfApply } from "../../review/changes/refusal.ts";
@@ -98,7 +98,7 @@ export async function nextSteps(
 /** Returns what a new cluster needs. Compose reserves nothing, so it gets a line only if Milvus has a size. */
 export function sizeLines(resolved: Resolved, target: Target): readonly string[] {
   const { name, components } = resolved.deployment;
-  const total = `Total size of cluster "${name}": ${describeSize(resolved, target)}`;
+  const total = `Total size of cluster "${name}": ${spellOutSize(describeSize(resolved, target))}`;
   if (isKubernetes(target.name)) return [total];
 
   const milvus = sizeOf({ components: components.filter(isMilvus) });

@@ -64,6 +64,16 @@ export function sizeLine(size: ClusterSize): string {
   ].join(", ");
 }
 
+/** Spells out a `sizeLine` for a report. The headers of generated files store the short form. */
+export function spellOutSize(line: string): string {
+  return line.replace(
+    /(cores|memory) \((\d+) without a limit\)/g,
+    (_, unit: string, count: string) =>
+      `${unit} (${count} ${count === "1" ? "container has" : "containers have"} ` +
+      `no ${unit === "cores" ? "CPU" : unit} limit)`,
+  );
+}
+
 export function rangeText({ request, limit }: Amount, format: (amount: number) => string): string {
   const [least, most] = [format(request), format(limit)];
   return least === most ? most : `${least} to ${most}`;

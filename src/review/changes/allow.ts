@@ -37,6 +37,18 @@ export function allowCodeOf({ code, rank }: Pick<Change, "code" | "rank">): stri
   return refusedCodes.includes(code) ? code : "manual-step";
 }
 
+/** Returns the `allow` to type and where it goes, for a sentence that goes on after "add". */
+export function describeAllow(change: Change, after: Snapshot | undefined): string {
+  const code = allowCodeOf(change);
+  const deployment = after?.resolved?.deployment;
+  if (deployment === undefined)
+    return `the comment \`# milvusc: allow ${code} "REASON"\` to the YAML file`;
+
+  const [holder] = change.rank === "data" ? componentsHoldingData(change, deployment) : [];
+  const scope = holder === undefined ? "" : ` for ${holder.group}`;
+  return `\`allow ${code}${scope} "REASON"\` to the cluster's definition`;
+}
+
 /** Returns the `allow` for a risk to data or a short handover. Only `diff` takes one for other changes. */
 export function acceptanceOf(
   change: Change,

@@ -77,12 +77,7 @@ function compareAmounts(pair: Pair<Workload>, resource: "cpu" | "memory"): reado
   const labels = [resource, `${resource}s`];
   const followsLimit = requests.join() === limits.join();
   return [
-    ...describe(
-      resource,
-      mapPair(limits, (limit) => (limit === "none" ? "unlimited" : limit)),
-      labels,
-      now.limits[resource]?.at,
-    ),
+    ...describe(`${resource} limit`, limits, labels, now.limits[resource]?.at),
     ...(followsLimit
       ? []
       : describe(`${resource} request`, requests, labels, now.requests[resource]?.at)),

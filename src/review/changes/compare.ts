@@ -89,7 +89,8 @@ export function changeOf(
   { find, example, summary, ...kind }: ChangeKind,
   found: FoundChange,
 ): Change {
-  return { ...kind, ...found };
+  // A change with advice of its own is a special case, to which the kind's reason for an `allow` may not apply.
+  return { ...kind, ...(found.help !== undefined && { acceptance: undefined }), ...found };
 }
 
 export function worstFirst(changes: readonly Change[]): readonly Change[] {

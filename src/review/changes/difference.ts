@@ -14,7 +14,7 @@ import {
   renderNotice,
   uniqueNotices,
 } from "../../base/diagnostics/notice.ts";
-import { acceptanceOf, type OldAndNewViews, usedUpHelp } from "./allow.ts";
+import { acceptanceOf, describeAllow, type OldAndNewViews, usedUpHelp } from "./allow.ts";
 import { findCause } from "./cause.ts";
 import { listChangedValues } from "./changed-values.ts";
 import { changeOf, compareViews, worstRank } from "./compare.ts";
@@ -299,7 +299,7 @@ async function compareCluster(
     const help = `To keep your data, revert this change or ${followSteps}.${recipe}`;
     return copyableCodes.includes(one.code) ||
       (procedure.script !== undefined && one.code === "renamed-cluster")
-      ? { ...one, help }
+      ? { ...one, help, acceptance: undefined }
       : one;
   });
   return {
@@ -351,8 +351,13 @@ function withFileReader(snapshot: Snapshot, view: ClusterView): ViewWithFiles {
   return { view, read: (path) => read(path.replace(`./${view.folder}`, "./")) };
 }
 
-const acceptanceHelp =
-  'If you\'re sure that the data stays where it is, add the comment `# milvusc: allow data-left-behind "REASON"`.';
+function helpFor(change: Change, after: Snapshot): string | undefined {
+  if (after.resolved && change.helpForProgram !== undefined) return change.helpForProgram;
+
+  const isUnknownInYaml = change.code === "unknown-data" && isHandWritten(after);
+  const lead = isUnknownInYaml ? "If you're sure that no data moves," : change.acceptance;
+  return lead ? `${change.help} ${lead} add ${describeAllow(change, after)}.` : change.help;
+}
 
 export function withCauseAndAcceptance(
   change: Change,
@@ -362,10 +367,7 @@ export function withCauseAndAcceptance(
 ): Change {
   const { resolved } = after;
   const acceptance = acceptanceOf(change, before ?? withoutFiles(after), after, views);
-  const needsCommentHelp = change.code === "unknown-data" && isHandWritten(after);
-  const help = needsCommentHelp
-    ? `${change.help} ${acceptanceHelp}`
-    : ((resolved && change.helpForProgram) ?? change.help);
+  const help = helpFor(change, after);
   // Own values are the raw values for Helm or the operator that a program passes on with `values`.
   const ownValueSpans = resolved?.ownPlaces?.get(after.target);
   const ownValueSpan =

@@ -53,6 +53,17 @@ function interruptsNothing(rank: Rank, changes: readonly Change[]): boolean {
   return rank === "restart" && !changes.some((one) => one.rank === rank && one.replacesContainers);
 }
 
+/** The changes whose effect milvusc doesn't know. Their rank is the worst that can happen. */
+const uncertainCodes = ["changed-chart", "unknown-effect"];
+
+/** Turns "will cause" into "may cause" if the rank only comes from changes with an unknown effect. */
+function hedged(title: string, rank: Rank, changes: readonly Change[]): string {
+  const isUncertain = changes.every(
+    (one) => one.rank !== rank || uncertainCodes.includes(one.code),
+  );
+  return isUncertain ? title.replace("will cause", "may cause") : title;
+}
+
 /** Returns the short label for those of the changes that have this rank. */
 export function nameRank(rank: Rank, changes: readonly Change[]): string {
   return interruptsNothing(rank, changes) ? titleWithoutRestart : titles[rank];
@@ -62,7 +73,7 @@ export function nameRank(rank: Rank, changes: readonly Change[]): string {
 export function nameSection(rank: Rank, changes: readonly Change[]): string {
   return interruptsNothing(rank, changes)
     ? "Changes that won't interrupt Milvus:"
-    : sectionTitles[rank];
+    : hedged(sectionTitles[rank], rank, changes);
 }
 
 /** Adds to a short label that one of the changes opens access, if one does. */
@@ -77,7 +88,10 @@ export function headlineOf({ note, rank, changes }: Difference): string {
   if (note === undefined && interruptsNothing(rank, changes))
     return `this change won't interrupt Milvus${opensAccess ? ", but it widens access to the cluster" : ""}`;
 
-  const headline = note === newClusterNote ? "this is a new cluster" : (note ?? effects[rank]);
+  const headline =
+    note === newClusterNote
+      ? "this is a new cluster"
+      : (note ?? hedged(effects[rank], rank, changes));
   return opensAccess ? `${headline}, and it widens access to the cluster` : headline;
 }
 

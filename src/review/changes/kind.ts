@@ -30,6 +30,8 @@ export interface ChangeKind {
   /** What would happen to the running cluster. */
   readonly why: string;
   readonly help?: string;
+  /** Says when an `allow` is right, as in "If you don't need the data,". The `allow` to add completes the sentence. */
+  readonly acceptance?: string | undefined;
   /** Where this was measured or documented. */
   readonly source: string;
   readonly example: ChangeExample;
@@ -95,7 +97,7 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly allowed?: string | undefined;
 }
 
-export const hintAtApply = "`milvusc apply` does this for you, or explains why it can't.";
+export const hintAtApply = "`milvusc apply` normally does this for you.";
 
 export function defineChange(kind: ChangeKind): ChangeKind {
   return kind;

@@ -1,7 +1,7 @@
 /** The last step of `diff`: it ranks what `apply` would refuse, and says how a pull request can accept that. */
 
 import { isKubernetes } from "../../compiler/model/queries.ts";
-import { allowCodeOf, findAcceptance, usedUpHelp } from "./allow.ts";
+import { describeAllow, findAcceptance, usedUpHelp } from "./allow.ts";
 import { worstRank } from "./compare.ts";
 import type { Difference } from "./difference.ts";
 import { sideOf } from "./files/snapshot.ts";
@@ -49,14 +49,13 @@ async function refuse(change: Change, { before, after, target }: Difference): Pr
 
   const isProgram = after?.resolved !== undefined;
   const hasProcedure = isProgram && isKubernetes(target) && seriesCodes.includes(change.code);
-  const statement = `allow ${allowCodeOf(change)} "REASON"`;
-  const addition = isProgram
-    ? `\`${statement}\` to the cluster`
-    : `the comment \`# milvusc: ${statement}\``;
+  const acceptanceHelp =
+    `If you keep this change, also add ${describeAllow(change, after)}, ` +
+    "or `milvusc diff` will keep refusing it.";
   const sentences = [
     change.help,
     hasProcedure && gitOpsHelp,
-    acceptance ? usedUpHelp : `To make \`milvusc diff\` accept this change, add ${addition}.`,
+    acceptance ? usedUpHelp : acceptanceHelp,
   ];
   return { ...change, help: sentences.filter(Boolean).join(" ") };
 }

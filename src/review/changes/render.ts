@@ -63,13 +63,16 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
     allowed === undefined &&
     ![unexplainedCode, "shared-data"].includes(code) &&
     !/allow `?data-left-behind/.test(help);
-  return all.some(({ changes }) => changes.some(needsAcceptance))
-    ? [
-        "If you've copied the data, don't need it, or never started the cluster, accept the change with " +
-          '`allow data-left-behind "REASON"`.',
-        "Use a reason that you haven't used before. For details, see `milvusc explain data-left-behind`.",
-      ]
-    : [];
+  const first = all.find(({ changes }) => changes.some(needsAcceptance));
+  if (first === undefined) return [];
+
+  const addition = first.after?.found
+    ? 'the comment `# milvusc: allow data-left-behind "REASON"` to the YAML file'
+    : '`allow data-left-behind "REASON"` to the cluster\'s definition';
+  return [
+    `If you've copied the data, don't need it, or never started the cluster, add ${addition}.`,
+    "Use a reason that you haven't used before. For details, see `milvusc explain data-left-behind`.",
+  ];
 }
 
 const mostNames = 10;
@@ -254,14 +257,37 @@ interface Section {
 
 /** A single section needs no title if it directly follows a heading that states its rank. */
 function titledSections(one: Difference, details: readonly string[] = []): readonly Section[] {
-  const sections = sectionsOf(one);
+  const sections = sectionsOf(one).map((section) => ({
+    ...section,
+    lines: withSharedRemarks(section.lines),
+  }));
   const isSaid = sections.length === 1 && details.length === 0 && one.note === undefined;
   return isSaid ? sections.map((section) => ({ ...section, title: undefined })) : sections;
 }
 
+/** Neighbouring lines with the same remarks have them only once, after the last of those lines. */
+function withSharedRemarks(lines: readonly ChangeLine[]): readonly ChangeLine[] {
+  return lines.map((line, index) =>
+    lines[index + 1]?.remarks.join() === line.remarks.join() ? { ...line, remarks: [] } : line,
+  );
+}
+
+/** A workload can't restart while Kubernetes rejects its update, so its line says what the restart depends on. */
+function withBlockedRestarts(changes: readonly Change[]): readonly Change[] {
+  const rejected = changes.flatMap(({ code, object }) =>
+    code === "immutable-field" ? object : [],
+  );
+  return changes.map((change) =>
+    ["replaced-together", "rolling-restart"].includes(change.code) &&
+    rejected.includes(change.object)
+      ? { ...change, message: `${change.message}, but only if Kubernetes accepts the update` }
+      : change,
+  );
+}
+
 /** Groups the output lines by rank, worst first. Changes that only open access come before the harmless ones. */
 export function sectionsOf({ changes }: Difference): readonly Section[] {
-  const all = withoutRepeats(changes);
+  const all = withBlockedRestarts(withoutRepeats(changes));
   const sections = ranks.toReversed().flatMap((rank): readonly Section[] => {
     const own = all.filter((change) => change.rank === rank);
     const openings = rank === "restart" ? own.filter(({ opensAccess }) => opensAccess) : [];

@@ -29,8 +29,8 @@ const notice = defineNotices({
   },
   "short-handover": {
     effect: "none",
-    text: message`searches may fail during this rollout. Each old node must hand over its loaded data before its
-      grace period ends and it's killed (${"times"}). ${"advice"}`,
+    text: message`searches may fail during this rollout, because each old node is killed if it can't hand over its
+      loaded data within its grace period (${"times"}). ${"advice"}`,
   },
 });
 
@@ -216,22 +216,21 @@ function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {
     .map((successor) => stopTimeOf(successor, after, graceAfter))
     .find((time) => !isWhole(time));
   const whole = formatDuration(wholeHandoverSeconds);
-  const later = "The nodes that are running now will keep their old grace period.";
+  const now = "Apply this change when traffic is low.";
+  const later = `${now} To give later rollouts more time,`;
 
   if (short === undefined)
     return "The longer grace period only applies to the new nodes, so apply this change when traffic is low.";
-  if (short.key !== undefined)
-    return `To allow more time in future rollouts, increase ${short.key}. ${later}`;
-  if (!isKubernetes(after.target)) return "Apply this change when traffic is low.";
-  if (isProgram)
-    return (
-      `To allow more time in future rollouts, add \`stop-timeout ${whole}\` to the block of ` +
-      `each of these roles. ${later}`
-    );
+  if (short.key !== undefined) return `${later} increase ${short.key}.`;
+  if (!isKubernetes(after.target)) return now;
+  if (isProgram) {
+    const roles = [...new Set(handovers.map(({ node }) => `\`${nameInProgram(node)}\``))];
+    const blocks = `${listed(roles)} ${roles.length > 1 ? "blocks" : "block"}`;
+    return `${later} add \`stop-timeout ${whole}\` to the ${blocks} in the cluster file.`;
+  }
 
   const field = `\`terminationGracePeriodSeconds: ${wholeHandoverSeconds}\``;
   return after.chart !== undefined
-    ? `To allow more time in future rollouts, patch ${field} into the Deployment (see \`milvusc explain ` +
-        `gitops-changes\`). ${later}`
-    : `To allow more time in future rollouts, set ${field}. ${later}`;
+    ? `${later} patch ${field} into the Deployment (see \`milvusc explain gitops-changes\`).`
+    : `${later} set ${field}.`;
 }

@@ -1,7 +1,7 @@
 /** Sums up the cores, memory and disks of a cluster before and after a change. */
 
 import { parseQuantity } from "../../compiler/model/quantity.ts";
-import { type Sized, sizeLine, sizeOf } from "../../compiler/model/size.ts";
+import { type Sized, sizeLine, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
 import { resolvedOf, type Value } from "../../compiler/read/value.ts";
 import type { View, Workload } from "../../compiler/read/view.ts";
 import { type Snapshot, sideOf, sourcesOf } from "./files/snapshot.ts";
@@ -28,7 +28,9 @@ export function compareTotals(
 
 /** Returns the lines with both totals. */
 export function describeTotals(size: ReportedSize | undefined): readonly string[] {
-  return size ? [`size before: ${size.before}`, `size after:  ${size.after}`] : [];
+  return size
+    ? [`size before: ${size.before}`, `size after:  ${size.after}`].map(spellOutSize)
+    : [];
 }
 
 /** Returns the total in the header of files for Helm or the operator. It has the pods that a view does not list. */

@@ -19,9 +19,9 @@ import type { Need } from "./room-effects.ts";
 const notice = defineNotices({
   "quantized-autoindex": {
     effect: "none",
-    text: message`from Milvus ${"version"} on, AUTOINDEX builds HNSW_SQ in place of HNSW. That needs less
-      memory, but local disk for all raw vectors if clients fetch them. Built indexes stay as they are, so keep
-      the memory`,
+    text: message`in Milvus ${"version"} and later, the default index type (AUTOINDEX) builds HNSW_SQ indexes instead
+      of HNSW. They need less memory, but need local disk space for all raw vectors if clients fetch those. Existing
+      indexes aren't rebuilt, so don't reduce the memory`,
   },
 });
 

@@ -9,7 +9,7 @@ import {
 import { type SourceFile, textOfSpan } from "../../base/text/source.ts";
 import type { Checked } from "../../compiler/compile.ts";
 import type { Resolved } from "../../compiler/model/origins.ts";
-import { sizeLine, sizeOf } from "../../compiler/model/size.ts";
+import { sizeLine, sizeOf, spellOutSize } from "../../compiler/model/size.ts";
 import { findOwnTarget } from "../../compiler/model/target-choice.ts";
 import { withStatements } from "../../compiler/syntax/edit.ts";
 import { clusterAt } from "../../compiler/syntax/find.ts";
@@ -90,7 +90,7 @@ async function describePrice(
   );
   const describeSize = (cluster: Resolved): string => {
     const size = sizeOf(cluster.deployment);
-    const line = target?.size?.(cluster) ?? sizeLine(size);
+    const line = spellOutSize(target?.size?.(cluster) ?? sizeLine(size));
     return size.cpuMillicores.limit > 0 ? line : `${line}, no CPU limits set`;
   };
 

@@ -17,7 +17,7 @@ export const unknownEffect = defineChange({
   code: "unknown-effect",
   rank: "outage",
   summary: "a Helm value changes, and milvusc doesn't know what the chart does with it",
-  why: "milvusc has no information about this value in your version of the chart, so any pod might restart.",
+  why: "milvusc doesn't know how your version of the Helm chart uses this value, so it assumes the worst.",
   help: "To see what changes, compare the output of `helm template` for the old and the new values.",
   source: "zilliztech/milvus-helm charts/milvus/templates",
   example: {
@@ -30,7 +30,7 @@ export const unknownEffect = defineChange({
     // An unknown chart is reported by itself, and nothing is known about any of its keys.
     if (unknown.length === 0 || unknown.some(({ isStep }) => isStep)) return [];
 
-    const message = `milvusc doesn't know what the Helm chart does when you change ${listKeys(unknown)}`;
+    const message = `changing ${listKeys(unknown)} may restart any pod`;
     return [{ object: listKeys(unknown), message, causes: [], at: unknown[0]?.at }];
   },
 });

@@ -132,7 +132,7 @@ const reducedResources = defineChange({
 
 export function chartChange(from: string, to: string): Pick<FoundChange, "message" | "causes"> {
   return {
-    message: `the Helm chart will change from version ${from} to ${to}, and milvusc doesn't know the effect`,
+    message: `the Helm chart will change from version ${from} to ${to}, which may restart any pod`,
     causes: [["targets", "helm", "chart"], ["milvusVersion"]],
   };
 }
@@ -141,7 +141,7 @@ export const changedChart = defineChange({
   code: "changed-chart",
   rank: "outage",
   summary: "the chart's version changes, and milvusc doesn't know how the two versions differ",
-  why: "milvusc has no information about how these chart versions differ, so any pod might restart.",
+  why: "milvusc doesn't know how these chart versions differ, so it assumes that every pod will restart.",
   help: "To see what changes, compare the output of `helm template` for both versions.",
   source: "zilliztech/milvus-helm charts/milvus/templates, from 4.2.2 to 5.0.19",
   example: {

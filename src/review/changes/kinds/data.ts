@@ -174,9 +174,8 @@ const movedVolume = defineChange({
   why:
     "The data store will start empty. The data will stay in the old folder or volume, " +
     "and reverting the change brings it back.",
-  help:
-    "Copy the data first, or keep the old location. If the new location already has your data, " +
-    "accept the change with `allow`.",
+  help: "Keep the old location, or copy the data first.",
+  acceptance: "Once the new location has your data,",
   source: "docs.docker.com/engine/storage/volumes",
   example: {
     target: "compose",
@@ -256,11 +255,9 @@ export function unusedDisks({ before, after }: StoreChange): readonly Disk[] {
 export const recreatedStore = defineChange({
   code: "recreated-store",
   rank: "data",
-  summary: "the container of a data store without a disk is recreated",
-  why:
-    "The data only exists inside the container, and will be deleted with it. " +
-    "Reverting the change won't bring it back.",
-  help: "Make a backup first, and give the data store a disk.",
+  summary: "the container of a data store without a volume is recreated",
+  why: "The data only exists inside the container. Once the container is replaced, the data can't be recovered.",
+  help: "Make a backup first, and give the data store a persistent volume.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -282,8 +279,8 @@ export const recreatedStore = defineChange({
       return {
         object: contentsOf(before),
         message:
-          `${quoteObject(object)} has no disk, and will lose its data when it's ` +
-          `recreated${describeValues(change).details}`,
+          `${quoteObject(object)} has no volume, so it will lose its data when this change ` +
+          `recreates it${describeValues(change).details}`,
         changedLabels,
         causes: [...causes, ["dependencies", kind]],
         at: after.at,
@@ -348,7 +345,7 @@ export const unknownData = defineChange({
   rank: "data",
   summary: "milvusc can't tell from the files where the data is",
   why: "milvusc can't rule out that this change leaves data behind.",
-  help: "Make the missing information available to milvusc, or check for yourself that the data stays where it is.",
+  help: "Supply what milvusc couldn't read and try again, or check for yourself that the data stays where it is.",
   source: "milvusc explain changes",
   example: {
     target: "compose",

@@ -86,8 +86,10 @@ export const unprotectedClaims = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "PVCs are no longer protected from deletion",
-  why: "Nothing will be deleted now, but if you later delete or rename something, its data can be deleted too.",
-  help: "Keep the old setting, unless you can afford to lose the data.",
+  why:
+    "Nothing will be deleted now. But the PVCs will no longer be protected, " +
+    "so a later removal or rename can permanently delete your data.",
+  help: "Revert this change, unless you can afford to lose the data.",
   source: "zilliztech/milvus-operator pkg/controllers/milvus.go; kubernetes.io/docs, StatefulSet",
   example: {
     target: "operator",
@@ -165,7 +167,8 @@ const removedClaim = defineChange({
   why:
     "Helm will delete it from the cluster, and so will Argo CD and Flux if pruning is on. " +
     "Its data may be deleted with it.",
-  help: "Keep it in the manifests. If you've backed up its data or no longer need it, accept the change with `allow`.",
+  help: "Keep it in the manifests.",
+  acceptance: "If you've backed up its data or no longer need it, you can instead",
   source: pruningSources,
   example: exampleWithoutObject("PersistentVolumeClaim", "v1"),
   find: findRemovedObjects("data"),
@@ -186,6 +189,7 @@ const removedObject = defineChange({
   rank: "restart",
   summary: "any other object is removed from the manifests",
   why: "`kubectl apply` will leave it in the cluster, but Helm, Argo CD and Flux may delete it.",
+  help: "Check that nothing still uses what you removed, because Helm, Argo CD or Flux may delete it from the cluster.",
   source: pruningSources,
   example: exampleWithoutObject("ConfigMap", "v1"),
   find(comparison, platform) {

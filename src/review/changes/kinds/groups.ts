@@ -151,7 +151,8 @@ function describeRoom({ workloads }: View, copies: number): string {
   const total = nodes.reduce((sum, { count }) => sum + count, 0);
   if (copies === 1 || total < copies || nodes.some(resourceGroupOf)) return "";
 
-  return `, so all loaded data must fit on ${smallestShare(total, copies)} of the ${total} query nodes`;
+  const share = counted(smallestShare(total, copies), "node");
+  return `, and will divide the ${total} query nodes among them, so one full copy of the data must fit on ${share}`;
 }
 
 function loadGroupsOf(view: View): string {

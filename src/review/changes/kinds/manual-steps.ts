@@ -85,7 +85,7 @@ const unsafeStoreRestart = defineChange({
   why:
     "During the restart, the object store can report existing objects as missing, " +
     "and Woodpecker then drops rows that it has already acknowledged.",
-  help: "Stop the cluster first, for example with `milvusc destroy`. See `milvusc explain drain`.",
+  help: "Stop Milvus before you apply this change. See `milvusc explain drain`.",
   source: "milvusc explain unsafe-woodpecker-store",
   example: {
     target: "k8s",
@@ -107,6 +107,9 @@ const unsafeStoreRestart = defineChange({
           namesOf(change.replaced),
           "will restart one replica at a time while Woodpecker writes its log there",
         ),
+        helpForProgram:
+          "Before you apply this change, run `milvusc stop`, which stops the cluster and keeps its data. " +
+          "See `milvusc explain drain`.",
         shownValues: [],
         consequence: undefined,
       }));

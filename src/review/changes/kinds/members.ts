@@ -45,7 +45,7 @@ export const addedMembers = defineChange({
   needsManualStep: true,
   summary: "a Helm chart adds replicas to a data store",
   why: "The existing replicas will keep their PVCs.",
-  help: "Make a backup first. Add one replica at a time, and wait until it is ready.",
+  help: "Make a backup first.",
   source: "milvus.io/docs/scale-dependencies.md; bitnami/charts#14393",
   example: {
     target: "helm",
@@ -61,6 +61,11 @@ export const addedMembers = defineChange({
           `will be scaled from ${before.members} to ${after.members} ${replicaWord(after)}s`,
         ),
         why: effectOfGrowth[after.product] as string,
+        ...(after.members > before.members + 1 && {
+          help:
+            `Make a backup first. Then add one ${replicaWord(after)} at a time: set the count to ` +
+            `${before.members + 1}, apply that, and wait until the new pod is ready before you raise it again.`,
+        }),
         causes: [["dependencies", kind, "members"]],
         at: after.at,
       })),

@@ -128,7 +128,9 @@ function seaweedUpdateReason({
 /** On Kubernetes, a coordinator with a standby is replaced without an outage. */
 function standbyAdvice({ name, after }: ComponentChange, { place }: View): Partial<FoundChange> {
   if (place.namespace === undefined || !name.endsWith("coord") || after[0]?.count !== 1) return {};
-  return { helpForProgram: `To avoid this outage, run a standby coordinator with \`${name} x2\`.` };
+  return {
+    helpForProgram: `To avoid this outage, add a standby coordinator by setting \`${name} x2\` in the cluster file.`,
+  };
 }
 
 const removedComponent = defineChange({
@@ -219,12 +221,10 @@ const changedLogin = defineChange({
   code: "changed-login",
   rank: "outage",
   summary: "authentication for clients is turned on or off",
-  why:
-    "With authentication on, clients that don't log in are rejected. With it off, " +
-    "anyone who can connect has full access.",
+  why: "Clients that don't log in will be rejected.",
   help:
-    "Update your clients first. The root password was set when Milvus first started (`Milvus` by default). " +
-    "See `milvusc explain passwords`.",
+    "First give your clients a user name and password. The password for `root` is the one that Milvus first " +
+    "started with (`Milvus` by default). See `milvusc explain passwords`.",
   source: "measured: milvusc explain verification; milvus.io/docs/authenticate.md",
   example: {
     target: "k8s",
@@ -235,8 +235,18 @@ const changedLogin = defineChange({
   find: (comparison) =>
     findSwitchedSetting(comparison, "logins", "common.security.authorizationEnabled", [
       "authorization",
-    ]).map((change) => ({ ...change, opensAccess: dropsAuthentication(comparison) })),
+    ]).map((change) =>
+      dropsAuthentication(comparison)
+        ? { ...change, ...droppedAuthentication }
+        : { ...change, opensAccess: false },
+    ),
 });
+
+const droppedAuthentication = {
+  opensAccess: true,
+  why: "Without authentication, anyone who can connect to Milvus has full access to your data.",
+  help: "Keep authentication on, unless only trusted clients can reach Milvus.",
+};
 
 function dropsAuthentication({ before, after }: Comparison): boolean {
   const [wasOn, isOn] = [before, after].map((view) =>

@@ -100,10 +100,9 @@ export const sharedData = defineChange({
   code: "shared-data",
   rank: "data",
   summary: "a second cluster starts on the data of the first",
-  why: "The old cluster will keep running, so two clusters will write to the same data and damage it.",
-  help:
-    "Keep the old name. Or accept the change with `allow`, " +
-    "and remove the old cluster's containers or pods before you apply it.",
+  why: "The old cluster will keep running next to the new one, so both will write to the same data and damage it.",
+  help: "Keep the old name.",
+  acceptance: "To rename it anyway, first remove the old cluster's containers or pods, and then",
   source: "milvus.io/docs/configure_etcd.md (etcd.rootPath)",
   example: {
     target: "compose",
@@ -192,9 +191,8 @@ const prunedNamespace = defineChange({
   why:
     "`kubectl apply --prune` would delete the namespace with all its PVCs. So would Argo CD and Flux, unless the " +
     "Namespace already has the annotations that protect it from pruning.",
-  help:
-    "Keep the Namespace in the manifests. If you're sure that nothing will prune it, " +
-    "accept the change with `allow`.",
+  help: "Keep the Namespace in the manifests.",
+  acceptance: "If you're sure that nothing will prune it, you can instead",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options",
   example: {
     target: "k8s",

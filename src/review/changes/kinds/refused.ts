@@ -42,7 +42,7 @@ const immutableField = defineChange({
   code: "immutable-field",
   rank: "refused",
   summary: "Kubernetes does not allow changes of this field",
-  why: "Kubernetes will reject this object but update the others, so the change will only be partly applied.",
+  why: "Kubernetes will reject that update but apply the rest of the files, so the change will only be partly applied.",
   help: "Revert the change.",
   source:
     "kubernetes/kubernetes pkg/apis/apps/validation/validation.go; measured: milvusc explain verification",
@@ -227,10 +227,8 @@ const missingSecret = defineChange({
   code: "missing-secret",
   rank: "refused",
   summary: "an environment variable or a Secret must exist before startup",
-  why: "The new containers won't start without it.",
-  help:
-    "Set the variable or create the Secret before you apply this change. " +
-    "The comments at the top of the generated files explain how.",
+  why: "The new containers won't start while anything that they need is missing.",
+  help: "Create each missing Secret before you apply this change.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -239,6 +237,13 @@ const missingSecret = defineChange({
   },
   find: (comparison) => [...findNewRequirements(comparison), ...findNewSecretFiles(comparison)],
 });
+
+const variableHelp =
+  "Before you apply this change, set each missing variable in the .env file next to the Compose file.";
+
+const generatedSecretHelp =
+  "Create each missing Secret before you apply this change. " +
+  "The comments at the top of the generated files explain how.";
 
 const mustExist = "must exist before you apply this change";
 
@@ -251,6 +256,9 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
         after.place.namespace === undefined
           ? `you'll need to set the variable ${name}`
           : about(name, mustExist).message,
+      ...(after.place.namespace === undefined
+        ? { help: variableHelp }
+        : { helpForProgram: generatedSecretHelp }),
       causes: secretsBehind(name).map((secret) => ["secrets", secret] as const),
       ...(isOptionalSecret(name, after) && {
         rank: "restart",
@@ -260,7 +268,6 @@ function findNewRequirements({ before, after }: Comparison): readonly FoundChang
     }));
 }
 
-/** Such files are kept out of Git, so the comparison cannot tell whether they exist. */
 /** Returns the names that the Secret may have. On Compose, `S3_KEYS_ACCESSKEY` is a key of `s3-keys` or of `s3`. */
 function secretsBehind(required: string): readonly string[] {
   if (required.startsWith("Secret ")) return [required.slice("Secret ".length)];
@@ -269,6 +276,7 @@ function secretsBehind(required: string): readonly string[] {
   return words.map((_, index) => words.slice(0, words.length - index).join("-"));
 }
 
+/** Such files are kept out of Git, so the comparison cannot tell whether they exist. */
 function findNewSecretFiles({ before, after }: Comparison): readonly FoundChange[] {
   const known = secretFilesOf(before);
   return secretFilesOf(after)

@@ -14,7 +14,11 @@ export function describeValues({ what, values = [] }: ComponentChange): RestartV
   const named = [
     ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
     ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
-  ];
+  ].map((label) =>
+    ["memory", "cpu", "cpus"].includes(label)
+      ? `${label.replace("cpus", "cpu")} allocation`
+      : label,
+  );
 
   const all = [...shown, ...named];
   if (all.length === 0) return { details: "", shownValues: [] };

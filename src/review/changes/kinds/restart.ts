@@ -37,8 +37,8 @@ import { describeNamespace, otherNamespaceOf, reboundClaims } from "./volumes.ts
 const notice = defineNotices({
   "mismatched-peers": {
     effect: "none",
-    text: message`the first ${"name"} servers to restart will refuse requests until half of the servers have the new
-      image and MINIO_ variables. That takes a few minutes, during which Milvus retries, so let the rollout finish`,
+    text: message`the first ${"name"} servers to restart will refuse requests until half of the servers have
+      restarted too. That takes a few minutes. Milvus retries in the meantime, so let the rollout finish`,
   },
   "retries-suffice": {
     effect: "none",
@@ -224,6 +224,8 @@ const updatedInPlace = defineChange({
             causes: [],
           };
         const namespace = otherNamespaceOf(name, comparison);
+        if (namespace === undefined && !isObject(name) && !name.includes(" "))
+          return { object: name, message: `the "${name}" section will change`, causes: [] };
         const fate =
           namespace === undefined
             ? "will be updated in place"

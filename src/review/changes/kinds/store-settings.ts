@@ -150,9 +150,8 @@ export const replacedStore = defineChange({
   rank: "data",
   summary: "a data store in a Helm chart switches to the image of a different product",
   why: "A different product may be unable to read the data on the existing disks, and may damage it.",
-  help:
-    "Keep the old image, and copy the data into a new data store. If both images contain the same product, " +
-    "accept the change with `allow`.",
+  help: "Keep the old image, and copy the data into a new data store.",
+  acceptance: "If both images contain the same product, you can instead",
   source: "milvusc explain moving-data",
   example: {
     target: "helm",

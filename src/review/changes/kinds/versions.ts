@@ -66,8 +66,8 @@ function requiredStepBetween(old: string, now: string): string | undefined {
 }
 
 const upgradeHelp =
-  "Upgrade in several steps. `milvusc apply --upgrade copy` tells you which change to make next. " +
-  "See `milvusc explain upgrades`.";
+  "Upgrade in several steps. If you run `milvusc apply --upgrade copy`, it will stop and print the edit to make " +
+  "first. See `milvusc explain upgrades`.";
 
 function chooseUpgradeHelp({ after }: Comparison, ofApply: string): string {
   return canApply(after)
@@ -88,8 +88,9 @@ export function seriesUpgrade({
 export const upgradeSource = "milvus-io/web-content, upgrade_milvus_cluster-*.md of 2.3 to 3.0";
 
 const downgradeHelp =
-  "If the upgrade made a rollback copy, run `milvusc apply --rollback`. Otherwise keep the current version, or " +
-  "restore a backup. `milvusc apply` won't downgrade, even with an `allow`. See `milvusc explain upgrades`.";
+  "Keep the current version, or restore a backup from before the upgrade, because `milvusc apply` won't downgrade. " +
+  "If you upgraded with `milvusc apply --upgrade copy`, you can undo that with `milvusc apply --rollback`. " +
+  "See `milvusc explain upgrades`.";
 
 const olderMilvus = defineChange({
   code: "older-milvus",
@@ -264,6 +265,11 @@ const unreadableStore = defineChange({
         object: contentsOf(before),
         message: `the ${after.product} version will change from ${releaseOf(from)} to ${releaseOf(to) || "latest"}`,
         ...risk,
+        ...(versionOf(comparison.before) !== versionOf(comparison.after) && {
+          helpForProgram:
+            `${risk.help} By default, the ${after.product} image changes with the Milvus version. ` +
+            `To pin it, set \`image "${from}"\` in the \`storage ${after.product}\` block.`,
+        }),
         causes: [
           ["components", after.product, "image"],
           ["dependencies", kind],

@@ -52,7 +52,7 @@ export function moveFor(
   const diskless = [...before.stores, ...after.stores].find(({ disks }) =>
     disks.some(({ kind }) => kind === "none"),
   );
-  if (diskless) return { reason: `${diskless.product} has no disk` };
+  if (diskless) return { reason: `${diskless.product} has no volume` };
   const source = oldPlatform.source?.(before);
   const move =
     before.target === after.target

@@ -134,7 +134,7 @@ function reinstallation(
     if (store.disks.some(({ kind }) => kind === "none"))
       return changeOf(recreatedStore, {
         ...found,
-        message: `${store.product} has no disk, and ${message}`,
+        message: `${store.product} has no volume, and ${message}`,
       });
     const isDeleted = before.workloads.some(({ name, node }) => {
       const policy = get(node, "persistentVolumeClaimRetentionPolicy");
