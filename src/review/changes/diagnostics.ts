@@ -115,7 +115,10 @@ export const changeCodes = defineCodes({
     background: "All containers of a component are replaced at the same time.",
     help: "Apply the change at a time when downtime is acceptable.",
     source: "measured: milvusc explain verification",
-    messages: { outage: message`this change will cause an outage: ${"what"}` },
+    messages: {
+      outage: message`this change will cause an outage: ${"what"}`,
+      possible: message`this change may cause an outage: ${"what"}`,
+    },
     examples: {
       wrong:
         "// The memory of Milvus was not limited when this was built before.\n" +

@@ -1,7 +1,7 @@
 /** The headings of a plan, which `diff` and `apply` share, and the short labels of the ranks. */
 
 import { type Difference, newClusterNote } from "./difference.ts";
-import { type Change, isAtLeastRank, type Rank } from "./kind.ts";
+import { type Change, hasUnknownEffect, isAtLeastRank, type Rank } from "./kind.ts";
 
 /** The labels on the `result:` line. `--fail-on` accepts them too. */
 export const titles: Readonly<Record<Rank, string>> = {
@@ -53,14 +53,9 @@ function interruptsNothing(rank: Rank, changes: readonly Change[]): boolean {
   return rank === "restart" && !changes.some((one) => one.rank === rank && one.replacesContainers);
 }
 
-/** The changes whose effect milvusc doesn't know. Their rank is the worst that can happen. */
-const uncertainCodes = ["changed-chart", "unknown-effect"];
-
 /** Turns "will cause" into "may cause" if the rank only comes from changes with an unknown effect. */
 function hedged(title: string, rank: Rank, changes: readonly Change[]): string {
-  const isUncertain = changes.every(
-    (one) => one.rank !== rank || uncertainCodes.includes(one.code),
-  );
+  const isUncertain = changes.filter((one) => one.rank === rank).every(hasUnknownEffect);
   return isUncertain ? title.replace("will cause", "may cause") : title;
 }
 

@@ -116,6 +116,11 @@ export function reaches({ rank, opensAccess, allowed }: Change, limit: Limit): b
   return limit === "access" ? opensAccess === true : isAtLeastRank(rank, limit);
 }
 
+/** Whether milvusc doesn't know what the change does. Its rank is then the worst that can happen. */
+export function hasUnknownEffect({ code }: Change): boolean {
+  return code === "changed-chart" || code === "unknown-effect";
+}
+
 /** Whether data is at risk and no `allow` accepts that. */
 export function isUnaccepted({ rank, allowed }: Change): boolean {
   return rank === "data" && allowed === undefined;

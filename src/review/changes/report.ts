@@ -18,7 +18,7 @@ import { acceptanceOf, componentsHoldingData } from "./allow.ts";
 import { changeCodes } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
-import { type Change, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
+import { type Change, hasUnknownEffect, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
 import { hasOlderDefaults } from "./migrations/releases.ts";
 import { summarize } from "./summary.ts";
 
@@ -114,7 +114,7 @@ function warningsFor(
       severity: stopsBuild ? "error" : undefined,
     });
   if (interrupted[0] !== undefined)
-    report("interrupted-service", "outage", {
+    report("interrupted-service", interrupted.every(hasUnknownEffect) ? "possible" : "outage", {
       at: spanOfChange(interrupted[0], program),
       params: { what: summarize(interrupted) },
       why: joinReasons(interrupted),

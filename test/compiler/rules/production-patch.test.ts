@@ -152,7 +152,7 @@ test("`diff` names a second loaded copy, and no move", async () => {
 
   for (const target of targets) {
     const { output } = await milvusc(["diff", "a.mvs", "b.mvs", "--target", target], { files });
-    expect(output).toContain("2 of the 4 query nodes");
+    expect(output).toMatch(/4 query nodes.* 2 nodes/);
     expect(output).not.toContain("moved-collections");
   }
 });

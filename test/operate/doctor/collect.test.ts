@@ -349,7 +349,7 @@ describe("finding the deployment", () => {
     const more = "services: {standalone: {mem_limit: 4g}}\n";
     const { seen } = await observeWith(docker(all), [], { files: { ...files, "more.yaml": more } });
     expect(seen.files.main.map(({ name }) => name)).toEqual(["compose.yaml", "more.yaml"]);
-    expect(await reportOf(seen)).toContain("memory changed");
+    expect(await reportOf(seen)).toContain("memory allocation changed");
   });
 
   test("the values that Compose was given with --env-file", async () => {

@@ -15,7 +15,7 @@ const sized = (settings) => `standalone < milvus 2.6.27; standalone { ${settings
 test.each(["compose", "k8s", "helm", "operator"])("%s names smaller amounts", async (target) => {
   const [large, small] = [sized("memory 16Gi; cpu 4"), sized("memory 8Gi; cpu 1500m")];
   expect((await diff(large, small, target)).output).toContain(
-    "(cpu 4 -> 1500m, memory 16Gi -> 8Gi).  (new.mvs:1:",
+    "(cpu limit 4 -> 1500m, memory limit 16Gi -> 8Gi).  (new.mvs:1:",
   );
   expect((await diff(large, small, target)).output).toContain("will be killed");
   expect((await diff(small, large, target)).output).not.toContain("will be killed");

@@ -45,14 +45,16 @@ describe.each(["compose", "k8s"])("on %s", (target) => {
 
   test("a removed statement is blamed on no other", async () => {
     const report = await diff(program("proxy { memory 2Gi }"), program(), ["--target", target]);
-    expect(report).toMatch(/proxy".*\(memory 2Gi -> 8Gi\)\.\n/);
+    expect(report).toMatch(/proxy".*\(memory limit 2Gi -> 8Gi\)\.\n/);
   });
 });
 
 test("each change of a growth points at the number of vectors", async () => {
   const report = await diff(program(), program("", "dim 768; vectors 30M"));
 
-  expect(report).toMatch(/proxy".*\(cpu 2 -> 8, memory 8Gi -> 32Gi\)\. {2}\(new.mvs:4:23\)\n/);
+  expect(report).toMatch(
+    /proxy".*\(cpu limit 2 -> 8, memory limit 8Gi -> 32Gi\)\. {2}\(new.mvs:4:23\)\n/,
+  );
   expect(linesIn(report)).toEqual([4]);
   expect(report).toContain("\n  querynode x8 { cpu 4; memory 16Gi }\n");
   expect(report).toMatch(/size before: .* 53 cores.*\nsize after: .* 117 cores.*\n\nresult: /);
@@ -78,7 +80,7 @@ test("a smaller amount is said once, with its risk", async () => {
   const report = await diff(standalone("8Gi"), standalone("4Gi"), []);
 
   expect(report.match(/"standalone".*/g)).toEqual([
-    expect.stringContaining("(memory 8Gi -> 4Gi).  (new.mvs:1:37)"),
+    expect.stringContaining("(memory limit 8Gi -> 4Gi).  (new.mvs:1:37)"),
   ]);
   expect(report).toContain("will be killed");
 });
@@ -100,8 +102,10 @@ describe("in hand-written files", () => {
     const [old, now] = ["8g", "16g"].map((memory) => withMilvus([`mem_limit: ${memory}`]));
     const report = await diff(old, now, [], "yaml");
 
-    expect(report).toContain("(memory 8Gi -> 16Gi).  (new.yaml:15:16)\n");
-    expect(report).toContain("size after:  3 containers, 16Gi of memory (2 without a limit)\n");
+    expect(report).toContain("(memory limit 8Gi -> 16Gi).  (new.yaml:15:16)\n");
+    expect(report).toContain(
+      "size after:  3 containers, 16Gi of memory (2 containers have no memory limit)\n",
+    );
   });
 
   test("a value of a chart is shown at its own line", async () => {

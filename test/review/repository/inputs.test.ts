@@ -627,7 +627,7 @@ test("a failing gate says how to accept the change, and its heading says when th
   const moved = values.replace("mode: standalone", "mode: standalone, bucketName: other");
   const refused = await diffOf({ "values.yaml": values }, { "values.yaml": moved });
   expect(refused.text).toMatch(
-    /data at risk\n.*`allow data-left-behind "REASON"`.*`milvusc explain data-left-behind`.\nresult: data at risk\n$/s,
+    /data at risk\n.*`# milvusc: allow data-left-behind "REASON"`.*`milvusc explain data-left-behind`.\nresult: data at risk\n$/s,
   );
   const allowed = `# milvusc: allow data-left-behind "copied"\n${moved}`;
   const accepted = await diffOf({ "values.yaml": values }, { "values.yaml": allowed });
@@ -635,7 +635,7 @@ test("a failing gate says how to accept the change, and its heading says when th
     0,
     expect.stringContaining("result: data at risk, accepted"),
   ]);
-  expect(accepted.text).not.toContain("accept the change");
+  expect(accepted.text).not.toContain('"REASON"');
 });
 
 describe("the report", () => {

@@ -39,7 +39,7 @@ describe.each(["minio", "minio.storage", "minio.storage.svc.cluster.local", "10.
 test("a shared prefix is not offered the allow for copied data", async () => {
   const { text } = await diffOf({ "prod/milvus.yaml": amazon }, { "eu/milvus.yaml": amazon });
   expect(text).toContain("a different bucket");
-  expect(text).not.toContain("accept the change");
+  expect(text).not.toContain("milvusc explain data-left-behind");
 });
 
 describe("a copy of a Compose file", () => {

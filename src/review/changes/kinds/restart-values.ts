@@ -9,16 +9,19 @@ interface RestartValues {
   readonly shownValues: readonly string[];
 }
 
+/** Without its values, such a label can stand for a limit or a request. */
+const clearerLabels = new Map([
+  ["memory", "memory allocation"],
+  ["cpu", "CPU allocation"],
+  ["cpus", "CPU allocation"],
+]);
+
 export function describeValues({ what, values = [] }: ComponentChange): RestartValues {
   const shown = values.filter(({ isOnlyNamed }) => !isOnlyNamed).map(({ text }) => text);
   const named = [
     ...values.filter(({ isOnlyNamed }) => isOnlyNamed).map(({ text }) => text),
     ...what.filter((label) => !values.some(({ labels }) => labels.includes(label))),
-  ].map((label) =>
-    ["memory", "cpu", "cpus"].includes(label)
-      ? `${label.replace("cpus", "cpu")} allocation`
-      : label,
-  );
+  ].map((label) => clearerLabels.get(label) ?? label);
 
   const all = [...shown, ...named];
   if (all.length === 0) return { details: "", shownValues: [] };
