@@ -66,9 +66,9 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
   const first = all.find(({ changes }) => changes.some(needsAcceptance));
   if (first === undefined) return [];
 
-  const addition = first.after?.found
-    ? 'the comment `# milvusc: allow data-left-behind "REASON"` to the YAML file'
-    : '`allow data-left-behind "REASON"` to the cluster\'s definition';
+  const addition = first.after?.resolved
+    ? '`allow data-left-behind "REASON"` to the cluster\'s definition'
+    : 'the comment `# milvusc: allow data-left-behind "REASON"` to the YAML file';
   return [
     `If you've copied the data, don't need it, or never started the cluster, add ${addition}.`,
     "Use a reason that you haven't used before. For details, see `milvusc explain data-left-behind`.",

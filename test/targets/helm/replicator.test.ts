@@ -16,8 +16,8 @@ test.each([
 });
 
 test.each([
-  ["cdc; config { proxy.maxNameLength 100 }", / cdc: configuration changed/],
-  ["cdc { memory 3Gi }", /^ {2}cdc: memory none -> 3Gi/m],
+  ["cdc; config { proxy.maxNameLength 100 }", /"cdc".*configuration changed/],
+  ["cdc { memory 3Gi }", /^ {2}"cdc".*memory limit none -> 3Gi/m],
   ["cdc; proxy { memory 3Gi }", /^(?!.*cdc).*proxy/s],
 ])("`diff` says whether `%s` restarts cdc", async (statements, report) => {
   const files = {
