@@ -68,6 +68,8 @@ compare_settings() {
         now = values["running", name]
         if (now == values["old", name] || now == values["new", name]) continue
         if (name ~ /^variable /) print "  " service ": " name " differs"
+        else if (values["new", name] == 0) print "  " service ": " name " is " shown(name, now) ",",
+          "but is not set in the files"
         else print "  " service ": " name " is " shown(name, now) ",",
           "but the files have " shown(name, values["new", name])
       }

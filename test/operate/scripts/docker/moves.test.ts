@@ -119,7 +119,7 @@ describe("a hotfix with `docker update`", () => {
   test("is given up on request, and the second run needs no request", () => {
     const one = machine(simple);
     expect(one.run(`${update}; ${move}`).output).toContain(
-      "  standalone: memory limit is 3072 MiB, but the files have not set\n",
+      "  standalone: memory limit is 3072 MiB, but is not set in the files\n",
     );
 
     one.run(`OVERWRITE=1 ${move}`, { ON: whileCopying, FAULT: faults.kill });
@@ -351,7 +351,9 @@ test("names stay text, and the script runs from any folder, also in bash", async
   const options = { name: "it's $x `y`.mvs", out: 'my "out" $z', script: "it's/$x/move.sh" };
   const one = machine(await moveOf(plain, inFolder, options), `cd my*; ${up}`);
   const { output } = one.run(`cd "it's"; bash '$x'/move.sh`, { ON: whileCopying, FAULT: "exit 1" });
-  one.succeed(`cd "it's"; ${/To finish it: (.*)/.exec(output)[1]} && cd ../my* && ${isNew}`);
+  one.succeed(
+    `cd "it's"; ${/To finish it(?:, run)?: (.*)/.exec(output)[1]} && cd ../my* && ${isNew}`,
+  );
 });
 
 const both = (etcd, minio) => `target compose { data etcd "${etcd}"; data minio "${minio}" }`;

@@ -149,7 +149,8 @@ compare_fields() {
         if (now == normal(field, old[field]) || now == normal(field, new[field])) continue
         isHarmless = field ~ /\.(cpu|memory|image|tag|replicas|m..Replicas|replicaCount|enabled|type|length)$/
         if (!isHarmless) print "  " field " differs"
-        else print "  " field " is " shown(installed[field]) ", but the files have " shown(new[field])
+        else if (new[field] == "") print "  " field " is " shown(installed[field]) ", but is not set in the files"
+        else print "  " field " is " shown(installed[field]) ", but the files have " new[field]
       }
     }' side=installed "$work/installed.fields" side=applied "$1" \
     side=old "$work/old.fields" side=new "$work/new.fields" >"$work/drift"
