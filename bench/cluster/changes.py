@@ -4,6 +4,7 @@ A cell has the rank of the plan, the failed and the incomplete searches, the lon
 exit code is 1 if a search fails that the plan did not announce, if `apply` fails, or if it succeeds inside a gap.
 """
 import argparse
+import json
 import os
 import re
 import signal
@@ -72,11 +73,12 @@ def run_milvusc(installation: Installation, *words: str) -> tuple[int, str]:
 
 def read_promise(installation: Installation) -> tuple[str, bool]:
     """Returns the rank of the plan, and whether the plan says that searches can fail."""
-    plan = installation.milvusc("apply", "--dry-run").stdout
-    rank = re.search(r'^Cluster "bench" \(.*?\): (.*)', plan, re.MULTILINE)
-    if rank is None:
-        raise Failure(f"the plan has no rank: {plan}")
-    return rank[1], "outage" in rank[1]
+    process = installation.milvusc("apply", "--dry-run", "--format", "json")
+    differences = json.loads(process.stdout or "{}").get("differences")
+    if not differences:
+        raise Failure(f"the plan has no rank: {process.stderr}")
+    rank = differences[0]["rank"]
+    return rank, rank == "outage"
 
 
 def wait_for_rest(installation: Installation, searcher: Searcher) -> None:

@@ -36,7 +36,7 @@ const asShown = (output) =>
     // The backup repeats its last step every 15 seconds, until Milvus has started.
     .replace(/(?<=^Wrote .*\n)(?:\[\d+:\d\d\] Step 4 of 4: start Milvus\n)+/m, "")
     // Only an older Milvus than the tutorial's has such warnings.
-    .replace(/^warning\[known-vulnerability\].*\nFor the details, .*\n\n/m, "")
+    .replace(/^warning\[known-vulnerability\].*\n.*`milvusc check.*\n\n/m, "")
     .replaceAll(terminal.home, "/home/you")
     .replaceAll(project, "books")
     .replaceAll(`:${port}`, ":19530")
@@ -51,7 +51,7 @@ const steady = (output) => output.replace(/\d+ \w+ ago|\d+/g, "N");
  */
 const awaitIdle = `${python} -c 'from pymilvus import *
 connections.connect(host="127.0.0.1", port=${port}); Collection("novels").flush()'
-while milvusc doctor | grep 'have no checkpoint'; do sleep 10; done
+while milvusc doctor --format json | grep '"flush-lag"'; do sleep 10; done
 marks() { docker compose exec -T etcd etcdctl get --prefix by-dev/milvusc; }
 until before=$(marks); sleep 25; [ "$(marks)" = "$before" ]; do :; done`;
 

@@ -156,7 +156,7 @@ function expectAnnounced(before, after, report, errors) {
 
   const objects = report.differences[0].changes.map(({ object }) => object);
   const words = [...objects, ...report.fields, ...report.removed].flatMap((line) =>
-    line.split(/[\s,:]+/),
+    line.split(/[\s,:"()]+/),
   );
   const unnamed = changed.filter(
     (title) => !all[title].holdsData && !all[title].names.some((name) => words.includes(name)),
