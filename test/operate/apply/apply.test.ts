@@ -216,7 +216,7 @@ describe.each(targets)("%s", (target) => {
       });
     const edited = program(target, memory);
     world.edit(edited);
-    await expectRefusal(world, /move.*bob@desk.*TAKE_OVER=\w{8}.*code: locked-cluster/s);
+    await expectRefusal(world, /migration.*bob@desk.*TAKE_OVER=\w{8}.*code: locked-cluster/s);
 
     world.variables.TAKE_OVER = /TAKE_OVER=(\w+)/.exec(world.host.written.errors)[1];
     expect([(await world.apply()).exit, hasLock()]).toEqual([0, false]);

@@ -195,21 +195,15 @@ test("each run names a finalizer, until the object is gone", async () => {
 
 describe("the operator's object store", () => {
   test.each([
-    ["would not start again", operator("1.3.11"), "Silo chart"],
-    ["has an operator of an unknown version", operator("main"), "version is unknown"],
-    ["has `keep` only on its live PVC", storeRecord({}), "Helm would delete"],
-    [
-      "has a record that cannot be read",
-      { ...storeRecord(keep), data: { release: "?" } },
-      "couldn't read",
-    ],
-  ])("is only stopped if it %s", async (_, change, reason) => {
+    ["would not start again", operator("1.3.11")],
+    ["has an operator of an unknown version", operator("main")],
+    ["has `keep` only on its live PVC", storeRecord({})],
+    ["has a record that cannot be read", { ...storeRecord(keep), data: { release: "?" } }],
+  ])("is only stopped if it %s", async (_, change) => {
     const world = installed.operator.copy();
     world.kubernetes.put(change);
     const { output } = await world.destroy(["--dry-run"]);
-    expect(output).toMatch(
-      new RegExp(`Helm release shop-minio: .*not uninstalled, because .*${reason}`),
-    );
+    expect(/Helm release shop-minio: .*/.exec(output)[0]).toMatchSnapshot();
     expect(output).toContain('"storage":{"inCluster":{"deletionPolicy":"Retain"');
     expect(output).toContain("deployment/shop-minio milvusc/store-of=shop");
     expect(output).toContain("scale deployment/shop-minio --replicas=0");

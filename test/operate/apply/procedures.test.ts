@@ -24,9 +24,12 @@ function upgraded(target, from, to, statements = "storage rocksmq", mode = "stan
   return edited(...[from, to].map((version) => program(target, statements, { version, mode })));
 }
 
-async function expectNoChange(world, options, code, pattern) {
+/** Without a pattern, the snapshot has the heading, the refusal, and each line about the old version. */
+async function expectNoChange(world, options, code, pattern = undefined) {
   const { exit, said, changed } = await world.apply(options.split(" "));
-  expect(said).toMatch(pattern);
+  const mainLines = said.match(/^(?:Cluster "|refused: |.*2\.6\.26).*/gm);
+  if (pattern) expect(said).toMatch(pattern);
+  else expect(mainLines?.join("\n") ?? said.trimEnd().split("\n").at(-1)).toMatchSnapshot();
   expect([exit, changed, Object.keys(world.host.files())], said).toEqual([
     code,
     [],
@@ -37,7 +40,7 @@ async function expectNoChange(world, options, code, pattern) {
 describe.each(targets)("%s", (target) => {
   test("another series needs a choice, and in-place makes no copy", async () => {
     const world = await upgraded(target, "2.5.27", "2.6.27");
-    await expectNoChange(world, "--yes", 1, /Run `milvusc apply --upgrade copy`/);
+    await expectNoChange(world, "--yes", 1, /`milvusc apply --upgrade copy`/);
     await expectNoChange(world, "--upgrade copy --dry-run", 0, /2.5.27 to 2.6.27.*copy needs/s);
     await expectNoChange(world, "--upgrade rolling --yes", 1, /no-rolling-upgrade/);
     await expectNoChange(world, "--rollback --yes", 1, /missing-copy/);
@@ -49,7 +52,7 @@ describe.each(targets)("%s", (target) => {
 
   test("a patch says that there is no way back", async () => {
     const world = await upgraded(target, "2.6.26", "2.6.27");
-    await expectNoChange(world, "--dry-run", 0, /go back to 2.6.26/);
+    await expectNoChange(world, "--dry-run", 0);
   });
 
   test("each choice shows the edit to a version in between", async () => {
@@ -90,7 +93,7 @@ test("a default queue that would change is kept by the next edit", async () => {
 test("an allow does not let an upgrade copy other stores than those that run", async () => {
   const other = 'config { minio.bucketName other }; allow data-left-behind "a test"';
   const world = await edited(program("k8s", "", { version: "2.6.26" }), program("k8s", other));
-  await expectNoChange(world, "--upgrade copy --yes", 1, /also changes a data store/);
+  await expectNoChange(world, "--upgrade copy --yes", 1);
 });
 
 test("--yes does not answer for the copy of an external store", async () => {
@@ -107,12 +110,12 @@ test("an option with nothing to do applies no other change", async () => {
   const world = await edited(program("k8s"), program("k8s", "standalone { memory 4Gi }"));
   await expectNoChange(world, "--upgrade copy --yes", 1, /needless-procedure/);
   await expectNoChange(world, "--move --yes", 1, /needless-procedure/);
-  await expectNoChange(world, "--delete-copy --yes", 0, /has no rollback copy/);
-  await expect(world.apply(["--move", "--rollback"])).rejects.toThrow("can't be combined");
+  await expectNoChange(world, "--delete-copy --yes", 0);
+  await expect(world.apply(["--move", "--rollback"])).rejects.toThrowErrorMatchingSnapshot();
 });
 
 test.each([
-  ["k8s", "storage etcd(3)", 0, /will migrate the data/],
+  ["k8s", "storage etcd(3)", 0, undefined],
   ["k8s", "config { minio.bucketName other }", 1, /unscripted-move/],
   ["compose", "storage etcd(3)", 1, /missing-output/],
 ])("%s: --move to `%s` without earlier output", async (target, statement, code, pattern) => {
@@ -242,15 +245,15 @@ test("`upgrade --to` after the edit leads to a plan of apply", async () => {
 test("an old tag does not hide a ready copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "2.6.26");
   putCopy(world, "changed");
-  await expectNoChange(world, "--dry-run", 0, /was never rolled back/);
-  await expectNoChange(world, "--rollback --dry-run", 0, /restore the rollback copy/);
+  await expectNoChange(world, "--dry-run", 0);
+  await expectNoChange(world, "--rollback --dry-run", 0);
 });
 
 test("after a plain downgrade, the advised upgrade keeps the copy", async () => {
   const world = await upgraded("k8s", "2.6.26", "3.0.6");
   putCopy(world, "changed");
   await expectNoChange(world, "--yes", 1, /existing rollback copy.*--upgrade in-place/);
-  await expectNoChange(world, "--upgrade in-place --dry-run", 0, /still has the rollback copy/);
+  await expectNoChange(world, "--upgrade in-place --dry-run", 0);
 });
 
 test("the copy of a deleted cluster is neither brought back nor replaced", async () => {
@@ -260,8 +263,8 @@ test("the copy of a deleted cluster is neither brought back nor replaced", async
   expect((await world.apply()).exit).toBe(0);
 
   world.clone(old);
-  await expectNoChange(world, "--rollback --dry-run", 0, /Nothing to do.*an earlier installation/);
-  await expectNoChange(world, "--dry-run", 0, /data was deleted\. When you no longer/);
+  await expectNoChange(world, "--rollback --dry-run", 0);
+  await expectNoChange(world, "--dry-run", 0);
   world.clone(newer);
   await expectNoChange(world, "--upgrade copy --yes", 1, /existing-copy/);
 });
@@ -277,12 +280,7 @@ test.each([
     const labels = { "milvusc/instance": "shop", "milvusc/spare": "spare" };
     const metadata = { name, labels, annotations: { "milvusc/state": "kept" } };
     world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata });
-    await expectNoChange(
-      world,
-      "--move --dry-run",
-      code,
-      code ? /existing-copy/ : /will migrate the data/,
-    );
+    await expectNoChange(world, "--move --dry-run", code, code ? /existing-copy/ : undefined);
   },
 );
 

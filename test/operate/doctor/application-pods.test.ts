@@ -77,7 +77,7 @@ test("a pod of a client's namespace needs the namespace in its address", async (
     "indexer passed",
   ]);
   expect(diagnostics.find(({ code }) => code === "misdirected-client")).toMatchObject({
-    help: expect.stringContaining("Set MILVUS_URI to http://milvus.search:19530."),
+    help: expect.stringMatching(/MILVUS_URI .*http:..milvus\.search:19530/),
     commands: ["kubectl -n shop rollout restart deployment/api"],
   });
 

@@ -65,21 +65,12 @@ async function judge({ env = [address], log = [], milvusAge = 3600, project = "w
 
 describe("an error in the log", () => {
   test.each([
-    [
-      "has ended it",
-      { State: crashed(), log: [[21, wrongPassword]] },
-      /^failed: .*rejected the client's credentials/,
-      "error",
-    ],
-    [
-      "is from before its last start",
-      { State: running(30), log: [[40, wrongPassword]] },
-      /^passed/,
-    ],
+    ["has ended it", { State: crashed(), log: [[21, wrongPassword]] }, "failed", "error"],
+    ["is from before its last start", { State: running(30), log: [[40, wrongPassword]] }, "passed"],
     [
       "has ended its last run, seconds ago",
       { State: running(2), RestartCount: 4, log: [[4, wrongPassword]] },
-      /^failed/,
+      "failed",
       "error",
     ],
     [
@@ -90,14 +81,14 @@ describe("an error in the log", () => {
           [10, refusal],
         ],
       },
-      /^failed: .*nothing is listening/,
+      "failed",
       "error",
     ],
-    ["has stopped", { log: [[900, refusal]] }, /^unknown: "app" .* 15 minutes ago/, "warning"],
+    ["has stopped", { log: [[900, refusal]] }, "unknown", "warning"],
     [
       "concerns one request",
       { log: [[5, "database not found[database=a]"]] },
-      /^unknown/,
+      "unknown",
       "warning",
     ],
     [
@@ -111,7 +102,7 @@ describe("an error in the log", () => {
           [70, "listening"],
         ],
       },
-      /^passed: .*while Milvus was starting/,
+      "passed",
     ],
     [
       "is all that it has logged since Milvus came up",
@@ -123,7 +114,7 @@ describe("an error in the log", () => {
           [899, "startup failed"],
         ],
       },
-      /^unknown/,
+      "unknown",
       "warning",
     ],
     [
@@ -134,7 +125,7 @@ describe("an error in the log", () => {
           [5, "POST /search 200"],
         ],
       },
-      /^unknown/,
+      "unknown",
       "warning",
     ],
     [
@@ -146,7 +137,7 @@ describe("an error in the log", () => {
           [5, "GET /health 200"],
         ],
       },
-      /^failed/,
+      "failed",
       "error",
     ],
     [
@@ -159,36 +150,33 @@ describe("an error in the log", () => {
           [5, "GET /health 200"],
         ],
       },
-      /^unknown/,
+      "unknown",
       "warning",
     ],
-    [
-      "may still be retried",
-      { milvusAge: 20, State: running(21), log: [[3, refusal]] },
-      /^unknown: .*still starting/,
-    ],
+    ["may still be retried", { milvusAge: 20, State: running(21), log: [[3, refusal]] }, "unknown"],
     [
       "has ended it before Milvus was ready",
       { milvusAge: 60, State: crashed(55), log: [[56, refusal]] },
-      /^failed: "app" gave up/,
+      "failed",
       "error",
     ],
     [
       "came long before its crash",
       { State: { ...crashed(), StartedAt: time(2000) }, log: [[900, refusal]] },
-      /^unknown/,
+      "unknown",
       "warning",
     ],
     [
       "is about another database",
       { State: crashed(), log: [[21, "connect ECONNREFUSED 10.0.0.3:5432"]] },
-      /^unknown: .*with code 1/,
+      "unknown",
     ],
-  ])("that %s", async (_, options, line, severity = undefined) => {
+  ])("that %s", async (_, options, outcome, severity = undefined) => {
     const result = await judge(options);
-    expect(result.line).toMatch(line);
+    expect(result.applications[0].outcome).toBe(outcome);
+    expect(result.line).toMatchSnapshot();
     expect(result.finding?.severity).toBe(severity);
-    expect(describeVerdict(result).includes("No problems")).toBe(result.line.startsWith("passed"));
+    expect(describeVerdict(result).includes("No problems")).toBe(outcome === "passed");
   });
 
   test("wins over a variable that the application does not use", async () => {
@@ -209,18 +197,19 @@ test("a broken application fails the doctor, but holds no drain, and nothing run
 
 test.each([
   [["DATABASE_URL=postgres://db:5432/shop"], undefined],
-  [["MILVUS_HOST=localhost", address], /^unknown/],
-  [[address, "http_proxy=http://proxy.example.com:3128"], /^unknown: .*HTTP proxy/],
-  [["MILVUS_URI=https://milvus.example.com"], /^unknown: .*milvus\.example\.com/],
-])("%j raises no alarm", async (env, line) => {
+  [["MILVUS_HOST=localhost", address], "unknown"],
+  [[address, "http_proxy=http://proxy.example.com:3128"], "unknown"],
+  [["MILVUS_URI=https://milvus.example.com"], "unknown"],
+])("%j raises no alarm", async (env, outcome) => {
   const result = await judge({ env });
   expect(result.finding).toBeUndefined();
-  expect(result.line).toEqual(line && expect.stringMatching(line));
+  expect(result.applications?.[0]?.outcome).toBe(outcome);
+  if (outcome) expect(result.line).toMatchSnapshot();
 });
 
 test("an application with the address of MinIO gets that of Milvus", async () => {
   const { finding } = await judge({ env: ["MILVUS_URI=http://minio:9000"] });
-  expect(finding.help).toContain("Set MILVUS_URI to http://standalone:19530.");
+  expect(finding.help).toMatch(/MILVUS_URI .*http:..standalone:19530/);
 });
 
 test("a crashed application of another project gets the edit and the command for its own file", async () => {

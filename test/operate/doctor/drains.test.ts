@@ -32,7 +32,7 @@ describe("a drain of node1 that has left minio-3 there", () => {
         help: expect.stringContaining("outage"),
         commands: ["kubectl -n shop delete pod minio-3"],
       });
-      expect(diagnostics[0].seen[1]).toMatch(/^minio-0 was evicted/);
+      expect(diagnostics[0].seen[1]).toMatchSnapshot();
     },
   );
 

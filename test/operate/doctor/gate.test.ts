@@ -126,7 +126,7 @@ test("the error of an application fails the doctor and --strict, and holds no dr
     (gate) => verdictOf(diagnosis, gate).outcome,
   );
   expect(outcomes).toEqual(["failed", "failed", "passed"]);
-  expect(describeVerdict(diagnosis)).toMatch(/^Milvus is ready\. 1 error\. An application has a/);
+  expect(describeVerdict(diagnosis)).toMatchSnapshot();
 });
 
 test("a ready cluster with a warning does not pass", async () => {
@@ -155,20 +155,21 @@ test.each([
   expect(given).toEqual(expected);
 });
 
-test.each([
-  [["--timeout", "soon"], "--timeout expects a duration"],
-  [["--timeout", "1m", "--from", "a.json"], "--from cannot be combined with --timeout"],
-])("%j is refused", async (words, reason) => {
-  expect(await milvusc(["doctor", ...words])).toMatchObject({
-    exit: 2,
-    errors: expect.stringContaining(reason),
-  });
-});
+test.each([[["--timeout", "soon"]], [["--timeout", "1m", "--from", "a.json"]]])(
+  "%j is refused",
+  async (words) => {
+    const { exit, errors } = await milvusc(["doctor", ...words]);
+    expect(exit).toBe(2);
+    expect(errors.split("\n")[0]).toMatchSnapshot();
+  },
+);
 
-test.each([
-  [{ "--config -": { status: "late" } }, "couldn't tell"],
-  [{ "9091/healthz": reply(500, "Abnormal") }, "isn't serving"],
-])("with a store that is down and %j, `apply` says: %s", async (answers, sentence) => {
-  const diagnosis = await examine({ answers: { ...answers, "/minio/health/cluster": reply(503) } });
-  expect(describeService(diagnosis)).toContain(sentence);
-});
+test.each([[{ "--config -": { status: "late" } }], [{ "9091/healthz": reply(500, "Abnormal") }]])(
+  "with a store that is down and %j, `apply` does not say that Milvus serves",
+  async (answers) => {
+    const diagnosis = await examine({
+      answers: { ...answers, "/minio/health/cluster": reply(503) },
+    });
+    expect(describeService(diagnosis)).toMatchSnapshot();
+  },
+);

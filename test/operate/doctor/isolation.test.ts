@@ -94,15 +94,9 @@ test.each([
 const instance = "app.kubernetes.io/instance";
 
 test.each([
-  [
-    { ingress: [{ from: [{ podSelector: {} }] }] },
-    ["all pods in this namespace to etcd", "all pods in this namespace to minio"],
-  ],
-  [{ ingress: [{ ports: [{ port: 2000, endPort: 3000 }] }] }, ["everybody to etcd"]],
-  [
-    { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: "client" }] }] },
-    ["all pods in all namespaces to etcd"],
-  ],
+  [{ ingress: [{ from: [{ podSelector: {} }] }] }, ["etcd", "minio"]],
+  [{ ingress: [{ ports: [{ port: 2000, endPort: 3000 }] }] }, ["etcd"]],
+  [{ ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: "client" }] }] }, ["etcd"]],
   [{ ingress: [{ ports: [{ port: 19530 }, { protocol: "UDP" }] }] }, []],
   [{ ingress: [{ from: [{ podSelector: { matchLabels: { [instance]: "shop" } } }] }] }, []],
   [
@@ -118,9 +112,9 @@ test.each([
     from: { minio: dropped, standalone: answered },
     foreign,
   });
-  expect(diagnostics.flatMap(({ seen }) => seen)).toEqual(
-    expected.map((text) => `"company" allows ${text.replace(" to ", " to connect to ")}`),
-  );
+  const lines = diagnostics.flatMap(({ seen }) => seen);
+  expect(lines).toEqual(expected.map((store) => expect.stringContaining(store)));
+  if (expected.length > 0) expect(lines).toMatchSnapshot();
 });
 
 test("outside production, the warning takes one line", async () => {

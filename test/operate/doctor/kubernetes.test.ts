@@ -155,14 +155,14 @@ describe("a Helm release", () => {
     expect((await examine({ history })).finding("failed-release")?.variant).toBe(variant);
   });
 
-  test.each([
-    [{ status: "missing" }, "helm isn't installed"],
-    [{ status: 1, errors: "Error: release: not found" }, "Helm has no release with that name"],
-  ])("without an answer of Helm, the pods are still compared", async (history, why) => {
-    const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
-    expect(notLookedAt).toContainEqual(expect.objectContaining({ code: "helm-release", why }));
-    expect(finding("drifted-pod").seen).toMatchSnapshot();
-  });
+  test.each([[{ status: "missing" }], [{ status: 1, errors: "Error: release: not found" }]])(
+    "without an answer of Helm, the pods are still compared",
+    async (history) => {
+      const { finding, notLookedAt } = await examine({ history, pods: [milvus("v2.6.28", "8Gi")] });
+      expect(notLookedAt.find(({ code }) => code === "helm-release").why).toMatchSnapshot();
+      expect(finding("drifted-pod").seen).toMatchSnapshot();
+    },
+  );
 });
 
 describe("an empty etcd beside minio(4)", () => {

@@ -91,7 +91,7 @@ test.each([{ phase: "Lost" }, { volume: "kept" }])(
       seen.objects.claims.find(({ phase }) => phase === "Pending"),
       change,
     );
-    expect((await analyse(seen)).diagnostics[0].help).toContain("Don't delete the PVC");
+    expect((await analyse(seen)).diagnostics[0].help).toMatchSnapshot();
   },
 );
 

@@ -33,9 +33,7 @@ test("timeouts of a working etcd lead to a restart of Milvus", async () => {
   const repeated = [line, line, line].join(`\n${new Date((clock - 4) * 1000).toISOString()} `);
   const { findings } = await (await createCluster()).examine({ logs: { "proxy-0": repeated } });
 
-  expect(findings("unreachable-store")).toMatchObject([
-    { help: expect.stringContaining("Restart Milvus") },
-  ]);
+  expect(findings("unreachable-store").map(({ help }) => help)).toMatchSnapshot();
 });
 
 describe("a node that is off", () => {
@@ -108,36 +106,23 @@ describe("volumes without their node", () => {
 
   const taints = [{ key: "gpu", effect: "NoSchedule" }];
   test.each([
-    ["a drain", (cluster) => cluster.drain("node2"), /^Uncordon/],
-    [
-      "a reboot",
-      (cluster) => [cluster.drain("node2"), cluster.switchOff("node2")],
-      /^Bring the node back/,
-    ],
-    ["no new node", (cluster) => cluster.remove("node2"), /^First, add a node/],
-    ["a cordoned new node", (cluster) => replace(cluster, { unschedulable: true }), /^First, add/],
-    ["a tainted new node", (cluster) => replace(cluster, { taints }), /^First, add/],
-    [
-      "a new node in a full zone",
-      (cluster) => replace(cluster, {}, "zone1"),
-      /^First, add/,
-      { unit: "zone" },
-    ],
-    [
-      "two lost nodes",
-      (cluster) => [replace(cluster), cluster.remove("node3")],
-      /^Don't delete the PVCs/,
-    ],
-    ["a cloud's disks", pin(zoneKey, "zone2"), /a node in that zone/],
-    ["an unknown affinity", pin("example.com/rack", "7"), /^Find out where/],
-    ["unreadable nodes", replace, /^Find out where/, { forbidden: ["nodes"] }],
-    ["unreadable volumes", replace, /^Find out where/, { forbidden: ["persistentvolumes"] }],
-  ])("are kept with %s", async (_, change, help, options = {}) => {
+    ["a drain", (cluster) => cluster.drain("node2")],
+    ["a reboot", (cluster) => [cluster.drain("node2"), cluster.switchOff("node2")]],
+    ["no new node", (cluster) => cluster.remove("node2")],
+    ["a cordoned new node", (cluster) => replace(cluster, { unschedulable: true })],
+    ["a tainted new node", (cluster) => replace(cluster, { taints })],
+    ["a new node in a full zone", (cluster) => replace(cluster, {}, "zone1"), { unit: "zone" }],
+    ["two lost nodes", (cluster) => [replace(cluster), cluster.remove("node3")]],
+    ["a cloud's disks", pin(zoneKey, "zone2")],
+    ["an unknown affinity", pin("example.com/rack", "7")],
+    ["unreadable nodes", replace, { forbidden: ["nodes"] }],
+    ["unreadable volumes", replace, { forbidden: ["persistentvolumes"] }],
+  ])("are kept with %s", async (_, change, options = {}) => {
     const cluster = await createCluster(options);
     change(cluster);
     const { codes, diagnostics } = await cluster.examine(options);
     expect(codes).toEqual(["stranded-volume"]);
-    expect(diagnostics[0].help).toMatch(help);
+    expect(diagnostics[0].help).toMatchSnapshot();
     expect(diagnostics[0].commands.join()).not.toContain("delete");
   });
 
@@ -166,7 +151,7 @@ describe("the real placement", () => {
         moved: { "streamingnode-1": "node1", "querynode-1": "node1" },
       });
       const [finding] = (await cluster.examine({ forbidden })).findings("crowded-pods");
-      expect(finding.message).toMatch(/node1.*`survive host`: searches /);
+      expect(finding.message).toMatchSnapshot();
       expect(commandsOf(finding)).toEqual([
         "delete pod streamingnode-1 &&",
         "rollout status deployment/streamingnode &&",
@@ -200,7 +185,7 @@ describe("the real placement", () => {
     cluster.named("nodes", "node2").metadata.labels[zoneKey] = "zone1";
     const [finding] = (await cluster.examine()).findings("crowded-pods");
     expect(finding.seen).toContainEqual(expect.stringMatching(/zone1.*etcd\D*1\D*3\D*2$/));
-    expect(finding.help).toMatch(/^Too few zones/);
+    expect(finding.help).toMatchSnapshot();
 
     expect((await cluster.examine({ forbidden: ["nodes"] })).notLookedAt).toContainEqual(
       expect.objectContaining({ code: "survival", why: expect.stringContaining("zone") }),
@@ -217,6 +202,6 @@ test("Woodpecker on minio(6) is a risk to data, and no remedy restarts a member"
   expect(findings("unsafe-woodpecker-store")).toMatchObject([
     { severity: "warning", harm: "data" },
   ]);
-  expect(diagnostics[0].help).toContain("stop Milvus first");
+  expect(diagnostics[0].help).toMatchSnapshot();
   expect(diagnostics.flatMap(({ commands }) => commands).join()).not.toContain("minio");
 });

@@ -145,5 +145,5 @@ test.each(
   const { diagnostics } = await analyse({ ...JSON.parse(savedText(name)), procedure });
   expect(diagnostics.flatMap(({ commands }) => commands)).toEqual(["sh move.sh"]);
   const texts = diagnostics.slice(1).flatMap(({ help, seen, why }) => [help, why, ...seen]);
-  expect(texts.join()).not.toMatch(/start empty|ACCEPT|rm -|--replicas/i);
+  expect(texts.join()).not.toMatch(/start (?:empty|over)|ACCEPT|rm -|--replicas/i);
 });

@@ -63,23 +63,20 @@ test.each([
 });
 
 test.each([
-  [240, "4 minutes", "in 7 days", stopObjects],
-  [
-    240,
-    "4 minutes",
-    "in 7 days",
-    ({ milvus }) => Object.assign(milvus.channels, { unreadSeconds: 200 }),
-  ],
-  [6 * day, "6 days", "in 24 hours", undefined],
-  [8 * day, "8 days", "already have deleted", undefined],
-  [1200, "20 minutes", "in 40 minutes", setPulsar("defaultRetentionTimeInMinutes", "60")],
-  [1200, "20 minutes", "doesn't delete", setPulsar("defaultRetentionTimeInMinutes", "-1")],
-  [1200, "20 minutes", "at any time", setPulsar("defaultRetentionSizeInMB", "4096")],
-])("a lag of %s seconds is %s: %s", async (seconds, period, deletion, change) => {
-  expect(await findLag(seconds, change)).toMatchObject({
-    params: { period },
-    seen: [expect.stringContaining("ID 7"), expect.stringContaining(deletion)],
-  });
+  [240, "4 minutes", stopObjects],
+  [240, "4 minutes", ({ milvus }) => Object.assign(milvus.channels, { unreadSeconds: 200 })],
+  [6 * day, "6 days", undefined],
+  [8 * day, "8 days", undefined],
+  [1200, "20 minutes", setPulsar("defaultRetentionTimeInMinutes", "60")],
+  [1200, "20 minutes", setPulsar("defaultRetentionTimeInMinutes", "-1")],
+  [1200, "20 minutes", setPulsar("defaultRetentionSizeInMB", "4096")],
+])("a lag of %s seconds is %s (case %#)", async (seconds, period, change) => {
+  const { params, seen } = await findLag(seconds, change);
+  expect([params.period, seen]).toEqual([
+    period,
+    [expect.stringContaining("ID 7"), expect.any(String)],
+  ]);
+  expect(seen[1]).toMatchSnapshot();
 });
 
 test("metrics without a checkpoint are no all-clear", async () => {

@@ -371,27 +371,19 @@ describe("the address", () => {
   });
 
   test.each([
-    ["passed: localhost:7000 forwards to Milvus", published(["7000:19530"])],
-    [
-      "passed: Milvus listens at standalone:19530",
-      published(["9091:9091", "2379:2379"], { answers: false }),
-    ],
-    ["failed: localhost:19530 forwards to port 9091", published(["19530:9091"])],
-    ["failed: localhost:7000 forwards to port 19531", published(["7000:19531"])],
-    ["passed: Milvus listens at standalone:19530", published(["53100:53100"])],
-    [
-      "failed: localhost:7000 forwards to port 19530",
-      published(["7000:19530"], { env: ["PROXY_PORT=19600"] }),
-    ],
-    [
-      'failed: "standalone" publishes localhost:7000',
-      published(["7000:19530"], { answers: false }),
-    ],
-    ["failed: port 19530", published(["7000:19530"], { isBound: false })],
-  ])("%s", async (text, change) => {
+    ["passed", published(["7000:19530"])],
+    ["passed", published(["9091:9091", "2379:2379"], { answers: false })],
+    ["failed", published(["19530:9091"])],
+    ["failed", published(["7000:19531"])],
+    ["passed", published(["53100:53100"])],
+    ["failed", published(["7000:19530"], { env: ["PROXY_PORT=19600"] })],
+    ["failed", published(["7000:19530"], { answers: false })],
+    ["failed", published(["7000:19530"], { isBound: false })],
+  ])("case %#: %s", async (outcome, change) => {
     const found = await examine(change);
-    expect(found.line("address")).toContain(text);
-    expect(summary(found)).toBe(text.startsWith("passed") ? "ready" : "failing misrouted-address");
+    expect(found.checks.find(({ name }) => name === "address").outcome).toBe(outcome);
+    expect(found.line("address")).toMatchSnapshot();
+    expect(summary(found)).toBe(outcome === "passed" ? "ready" : "failing misrouted-address");
   });
 });
 
@@ -449,21 +441,21 @@ describe("Kubernetes", () => {
   };
 
   test.each([
-    ["forwards to Milvus", [good]],
-    ["forwards to Milvus", [service({ app: "gone" }, 19_530, {}), good]],
-    ["forwards to Milvus", [service({ app: "gone" }, 19_530, labelsOf("proxy", "b")), good]],
-    ["any Milvus proxy", [service({ role: "typo" })]],
-    ["any Milvus proxy", [service({ role: "querynode" })]],
-    ["to mixcoord", [service({ "app.kubernetes.io/instance": "a" }, 19_530)]],
-    ["forwards to port 19531", [service({ role: "proxy" }, 19_531)]],
-    ["named port", [service({ role: "proxy" }, "grpc")]],
-    ["no Service", []],
-  ])("case %#: %s", async (text, services) => {
+    ["passed", [good]],
+    ["passed", [service({ app: "gone" }, 19_530, {}), good]],
+    ["passed", [service({ app: "gone" }, 19_530, labelsOf("proxy", "b")), good]],
+    ["failed", [service({ role: "typo" })]],
+    ["failed", [service({ role: "querynode" })]],
+    ["failed", [service({ "app.kubernetes.io/instance": "a" }, 19_530)]],
+    ["failed", [service({ role: "proxy" }, 19_531)]],
+    ["failed", [service({ role: "proxy" }, "grpc")]],
+    ["failed", []],
+  ])("case %#: %s", async (outcome, services) => {
     const found = await look({ services });
-    expect(found.checks.find(({ name }) => name === "address").text).toContain(text);
-    expect(summary(found)).toBe(
-      text === "forwards to Milvus" ? "running" : "failing misrouted-address",
-    );
+    const check = found.checks.find(({ name }) => name === "address");
+    expect(check.outcome).toBe(outcome);
+    expect(check.text).toMatchSnapshot();
+    expect(summary(found)).toBe(outcome === "passed" ? "running" : "failing misrouted-address");
   });
 
   test("a Service leads nowhere until a pod passes its probe", async () => {

@@ -72,17 +72,17 @@ test.each([
 });
 
 test.each([
-  ["a few unused pages", { own: 0.5, swap: 0.1 }, "ready", undefined],
-  ["a small part", { own: 2, swap: 0.2 }, "ready", undefined],
-  ["a small part, which fills its limit", { own: 3.1, swap: 0.2 }, "ready low-room", /to 8G/],
-  ["more than its limit allows", { own: 2, swap: 3 }, "ready swapped-memory", /to 8G/],
-  ["what its host lacks", { own: 1, swap: 1, available: 0.1 }, "ready swapped-memory", /^The host/],
-  ["the remains of a peak", { own: 1, swap: 1 }, "ready swapped-memory", /^There's free memory/],
-])("a standalone whose swap holds %s", async (_, amounts, expected, help) => {
+  ["a few unused pages", { own: 0.5, swap: 0.1 }, "ready"],
+  ["a small part", { own: 2, swap: 0.2 }, "ready"],
+  ["a small part, which fills its limit", { own: 3.1, swap: 0.2 }, "ready low-room"],
+  ["more than its limit allows", { own: 2, swap: 3 }, "ready swapped-memory"],
+  ["what its host lacks", { own: 1, swap: 1, available: 0.1 }, "ready swapped-memory"],
+  ["the remains of a peak", { own: 1, swap: 1 }, "ready swapped-memory"],
+])("a standalone whose swap holds %s", async (_, amounts, expected) => {
   for (const version of [1, 2]) {
     const found = await withMemory({ ...amounts, version });
     expect(summary(found)).toBe(expected);
-    expect(found.diagnostics[0]?.help).toEqual(help && expect.stringMatching(help));
+    if (expected !== "ready") expect(found.diagnostics[0].help).toMatchSnapshot();
   }
 });
 
@@ -102,16 +102,18 @@ test("the report shows the room, and the warning names the edit", async () => {
     limit: 4 * gibibyte,
     host: 32 * gibibyte,
   });
-  expect(found.diagnostics[0].help).toContain("limit to 8G");
+  expect(found.diagnostics[0].help).toContain(" 8G");
 });
 
 test.each([
-  [{ own: 12, available: 10 }, {}, undefined],
-  [{ own: 0.5, available: 1 }, {}, undefined],
-  [{ own: 26, available: 4 }, {}, expect.stringMatching(/^The container has no memory limit/)],
-  [{ own: 2, available: 0.25 }, { HostConfig }, expect.stringMatching(/^The host has less/)],
-])("the host decides for %j with %j", async (amounts, standalone, help) => {
-  expect((await withMemory(amounts, { standalone })).diagnostics[0]?.help).toEqual(help);
+  [{ own: 12, available: 10 }, {}, false],
+  [{ own: 0.5, available: 1 }, {}, false],
+  [{ own: 26, available: 4 }, {}, true],
+  [{ own: 2, available: 0.25 }, { HostConfig }, true],
+])("the host decides for %j with %j", async (amounts, standalone, isLow) => {
+  const [finding] = (await withMemory(amounts, { standalone })).diagnostics;
+  expect(finding?.code).toBe(isLow ? "low-room" : undefined);
+  if (isLow) expect(finding.help).toMatchSnapshot();
 });
 
 test.each([
@@ -133,17 +135,19 @@ test("the host's own cgroup is not taken for the container's", async () => {
 });
 
 test.each([
-  [["LOCAL_STORAGE_SIZE=20"], 10, diskSpace(), undefined],
-  [["LOCAL_STORAGE_SIZE=20"], 18, diskSpace(), expect.stringContaining("to 40Gi")],
-  [["LOCAL_STORAGE_SIZE=200"], 18, diskSpace(99, 1), expect.stringMatching(/^Free up space/)],
-  [[], 0, diskSpace(900, 100), undefined],
-  [[], 0, diskSpace(98, 2), expect.stringMatching(/^Free up space/)],
-])("with %j and a folder of %iGi, on one disk or another", async (env, size, space, help) => {
+  [["LOCAL_STORAGE_SIZE=20"], 10, diskSpace(), false],
+  [["LOCAL_STORAGE_SIZE=20"], 18, diskSpace(), true],
+  [["LOCAL_STORAGE_SIZE=200"], 18, diskSpace(99, 1), true],
+  [[], 0, diskSpace(900, 100), false],
+  [[], 0, diskSpace(98, 2), true],
+])("with %j and a folder of %iGi, on one disk or another", async (env, size, space, isLow) => {
   const answers = {
     "du -sk -- /var/lib/milvus/data": `${size * 2 ** 20}\t/var/lib/milvus/data\n`,
     "/var/lib /var /": space,
   };
-  expect((await examine({ env, answers })).diagnostics[0]?.help).toEqual(help);
+  const [finding] = (await examine({ env, answers })).diagnostics;
+  expect(finding?.code).toBe(isLow ? "low-room" : undefined);
+  if (isLow) expect(finding.help).toMatchSnapshot();
 });
 
 test.each([
@@ -241,7 +245,7 @@ test.each([
   });
   const [{ severity, code, help }] = diagnostics;
   expect(`${severity} ${code}`).toBe(expected);
-  expect(help).toContain("limit to 8G");
+  expect(help).toContain(" 8G");
 });
 
 test("a query node below 80 % gets the warning if it could not load a merged segment", async () => {

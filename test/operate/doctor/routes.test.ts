@@ -165,30 +165,18 @@ describe("on Kubernetes, with the chart and without files", () => {
   test.each([
     [
       { selector: { app: "mino", tier: "x" } },
-      /"a-minio" .* any pods/,
       `-p '{"spec":{"selector":{"app":"minio","tier":null}}}'`,
     ],
-    [{ selector: { app: "etcd" } }, /"a-minio" selects a-etcd-0/, `{"app":"minio"}`],
-    [{ selector: { tier: "x" } }, /"a-minio" .* any pods/, undefined],
-    [
-      { ports: [{ port: 9000, targetPort: 9001 }] },
-      /"a-minio" .* 9001, .*a-minio-0 .* 9000/,
-      "/spec/ports/0/targetPort",
-    ],
-    [
-      { ports: [{ port: 9000, targetPort: "api" }] },
-      /"a-minio" .* named port .*a-minio-0/,
-      "/spec/ports/0/targetPort",
-    ],
-    [
-      { ports: [{ port: 1 }, { port: 80, targetPort: 9000 }] },
-      /"a-minio" .* 9000, only 1 and 80/,
-      "/spec/ports/1/port",
-    ],
-  ])("a Service with %j, also just after the store's start", async (spec, text, command) => {
+    [{ selector: { app: "etcd" } }, `{"app":"minio"}`],
+    [{ selector: { tier: "x" } }, undefined],
+    [{ ports: [{ port: 9000, targetPort: 9001 }] }, "/spec/ports/0/targetPort"],
+    [{ ports: [{ port: 9000, targetPort: "api" }] }, "/spec/ports/0/targetPort"],
+    [{ ports: [{ port: 1 }, { port: 80, targetPort: 9000 }] }, "/spec/ports/1/port"],
+  ])("a Service with %j, also just after the store's start", async (spec, command) => {
     const change = ([minio]) => Object.assign(minio.spec, spec);
     const { first } = await inNamespace({ answers, change, minioAge: 5 });
-    expect([first.code, first.seen[1]]).toEqual(["unreachable-store", expect.stringMatching(text)]);
+    expect(first.code).toBe("unreachable-store");
+    expect(first.seen[1]).toMatchSnapshot();
     expect(first.commands.filter((one) => one.includes(" patch "))).toEqual(
       command ? [expect.stringContaining(command)] : [],
     );

@@ -25,58 +25,39 @@ test("each role of a distributed cluster has a place in the order", () => {
 });
 
 test.each([
-  ["compose", cluster("2.6.22"), "2.6.27", "Docker Compose stops each container"],
-  ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27", "a single process"],
-  ["k8s", cluster("2.2.2"), "2.2.16", "2.2.3 and later"],
-  ["k8s", cluster("2.5.27"), "2.6.27", "can't add streamingnode"],
-  ["k8s", cluster("2.6.22"), "3.0.6", `--to ${lineOf("2.6.22").newest}`],
-  ["k8s", cluster("2.4.24"), "2.5.27", "adds or removes roles"],
-  ["k8s", cluster("2.6.7"), "2.6.8", "to mixcoord:53100"],
-  ["helm", cluster("2.4.24", "mixcoord x2"), "2.5.27", "the chart would change"],
-  ["operator", cluster("2.6.22"), "2.6.27", "`mixcoord x2`"],
-  [
-    "operator",
-    cluster("2.4.20", "mixcoord x2; querynode { gpu 1 }"),
-    "2.4.24",
-    "querynode has its own image",
-  ],
-])("%s refuses %s to %s", async (target, text, to, reason) => {
+  ["compose", cluster("2.6.22"), "2.6.27"],
+  ["k8s", cluster("2.6.22", "", "standalone"), "2.6.27"],
+  ["k8s", cluster("2.2.2"), "2.2.16"],
+  ["k8s", cluster("2.5.27"), "2.6.27"],
+  ["k8s", cluster("2.6.22"), "3.0.6"],
+  ["k8s", cluster("2.4.24"), "2.5.27"],
+  ["k8s", cluster("2.6.7"), "2.6.8"],
+  ["helm", cluster("2.4.24", "mixcoord x2"), "2.5.27"],
+  ["operator", cluster("2.6.22"), "2.6.27"],
+  ["operator", cluster("2.4.20", "mixcoord x2; querynode { gpu 1 }"), "2.4.24"],
+])("%s refuses %s to %s", async (target, text, to) => {
   const { exit, output, errors } = await upgrade(text, to, target, "--rolling");
   expect({ exit, output }).toEqual({ exit: 1, output: "" });
-  expect(errors).toContain(reason);
+  // The newest patch changes with the catalog.
+  expect(errors.replaceAll(`--to ${lineOf("2.6.22").newest}`, "--to NEWEST-2.6")).toMatchSnapshot();
   expect((await plan(text, to, target)).notes.join()).not.toContain("--rolling");
 });
 
 test.each([
-  ["k8s", cluster("2.6.22"), "2.6.27", "Every role will always"],
-  [
-    "k8s",
-    cluster("2.6.7", "target k8s { network-policies off }"),
-    "2.6.8",
-    "Every role will always",
-  ],
-  ["k8s", cluster("2.5.20"), "2.5.27", "`mixcoord x2`"],
-  ["k8s", cluster("2.5.20", "mixcoord x2"), "2.5.27", "Every role will always"],
-  ["k8s", cluster("2.4.20"), "2.4.24", "`rootcoord x2`, `datacoord x2` and `querycoord x2`"],
-  ["k8s", cluster("3.0.1", "storage woodpecker(4)"), "3.0.6", "Every role will always"],
-  ["k8s", cluster("2.6.22", "querynode { gpu 1 }"), "2.6.27", "`querynode x2`"],
-  ["k8s", cluster("2.6.22", "cdc"), "2.6.27", "Every role except cdc"],
-  [
-    "operator",
-    cluster("2.6.22", "mixcoord x2; querynode x2 { gpu 1 }"),
-    "2.6.27",
-    "Every role will always",
-  ],
-  ["helm", cluster("2.6.22"), "2.6.27", "`mixcoord x2`"],
-  ["helm", cluster("2.6.22", "mixcoord x2; storage kafka"), "2.6.27", "Every role will always"],
-  [
-    "operator",
-    cluster("2.6.22", "mixcoord x2; storage pulsar(3)"),
-    "2.6.27",
-    "Every role will always",
-  ],
-])("%s has a plan for %s to %s", async (target, text, to, said) => {
-  expect((await plan(text, to, target, "--rolling")).notes[0]).toContain(said);
+  ["k8s", cluster("2.6.22"), "2.6.27"],
+  ["k8s", cluster("2.6.7", "target k8s { network-policies off }"), "2.6.8"],
+  ["k8s", cluster("2.5.20"), "2.5.27"],
+  ["k8s", cluster("2.5.20", "mixcoord x2"), "2.5.27"],
+  ["k8s", cluster("2.4.20"), "2.4.24"],
+  ["k8s", cluster("3.0.1", "storage woodpecker(4)"), "3.0.6"],
+  ["k8s", cluster("2.6.22", "querynode { gpu 1 }"), "2.6.27"],
+  ["k8s", cluster("2.6.22", "cdc"), "2.6.27"],
+  ["operator", cluster("2.6.22", "mixcoord x2; querynode x2 { gpu 1 }"), "2.6.27"],
+  ["helm", cluster("2.6.22"), "2.6.27"],
+  ["helm", cluster("2.6.22", "mixcoord x2; storage kafka"), "2.6.27"],
+  ["operator", cluster("2.6.22", "mixcoord x2; storage pulsar(3)"), "2.6.27"],
+])("%s has a plan for %s to %s", async (target, text, to) => {
+  expect((await plan(text, to, target, "--rolling")).notes[0]).toMatchSnapshot();
   const usual = await plan(text, to, target);
   expect(usual).toMatchObject({
     rolling: false,
@@ -99,8 +80,8 @@ test("the groups of a role are replaced together", async () => {
 test("the plan says if a backup cannot lead back to the old version", async () => {
   const notesFrom = async (version) =>
     (await plan(cluster(version), "2.6.27", "k8s", "--rolling")).steps[1].notes.join();
-  expect(await notesFrom("2.6.11")).toContain("Milvus 2.6.12 or later");
-  expect(await notesFrom("2.6.12")).not.toContain("can only restore");
+  expect(await notesFrom("2.6.11")).toMatch(/milvus-backup.* 2\.6\.12 /);
+  expect(await notesFrom("2.6.12")).not.toMatch(/milvus-backup.* 2\.6\.12 /);
 });
 
 test.each([

@@ -84,12 +84,12 @@ test("a later build leaves the script alone", async () => {
 });
 
 test.each([
-  [program("standalone { memory 8Gi }"), 0, "there is no data migration to run"],
-  [program("storage minio(4)", "b"), 1, "this change requires manual steps"],
-])("without commands there is no script: %s", async (text, exit, reason) => {
+  [program("standalone { memory 8Gi }"), 0],
+  [program("storage minio(4)", "b"), 1],
+])("without commands there is no script: %s", async (text, exit) => {
   const ran = await scripted(before, text);
   expect([ran.exit, ran.files["move.sh"]]).toEqual([exit, undefined]);
-  expect(ran.errors).toContain(`move.sh was not written: ${reason}`);
+  expect(/^.*move\.sh.*/m.exec(ran.errors)[0]).toMatchSnapshot();
 });
 
 test.each([[buildWords], [["diff", ".", "a.mvs"]]])(

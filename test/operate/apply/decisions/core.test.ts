@@ -145,13 +145,13 @@ test("the log of a crash is shown once, without secrets", async () => {
 });
 
 test.each([
-  ["failing", { request: "passed" }, "Milvus is serving requests."],
-  ["failing", { request: "passed", metadata: "failed" }, "health checks fail"],
-  ["failing", { health: "failed" }, "isn't serving"],
-  ["stopped", {}, "isn't serving"],
-  ["running", { health: "passed", request: "unknown" }, "couldn't tell"],
-  ["unseen", {}, "couldn't tell"],
-])("the last line for %s with %j", (status, outcomes, sentence) => {
+  ["failing", { request: "passed" }],
+  ["failing", { request: "passed", metadata: "failed" }],
+  ["failing", { health: "failed" }],
+  ["stopped", {}],
+  ["running", { health: "passed", request: "unknown" }],
+  ["unseen", {}],
+])("the last line for %s with %j", (status, outcomes) => {
   const checks = Object.entries(outcomes).map(([name, outcome]) => ({ name, outcome }));
-  expect(describeService({ status, checks })).toContain(sentence);
+  expect(describeService({ status, checks })).toMatchSnapshot();
 });

@@ -92,12 +92,12 @@ test.each([
 const controlPlane = { taints: [{ key: "control-plane", effect: "NoSchedule" }] };
 
 test.each([
-  ["host", createNode(3, {}, "zone1"), undefined],
-  ["host", createNode(3, controlPlane), /`survive host` needs 3 .*etcd.* 2 usable nodes/],
-  ["host", createNode(3, { unschedulable: true }), /only 2 usable nodes/],
-  ["zone", createNode(3), undefined],
-  ["zone", createNode(3, {}, "zone1"), /`survive zone` needs 3 .* 2 usable zones/],
-])("a first start for `survive %s`, case %#", async (unit, third, warning) => {
+  ["host", createNode(3, {}, "zone1"), false],
+  ["host", createNode(3, controlPlane), true],
+  ["host", createNode(3, { unschedulable: true }), true],
+  ["zone", createNode(3), false],
+  ["zone", createNode(3, {}, "zone1"), true],
+])("a first start for `survive %s`, case %#", async (unit, third, isShort) => {
   const text = `cluster shop distributed < milvus 2.6.27 ${statementsOf({ unit })} >`;
   const [{ deployment }] = (await build([{ name: "a.mvs", text }], { targets: [] })).resolved;
   const { workloads } = await createCluster({ unit });
@@ -112,9 +112,9 @@ test.each([
     );
   };
 
-  expect(check(false).warnings.map(renderNotice)).toEqual(
-    warning ? [expect.stringMatching(warning)] : [],
-  );
+  const warnings = check(false).warnings.map(renderNotice);
+  expect(warnings).toEqual(isShort ? [expect.stringContaining(`\`survive ${unit}\``)] : []);
+  if (isShort) expect(warnings[0]).toMatchSnapshot();
   expect(check(false, ["nodes"]).unchecked).toHaveLength(1);
   expect(check(true)).toEqual({});
 });

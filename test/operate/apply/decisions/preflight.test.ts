@@ -57,18 +57,13 @@ function situation(before, after, ...others) {
 
 test.each([
   [{}, { memory: "3Gi" }, "2Gi", undefined],
-  [{}, { memory: "4Gi" }, "2Gi", "after this change, the namespace would need 5Gi"],
-  [{}, { replicas: 4 }, "2Gi", "after this change, the namespace would need 5Gi"],
-  [
-    {},
-    { memory: "3Gi", type: "RollingUpdate" },
-    "2Gi",
-    "an extra pod, the namespace would need 5Gi",
-  ],
+  [{}, { memory: "4Gi" }, "2Gi", "5Gi"],
+  [{}, { replicas: 4 }, "2Gi", "5Gi"],
+  [{}, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", "5Gi"],
   [{ ready: 0 }, { memory: "3Gi", type: "RollingUpdate" }, "2Gi", undefined],
-  [{}, { image: "b" }, "6Gi", "after this change, the namespace would need 6Gi"],
+  [{}, { image: "b" }, "6Gi", "6Gi"],
   [{ replicas: 2 }, {}, "6Gi", undefined],
-])("from %j to %j, with %s of 4Gi used", (before, after, used, problem) => {
+])("from %j to %j, with %s of 4Gi used", (before, after, used, needed) => {
   const quota = {
     kind: "ResourceQuota",
     metadata: { name: "team" },
@@ -76,25 +71,22 @@ test.each([
     status: { used: { memory: used } },
   };
   const { refusals } = checkQuotas(situation(before, after, quota));
-  expect(refusals.map(({ reason }) => reason)).toEqual(
-    problem ? [expect.stringContaining(problem)] : [],
-  );
+  const reasons = refusals.map(({ reason }) => reason);
+  expect(reasons).toEqual(needed ? [expect.stringContaining(needed)] : []);
+  if (needed) expect(reasons[0]).toMatchSnapshot();
 });
 
 test.each([
   [{ memory: "8Gi" }, undefined],
   [{ memory: "4Gi", replicas: 2 }, undefined],
-  [
-    { memory: "4Gi", replicas: 3 },
-    "they request 12Gi of memory in total, but the only eligible node has 8Gi",
-  ],
+  [{ memory: "4Gi", replicas: 3 }, "12Gi"],
   [{ memory: "5Gi", replicas: 13, tolerations: [{ operator: "Exists" }] }, undefined],
-  [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "for only 13"],
-  [{ cpu: "2", replicas: 2 }, "`cpu 1..2` requests 1"],
-  [{ memory: "9Gi" }, "requests 9Gi of memory, but the largest node only has 8Gi", true],
+  [{ memory: "5Gi", replicas: 14, tolerations: [{ operator: "Exists" }] }, "13"],
+  [{ cpu: "2", replicas: 2 }, "`cpu 1..2`"],
+  [{ memory: "9Gi" }, "9Gi", true],
   [{ memory: "9Gi", tolerations: [{ key: "large", operator: "Exists" }] }, undefined],
-  [{ nodeSelector: { pool: "large" } }, "taint large", true],
-  [{ nodeSelector: { pool: "none" } }, "labelled pool=none", true],
+  [{ nodeSelector: { pool: "large" } }, "large", true],
+  [{ nodeSelector: { pool: "none" } }, "pool=none", true],
 ])("a node for %j", (after, problem, isRefused = false) => {
   const node = (pool, memory, taints) => ({
     kind: "Node",
@@ -108,9 +100,9 @@ test.each([
   ];
   const { warnings, refusals = [] } = checkNodes(situation({}, after, ...nodes));
   expect(refusals.map(({ code }) => code)).toEqual(isRefused ? ["unschedulable-pod"] : []);
-  expect([...warnings.map(renderNotice), ...refusals.map(({ reason }) => reason)]).toEqual(
-    problem ? [expect.stringContaining(problem)] : [],
-  );
+  const messages = [...warnings.map(renderNotice), ...refusals.map(({ reason }) => reason)];
+  expect(messages).toEqual(problem ? [expect.stringContaining(problem)] : []);
+  if (problem) expect(messages[0]).toMatchSnapshot();
 });
 
 test.each([

@@ -168,7 +168,7 @@ test("neither a move nor a second copy takes a way back away", () => {
   expect(refuseMoveBesideCopy([copy("ready"), moved(1)], false).code).toBe("existing-copy");
   expect(refuseMoveBesideCopy([copy("ready"), moved(3)], false)).toBeUndefined();
   expect(refuseMoveBesideCopy([copy("used")], false)).toBeUndefined();
-  expect(refuseMoveBesideCopy([copy("used")], true).remedy[0]).toContain("revert your change");
+  expect(refuseMoveBesideCopy([copy("used")], true).remedy[0]).toMatchSnapshot();
 
   const second = (state, lock) =>
     refuseSecondCopy(cluster([], lock), [copy(state)], "2.6.26")?.code;

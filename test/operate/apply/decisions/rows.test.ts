@@ -92,79 +92,38 @@ async function verify(before, after, procedure = {}, { token, named } = {}) {
 const rows = { books: 500, drafts: 0 };
 
 test.each([
-  ["the same rows", { rows }, "applied", /After: {2}2 collections with 500 rows$/],
-  [
-    "more rows",
-    { rows: { books: 510, drafts: 0, new: 1 } },
-    "applied",
-    /3 collections with 511 rows$/,
-  ],
-  [
-    "fewer rows",
-    { rows: { ...rows, books: 400 } },
-    "applied",
-    /warning: .*400 rows instead of 500.*$/,
-  ],
-  [
-    "an empty collection",
-    { rows: { books: 0, drafts: 500 } },
-    "failed",
-    /other.books" has 0 rows instead of 500.*Roll back.$/s,
-  ],
-  [
-    "a missing collection",
-    { rows: { books: 500 } },
-    "failed",
-    /other.drafts" no longer exists.*Roll back.$/s,
-  ],
-  ["a fault", { rows, conclusion: { outcome: "failed" } }, "failed", /Roll back.\nBefore/],
+  ["the same rows", { rows }, "applied"],
+  ["more rows", { rows: { books: 510, drafts: 0, new: 1 } }, "applied"],
+  ["fewer rows", { rows: { ...rows, books: 400 } }, "applied"],
+  ["an empty collection", { rows: { books: 0, drafts: 500 } }, "failed"],
+  ["a missing collection", { rows: { books: 500 } }, "failed"],
+  ["a fault", { rows, conclusion: { outcome: "failed" } }, "failed"],
   [
     "a slow load",
     { rows, loadingUntil: 9999, conclusion: { outcome: "failed", isLate: true } },
     "failed",
-    /^(?!.*Roll back)/s,
   ],
-  ["a frozen engine", { rows, frozenUntil: 100 }, "applied", /After: .* 500 rows$/],
-  ["a busy host", { rows, busyUntil: 100, loadingUntil: 200 }, "applied", /After: .* 500 rows$/],
-  [
-    "no answer",
-    { rows, busyUntil: 9999 },
-    "applied",
-    /After: {2}couldn't count.*\n.*couldn't compare.*$/,
-  ],
-  [
-    "no load",
-    { rows, loadingUntil: 9999 },
-    "applied",
-    /statistics were used instead\n.*couldn't compare.*$/,
-  ],
-  [
-    "a missing login",
-    { rows, password: "own" },
-    "applied",
-    /--token-env NAME\)\n.*couldn't compare.*$/,
-  ],
-])("an upgrade that ends with %s", async (_, after, expected, pattern) => {
+  ["a frozen engine", { rows, frozenUntil: 100 }, "applied"],
+  ["a busy host", { rows, busyUntil: 100, loadingUntil: 200 }, "applied"],
+  ["no answer", { rows, busyUntil: 9999 }, "applied"],
+  ["no load", { rows, loadingUntil: 9999 }, "applied"],
+  ["a missing login", { rows, password: "own" }, "applied"],
+])("an upgrade that ends with %s", async (_, after, expected) => {
   const [outcome, said] = await verify({ rows }, after);
-  expect(said).toMatch(pattern);
+  expect(said).toMatchSnapshot();
+  expect(said.includes("Roll back.")).toBe(expected === "failed" && !after.conclusion?.isLate);
   expect([outcome, said.includes("Delete the copy.")]).toEqual([expected, expected === "applied"]);
 });
 
 test.each([
-  [{ named: "own" }, "failed", /data is missing/],
-  [{ named: "outdated", token: "root:own" }, "failed", /data is missing/],
-  [
-    { named: "outdated" },
-    "applied",
-    /rejected the root password from the cluster file\n.*couldn't compare/,
-  ],
-])(
-  "with the login %j, an upgrade that loses a collection has %s",
-  async (login, outcome, pattern) => {
-    const result = await verify({ rows, password: "own" }, { password: "own" }, {}, login);
-    expect(result).toEqual([outcome, expect.stringMatching(pattern)]);
-  },
-);
+  [{ named: "own" }, "failed"],
+  [{ named: "outdated", token: "root:own" }, "failed"],
+  [{ named: "outdated" }, "applied"],
+])("with the login %j, an upgrade that loses a collection has %s", async (login, outcome) => {
+  const result = await verify({ rows, password: "own" }, { password: "own" }, {}, login);
+  expect(result[0]).toBe(outcome);
+  expect(result[1]).toMatchSnapshot();
+});
 
 test("a rejected --token-env ends an upgrade before Milvus stops", async () => {
   const milvus = { rows, password: "own" };
@@ -182,12 +141,13 @@ test("a released collection is compared by its statistics", async () => {
 });
 
 test.each([
-  ["own", "Milvus", "failed", /back to the default, `Milvus`/],
-  [undefined, "Milvus", "failed", /back to the default, `Milvus`/],
-  ["Milvus", "Milvus", "applied", /warning: .*still the default/],
-  ["own", "earlier", "applied", /--token-env.*\nAll passwords are back.*$/],
-  [undefined, undefined, "applied", /After: {2}0 collections$/],
-])("a rollback from the password %s to %s has %s", async (before, after, outcome, pattern) => {
+  ["own", "Milvus", "failed"],
+  [undefined, "Milvus", "failed"],
+  ["Milvus", "Milvus", "applied"],
+  ["own", "earlier", "applied"],
+  [undefined, undefined, "applied"],
+])("a rollback from the password %s to %s has %s", async (before, after, outcome) => {
   const result = await verify({ rows, password: before }, { password: after }, { restores: {} });
-  expect(result).toEqual([outcome, expect.stringMatching(pattern)]);
+  expect(result[0]).toBe(outcome);
+  expect(result[1]).toMatchSnapshot();
 });

@@ -59,37 +59,44 @@ async function finish(doctor, steps = {}, controller = new AbortController()) {
     },
   };
   const conclusion = await conclude(session, { isUnchanged: false, ...steps });
-  return { ...conclusion, time, said: host.written.output + host.written.errors };
+  const { output, errors } = host.written;
+  return { ...conclusion, time, errors, said: output + errors };
 }
 
+const lastLineOf = (said: string) => said.trimEnd().split("\n").at(-1);
+
+/** Only the advice to undo a change has these words. Several tests below need them, so a rewording can't go unnoticed. */
+const advisesUndo = (said: string) => said.includes("revert your change to");
+
 const delays = [
-  ["a load", loading, '1 of 2 ready, waiting for collection "c" (40%)'],
-  ["a load with errors in the log", stuck, "unloaded-collection: it fails"],
-  ["a copy", incomplete, 'waiting for an in-memory replica of collection "c"'],
-  [
-    "the only copy",
-    withError(incomplete, "incomplete-copy"),
-    'an in-memory replica of collection "c"',
-  ],
-  ["a query", withError(unanswered, "unserved-request"), "waiting for a test query"],
-  ["an old pod", stopping, 'waiting for old pod "querynode-1"'],
-  ["an old pod behind a login", { ...blind, stopping: ["querynode-1"] }, 'old pod "querynode-1"'],
-  ["a doctor without time", late, "waiting for the health checks"],
+  ["a load", loading],
+  ["a load with errors in the log", stuck],
+  ["a copy", incomplete],
+  ["the only copy", withError(incomplete, "incomplete-copy")],
+  ["a query", withError(unanswered, "unserved-request")],
+  ["an old pod", stopping],
+  ["an old pod behind a login", { ...blind, stopping: ["querynode-1"] }],
+  ["a doctor without time", late],
 ];
 
-test.each(delays)("%s is waited for, also by a run without changes", async (_, delay, progress) => {
+test.each(delays)("%s is waited for, also by a run without changes", async (_, delay) => {
   for (const isUnchanged of [false, true]) {
     const result = await finish((time) => (time < 900 ? delay : ready), { isUnchanged });
     expect(result).toMatchObject({ outcome: isUnchanged ? "unchanged" : "applied", time: 900 });
-    expect(result.said).toContain(progress);
+    expect(lastLineOf(result.errors)).toMatchSnapshot();
   }
+});
+
+test("an error that the doctor finds during the wait is shown", async () => {
+  const { errors } = await finish((time) => (time < 900 ? stuck : ready));
+  expect(errors).toContain("unloaded-collection: it fails");
 });
 
 test.each(delays)("%s fails at the timeout, and is no reason to go back", async (_, delay) => {
   const result = await finish(() => delay);
   expect(result).toMatchObject({ outcome: "failed", isLate: true, time: 1200 });
-  expect(result.said).toMatch(/run `milvusc apply` again/);
-  expect(result.said).not.toContain("revert your change to");
+  expect(result.said).toContain("`milvusc apply`");
+  expect(advisesUndo(result.said)).toBe(false);
 });
 
 test.each([
@@ -97,7 +104,7 @@ test.each([
   ["a load of the only copy, which fails searches", withError(incomplete, "incomplete-copy")],
 ])("at the timeout of %s, the edit is to be kept", async (_, delay) => {
   const { said } = await finish(() => delay);
-  expect(said.trimEnd().split("\n").at(-1)).toContain("don't need to revert");
+  expect(lastLineOf(said)).toMatchSnapshot();
 });
 
 test("a load that advances is waited for, although the log had its failures before the edit too", async () => {
@@ -109,10 +116,8 @@ test("a load that advances is waited for, although the log had its failures befo
 
 test("a namespace that is deleted during the wait is not blamed on the edit", async () => {
   const { outcome, said } = await finish(() => withError(ready, "deleted-namespace"));
-  expect([outcome, said.trimEnd().split("\n").at(-1)]).toEqual([
-    "failed",
-    expect.stringContaining("namespace is being deleted"),
-  ]);
+  expect(outcome).toBe("failed");
+  expect(lastLineOf(said)).toMatchSnapshot();
 });
 
 test("a doctor that runs out of time gets more", async () => {
@@ -143,23 +148,24 @@ test("a fault during a load gets one minute, and then the edit is suspect", asyn
     time <= 200 ? loading : withError(loading, "out-of-memory"),
   );
   expect(result).toMatchObject({ outcome: "failed", time: 261 });
-  expect(result.said).toContain("revert your change to");
+  expect(advisesUndo(result.said)).toBe(true);
 });
 
 test.each([
-  ["out-of-memory", "this problem before your change"],
-  ["full-disk", "revert your change to"],
-])("a lack of memory after the error %s leads to: %s", async (earlier, advice) => {
+  ["out-of-memory", false],
+  ["full-disk", true],
+])("a lack of memory after the error %s is blamed on the edit: %s", async (earlier, isUndo) => {
   const before = withError(ready, earlier);
   const { outcome, said } = await finish(() => withError(loading, "out-of-memory"), { before });
-  expect([outcome, said]).toEqual(["failed", expect.stringContaining(advice)]);
+  expect([outcome, advisesUndo(said)]).toEqual(["failed", isUndo]);
+  expect(lastLineOf(said)).toMatchSnapshot();
 });
 
 test("a load that failed before the edit is not blamed on it, and may be cured by it", async () => {
   const result = await finish(() => stuck, { before: stuck });
   expect(result).toMatchObject({ outcome: "failed", time: 60 });
-  expect(result.said).toContain("hadn't finished for c.");
-  expect(result.said).not.toContain("revert your change to");
+  expect(result.said.trimEnd().split("\n").slice(-3)).toMatchSnapshot();
+  expect(advisesUndo(result.said)).toBe(false);
 
   const cured = await finish((time) => (time < 600 ? loading : ready), { before: stuck });
   expect(cured).toMatchObject({ outcome: "applied", time: 600 });
@@ -182,7 +188,7 @@ test.each([
   "while an old pod hands over, only another failure advises an undo: %s",
   async (failure, isUndo) => {
     const { outcome, said } = await finish(() => stopping, { failure });
-    expect([outcome, said.includes("revert your change to")]).toEqual(["failed", isUndo]);
+    expect([outcome, advisesUndo(said)]).toEqual(["failed", isUndo]);
   },
 );
 

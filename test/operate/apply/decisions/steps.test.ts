@@ -46,9 +46,7 @@ test("a ConfigMap stays as long as a pod of the deleted workload runs", async ()
       },
     ],
   );
-  await expect(execute(deletionOf(live.slice(0, 2)))).rejects.toThrow(
-    "5 seconds waiting for pods to stop: Pod init-1",
-  );
+  await expect(execute(deletionOf(live.slice(0, 2)))).rejects.toThrowErrorMatchingSnapshot();
   expect(world.changed).toEqual(["Job init"]);
 });
 
@@ -91,17 +89,17 @@ test.each([
   ["a store", 1, true],
 ])("%s has its whole time to stop", async (_, index, isFinal) => {
   const { live, execute, signals } = createStoppingPods();
-  await expect(execute({ ...deletionOf([live[index]]), isFinal })).rejects.toThrow(
-    "waiting for pods to stop",
-  );
+  await expect(
+    execute({ ...deletionOf([live[index]]), isFinal }),
+  ).rejects.toThrowErrorMatchingSnapshot();
   expect(signals).toEqual([]);
 });
 
 test("without the right to exec, the long stop is named once", async () => {
   const { live, execute, warnings } = createStoppingPods('cannot create resource "pods/exec"');
-  await expect(execute({ ...deletionOf([live[0]]), isFinal: true })).rejects.toThrow(
-    "waiting for pods to stop",
-  );
+  await expect(
+    execute({ ...deletionOf([live[0]]), isFinal: true }),
+  ).rejects.toThrowErrorMatchingSnapshot();
   expect(warnings).toEqual([expect.stringContaining("pods/exec")]);
 });
 
@@ -111,7 +109,7 @@ test("a namesake stays, and an object that is gone is no error", async () => {
   await execute(deletionOf(live));
 
   world.kubernetes.put({ kind: "Service", metadata: { name: "attu" } });
-  await expect(execute(deletionOf(live))).rejects.toThrow(/Service attu .*was replaced/);
+  await expect(execute(deletionOf(live))).rejects.toThrowErrorMatchingSnapshot();
   expect(world.kubernetes.objects.has("Service attu")).toBe(true);
 });
 
@@ -132,7 +130,7 @@ test("a step waits for the operator, and is skipped for a resource that was crea
   } = createNamespace(["Milvus", "shop"], ["Ingress", "shop"]);
   const afterOperator = identify(resource, "shop");
   const step = { ...deletionOf([ingress]), afterOperator };
-  await expect(execute(step)).rejects.toThrow("waiting for the operator");
+  await expect(execute(step)).rejects.toThrowErrorMatchingSnapshot();
 
   resource.status = { observedGeneration: 1 };
   await execute({ ...step, afterOperator: { ...afterOperator, uid: "earlier" } });

@@ -82,5 +82,5 @@ test("a PVC stays if it is bound after the plan was made", async () => {
   const bound = merge(claim(0), { spec: { volumeName: "new" } });
   const tools = { read: async () => JSON.stringify(bound) };
   const objects = [{ kind: bound.kind, name: "data-etcd-0" }];
-  await expect(deleteObjects(tools, { objects })).rejects.toThrow("bound to a volume");
+  await expect(deleteObjects(tools, { objects })).rejects.toThrowErrorMatchingSnapshot();
 });

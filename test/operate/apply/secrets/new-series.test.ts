@@ -35,16 +35,14 @@ describe("a mounted folder", () => {
   ])("%s with %j stops the upgrade: %s", async (path, owner, isRefused) => {
     const { refusals } = await planUpgrade(await prepare({ [path]: owner }), "in-place");
     expect(refusals.map(({ reason }) => reason)).toEqual(
-      isRefused
-        ? [`Milvus will run as user 999, which doesn't have permission to read ${path}`]
-        : [],
+      isRefused ? [expect.stringMatching(new RegExp(` 999\\b.* read ${path}$`))] : [],
     );
   });
 
   test.each([
     ["user: root", []],
     ["group_add: [7]", []],
-    ['group_add: [7], volumes: ["./logs:/logs"]', [/permission to write to \/work\/deploy\/logs/]],
+    ['group_add: [7], volumes: ["./logs:/logs"]', [/ write .*\/work\/deploy\/logs/]],
   ])("with `%s` in an override file", async (fields, reasons) => {
     const override = { "deploy/compose.override.yaml": `services: {standalone: {${fields}}}` };
     const { refusals } = await planUpgrade(

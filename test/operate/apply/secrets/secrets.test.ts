@@ -128,13 +128,15 @@ describe.each(["compose", "k8s"])("%s", (target) => {
     };
 
     await succeed(withFiles(certificate, key), "--dry-run");
-    for (const [world, fault] of [
-      [withFiles(certificate, otherKey), "does not match"],
-      [withFiles(certificate, key, 3), "expired"],
-      [withFiles(key, certificate), "is not a certificate"],
-      [withFiles(certificate, ""), "not in PEM format"],
-    ])
-      expect(await expectRefusal(world, "unusable-secret")).toContain(fault);
+    for (const [fault, world] of Object.entries({
+      "another key": withFiles(certificate, otherKey),
+      "an expired certificate": withFiles(certificate, key, 3),
+      "swapped files": withFiles(key, certificate),
+      "an empty key": withFiles(certificate, ""),
+    })) {
+      const [reason] = /^refused: .*/m.exec(await expectRefusal(world, "unusable-secret"));
+      expect(reason.replace(/\d{4}-\d\d-\d\dT[\d:]+Z/, "DATE")).toMatchSnapshot(fault);
+    }
   });
 });
 

@@ -96,7 +96,7 @@ test("in production, each end of authentication needs its own `allow`, and the l
   await succeed(world);
   await world.destroy(["--yes"]);
   world.edit(allowed);
-  expect((await planOf(world)).refusals[0].reason).toContain("already used");
+  expect((await planOf(world)).refusals[0].reason).toMatchSnapshot();
 });
 
 describe("root's default password", () => {

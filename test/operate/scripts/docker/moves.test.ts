@@ -56,59 +56,27 @@ test("the pasted commands do not run the script of other files if the build fail
 const room = (kib) => `export IN_HELPER='df() { echo ${kib} 0 0; }'`;
 
 test.each([
-  [
-    "the new folder has files",
-    'mkdir "$VOLUMES/new"; echo mine >"$VOLUMES/new/file"',
-    /To DELETE them.*volume rm new\n/s,
-  ],
-  ["both locations are one folder", 'ln -s a_etcd "$VOLUMES/new"', /are the same folder/],
-  ["the old locations are empty", 'rm "$VOLUMES"/a_*/rows', /locations are empty/],
-  ["the build fails", 'rm -r "$BUILT"', /Milvus wasn't stopped/],
-  ["the program has changed", 'cp compose.yaml "$BUILT"', /has changed since this script/],
-  ["compose.yaml is of another edit", "sed -i 's/:hash /&0/' compose.yaml", /isn't the file that/],
-  [
-    "another version runs",
-    `sed -i s/2.5.27/2.5.1/ "$SERVICES/a.standalone"`,
-    /which isn't in these files/,
-  ],
-  [
-    "etcd runs on other data",
-    `sed -i s/a_etcd/third/ "$SERVICES/a.etcd"`,
-    /stores its data in third/,
-  ],
-  [
-    "another project uses the data",
-    'cp "$SERVICES/a.etcd" "$SERVICES/z.etcd"',
-    /z.etcd can write to a_etcd.*\n.*docker stop z.etcd\n/,
-  ],
-  [
-    "an application in the project uses the data",
-    'cp "$SERVICES/a.etcd" "$SERVICES/a.app"',
-    /docker stop a.app\n/,
-  ],
-  [
-    "a store has another image",
-    `sed -i s/milvus:v2.5.27/hotfix/ "$SERVICES/a.etcd"`,
-    /differences:\n {2}etcd: image is \S+hotfix, but the files have \S+2.5.27\nIf/,
-  ],
-  [
-    "compose.yaml was edited",
-    "echo '# by hand' >>compose.yaml",
-    /differences:\n {2}compose.yaml: it was edited/,
-  ],
-  [
-    "a container mounts the new location",
-    'echo new exited >"$SERVICES/z.etcd"',
-    /these containers use it/,
-  ],
-  ["an image is missing", "export MISSING_IMAGE='*'", /couldn't pull image/],
-  ["the disk is full", room(0), /only has 0 MiB/],
-])("nothing stops if %s, also at a second attempt", (_, setup, said) => {
+  ["the new folder has files", 'mkdir "$VOLUMES/new"; echo mine >"$VOLUMES/new/file"'],
+  ["both locations are one folder", 'ln -s a_etcd "$VOLUMES/new"'],
+  ["the old locations are empty", 'rm "$VOLUMES"/a_*/rows'],
+  ["the build fails", 'rm -r "$BUILT"'],
+  ["the program has changed", 'cp compose.yaml "$BUILT"'],
+  ["compose.yaml is of another edit", "sed -i 's/:hash /&0/' compose.yaml"],
+  ["another version runs", `sed -i s/2.5.27/2.5.1/ "$SERVICES/a.standalone"`],
+  ["etcd runs on other data", `sed -i s/a_etcd/third/ "$SERVICES/a.etcd"`],
+  ["another project uses the data", 'cp "$SERVICES/a.etcd" "$SERVICES/z.etcd"'],
+  ["an application in the project uses the data", 'cp "$SERVICES/a.etcd" "$SERVICES/a.app"'],
+  ["a store has another image", `sed -i s/milvus:v2.5.27/hotfix/ "$SERVICES/a.etcd"`],
+  ["compose.yaml was edited", "echo '# by hand' >>compose.yaml"],
+  ["a container mounts the new location", 'echo new exited >"$SERVICES/z.etcd"'],
+  ["an image is missing", "export MISSING_IMAGE='*'"],
+  ["the disk is full", room(0)],
+])("nothing stops if %s, also at a second attempt", (_, setup) => {
   const one = machine(simple);
-  expect(one.run(`${setup}; ${move} >/dev/null 2>&1; ${move}`)).toEqual({
-    status: 1,
-    output: expect.stringMatching(said),
-  });
+  const { status, output } = one.run(`${setup}; ${move} >/dev/null 2>&1; ${move}`);
+  expect(status, output).toBe(1);
+  // The progress has times, and the messages of `cp` differ between systems.
+  expect(output.replace(/^(?:\[\d+:\d\d\]|cp:).*\n/gm, "")).toMatchSnapshot();
   expect([one.isRunning(), one.list("markers")]).toEqual([true, []]);
   expect(one.read("work/compose.yaml")).toContain("a_etcd");
 });

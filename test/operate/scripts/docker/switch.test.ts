@@ -32,7 +32,7 @@ test("a switch that has failed keeps others out, until `back` goes back", () => 
   expect(one.run("sh switch.sh", { ON: "*up -d*", FAULT: "exit 1" }).output).toMatch(
     /Milvus is down.*sh switch.sh back\n$/s,
   );
-  expect(one.run(pasted).output).toMatch(/^The project could not be locked/);
+  expect(one.run(pasted).output).toMatchSnapshot();
   expect(one.succeed("sh switch.sh back")).toContain(
     "-f docker-compose.yml up -d etcd minio milvus",
   );

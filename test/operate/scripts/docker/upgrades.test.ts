@@ -32,6 +32,12 @@ test("an upgrade and its rollback keep the record of `apply` true", () => {
   expect(readRecords()).toBe('milvusc.content={"milvus":"2.5.27"}\n');
 });
 
+/** Returns the reason why a script has failed, which is its first line apart from the progress. */
+function errorOf({ status, output }): string {
+  expect(status, output).toBe(1);
+  return output.split("\n").find((line) => !/^\[\d+:\d\d\]/.test(line));
+}
+
 test.each([
   ["a rehearsal", "REHEARSE=1", /Estimated downtime/],
   ["a missing image", "MISSING_IMAGE='*2.6.27'", /couldn't pull image/],
@@ -61,55 +67,50 @@ test.each([
 
 test("a volume with other files is not taken for a copy", () => {
   const one = after('mkdir "$VOLUMES/a-2.5.27"; echo mine >"$VOLUMES/a-2.5.27/notes"');
-  expect(one.run(clean).output).toContain("files that are not from an upgrade");
+  expect(errorOf(one.run(clean))).toMatchSnapshot();
   expect(one.read("volumes/a-2.5.27/notes")).toBe("mine\n");
 });
 
 test.each([
-  ["after the upgrade", [upgrade], "upgrade has already begun"],
+  ["after the upgrade", [upgrade]],
   [
     "from the old files after the upgrade",
     [upgrade, 'docker compose down; cp "$OTHER"/compose.yaml .'],
-    "upgrade has already begun",
   ],
-  ["after an upgrade by hand", [`milvusc build; ${up}`], "starts from Milvus 2.5.27"],
-  ["in a fresh checkout", [cancel, "rm -r .milvus-2.5.27"], "earlier rollback copy"],
-])("the copy is not replaced %s", (_, between, said) => {
+  ["after an upgrade by hand", [`milvusc build; ${up}`]],
+  ["in a fresh checkout", [cancel, "rm -r .milvus-2.5.27"]],
+])("the copy is not replaced %s", (_, between) => {
   const one = after(copy, ...between);
-  expect(one.run(copy).output).toContain(said);
+  expect(errorOf(one.run(copy))).toMatchSnapshot();
   expect(one.read(copiedRows)).toBe("5\n");
 });
 
 test.each([
-  ["before the copy", ":", "Run the copy step first"],
-  [
-    "after a copy that differs",
-    `${damagingCopy("echo 9 >rows")}; ${copy}`,
-    "Run the copy step first",
-  ],
-  ["if the copy lacks rows", `${copy}; ${up}`, "may be missing rows"],
-  ["if the program is not edited", `${copy}; cp compose.yaml "$BUILT"`, "Edit the cluster file"],
-  ["if the build fails", `${copy}; rm -r "$BUILT"`, "built"],
-])("nothing is upgraded %s", (_, before, said) => {
+  ["before the copy", ":"],
+  ["after a copy that differs", `${damagingCopy("echo 9 >rows")}; ${copy}`],
+  ["if the copy lacks rows", `${copy}; ${up}`],
+  ["if the program is not edited", `${copy}; cp compose.yaml "$BUILT"`],
+])("nothing is upgraded %s", (_, before) => {
   const one = after();
   one.run(before);
-  expect(one.run(upgrade)).toEqual({ status: 1, output: expect.stringContaining(said) });
+  expect(errorOf(one.run(upgrade))).toMatchSnapshot();
+  expect(one.read("volumes/a_etcd/rows")).not.toContain("6");
+});
+
+test("nothing is upgraded if the build fails", () => {
+  const one = after(copy, 'rm -r "$BUILT"');
+  expect(errorOf(one.run(upgrade))).toContain("/built");
   expect(one.read("volumes/a_etcd/rows")).not.toContain("6");
 });
 
 test.each([
-  ["a rollback without the copy", 'rm -r "$VOLUMES/a-2.5.27"', back, "no complete copy"],
-  ["a rollback with a short copy", `: >../${copiedRows}`, back, "has changed since"],
-  [
-    "the start of the old version",
-    "docker compose down",
-    cancel,
-    "may not be able to read the data",
-  ],
-  ["the last step while Milvus is down", "docker compose stop", clean, "Nothing was deleted"],
-])("%s is refused after the upgrade", (_, setup, block, said) => {
+  ["a rollback without the copy", 'rm -r "$VOLUMES/a-2.5.27"', back],
+  ["a rollback with a short copy", `: >../${copiedRows}`, back],
+  ["the start of the old version", "docker compose down", cancel],
+  ["the last step while Milvus is down", "docker compose stop", clean],
+])("%s is refused after the upgrade", (_, setup, block) => {
   const one = after(copy, upgrade, setup);
-  expect(one.run(block)).toEqual({ status: 1, output: expect.stringContaining(said) });
+  expect(errorOf(one.run(block))).toMatchSnapshot();
   expect(one.read("volumes/a_etcd/rows")).toBe("56\n");
 });
 
@@ -119,7 +120,7 @@ test("a checkout with only the new files finishes a rollback that was killed", (
   expect(one.run(up).status).toBe(1);
   expect(one.run(clean).output).toContain("rollback is unfinished");
   const { output } = one.run(`cd "$OTHER"; milvusc build; ${copy}`);
-  one.succeed(/To finish it: (.*)/.exec(output)[1]);
+  one.succeed(/To finish it(?:, run)?: (.*)/.exec(output)[1]);
   expect(one.read("volumes/a_etcd/rows")).toBe("55\n");
 });
 
@@ -132,9 +133,9 @@ test("an upgrade and a move keep each other out", async () => {
   one.run("sh move.sh", { ON: whileCopying, FAULT: faults.kill });
   const { output } = one.run(back);
   expect(output).toContain("locked by an unfinished move");
-  one.succeed(/To finish it: (.*)/.exec(output)[1]);
+  one.succeed(/To finish it(?:, run)?: (.*)/.exec(output)[1]);
   one.succeed('echo changed >"$VOLUMES/a-2.5.27/state"');
-  expect(one.run(back).output).toContain("stores its data in new");
+  expect(errorOf(one.run(back))).toMatchSnapshot();
 });
 
 test("the copy and the rollback wait for the user's copy of an external store", async () => {
@@ -155,7 +156,7 @@ test("an upgrade that 0.7 began keeps its copy, and is rolled back", () => {
     upgrade,
     'echo changed >.milvus-2.5.27/state; cd "$VOLUMES/a-2.5.27"; rm state listings fingerprint files.tar',
   );
-  expect(one.run(copy).output).toContain("upgrade has already begun");
+  expect(errorOf(one.run(copy))).toMatchSnapshot();
   one.succeed(back);
   expect(one.read("volumes/a_etcd/rows")).toBe("55\n");
 });
