@@ -197,7 +197,7 @@ test.each([
 
   putCopy(world, "changed");
   for (const options of ["--yes", "--move --yes"])
-    await expectNoChange(world, options, 1, /--delete-copy`.\n +Then run `milvusc apply --move`/);
+    await expectNoChange(world, options, 1, /--delete-copy`.*\n.*`milvusc apply --move`/);
 });
 
 test.each([

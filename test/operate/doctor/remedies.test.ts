@@ -106,10 +106,8 @@ describe("one container without a volume runs out of memory", () => {
 
   test("the commands copy the data out", async () => {
     const { code, help, commands } = await remedy({});
-    expect([code, help]).toEqual([
-      "out-of-memory",
-      expect.stringMatching(/^First, save.*memory limit/),
-    ]);
+    expect(code).toBe("out-of-memory");
+    expect(help).toMatch(/^First, save.* 4G\b/);
     expect(commands).toEqual([
       "docker stop doctor-embedded",
       "mkdir ./saved-doctor-embedded-milvus && " +

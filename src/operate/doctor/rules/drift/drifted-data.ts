@@ -13,7 +13,7 @@ export const driftedData = defineSystemRule({
     "`docker compose up`, Milvus won't find that data.",
   help:
     "Don't run `docker compose up` yet. Either change your files and `.env` back to match the running " +
-    "containers, or migrate the data before you apply them (see `milvusc explain moving-data`).",
+    "containers, or migrate the data first (see `milvusc explain moving-data`).",
   source: "milvusc explain changes",
   messages: {
     data: message`your files don't match the running containers, and applying them would put data at risk`,
