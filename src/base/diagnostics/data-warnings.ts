@@ -12,17 +12,27 @@ export const dataWarnings = {
     "copy its rows into a new cluster instead, because a stable release may not read what a pre-release wrote.",
   ),
   otherMembers: atRisk(
-    `${readFirst}, because changing a data store's replica count can recreate it empty.`,
+    `${readFirst}, because a data store can start empty after its replica count changes.`,
   ),
-  otherStore: atRisk(`${readFirst}, because switching data stores doesn't copy that data.`),
+  otherStore: atRisk(`${readFirst}, because a new data store starts empty.`),
   otherQueue: atRisk(
-    `${readFirst}, because switching message queues leaves unflushed rows in the old queue.`,
+    `${readFirst}, because Milvus won't read the newest rows, which are still in the old queue.`,
   ),
-  otherName: "A cluster that already has data won't find that data after such a change.",
+  otherName:
+    "Don't change these settings in a cluster that already has data, because Milvus would no longer find that data.",
   otherDisk: atRisk(
-    "you'll need to copy it over, because this change switches to new, empty storage.",
+    "back it up first, because a data store starts empty after you add or remove its disk.",
   ),
-  otherAddress: atRisk("make sure that Milvus still connects to the same data store afterwards."),
+  otherFolder: atRisk(
+    "stop the cluster and copy that data to its new location, which would otherwise start empty.",
+  ),
+  otherProject: `A new project name gives a cluster new, empty volumes, so rename one that has no data yet, or ${readFirst}.`,
+  otherObjects:
+    "A new namespace, release name or resource name gives a cluster new, empty volumes, so change a " +
+    `cluster that has no data yet, or ${readFirst}.`,
+  otherAddress: atRisk(
+    "make sure that any new address or port still leads to the same data store.",
+  ),
   otherImage: atRisk("check first that the new image can find and read it."),
   /** For a setting that was ignored until now. */
   takesEffect: atRisk(

@@ -23,7 +23,7 @@ export function logFilesOf({
       report("unused-setting", "claim", {
         at: words,
         params: { name, claim },
-        help: "Remove one of the two settings.",
+        help: `Remove either \`${name}\` or \`claim\`.`,
       });
   return {
     path: logFolder,

@@ -53,7 +53,7 @@ export function withStopTimeout(
     report("unused-setting", "stop", {
       at: written.words,
       params: { key, time: formatDuration(seconds) },
-      help: "Increase `stop-timeout`, or lower the value of that key.",
+      help: `Increase \`stop-timeout\`, or lower the Milvus setting "${key}".`,
     });
   return { ...component, stopSeconds: seconds, isStopSet: true };
 }

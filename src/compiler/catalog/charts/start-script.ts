@@ -16,7 +16,7 @@ export function findStartScriptObstacle(
 
   // An imported cluster must stay as it runs until the user asks for more.
   return hasChartDefaults(deployment, target) && deployment.dataCheck !== "on"
-    ? "`defaults chart` leaves out the start script unless you add `data-check on`"
+    ? "it needs milvusc's start script, which a cluster with `defaults chart` only gets if it also has `data-check on`"
     : undefined;
 }
 

@@ -103,7 +103,7 @@ function checkRest({ deployment, options }: Layout, { dropped }: SharedLimits): 
 
 function checkEgress({ options }: Layout, { dropped }: SharedLimits): void {
   if (options.hasPolicies || options.egress.length === 0) return;
-  const help = "Remove one of the two settings.";
+  const help = "Remove either `egress` or `network-policies off`.";
   dropped("noPolicies", options.pathOf("network-policies"), { setting: "egress" }, help);
 }
 

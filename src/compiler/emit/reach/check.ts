@@ -104,7 +104,10 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
         ports: portsText(rows[0] as Reach),
         names: listed(rows.map(({ to }) => endText(to))),
       },
-      help: "To allow only one namespace, use `monitor { from NAMESPACE }`. That also generates PodMonitors.",
+      help: rows.some(({ origin }) => "key" in origin)
+        ? "To allow only the namespace that Prometheus runs in, keep this override and add `monitor { from NAMESPACE }` " +
+          "to the cluster. That also generates PodMonitors, so check that no pod is scraped twice."
+        : "To allow only the namespace that Prometheus runs in, use `monitor { from NAMESPACE }`. That also generates PodMonitors.",
     });
 }
 

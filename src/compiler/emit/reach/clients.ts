@@ -25,7 +25,7 @@ export function checkClients(context: Context): void {
   const { clients, hasPolicies } = layout.options;
   const narrowing = clients.find(({ isEverybody, ports }) => !isEverybody || ports);
   if (!hasPolicies) {
-    const help = "Remove one of the two settings.";
+    const help = "Remove either `clients` or `network-policies off`.";
     if (narrowing) limits.dropped("noPolicies", narrowing.at, { setting: "clients" }, help);
     return;
   }

@@ -191,6 +191,6 @@ function reportOverridden({ report }: DeployContext, setting: Bound, rival: Writ
     at: setting.words,
     params: { name: setting.name, key: rival.key.name },
     see: [{ span: rival.span, message: "set here" }],
-    help: "Remove that key.",
+    help: `Remove "${rival.key.name}" from \`config\`.`,
   });
 }

@@ -13,7 +13,7 @@ export const missingRole = defineFileRule({
   harm: "start",
   summary: "a distributed cluster is missing a role that its Milvus version needs",
   why: "Unless the role runs somewhere else, requests that need it will hang or fail.",
-  help: "Deploy the missing role.",
+  help: "Add a container that runs the missing role, or enable that role in your Helm values.",
   source: "milvus-io/milvus cmd/milvus/util.go",
   messages: {
     missing: message`${"milvus"} needs the role "${"role"}", but these files don't deploy it`,
@@ -41,7 +41,7 @@ export const missingRole = defineFileRule({
           component: "pulsar",
           params: { part },
           why: "Pulsar won't be able to store messages, and Milvus won't start.",
-          help: "Turn the component on.",
+          help: `Set \`${part}: true\` under Pulsar's \`components\`.`,
         });
     }
     const first = roles.find(({ component }) => component.endsWith("coord")) ?? roles[0];

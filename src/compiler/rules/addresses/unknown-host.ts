@@ -74,7 +74,11 @@ export const unknownHost = defineFileRule({
           help,
         });
       else if (role.isInstalled && host === "")
-        report("empty", { ...place, params: { what }, help: "Set the data store's address." });
+        report("empty", {
+          ...place,
+          params: { what },
+          help: "Add the host and port of the external data store.",
+        });
       else if (view.chart !== undefined && address?.at === undefined)
         report("off", {
           ...place,

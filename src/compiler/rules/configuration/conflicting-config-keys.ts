@@ -36,7 +36,7 @@ export const conflictingConfigKeys = defineRule({
   severity: "error",
   summary: "Milvus settings conflict with each other, or with their defaults",
   why: "Milvus checks these settings when it starts or loads a collection.",
-  help: "Change one of these settings so that they meet this condition.",
+  help: "Change one of the settings named above, so that their values no longer conflict.",
   source:
     "milvus-io/milvus internal/util/initcore/init_core.go, pkg/util/paramtable; milvus-io/milvus#53053",
   messages: { conflict: message`${"demand"}: ${"values"}` },

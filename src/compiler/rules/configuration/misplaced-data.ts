@@ -1,4 +1,4 @@
-import { dataWarnings } from "../../../base/diagnostics/data-warnings.ts";
+import { atRisk } from "../../../base/diagnostics/data-warnings.ts";
 import { absolutePath } from "../../catalog/keys/needs.ts";
 import { productOf } from "../../catalog/products.ts";
 import type { Component } from "../../model/schema.ts";
@@ -32,9 +32,11 @@ export const misplacedData = defineRule({
   code: "misplaced-data",
   severity: "error",
   summary: "an environment variable moves a data store's files outside its volume",
-  why: "The data store won't find its existing data, and will lose new data when its container is replaced.",
-  help: "Remove this setting. To control where the volume is, use `disk` and the `target` block.",
-  dataWarning: dataWarnings.otherDisk,
+  why: "Files in that folder are lost when the container is replaced, and any data that is already in the volume is ignored.",
+  help: "Remove this setting, so that the data is stored in the volume.",
+  dataWarning: atRisk(
+    "first copy the files from that folder into the volume, because they won't be moved automatically.",
+  ),
   source:
     "etcd.io/docs/v3.5/op-guide/configuration (wal-dir); kafka.apache.org/documentation (log.dirs)",
   messages: {

@@ -35,7 +35,7 @@ export const invalidConfigFile = defineFileRule({
   why:
     "If Milvus can't read one of its configuration files, it ignores all of " +
     "them, and then exits because its defaults are missing.",
-  help: "Correct the file.",
+  help: "Correct the file's YAML syntax, such as its indentation and quotes.",
   source: "milvus-io/milvus pkg/config/file_source.go, pkg/util/paramtable/base_table.go",
   messages,
   examples: { wrong: mountedAs(""), right: mountedAs(", subPath: user.yaml") },

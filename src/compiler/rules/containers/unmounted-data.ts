@@ -44,7 +44,8 @@ export const unmountedData = defineFileRule({
     "The data will be lost when the container is removed, for example by " +
     "`docker compose down` or when the pod is replaced.",
   help: "Copy the data out of the running container, and then mount a volume at that path.",
-  dataWarning: "Put the copied data into the volume before you start the container again.",
+  dataWarning:
+    "Make sure that the existing data is in the new location before you start the container again.",
   source: "docs.docker.com/engine/storage",
   messages,
   examples: {

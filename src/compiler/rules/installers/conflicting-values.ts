@@ -134,7 +134,8 @@ const traps: readonly Trap[] = [
       (found.path.length > 1 || found.own.defaults() !== undefined),
     says: (found) =>
       `is ${found.text}, but "${copiesOf(found)[0]}" requires ${copiesOf(found)[1]} copies`,
-    help: "Lower the number of copies too, or add replicas.",
+    help: (found) =>
+      `Lower \`${copiesOf(found)[0]}\` to ${found.text}, or run at least ${copiesOf(found)[1]} replicas.`,
     why: "The message queue will refuse to create topics or write to them.",
   },
   {
@@ -220,7 +221,7 @@ const traps: readonly Trap[] = [
       isDerived(found, "pulsar.address") &&
       storeOf(found.view, "queue")?.product === "pulsar",
     says: "is off, but Milvus connects to Pulsar through its proxy",
-    help: "Turn the proxy on.",
+    help: "Set this value to `true`.",
   },
   {
     in: ["minio"],

@@ -10,7 +10,8 @@ const traps: readonly Trap[] = [
       isOn(found) &&
       found.above.value("deletionPolicy")?.text === "Delete" &&
       found.view.workloads.some(({ name }) => name === found.path[1]),
-    says: "makes the operator delete this store's data when the Milvus resource is deleted",
+    says: ({ path }) =>
+      `makes the operator delete the ${path[1]} PVCs when the Milvus resource is deleted`,
     help: "Set `pvcDeletion: false`.",
   },
 ];

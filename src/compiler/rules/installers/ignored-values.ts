@@ -151,7 +151,8 @@ export const inValues: readonly Trap[] = [
       found.hasSettings &&
       isReached(found) &&
       found.text !== queueOf(found),
-    says: (found) => `the enabled queue sections make Milvus use ${queueOf(found)}`,
+    says: (found) =>
+      `the chart picks the message queue by which section is enabled, and so uses ${queueOf(found)}`,
     help: ({ text }) => `Enable the ${text} section, and no other message queue.`,
     movesData: true,
   },
@@ -186,7 +187,8 @@ export const inValues: readonly Trap[] = [
       found.above.value("type")?.text !==
         (found.path.includes("nodePort") ? "NodePort" : "LoadBalancer"),
     says: ({ above }) => `the Service's type is ${above.value("type")?.text}`,
-    help: "Change `type`, or remove this value.",
+    help: ({ path }) =>
+      `Set \`type: ${path.includes("nodePort") ? "NodePort" : "LoadBalancer"}\` next to this value, or remove the value.`,
   },
   {
     in: ["chart"],

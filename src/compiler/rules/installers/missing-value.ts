@@ -243,7 +243,7 @@ const traps: readonly Trap[] = [
       isOn(found) &&
       !["requests", "limits"].some((side) => found.scope.value("resources", side, "cpu")),
     says: 'also needs "resources.requests.cpu"',
-    help: "Set a CPU request for this role.",
+    help: "Set `resources.requests.cpu` in this role's section.",
     why: "An autoscaler measures load as a percentage of the CPU request, so without a request it will never scale.",
     isHarmless: true,
   },

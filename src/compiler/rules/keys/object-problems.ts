@@ -204,7 +204,7 @@ const demands = (): readonly Demand[] => [
     "ServicePort.nodePort",
     ({ value }, { parent }) => value !== 0 && !parent?.isBroken && isInner(parent?.node),
     "only works with a Service of type NodePort or LoadBalancer",
-    "Set `type`, or remove `nodePort`.",
+    "Set the Service's `type` to NodePort or LoadBalancer, or remove `nodePort`.",
   ),
   {
     ...unless(
@@ -220,7 +220,7 @@ const demands = (): readonly Demand[] => [
     "ServiceSpec.externalTrafficPolicy",
     ({ value }, { node }) => value !== "" && isInner(node) && !get(node, "externalIPs"),
     "only works with a Service of type NodePort or LoadBalancer",
-    "Set `type`, or remove this field.",
+    "Set the Service's `type` to NodePort or LoadBalancer, or remove this field.",
   ),
   where(
     "ServiceSpec.clusterIP",

@@ -64,7 +64,7 @@ export const unusedStore = defineFileRule({
         report("awaited", {
           at,
           params: { name: workload, used: store.product },
-          why: "Milvus doesn't keep any of this data in that store.",
+          why: "Milvus waits for a data store that it doesn't use, which only delays startup.",
           help: "Remove it from `depends_on`. If nothing else uses that store, remove it too.",
         });
     }

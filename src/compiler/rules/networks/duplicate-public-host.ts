@@ -20,7 +20,7 @@ export const duplicatePublicHost = defineWorkspaceRule({
   help:
     "Give each cluster its own host name. If a cluster inherits the route, you can set " +
     "`ingress off` or `gateway off` in that cluster. If they run on different Kubernetes " +
-    'clusters, give each a different `host "NAME"` statement instead.',
+    'clusters, tell milvusc so instead: give each cluster a `host "NAME"` line with its own NAME.',
   source: "kubernetes/ingress-nginx/docs/how-it-works.md (the oldest rule wins)",
   messages: { same: message`clusters ${"names"} both have the public host name "${"host"}"` },
   examples: {

@@ -15,7 +15,7 @@ export const sharedContainerName = defineWorkspaceRule({
   why: "Container names must be unique on a host, so the second cluster won't start there.",
   help:
     "Change `container-name` in one of the clusters, or set it to `off`. If " +
-    'they run on different hosts, give each a different `host "NAME"` statement instead.',
+    'they run on different hosts, tell milvusc so instead: give each cluster a `host "NAME"` line with its own NAME.',
   source: "compose-spec/compose-spec 05-services.md, container_name",
   messages: { same: message`clusters ${"names"} both have a container named "${"name"}"` },
   examples: {

@@ -161,8 +161,8 @@ function reportClash(
     fixes: onAnotherPort(second),
   };
   const help =
-    "Publish one of them on another port. If the clusters run on different machines, give each a " +
-    'different `host "NAME"` statement instead.';
+    "Publish one of them on another port. If the clusters run on different machines, tell milvusc so " +
+    'instead: give each cluster a `host "NAME"` line with its own NAME.';
   if (first.one === second.one) report("twice", place);
   // No fix: one note stands for all clusters on this port, and they may run on different machines.
   else if (!isCertain(first, second))

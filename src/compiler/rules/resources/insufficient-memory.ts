@@ -21,7 +21,7 @@ export const insufficientMemory = defineRule({
   severity: "error",
   summary: "a Milvus process has too little memory to start",
   why: "The process will run out of memory every time it starts.",
-  help: "Raise the limit to at least that amount.",
+  help: "Raise the limit in this role's `memory` setting.",
   source: "measured with Milvus 2.3.5: 40 to 80 MB in an idle role",
   messages: {
     small: message`${"role"} is limited to ${"limit"} of memory, but needs ${"least"} even when idle`,

@@ -12,7 +12,7 @@ export const lowCpu = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a Milvus process in production has less CPU than the Milvus sizing tool recommends",
   why: "A throttled process may fail to renew its etcd lease in time, which makes it exit.",
-  help: "Raise the limit to at least that amount.",
+  help: "Raise the limit in this role's `cpu` setting.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload; " +
     "milvus-io/milvus internal/util/sessionutil/session_util.go @2.4.0",

@@ -13,7 +13,7 @@ export const lowMemory = defineRule({
   severity: { development: "off", test: "off", production: "warning" },
   summary: "a Milvus process in production has less memory than the Milvus sizing tool recommends",
   why: "If the process exceeds its limit, it is killed, and requests fail until it's ready again.",
-  help: "Raise the limit to at least that amount.",
+  help: "Raise the limit in this role's `memory` setting.",
   source: "milvus-io/milvus.io src/utils/sizingTool.ts: the smallest workload",
   messages: {
     small: message`${"role"} is limited to ${"limit"} of memory, but the Milvus sizing tool recommends at least

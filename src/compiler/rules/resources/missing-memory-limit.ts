@@ -79,7 +79,7 @@ export const missingMemoryLimit = defineRule({
         params: { component: group, request: formatAmount(request) },
         why: "Without a limit, it can use up the host's memory, and the system will then kill processes.",
         help:
-          "Set a single amount, which is both the request and the limit, or a range such as " +
+          "Give `memory` a single amount, which is both the request and the limit, or a range such as " +
           `\`${formatAmount(request)}..${formatAmount(2 * request)}\`.`,
         fixes: [write(`memory ${formatAmount(request)}`)],
       });

@@ -23,7 +23,7 @@ export const oversizedSegment = defineRule({
   why:
     "Compaction merges segments up to this size, and a single node needs enough memory for two copies of a " +
     "segment. Adding replicas doesn't help.",
-  help: "Raise the memory limit, or reduce the segment size. Existing segments keep their size.",
+  help: "Raise the memory limit, or lower `dataCoord.segment.maxSize` in `config`. Existing segments keep their size.",
   source: "milvus-io/milvus internal/core/src/index/IndexFactory.cpp @2.6.11",
   messages: {
     large: message`${"role"} is limited to ${"limit"} of memory, but needs ${"needed"} for one segment of ${"size"}`,

@@ -10,7 +10,7 @@ export const unusedGpu = defineRule({
   severity: "warning",
   summary: "a GPU is assigned to a role that doesn't use one",
   why: "The GPU will sit idle, and on Kubernetes no other pod can use it.",
-  help: "Move `gpu` to a role that uses it.",
+  help: "Remove `gpu` here, or move it to a role that uses GPUs.",
   source: "milvus-io/web-content site/en/getstarted/run-milvus-gpu; milvus-io/milvus b2a86946865",
   messages: { idle: message`${"role"} has a GPU, but only ${"users"} use GPUs` },
   examples: {
@@ -35,7 +35,7 @@ export const unusedGpu = defineRule({
   yaml: {
     via: "program",
     needs: ["version"],
-    help: "Give the GPU to a role that uses it.",
+    help: "Remove the GPU from this role, or move it to a role that uses GPUs.",
     examples: {
       wrong: values(
         "image: { all: { tag: v2.6.27-gpu } }",

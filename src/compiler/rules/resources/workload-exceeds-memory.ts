@@ -42,8 +42,8 @@ export const workloadExceedsMemory = defineRule({
   summary: "the query nodes or the standalone instance are too small for the workload",
   why: "Milvus will refuse to load a collection that doesn't fit, or its query nodes will be killed.",
   help:
-    "Add memory or replicas, or use a smaller index type. If you remove `memory` and the replica count, " +
-    "milvusc will calculate them.",
+    "Raise `memory`, which is the amount for each replica, or add replicas, or use a smaller index type. " +
+    "If you remove `memory` and the replica count, milvusc will calculate them.",
   source: "milvus-io/milvus internal/querynodev2/segments/segment_loader.go @2.6.11",
   messages,
   examples: {
@@ -142,7 +142,10 @@ function checkMemory(context: Context, needs: Needs): void {
           ? "Milvus divides the query nodes between the in-memory replicas, and each in-memory replica contains " +
             "the whole collection."
           : "Most searches will have to wait for disk reads.",
-      help: "Add memory or replicas.",
+      help: "Raise `memory`, which is the amount for each replica, or add replicas.",
+    }),
+    ...(room.component.role === "standalone" && {
+      help: "Raise `memory`, or use a smaller index type. If you remove `memory`, milvusc will calculate it.",
     }),
   });
 }
@@ -184,7 +187,7 @@ function checkDisk(context: Context, needs: Needs): void {
     help:
       component.role === "standalone"
         ? `Set \`${setting}\`. For a running cluster, see \`milvusc explain disks\`.`
-        : `Set \`${setting}\`, or add replicas.`,
+        : `Set \`${setting}\`, which is the size for each replica, or add replicas.`,
   });
 }
 

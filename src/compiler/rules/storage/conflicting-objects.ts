@@ -44,7 +44,7 @@ export const conflictingObjects = defineWorkspaceRule({
   summary: "two clusters generate Kubernetes objects with the same names",
   why: "Applying one cluster will overwrite the other's workloads and Services, and take over its data.",
   help: helpFor("namespace"),
-  dataWarning: dataWarnings.otherDisk,
+  dataWarning: dataWarnings.otherObjects,
   source:
     "kubernetes/website concepts/overview/working-with-objects/names.md; " +
     "helm/helm-www faq/changes_since_helm2.md (a release's name is its namespace's)",
@@ -107,7 +107,7 @@ cluster b standalone < milvus 2.6.27; target k8s { namespace b-vectors } >`,
 function helpFor(what: string): string {
   return (
     `Use a different ${what} for each cluster. If they run on different Kubernetes ` +
-    'clusters, give each a different `host "NAME"` statement instead.'
+    'clusters, tell milvusc so instead: give each cluster a `host "NAME"` line with its own NAME.'
   );
 }
 

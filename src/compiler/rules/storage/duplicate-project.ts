@@ -19,7 +19,7 @@ export const duplicateProject = defineWorkspaceRule({
     "Containers and volumes are named after the project, so starting one " +
     "cluster will replace the other and use its data.",
   help: "Give each cluster its own `project` in `target compose`.",
-  dataWarning: dataWarnings.otherDisk,
+  dataWarning: dataWarnings.otherProject,
   source: "compose-spec/compose-spec 04-version-and-name.md",
   messages: {
     same: message`clusters ${"names"} both use the Compose project "${"project"}" ${"host"}`,
@@ -76,8 +76,8 @@ cluster b standalone < milvus 2.6.27; host "one"; expose client 19531; target co
 });
 
 const uncertainHelp =
-  "Give each cluster its own `project` in `target compose`. If they run on different hosts, give each " +
-  'a different `host "NAME"` statement instead.';
+  "Give each cluster its own `project` in `target compose`. If they run on different hosts, tell " +
+  'milvusc so instead: give each cluster a `host "NAME"` line with its own NAME.';
 
 function isCertain(one: Deployment, other: Deployment): boolean {
   return isSameProject(one, other) && isDockerConflictCertain("duplicate-project", one, other);

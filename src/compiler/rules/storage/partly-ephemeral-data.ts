@@ -12,7 +12,7 @@ export const partlyEphemeralData = defineRule({
   why:
     "After a restart, the data stores will no longer match. Milvus won't " +
     "start, or collections will be missing or empty.",
-  help: "Remove `disk off`, or set it on all the data stores.",
+  help: "Remove `disk off`, or set it on all the data stores if you don't need to keep any data.",
   dataWarning: dataWarnings.otherDisk,
   source: "milvus-io/milvus#36648, #40418",
   messages: { half: message`data is stored persistently for ${"kept"}, but not for ${"lost"}` },

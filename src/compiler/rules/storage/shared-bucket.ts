@@ -9,7 +9,7 @@ export const sharedBucket = defineWorkspaceRule({
   severity: "error",
   summary: "two clusters use the same root path in the same bucket",
   why: "Each cluster will treat the other's files as garbage and delete them.",
-  help: 'Give each cluster a different `bucket` or `root-path "…"` before they store any data.',
+  help: 'Give each cluster a different `bucket` or `root-path "…"`.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#38637; configs/milvus.yaml (minio.bucketName, minio.rootPath)",
   messages: {
@@ -41,7 +41,7 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external s3 "s3.lan
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `minio.rootPath` or bucket before it stores any data.",
+    help: "Give each cluster its own `minio.rootPath` or bucket.",
     examples: {
       wrong: twoStandalones([]),
       right: twoStandalones([], "MINIO_ROOT_PATH: second"),

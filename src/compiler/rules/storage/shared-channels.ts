@@ -43,7 +43,7 @@ cluster two distributed < milvus 2.5.27; expose client 19531; external kafka "ka
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster` before it stores any data.",
+    help: "Give each cluster its own `msgChannel.chanNamePrefix.cluster`.",
     examples: {
       wrong: twoStandalones(["MQ_TYPE: kafka", "KAFKA_BROKER_LIST: kafka.internal:9092"]),
       right: twoStandalones(

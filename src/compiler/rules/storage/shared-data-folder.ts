@@ -31,7 +31,7 @@ export const sharedDataFolder = defineWorkspaceRule({
   summary: "two components store their data in the same folder or volume",
   why: "They may overwrite or lock each other's files.",
   help: "Use a different folder or volume for each.",
-  dataWarning: dataWarnings.otherDisk,
+  dataWarning: dataWarnings.otherFolder,
   source:
     "milvus-io/milvus deployments/docker/standalone/docker-compose.yml: a folder for each service",
   messages: {
@@ -121,8 +121,8 @@ export const sharedDataFolder = defineWorkspaceRule({
 });
 
 const uncertainHelp =
-  "Use a different folder or volume for each. If the clusters run on different hosts, give each a " +
-  'different `host "NAME"` statement instead.';
+  "Use a different folder or volume for each. If the clusters run on different hosts, tell milvusc so " +
+  'instead: give each cluster a `host "NAME"` line with its own NAME.';
 
 /** A variable can have another value for each cluster, and `..` depends on where each is built. */
 function isCertain(later: DataLocation, earlier: DataLocation): boolean {

@@ -9,7 +9,7 @@ export const sharedRootPath = defineWorkspaceRule({
   severity: "error",
   summary: "two clusters use the same root path in the same etcd",
   why: "Each cluster will overwrite and delete the other's metadata. Milvus's default root path is `by-dev`.",
-  help: 'Give each cluster a different `root-path "…"` before they store any data.',
+  help: 'Give each cluster a different `root-path "…"`.',
   dataWarning: dataWarnings.otherName,
   source: "milvus-io/milvus#6363, #7905; configs/milvus.yaml (etcd.rootPath)",
   messages: {
@@ -33,7 +33,7 @@ cluster two standalone < milvus 2.5.27; expose client 19531; external etcd "etcd
   },
   yaml: {
     via: "view",
-    help: "Give each cluster its own `etcd.rootPath` before it stores any data.",
+    help: "Give each cluster its own `etcd.rootPath`.",
     examples: {
       wrong: twoStandalones([]),
       right: twoStandalones([], "ETCD_ROOT_PATH: second"),

@@ -48,7 +48,7 @@ export const tooManyCopies = defineRule({
     via: "program",
     harm: "start",
     isTolerated: true,
-    help: "Lower the number of copies, or add replicas.",
+    help: "Lower this setting to the message queue's number of replicas, or add replicas.",
     examples: {
       wrong: {
         kafka: [...kafkaWithDisk, "KAFKA_DEFAULT_REPLICATION_FACTOR: 3"],

@@ -45,7 +45,7 @@ export const unboundedEtcd = defineRule({
   },
   yaml: {
     via: "program",
-    help: "Configure etcd to keep 1000 revisions, with a quota of 4294967296 bytes.",
+    help: "Set ETCD_AUTO_COMPACTION_MODE to revision, ETCD_AUTO_COMPACTION_RETENTION to 1000 and ETCD_QUOTA_BACKEND_BYTES to 4294967296, or use the matching etcd flags.",
     examples: {
       wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
       right: {},

@@ -105,7 +105,7 @@ function adviseOnProgram(
     return {
       at,
       help:
-        `\`sync on\` isn't enough here, because ${obstacle}. ${adviseMountOption(durability)} Then add ` +
+        `\`sync on\` won't work here, because ${obstacle}. ${adviseMountOption(durability)} Then add ` +
         `\`allow unsynced-store for ${server.group} "its disk syncs"\`. ${manual}`,
     };
 

@@ -2,10 +2,11 @@ import { findHealObstacle } from "../../catalog/stores/heal-obstacles.ts";
 import { placeOfKey } from "../../model/own-values.ts";
 import { defineRule, message } from "../rule.ts";
 
-const byHand = "Remove `heal on`, and heal the object store manually. See `milvusc explain drain`.";
+const byHand =
+  "Remove `heal on`, and repair the object store manually after a replica has been down (see `milvusc explain drain`).";
 
 const helps = {
-  sets: byHand,
+  sets: `${byHand} In a new cluster, you can use 16 replicas or fewer instead.`,
   drives: byHand,
   tls: byHand,
   shell: "Use the same release without `-distroless`, or remove `heal on`.",
@@ -25,7 +26,7 @@ export const unsupportedHealing = defineRule({
   help: byHand,
   source: "minio/minio Dockerfile.release and cmd/endpoint-ellipses.go",
   messages: {
-    sets: message`\`heal on\` needs all ${"store"} replicas to be in one erasure set, which is limited to 16`,
+    sets: message`\`heal on\` supports at most 16 ${"store"} replicas, because they must all be in one erasure set`,
     drives: message`\`heal on\` needs exactly one disk for each ${"store"} replica`,
     tls: message`\`heal on\` can't connect to ${"store"} over TLS`,
     shell: message`\`heal on\` needs bash, which isn't in the ${"store"} image`,

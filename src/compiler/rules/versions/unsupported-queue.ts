@@ -24,7 +24,7 @@ export const unsupportedQueue = defineRule({
   severity: "error",
   summary: "the message queue doesn't work with this Milvus version or mode",
   why: "Milvus will panic at startup.",
-  help: "Use one of the supported message queues.",
+  help: "Switch to one of the supported message queues listed above.",
   dataWarning: dataWarnings.otherQueue,
   source:
     "milvus-io/milvus internal/util/dependency/factory.go @2.4.0, " +
@@ -59,7 +59,7 @@ export const unsupportedQueue = defineRule({
     via: "program",
     harm: "start",
     needs: ["version", "settings"],
-    help: "Use one of the supported message queues.",
+    help: "Switch to one of the supported message queues listed above.",
     examples: {
       wrong: { standalone: "MQ_TYPE: natsmq" },
       right: { standalone: "MQ_TYPE: woodpecker" },
@@ -94,7 +94,7 @@ function checkLocalWoodpecker({ view, version, hasSettings, report }: Context): 
   if (!panics && folders.every(({ kind }) => kind !== "none")) return;
   report("local", {
     at: type.at,
-    help: "Set the storage type to `minio`, so that Woodpecker writes to the object store.",
+    help: "Set `woodpecker.storage.type` to `minio`, so that Woodpecker writes to the object store.",
     severity: panics && hasSettings ? "error" : "warning",
     ...(!panics && {
       harm: "data",
