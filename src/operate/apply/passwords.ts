@@ -26,7 +26,7 @@ export interface WithPasswords {
   readonly refusals: readonly Refusal[];
 }
 
-export function withPasswords({ view, read }: Built): WithPasswords {
+export function withPasswords({ view, read, folder }: Built): WithPasswords {
   const main = view.files[0] as YamlFile;
   if (view.passwords === undefined) return { main, sources: [], refusals: [] };
 
@@ -37,7 +37,10 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   const passwords = source && loadYaml(source).value?.documents[0];
   if (source === undefined || passwords === undefined || problems.length > 0) {
     const reason = `the passwords file ${view.passwords} ${problems.join(", and ")}`;
-    const remedy = [describeContents(view.passwords, expected)];
+    const remedy = [
+      `${source ? "Edit" : "Create"} ${view.passwords} in the output folder (${folder}), and ${describeContents(expected)}`,
+      "If Milvus is already installed, enter the passwords that it uses now.",
+    ];
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };
   }
 
@@ -51,14 +54,18 @@ export function withPasswords({ view, read }: Built): WithPasswords {
   };
 }
 
-function describeContents(file: string, expected: ExpectedPasswords | undefined): string {
+function describeContents(expected: ExpectedPasswords | undefined): string {
   const top = expected?.hasParent ? ["milvus"] : [];
   const keys = [
     ...(expected?.paths ?? []).map((path) => keyText([...top, ...path])),
     ...(expected?.settings ?? []).map((key) => `${key} in user.yaml`),
   ];
   const contents = keys.length > 0 ? listed(keys) : "the cluster's passwords";
-  return `In ${file}, set ${contents}. Use nested YAML, as in a Helm values file.`;
+  const path = expected?.paths[0];
+  const example = path
+    ? `: \`${[...top, ...path].reduceRight((inner, key) => `{ ${key}: ${inner} }`, "VALUE")}\``
+    : "";
+  return `set ${contents} there. Use nested YAML, as in a Helm values file${example}.`;
 }
 
 function withValue(tree: Fields, [key = "", ...rest]: KeyPath, value: unknown): Fields {

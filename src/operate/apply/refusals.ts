@@ -56,7 +56,7 @@ export function joinRefusals(
 export function downgradeRefusal(downgrade: string): Refusal {
   return {
     code: "older-milvus",
-    reason: `the cluster file has an older Milvus version than the cluster. If you apply it, ${downgrade}`,
+    reason: `the cluster file specifies an older Milvus version than the installed one. If you apply it, ${downgrade}`,
     remedy: [
       "Change the `milvus` line in the cluster file to the installed version. If your checkout is just " +
         "out of date, pull the latest commit instead.",
@@ -75,7 +75,7 @@ function refuseVersion(changes: readonly Change[]): readonly Refusal[] {
 function refuseSeries(change: Change): Refusal {
   return {
     code: refusalCodeOf(change),
-    reason: `${change.message}, which needs the --upgrade option because the minor version changes`,
+    reason: `${change.message}, and an upgrade to a new minor version needs the --upgrade option`,
     remedy: [
       "Run `milvusc apply --upgrade copy`. It stops Milvus and copies the data first, so you can roll back.",
     ],
@@ -120,10 +120,10 @@ export function locate(span: Span | undefined): string {
 function refuseRootPassword(change: Change): Refusal {
   return {
     code: refusalCodeOf(change),
-    reason: `the root password in the cluster file differs from the one that the cluster uses${locate(change.at)}`,
+    reason: `the cluster file refers to a root password that differs from the one Milvus uses now${locate(change.at)}`,
     remedy: [
-      "Check that your .env file or Secret is up to date. Then, to change the root password to the " +
-        "new value, run:",
+      "If you didn't mean to change it, put the current password back in your .env file or Secret. " +
+        "To make Milvus use the new password instead, run:",
       "  milvusc apply --set-root-password",
     ],
   };

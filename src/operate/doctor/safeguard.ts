@@ -100,7 +100,7 @@ export function rescueOf(system: System): Remedy | undefined {
   const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
   return {
     help:
-      "First, save your data: it isn't on a volume, so replacing a container will delete it. Copy it out with " +
+      "First, save Milvus's data: it isn't on a volume, so replacing a container will delete it. Copy it to the host with " +
       `the commands below, and ${editAndBuild(system, mount, mount)}.`,
     commands: [
       ...onEach(system, verb, running),
@@ -138,21 +138,21 @@ function replacementOf(help: string, effect: Effect, system: System): Remedy | u
   const rescue = rescueOf(system);
   if (rescue && (effect === "replaces" || rescue.commands.length === 0))
     return {
-      help: `${rescue.help} After that, fix the problem itself. ${help}`,
+      help: `${rescue.help} After that, fix the problem reported here. ${help}`,
       commands: rescue.commands,
     };
   if (effect === "replaces" && hasDrifted(system))
     return {
       help:
         "First, resolve the drifted-data error, so that your files point to the data that the running " +
-        `containers use. After that, fix the problem itself. ${help}`,
+        `containers use. After that, fix the problem reported here. ${help}`,
       commands: [],
     };
   if (isStartUnguarded(system) && system.members.some(({ etcd }) => etcd?.isUnfinished))
     return {
       help:
         "First, run `milvusc doctor` again, because it ran out of time before it could check that etcd matches " +
-        `the object store. After that, fix the problem itself. ${help}`,
+        `the object store. After that, fix the problem reported here. ${help}`,
       commands: [],
     };
   const stores = uncomparedStoresOf(system);
@@ -160,7 +160,7 @@ function replacementOf(help: string, effect: Effect, system: System): Remedy | u
     return {
       help:
         "First, start only the data stores and run `milvusc doctor` again, so that it can check that they " +
-        `match. After that, fix the problem itself. ${help}`,
+        `match. After that, fix the problem reported here. ${help}`,
       commands: onEach(system, "start", stores),
     };
   return undefined;

@@ -132,7 +132,7 @@ describe.each(targets)("%s", (target) => {
     const world = stop(await installed(base));
     world.edit(withVersion("3.0.6"));
     await run(["build"], world.host);
-    const advice = /generated \S+ has 3.0.6, but the saved state has 2.6.27 If Milvus 3.0.6 /;
+    const advice = /generated \S+ has 3.0.6, but milvusc's saved state has 2.6.27 If Milvus 3.0.6 /;
     const say = async (...words) => (await world.apply(words)).errors.replace(/\s+/g, " ");
     expect(await say("--yes")).toMatch(advice);
     expect(await say("--yes", "--upgrade", "copy")).toMatch(advice);

@@ -10,7 +10,7 @@ const lastTwoMinutes = Array.from({ length: 25 }, (_, step) => 120 - 5 * step);
 const loadWith = (line, books = collection("Loading", { percent: 40 })) =>
   examine({ milvus: { collections: { books } }, answers: logOfMilvus(line, ...lastTwoMinutes) });
 const helpOf = ({ diagnostics }) => diagnostics.map(({ help }) => help).join(" ");
-const destructive = /recreate the index|restore a backup/;
+const destructive = /rebuild the index|restore a backup/;
 
 test.each([
   '[WARN] ["delegator failed to search, current distribution is not serviceable"] [error="channel not available"]',
@@ -29,7 +29,7 @@ test.each([
 const failure = (cause) => `[WARN] ["failed to load some segments"] [error="${cause}"]`;
 
 test.each([
-  ["unreadable, object=files/index_files/4/1/HNSW", "recreate the index"],
+  ["unreadable, object=files/index_files/4/1/HNSW", "rebuild the index"],
   ["checksum mismatch in files/insert_log/4/1/7", "restore a backup"],
   ["access denied, object=files/index_files/4/1/HNSW", undefined],
   ["the index type is not supported", undefined],

@@ -19,7 +19,7 @@ const hazards = {
     },
     loses: / (?:up|down|rm) /,
     effects: ["replaces"],
-    first: /^First, (?:save your data|export your collections)/,
+    first: /^First, (?:save Milvus's data|export your collections)/,
   },
   "a missing folder of etcd": {
     cause(seen) {

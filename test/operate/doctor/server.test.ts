@@ -138,13 +138,9 @@ describe("a logout and a reboot", () => {
   test.each([
     ["error", "has logged out", loggedOut],
     ["error", "has rebooted", rebooted],
-    ["note", "someone stopped it", { ...loggedOut, state: stopped({ StoppedByUser: true }) }],
-    ["note", "someone stopped it", { ...loggedOut, loginctl: "Linger=no\nTimestampMonotonic=1" }],
-    [
-      "note",
-      "someone stopped it",
-      { systemctl: disabled, bootedAt: clock - 100, state: stopped() },
-    ],
+    ["note", "someone stops it", { ...loggedOut, state: stopped({ StoppedByUser: true }) }],
+    ["note", "someone stops it", { ...loggedOut, loginctl: "Linger=no\nTimestampMonotonic=1" }],
+    ["note", "someone stops it", { systemctl: disabled, bootedAt: clock - 100, state: stopped() }],
   ])("a stopped cluster gets the %s %j", async (severity, cause, host) => {
     const { diagnostics } = await diagnose(host);
     const finding = diagnostics.find(({ code }) => code === "stopped-container");

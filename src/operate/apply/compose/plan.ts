@@ -203,8 +203,8 @@ function refuseStrangers(project: Project, { strangers }: Comparison): readonly 
         "the Compose project has a Milvus container that isn't in its Compose files " +
         `(${listed(strangers.map(({ name }) => name))})`,
       remedy: [
-        "Two Milvus instances that use the same data stores will corrupt the data. If this cluster " +
-          "replaces that container, stop it first:",
+        "Two Milvus instances that use the same data stores will corrupt the data. If this Milvus cluster " +
+          "replaces that container, stop the container first:",
         printCommand(project, "stop", strangers),
       ],
     },
@@ -226,7 +226,7 @@ function refuseSharedNetworks(
       code: "network-in-use",
       reason: `network "${network.name}" has to be recreated, but other containers are connected to it (${names})`,
       remedy: [
-        "Disconnect them with these commands, run `milvusc apply`, and then recreate them:",
+        "Disconnect those containers as shown below and run `milvusc apply`. Then recreate them, so that they join the new network:",
         ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),
       ],
     };

@@ -118,7 +118,7 @@ async function readInfo(engine: Engine, isNamed: boolean): Promise<Info> {
     if (status !== 0) throw error;
     throw new Failure(error.message, [
       ...error.details,
-      "Podman is also installed. To use it, add `--engine podman`, unless this cluster's data is in Docker.",
+      "Podman is also installed. To use it, add `--engine podman`, unless this Milvus cluster's data is in Docker.",
     ]);
   }
 }

@@ -16,7 +16,8 @@ const notice = defineNotices({
 /** Older releases reject `start_interval` for an engine that lacks it (docker/compose pkg/compose/convert.go). */
 const firstTolerantCompose = "5.1.0";
 
-const remedy = "Remove `quick-start on` from the cluster file.";
+const remedy =
+  "Remove `quick-start on` from the cluster file, or switch to a newer version of Docker.";
 
 /** Returns a refusal if Compose would fail to create the containers. */
 export async function refuseQuickStart(project: Project): Promise<readonly Refusal[]> {

@@ -89,10 +89,10 @@ export function refuseRivals(
       {
         code: "data-in-use",
         reason:
-          `container "${writer.name}" is using a disk that one of the data stores needs, and it ` +
-          "isn't in the cluster file",
+          `container "${writer.name}" isn't defined in the cluster file, but it's using a volume or ` +
+          "folder that this Milvus cluster needs for its data",
         remedy: [
-          "If this cluster replaces that container, stop it first:",
+          "If this Milvus cluster replaces that container, stop the container first:",
           `  ${tool} stop ${writer.name}`,
         ],
       },

@@ -70,9 +70,9 @@ export async function checkLoadedReplicas(
           `a collection is loaded with ${needed} in-memory replicas, ` +
           `but ${role} would have only ${counted(to, "node")}`,
         remedy: [
-          `Each in-memory replica needs its own ${role}. Keep at least ${needed}, or first release ` +
-            "the collection and load it",
-          `again with replica_number=${to}.`,
+          `Each in-memory replica needs its own ${role}. Keep at least ${needed}, or first reload the collection ` +
+            `with fewer replicas (in pymilvus, call \`release_collection\`, then \`load_collection\` with \`replica_number=${to}\`).`,
+          "The collection can't be searched while it reloads.",
         ],
       }),
     );

@@ -21,7 +21,9 @@ export function refuseBuild(session: Session, { folders }: BuildPlan): Outcome {
   );
   if (!isApplicationInTheWay) return refuse(session, refusals);
 
-  const remedy = ["To see how to keep your application's Compose file, run `milvusc build`."];
+  const remedy = [
+    "Run `milvusc build`. It won't overwrite the file, and it explains how to use Milvus with your own Compose file.",
+  ];
   return refuse(
     session,
     refusals.map((refusal) => ({ ...refusal, remedy })),
@@ -56,6 +58,6 @@ function refuseFiles({ host }: Session, { folder, states }: FolderPlan): readonl
 function adviseOnFile(file: FileState): string {
   if (isFromNewerRelease(file)) return "Update milvusc, and run the command again.";
   return file.reason === editedReason
-    ? "Move your manual changes into the cluster file, then run `milvusc build --force`."
+    ? "Move your manual changes into the cluster file, then run `milvusc build --force` to overwrite the edited file."
     : "If you want the generated file to replace it, run `milvusc build --force`.";
 }

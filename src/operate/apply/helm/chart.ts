@@ -155,7 +155,7 @@ export function refuseMissingChart(built: Built, layout: Installation): readonly
   if (file === undefined || built.exists(file)) return [];
 
   const remedy = [
-    `Copy it into ${built.folder}. To see where to get it, run \`milvusc explain helm\`.`,
+    `Copy it into the output folder (${built.folder}). To see where to get it, run \`milvusc explain helm\`.`,
   ];
   return [{ code: "missing-chart", reason: `the Helm chart archive ${file} is missing`, remedy }];
 }

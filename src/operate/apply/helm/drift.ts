@@ -138,7 +138,7 @@ export async function refuseRejectedObjects(
       code: "rejected-object",
       reason: `the API server rejects ${title}: ${message}`,
       remedy: [
-        "Fix this in the cluster file, or ask your Kubernetes administrator about this rule.",
+        "Change the cluster file so that the object meets this requirement, or ask your Kubernetes administrator about it.",
       ],
     }));
 }

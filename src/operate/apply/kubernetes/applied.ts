@@ -265,7 +265,7 @@ function refuseRejected(
       code: "rejected-object",
       reason: `the API server rejects ${title}: ${message}`,
       remedy: [
-        "Fix this in the cluster file, or ask your Kubernetes administrator about this rule.",
+        "Change the cluster file so that the object meets this requirement, or ask your Kubernetes administrator about it.",
       ],
     }));
 }
@@ -281,7 +281,7 @@ function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
       reason,
       remedy: [
         deletesClaims(role)
-          ? "Set its `persistentVolumeClaimRetentionPolicy` to `Retain`, then run `milvusc apply` again."
+          ? "Set `whenDeleted` and `whenScaled` to `Retain` in the StatefulSet's `spec.persistentVolumeClaimRetentionPolicy`, then run `milvusc apply` again."
           : "Remove it in a way that keeps its PVCs, then run `milvusc apply` again.",
       ],
     },

@@ -99,9 +99,10 @@ export function chooseOldVersion(state: ProcedureState, to: string): string | Re
 
   return {
     code: "unfinished-upgrade",
-    reason: `the upgrade from Milvus ${from} is unfinished, but the cluster file still has that old version`,
+    reason: `an upgrade from Milvus ${from} was started but not finished, and the cluster file now specifies ${from} again`,
     remedy: [
-      "To finish the upgrade, set the new version in the cluster file and run this command again.",
+      "To finish it, change the `milvus` line in the cluster file to the version that you were " +
+        "upgrading to, and run this command again.",
     ],
   };
 }
@@ -111,7 +112,7 @@ export function refuseStopped({ recordedVersion: version }: ProcedureState): Ref
   const program = `the cluster file that was last applied${version ? ` (with \`milvus ${version}\`)` : ""}`;
   return {
     code: "not-installed",
-    reason: "this option needs a running cluster, but the cluster is stopped or isn't installed",
+    reason: "Milvus must be running for this operation, but it's stopped or isn't installed",
     remedy: [
       `Start the cluster first: go back to ${program} and run \`milvusc apply\`.`,
       "Then make your change again and repeat this command.",
@@ -214,8 +215,8 @@ function refuseOtherVersion(
 ): RollbackChoice {
   const statements = possible.map((old) => `\`milvus ${old}\``).join(" or ");
   const reason =
-    `the cluster file must have the version that you're rolling back to. It has Milvus ${version}, ` +
-    `but the cluster has ${offer}`;
+    `the cluster file specifies Milvus ${version}, but it must specify the version that you're ` +
+    `rolling back to. You can restore ${offer}`;
   const remedy = [`Set ${statements} in the cluster file, then run this command again.`];
   return { kind: "refuse", refusal: { code: "edit-not-undone", reason, remedy } };
 }

@@ -170,7 +170,7 @@ const missingOutput: Refusal = {
     "a migration on Compose needs the compose.yaml that the cluster was started from, but this " +
     "checkout doesn't have it",
   remedy: [
-    "Revert your change and run `milvusc apply` to regenerate the compose.yaml that the cluster runs from.",
+    "Revert your change and run `milvusc apply` to regenerate the compose.yaml that Milvus was started from.",
     "Then make the change again and run `milvusc apply --move`.",
   ],
 };

@@ -34,7 +34,7 @@ export function refuseOtherCheckout(
     return {
       code: "data-left-behind",
       reason:
-        `the data is in ${dirname(old.source)}, but this checkout would look in ${dirname(source)} ` +
+        `Milvus's data is in ${dirname(old.source)}, but this checkout would look in ${dirname(source)} ` +
         "and start without it",
       remedy: [step],
     };

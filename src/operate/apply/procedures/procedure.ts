@@ -217,7 +217,9 @@ function refuseEngine({ installer }: Session): Refusal | undefined {
     code: "unsupported-engine",
     reason:
       "upgrades and migrations need `docker compose`, but this project runs with the `podman` command",
-    remedy: ["Set DOCKER_HOST to the Podman socket, and add `--engine docker`."],
+    remedy: [
+      "Point the DOCKER_HOST environment variable at the Podman socket, and run this command with `--engine docker`.",
+    ],
   };
 }
 
@@ -229,6 +231,8 @@ function refuseUnattended(
   return {
     code: "unattended-step",
     reason: `one step needs you to ${manualTask} and confirm it, which --yes can't do for you`,
-    remedy: ["Run this command in a terminal. milvusc will wait for you at that step."],
+    remedy: [
+      "Run this command in an interactive terminal, without --yes. milvusc will wait for you at that step.",
+    ],
   };
 }

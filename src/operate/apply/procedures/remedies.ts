@@ -71,8 +71,8 @@ function adviseOnMove(decision: Decision): Revision {
   if (obstacle === undefined)
     return {
       remedy: [
-        "To migrate the data to the new location, run `milvusc apply --move`. Milvus will be down " +
-          "during the migration.",
+        "To make this change and keep your data, run `milvusc apply --move`. It copies the data to the " +
+          "new storage, and Milvus will be down during the migration.",
       ],
     };
   if (obstacle.code !== "unscripted-move") return { remedy: obstacle.remedy };

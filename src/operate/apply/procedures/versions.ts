@@ -66,7 +66,7 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
       reason: `milvusc doesn't know an upgrade path from Milvus ${from} to ${to}`,
       remedy: [
         `${isNewerSeries(to) ? "Update milvusc, or restore" : "Restore"} a backup into a new ` +
-          "cluster. See `milvusc explain restore`.",
+          `cluster that runs ${to}, instead of upgrading this one. See \`milvusc explain restore\`.`,
       ],
     };
 
@@ -79,8 +79,8 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
       code: "skipped-merge",
       reason: `${listed(unmerged)} must be replaced by mixcoord before you upgrade to Milvus ${lineName(next)}`,
       remedy: [
-        `Set \`milvus ${from}\` again, and replace those roles with \`mixcoord\`.`,
-        `Run \`${applyCommand(cluster, "")}\`, and then upgrade.`,
+        `In the cluster file, go back to \`milvus ${from}\`, and replace the entries for those roles with one \`mixcoord\` entry.`,
+        `Run \`${applyCommand(cluster, "")}\`. When that has finished, change the version to ${to} and upgrade again.`,
       ],
     };
   if (next === to) return undefined;
@@ -113,7 +113,10 @@ export async function withNextEdit(
   const edit = await describeNextEdit(cluster, from);
   const remedy =
     edit.length > 0
-      ? ["An upgrade must keep the same data stores.", ...edit]
+      ? [
+          "An upgrade must keep the same data stores and message queue, so specify the ones that you use now.",
+          ...edit,
+        ]
       : ["Change only the version first, and change the data stores afterwards."];
   return [{ ...risk, remedy }, ...refusals.filter((refusal) => refusal !== risk)];
 }

@@ -154,7 +154,8 @@ function adviseOnName(project: Project, former: string): readonly string[] {
     return [`Set COMPOSE_PROJECT_NAME to ${former}, both in your shell and in .env.`];
 
   const inProgram = `\`project "${former}"\` to \`target compose\``;
-  if (view.includer === undefined) return [`To keep using that data, add ${inProgram}.`];
+  if (view.includer === undefined)
+    return [`To keep using that data, add ${inProgram} in the cluster file.`];
 
   const rest = overriddenProjectName(view) === former ? "" : `, and ${inProgram}`;
   return [

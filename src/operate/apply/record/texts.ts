@@ -111,7 +111,7 @@ const returnToMovedData = [
 function refuseOutdated(changes: readonly Change[]): Refusal {
   return {
     code: "outdated-data",
-    reason: `the data has been migrated, but the cluster file still points to the old location: ${summarize(changes)}`,
+    reason: `the cluster file points to an old location of the data: ${summarize(changes)}`,
     remedy: [
       "Pull the commit that has the new location, or set the new location in the cluster file.",
     ],
@@ -131,15 +131,15 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
     return refuseInDoubt(refusal, history, doubt);
 
   const start =
-    "The cluster is stopped. Start it first, with the cluster file that was last applied.";
+    "Milvus is stopped, and has to be running for this change. Go back to the cluster file that was last applied, and apply it.";
   const startNewer = [
     `The cluster is stopped. To start Milvus ${wanted.milvus} without a rollback copy, run ` +
       "`milvusc apply --upgrade in-place`.",
     "To upgrade with a rollback copy, first apply the previous cluster file, with `milvus " +
-      `${last.milvus}\`. Only do that if no newer version has used the data.`,
+      `${last.milvus}\`. Only do that if no newer Milvus version has used the data.`,
   ];
   const orForget =
-    "If milvusc's saved state is out of date (this cluster file has already run on the data, or the data is gone), " +
+    `If ${sourceTitles[source]} is out of date, because you've already run Milvus with these settings or have deleted its data, ` +
     `${describeDismissal(source, history)}`;
   if (code === "other-milvus-line" && source === "record")
     return { ...refusal, remedy: startNewer };
@@ -147,7 +147,7 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
     return {
       ...refusal,
       remedy: [
-        `Set \`milvus ${last.milvus}\` in the cluster file, to match ${sourceTitles[source]}.`,
+        `Set \`milvus ${last.milvus}\` in the cluster file, because that version last used the data, according to ${sourceTitles[source]}.`,
         orForget,
       ],
     };
@@ -179,14 +179,14 @@ function refuseInDoubt({ code }: Refusal, history: History, doubt: Doubt): Refus
     reason: describeDoubt(history, doubt),
     remedy: [
       start,
-      `Only if you're sure that it hasn't, ${undo}${describeDismissal(source, history)}`,
+      `Only if you're sure that ${version} never used the data, ${undo}${describeDismissal(source, history)}`,
     ],
   };
 }
 
 const sourceTitles = {
   workloads: "the installed cluster",
-  record: "the saved state",
+  record: "milvusc's saved state",
   output: "the previously generated output",
   nothing: "the cluster file",
 };

@@ -60,19 +60,20 @@ function refuseLost(
   if (lost.length === 0) return undefined;
 
   const { secrets } = session.installer;
+  const hasRoot = includesKey(missing, root);
   // No password may go into a file that Git tracks.
-  const commands = secrets.refuseAddition?.()
-    ? undefined
-    : secrets.printReset?.(missing, includesKey(missing, root));
+  const commands = secrets.refuseAddition?.() ? undefined : secrets.printReset?.(missing, hasRoot);
   const reset = commands
     ? [
-        "If the values are lost, set new ones with these commands. Your data and other users will be kept:",
+        "If you can't get the old values back, run the commands below. They generate new random values" +
+          (hasRoot ? ", stop Milvus, delete the old root password from etcd," : "") +
+          " and start Milvus with the new values. Your collections and Milvus user accounts are kept:",
         ...commands.map((command) => `  ${command}`),
       ]
     : ["If the values are lost, run `milvusc explain passwords` to see how to reset them."];
   return {
     code: "lost-secret",
-    reason: `the cluster already uses a generated secret that can't be found (${describeKeys(session, lost)})`,
+    reason: `milvusc generated credentials for this Milvus cluster earlier, but can't find them now (${describeKeys(session, lost)})`,
     remedy: [secrets.recovery, ...reset],
   };
 }

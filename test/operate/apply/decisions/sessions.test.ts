@@ -42,7 +42,7 @@ test("where nothing is installed, earlier output warns and protects the volumes"
   const world = new World(edited());
   await milvuscOn(world.host, ["build"]);
   expect((await world.apply(["--dry-run"])).output).toMatch(
-    /new cluster\n.*\nwarning: this cluster has been built before/s,
+    /new cluster\n.*\nwarning: this Milvus cluster has been built before/s,
   );
 
   world.kubernetes.put({ kind: "PersistentVolumeClaim", metadata: { name: "data-minio-0" } });

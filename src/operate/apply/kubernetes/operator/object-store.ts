@@ -83,7 +83,7 @@ function findSiloMisfit({ image, global }: Fields): Omit<Obstacle, "isCertain"> 
     return {
       reason: `can't start the image ${repository}`,
       remedy: [
-        "Use the image of Silo, a fork of MinIO that can read MinIO's disks:",
+        "Silo is a fork of MinIO that can read MinIO's disks. To use its image, set this in the cluster file:",
         `  storage minio { image "${imageOf("silo", "all")}" }`,
         "If the cluster file sets a `registry`, copy that image to your registry and use its name there.",
       ],

@@ -77,7 +77,7 @@ export function sortClaims(objects: readonly KubeObject[], evidence: ClaimEviden
       );
     } else if (!stranger && !readInstance(claim) && listCreators(claim, evidence.views).length > 0)
       kept.push(
-        `${titleOf(claim)}: its name matches this cluster, but it may belong to someone else`,
+        `${titleOf(claim)}: its name matches this Milvus cluster, but it may belong to someone else`,
       );
   }
 

@@ -107,7 +107,7 @@ export function splitByOwnership(
     own: objects.filter((object) => decideOwnership(object, owner) === "own"),
     doubts: doubtful.map(
       (object) =>
-        `${titleOf(object)}: has this cluster's labels, but may be a copy that someone else made`,
+        `${titleOf(object)}: has this Milvus cluster's labels, but may be a copy that someone else made`,
     ),
   };
 }

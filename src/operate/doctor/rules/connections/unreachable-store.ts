@@ -142,8 +142,8 @@ export const unreachableStore = defineSystemRule({
   ],
   why: "Milvus doesn't answer any requests while it waits for its data stores.",
   help:
-    "Set the address in Milvus to the data store's service name and container port, and put both services on " +
-    "the same network.",
+    "In Milvus's settings, use the data store's service name and container port as its address (for example, " +
+    "`etcd:2379` or `minio:9000`), and put both services on the same network.",
   source: "docs.docker.com/compose/how-tos/networking",
   messages: {
     unreachable: message`${"who"} can't reach ${"store"}`,

@@ -24,8 +24,8 @@ function refusalOf(member: Member): (Verdict & { readonly member: Member }) | un
 const help =
   "First, bring back the data that Milvus last ran with. Usually a directory, a volume or a value in `.env` " +
   "has changed, so undo that change. If the data is lost, restore a backup (see " +
-  "`milvusc explain restore`). Start with the data stores as they are only as a last resort, and only if " +
-  "the log offers that, because it can delete all your rows.";
+  "`milvusc explain restore`). The log may also explain how to make Milvus start anyway. That's a last " +
+  "resort, because Milvus may then delete all your rows.";
 
 /** The refusals in which the object store has less than etcd expects. */
 const lackingObjects = /\blacks?\b|older than etcd/;

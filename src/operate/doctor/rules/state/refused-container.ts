@@ -35,7 +35,7 @@ export const refusedContainer = defineSystemRule({
         at: serviceSpanOf(first),
         seen: [first.error ?? ""],
         ...(!/mount|(?:not|is) a directory/i.test(first.error ?? "") && {
-          help: "Correct what the error above names in the container's configuration, then start it again.",
+          help: "The error above shows which command, device or network is the problem. Correct it in the service's definition, then start the container again.",
         }),
         commands: apply(system),
         params: { who: namesOf(all) },

@@ -98,8 +98,8 @@ function helpFor(
     return "Check the image's name and tag, pull or load the image, and start the cluster again.";
   if (system.copied.length > 0)
     return (
-      `The data of ${listed(system.copied)} has been copied out, and your files mount the copy. You can ` +
-      "recreate the containers now."
+      `You've copied the data of ${listed(system.copied)} from the stopped container to a folder on the host, ` +
+      "and your Compose file now mounts that folder. You can recreate the containers now."
     );
   if (isStartUnguarded(system) && contentsOf(system) === undefined)
     return (
@@ -131,7 +131,7 @@ export const stoppedContainer = defineSystemRule({
     "exit code 137 without `OOMKilled`",
     "nothing is running after a reboot",
   ],
-  why: "Either someone stopped it, or the container engine shut down and no restart policy started it again.",
+  why: "A container stays stopped if someone stops it, or if Docker or Podman shuts down and the container has no restart policy.",
   help: "Start the container again.",
   source: "docs.docker.com/engine/containers/start-containers-automatically",
   messages: { stopped: message`${"who"} ${"is"} not running` },

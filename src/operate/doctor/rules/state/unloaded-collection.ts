@@ -24,13 +24,14 @@ const unreadableFile = /NoSuchKey|key not found|not exist|unreadable|corrupt|che
 const repairs = [
   [
     /index_files\//,
-    "Milvus can't read an index file. If the object store is healthy and is the right one, release the " +
-      "collection, then drop and recreate the index.",
+    "Milvus can't read an index file. First check that the object store is healthy, and that Milvus still uses " +
+      "the same bucket. If so, rebuild the index, which doesn't delete any rows. In pymilvus, call " +
+      "`release_collection`, `drop_index`, `create_index` and then `load_collection`.",
   ],
   [
     /(?:insert|delta|stats)_log\//,
-    "Milvus can't read one of the collection's data files. If the object store is healthy and is the right " +
-      "one, restore a backup.",
+    "Milvus can't read one of the collection's data files. First check that the object store is healthy, and " +
+      "that Milvus still uses the same bucket. If so, restore a backup (see `milvusc explain restore`).",
   ],
 ] as const;
 

@@ -6,7 +6,7 @@ import { defineSystemRule, findingOf, message } from "../../rule.ts";
 import { milvusOf, type System, storeOf } from "../../system.ts";
 
 const neverEmpty =
-  "Never start Milvus with an empty etcd, because it will delete its data files from the object store.";
+  "Never start Milvus with an empty etcd, because Milvus will then delete its data files from the object store.";
 
 const etcdHelp =
   "First, stop the cluster and make a copy of all its data. Then restore a backup or, if etcd has several " +

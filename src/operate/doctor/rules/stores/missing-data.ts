@@ -16,7 +16,7 @@ import { milvusOf, type System } from "../../system.ts";
 
 const bringBack =
   "Put the original directory or volume back, or restore etcd, the object store and the message queue from one " +
-  "backup. To start over with no data instead, move the data of all three aside.";
+  "backup. To start over with no data instead, move the data directories of all three to another location.";
 
 /** The operator would scale its Deployments up again. */
 function scaleDown(system: System): readonly RemedyStep[] {
@@ -103,7 +103,7 @@ export const missingData = defineSystemRule({
         help:
           "Don't start Milvus. Bring back etcd's most recent data, or restore all the data stores from the " +
           "same backup. If you can't do either, make a copy of the object store before you start Milvus, " +
-          "because it will delete everything newer than etcd's data. See `milvusc explain data-check`.",
+          "because Milvus will delete every file that's newer than etcd's data. See `milvusc explain data-check`.",
       });
       return;
     }

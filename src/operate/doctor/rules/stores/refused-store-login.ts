@@ -44,8 +44,8 @@ export const refusedStoreLogin = defineSystemRule({
     const isFileRight = difference && ours && theirs && currentText(ours) === currentText(theirs);
     const variable = part === "user" ? "MINIO_ACCESS_KEY_ID" : "MINIO_SECRET_ACCESS_KEY";
     const help = isFileRight
-      ? "Your files have matching credentials, but only one of the two containers was started with them. Apply " +
-        "your files to both."
+      ? "Your files have matching credentials, but Milvus or the object store is still running with old ones. " +
+        "Apply your files, so that both use the same credentials."
       : difference &&
         `Set ${variable} in Milvus to the value of ${difference.variable} in ${quoteName(difference.server)}, ` +
           "then apply the change.";

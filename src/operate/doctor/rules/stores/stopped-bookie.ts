@@ -26,8 +26,8 @@ export const stoppedBookie = defineSystemRule({
     "A bookie stops when its disk is full or fails. In a single-container Pulsar, the broker keeps running, so " +
     "nothing restarts the bookie.",
   help:
-    "Make sure that the bookie's disk has free space, then restart the bookie. It keeps every message that it " +
-    "has acknowledged.",
+    "Make sure that the bookie's disk has free space, then restart the bookie. The restart doesn't lose any " +
+    "message that the bookie has acknowledged.",
   source: "measured by bench/cluster/events.py",
   messages: { stopped: message`Pulsar has no bookie (storage server) that accepts writes` },
   check(system, report) {

@@ -1,8 +1,8 @@
-import { describe, logged, tellingLines } from "../../evidence/evidence.ts";
+import { describe, logged, namesOf, tellingLines } from "../../evidence/evidence.ts";
 import { checksOf, isSettling } from "../../evidence/health.ts";
 import { logs } from "../../remedies.ts";
 import { defineSystemRule, message, serviceSpanOf } from "../../rule.ts";
-import { milvusOf } from "../../system.ts";
+import { type Member, milvusOf, type System } from "../../system.ts";
 
 export const unwritableLog = defineSystemRule({
   code: "unwritable-log",
@@ -39,7 +39,26 @@ export const unwritableLog = defineSystemRule({
         ...(isStuck ? [check.text] : []),
         ...(found.length > 0 ? describe(found, system) : tellingLines(system.members, system)),
       ],
+      help: advise(system, writers.length > 0 ? writers : [member]),
       commands: [logs(system, member)],
     });
   },
 });
+
+/** Returns the rule's help with the names of the containers to check and restart. */
+function advise({ members, file }: System, writers: readonly Member[]): string {
+  const queues = members.filter(({ role }) => role === "queue");
+  const stores = [...queues, ...members.filter(({ role }) => role === "objects")];
+  const isExternal = file?.stores.some(
+    ({ kind, placement }) => kind === "queue" && placement === "external",
+  );
+  const queue = queues.length > 0 ? namesOf(queues) : isExternal && "your message queue";
+  const restart = queue
+    ? `Then restart ${queue}. If writes still hang, also restart ${namesOf(writers)}.`
+    : `Then restart ${namesOf(writers)}.`;
+  return (
+    `Look for the cause, such as a full disk, in the logs of ${namesOf([...writers, ...stores])}, and fix it. ` +
+    `${restart} If etcd, the object store or the message queue has lost its data or was replaced with a copy, ` +
+    "restore the correct data instead."
+  );
+}
