@@ -55,7 +55,7 @@ export function withShownMove(call: Call, difference: Difference): Difference {
       ]
     : ofScript;
   const title =
-    "To make this change and keep your data, migrate it (see `milvusc explain moving-data`):";
+    "To make this change without losing your data, migrate the data (see `milvusc explain moving-data`):";
   return { ...difference, procedure: { title, commands: [...summary, "", ...remedy] } };
 }
 

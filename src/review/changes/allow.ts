@@ -41,12 +41,14 @@ export function allowCodeOf({ code, rank }: Pick<Change, "code" | "rank">): stri
 export function describeAllow(change: Change, after: Snapshot | undefined): string {
   const code = allowCodeOf(change);
   const deployment = after?.resolved?.deployment;
+  // Every risk to data has this code, even if no data moves.
+  const aside = code === "data-left-behind" ? ` (\`${code}\` is the name of this check)` : "";
   if (deployment === undefined)
-    return `the comment \`# milvusc: allow ${code} "REASON"\` to the YAML file`;
+    return `the comment \`# milvusc: allow ${code} "REASON"\` to the YAML file${aside}`;
 
   const [holder] = change.rank === "data" ? componentsHoldingData(change, deployment) : [];
   const scope = holder === undefined ? "" : ` for ${holder.group}`;
-  return `\`allow ${code}${scope} "REASON"\` to the cluster's definition`;
+  return `\`allow ${code}${scope} "REASON"\` to the cluster's definition${aside}`;
 }
 
 /** Returns the `allow` for a risk to data or a short handover. Only `diff` takes one for other changes. */

@@ -98,6 +98,6 @@ export function noteOf({ rank, changes }: Difference, unchanged: string): string
     changes.every((one) => one.rank !== rank || one.allowed !== undefined);
   if (!isAccepted) return undefined;
 
-  const effect = rank === "data" ? effects.data : "this change would normally be refused";
+  const effect = rank === "data" ? effects.data : "this change can't be applied as it is";
   return `${effect}, but you accepted that with \`allow\``;
 }

@@ -97,7 +97,7 @@ export interface Change extends Omit<ChangeKind, "find" | "example" | "summary">
   readonly allowed?: string | undefined;
 }
 
-export const hintAtApply = "`milvusc apply` normally does this for you.";
+export const hintAtApply = "`milvusc apply` can run that command for you.";
 
 export function defineChange(kind: ChangeKind): ChangeKind {
   return kind;

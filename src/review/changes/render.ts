@@ -71,7 +71,7 @@ export function acceptanceLine(all: readonly Difference[]): readonly string[] {
     : 'the comment `# milvusc: allow data-left-behind "REASON"` to the YAML file';
   return [
     `If you've copied the data, don't need it, or never started the cluster, add ${addition}.`,
-    "Use a reason that you haven't used before. For details, see `milvusc explain data-left-behind`.",
+    "Use a reason that you haven't used before. For details on this check, see `milvusc explain data-left-behind`.",
   ];
 }
 

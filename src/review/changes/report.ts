@@ -15,7 +15,7 @@ import { isKubernetes } from "../../compiler/model/queries.ts";
 import type { Allowance } from "../../compiler/model/schema.ts";
 import { unusedAllowances } from "../../compiler/rules/run.ts";
 import { acceptanceOf, componentsHoldingData } from "./allow.ts";
-import { changeCodes } from "./diagnostics.ts";
+import { changeCodes, shortHandoverCode } from "./diagnostics.ts";
 import type { Difference } from "./difference.ts";
 import { withoutFiles } from "./files/snapshot.ts";
 import { type Change, hasUnknownEffect, hintAtApply, isUnaccepted, type Rank } from "./kind.ts";
@@ -120,7 +120,10 @@ function warningsFor(
       why: joinReasons(interrupted),
       help: joinSentences([
         ...interrupted.map(({ help = "" }) => help),
-        changeCodes["interrupted-service"].help,
+        // The advice for a short handover already says when to apply the change.
+        interrupted.every(({ code }) => code === shortHandoverCode)
+          ? ""
+          : changeCodes["interrupted-service"].help,
       ]),
     });
   const manual = changes.filter(({ needsManualStep }) => needsManualStep);

@@ -221,16 +221,16 @@ function adviseMoreTime(handovers: readonly Handover[], sides: Sides): string {
 
   if (short === undefined)
     return "The longer grace period only applies to the new nodes, so apply this change when traffic is low.";
-  if (short.key !== undefined) return `${later} increase ${short.key}.`;
+  if (short.key !== undefined) return `${later} increase the Milvus setting ${short.key}.`;
   if (!isKubernetes(after.target)) return now;
   if (isProgram) {
     const roles = [...new Set(handovers.map(({ node }) => `\`${nameInProgram(node)}\``))];
     const blocks = `${listed(roles)} ${roles.length > 1 ? "blocks" : "block"}`;
-    return `${later} add \`stop-timeout ${whole}\` to the ${blocks} in the cluster file.`;
+    return `${later} set \`stop-timeout ${whole}\` in the ${blocks} of the cluster file.`;
   }
 
   const field = `\`terminationGracePeriodSeconds: ${wholeHandoverSeconds}\``;
   return after.chart !== undefined
     ? `${later} patch ${field} into the Deployment (see \`milvusc explain gitops-changes\`).`
-    : `${later} set ${field}.`;
+    : `${later} set ${field} in the pod template.`;
 }

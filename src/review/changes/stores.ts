@@ -208,6 +208,20 @@ export function shownStore(store: Store, other: Store): string {
   ].join(" ");
 }
 
+/** Says that no migration leads from `old` to `now`. If only one name differs, such as the bucket, it names just that. */
+export function describeMissingMigration(old: Store, now: Store): string {
+  const [name = ""] = changedNames(old, now);
+  const [from, to] = [old.names[name], now.names[name]];
+  const renamed = { ...old, names: { ...old.names, ...(to && { [name]: to }) } };
+  if (from && to && shownStore(renamed, now) === shownStore(now, renamed))
+    return (
+      `milvusc has no way to migrate ${old.product} from ${labelOfName(name)} "${shownValue(from, to)}" ` +
+      `to "${shownValue(to, from)}"`
+    );
+
+  return `milvusc has no way to migrate from ${shownStore(old, now)} to ${shownStore(now, old)}`;
+}
+
 export function replicaWord({ product }: Store): string {
   return product === "etcd" ? "member" : "replica";
 }

@@ -20,7 +20,7 @@ test("a new version with another default queue leads to the edit that keeps the 
   expect([exit, /new cluster/.test(errors)]).toEqual([1, false]);
   expect(errors).toContain("`milvusc apply --upgrade copy`");
 
-  const [, statement] = /Keep the old queue with `(.*?)`/.exec(errors);
+  const [, statement] = /Keep the old queue by setting `(.*?)`/.exec(errors);
   host.writeFile("c.mvs", standalone(`milvus 2.6.27; ${statement}`));
   expect((await build()).exit).toBe(0);
 });

@@ -77,7 +77,7 @@ const handovers = [
   [
     'stop-timeout 30m; variables { QUERYNODE_GRACEFULSTOPTIMEOUT "3" }',
     1,
-    /have only 3s to hand over.*increase queryNode.gracefulStopTimeout/s,
+    /have only 3s to hand over.*increase the Milvus setting queryNode.gracefulStopTimeout/s,
   ],
 ] as const;
 

@@ -27,7 +27,7 @@ export async function readWholePlan(
   if (pins.length === 0) return { installed, plan };
 
   const error = changedMeaningError(session.built.resolved, pins);
-  const remedy = [error.why, error.help].flatMap((sentence) => sentence ?? []);
+  const remedy = [error.why, error.help].flatMap((text) => text?.split("\n") ?? []);
   const refusals = [{ code: refusalCodeOf(error), reason: error.message, remedy }];
   return { installed: { ...installed, refusals }, plan: { ...plan, refusals } };
 }

@@ -17,7 +17,7 @@ import {
   untilFailure,
 } from "../../../review/changes/shell.ts";
 import type { Step } from "../../../review/changes/step.ts";
-import { shownStore } from "../../../review/changes/stores.ts";
+import { describeMissingMigration } from "../../../review/changes/stores.ts";
 import { contentCopyFor } from "../../scripts/contents.ts";
 import { hasOwnName, type Mounted, mountsOf, ownServices } from "./docker.ts";
 import { type Members, memberCopies } from "./members.ts";
@@ -66,12 +66,12 @@ function summaryOf({ before, after }: Comparison, { files, members }: Moves): re
       .map(({ from, to }) => `${from.workload.name}: from ${from.place} to ${to.place}`),
   ];
   return [
-    `It stops Milvus and copies the data${copies.length === 0 ? " to the new locations." : ":"}`,
+    `The migration stops Milvus and copies the data${copies.length === 0 ? " to the new locations." : ":"}`,
     ...copies.map((line) => `  ${line}`),
-    "It checks the copy against the original, then replaces compose.yaml and starts Milvus again.",
-    "The old data stays where it is, and the old file is saved as compose.old.yaml.",
-    `It only stops and replaces these services: ${listed(ownServices(before, after))}.`,
-    "It doesn't delete any data, except for an unfinished copy from an earlier run of this script.",
+    "Then it verifies the copy, replaces compose.yaml and starts Milvus again.",
+    "Your original data stays where it is, and your current compose.yaml is saved as compose.old.yaml.",
+    `Only these services are stopped or replaced: ${listed(ownServices(before, after))}.`,
+    "If an earlier attempt left an unfinished copy, that copy is deleted. No other data is deleted.",
   ];
 }
 
@@ -109,12 +109,7 @@ function movesOf({ before, after, changedStores, kept }: Comparison): Moves | Pr
   const uncopied = changedStores.find(
     (store) => !members.some(({ product }) => product === store.before.product),
   );
-  if (uncopied)
-    return {
-      reason:
-        `milvusc has no way to migrate from ${shownStore(uncopied.before, uncopied.after)} to ` +
-        shownStore(uncopied.after, uncopied.before),
-    };
+  if (uncopied) return { reason: describeMissingMigration(uncopied.before, uncopied.after) };
   return { files, members };
 }
 

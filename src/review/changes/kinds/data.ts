@@ -150,7 +150,7 @@ const movedQueue = defineChange({
       };
       if (before.placement === "external" || statementOf(before) === statementOf(after))
         return { ...stored };
-      const keep = `Keep the old queue with \`${statementOf(before)}\``;
+      const keep = `Keep the old queue by setting \`${statementOf(before)}\` in the cluster file`;
       // The default queue differs between release series.
       const upgrade = seriesUpgrade(comparison);
       const helpForProgram = upgrade
@@ -257,7 +257,7 @@ export const recreatedStore = defineChange({
   rank: "data",
   summary: "the container of a data store without a volume is recreated",
   why: "The data only exists inside the container. Once the container is replaced, the data can't be recovered.",
-  help: "Make a backup first, and give the data store a persistent volume.",
+  help: "Make a backup before you apply this change. To keep data in the future, give the data store a persistent volume.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -294,7 +294,7 @@ const changedKey = defineChange({
   rank: "data",
   summary: "MinIO's encryption key is changed or removed",
   why: "Objects that were encrypted with the old key can't be read without it.",
-  help: "Keep the old key.",
+  help: "Revert this change, so that MinIO keeps its old key.",
   source: "minio/minio, MINIO_KMS_SECRET_KEY",
   example: {
     target: "compose",
@@ -345,7 +345,7 @@ export const unknownData = defineChange({
   rank: "data",
   summary: "milvusc can't tell from the files where the data is",
   why: "milvusc can't rule out that this change leaves data behind.",
-  help: "Supply what milvusc couldn't read and try again, or check for yourself that the data stays where it is.",
+  help: "Provide the missing file or value and run this command again, or check for yourself that Milvus's data stays where it is.",
   source: "milvusc explain changes",
   example: {
     target: "compose",

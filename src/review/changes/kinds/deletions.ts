@@ -19,7 +19,7 @@ const purgedBucket = defineChange({
   rank: "data",
   summary: "the Helm chart empties the bucket that Milvus uses",
   why: "MinIO's chart will delete every object in the bucket after each `helm upgrade`. They can't be recovered.",
-  help: "Remove `purge`.",
+  help: "Remove `purge: true` from the bucket's entry in `minio.buckets`.",
   source: "zilliztech/milvus-helm charts/minio/templates/_helper_create_bucket.txt",
   example: {
     target: "helm",
@@ -119,9 +119,11 @@ export function goneObjects({ before, after, isOtherInstallation }: Comparison):
 
 type LostWithObject = "data" | "pods" | "other";
 
-/** What is lost when an object is deleted. Undefined if `removed-component` or `removed-console` reports the object. */
+/** What is lost when an object is deleted. Undefined if another kind of change reports the object. */
 function lossOf(name: string, { before, components }: Comparison): LostWithObject | undefined {
   const { kind, metadata } = fieldsOf(before.others[name]);
+  if (kind === "Namespace") return undefined;
+
   const { labels, annotations } = fieldsOf(metadata);
   // The PVCs that milvusc emits are protected from pruning, unless the program turns that protection off.
   const isDataProtected =
@@ -217,7 +219,7 @@ export const deletedDeployment = defineChange({
     "it will keep running with no files to manage it.",
   help:
     "Restore the files. If you meant to delete the deployment, " +
-    "allow `data-left-behind` for its path in .milvusc.yaml.",
+    "allow this check, which is named `data-left-behind`, for the deployment's path in .milvusc.yaml.",
   source: "fluxcd.io/flux/components/kustomize/kustomizations (prune)",
   example: {
     target: "compose",

@@ -65,7 +65,7 @@ function describeOtherPlace({ before, after }: Comparison, platform: Platform): 
     ),
     at: changed[0]?.now.at,
     ...(statements.length > 0 && {
-      helpForProgram: `Keep the old name with ${listed(statements)}.`,
+      helpForProgram: `To keep the old name, set ${listed(statements)} in the cluster file.`,
     }),
   };
 }
@@ -81,7 +81,7 @@ const renamedCluster = defineChange({
   rank: "data",
   summary: "the cluster's project, namespace, release or target changes",
   why:
-    "The new files will start a second, empty cluster. The old cluster will keep running, " +
+    "Applying this change will start a second, empty Milvus cluster. The old one will keep running, " +
     "and your data will stay there.",
   help: "Keep the old name.",
   source: "measured: milvusc explain verification",
@@ -100,9 +100,10 @@ export const sharedData = defineChange({
   code: "shared-data",
   rank: "data",
   summary: "a second cluster starts on the data of the first",
-  why: "The old cluster will keep running next to the new one, so both will write to the same data and damage it.",
+  why: "The new name will start a second Milvus cluster while the old one keeps running. Both will write to the same data and damage it.",
   help: "Keep the old name.",
-  acceptance: "To rename it anyway, first remove the old cluster's containers or pods, and then",
+  acceptance:
+    "To rename it anyway, first remove the old cluster's containers or pods, but not its volumes. Then",
   source: "milvus.io/docs/configure_etcd.md (etcd.rootPath)",
   example: {
     target: "compose",
@@ -115,7 +116,7 @@ export const sharedData = defineChange({
     return [
       {
         object: "all data",
-        message: `${message}, but the location of the data will stay the same`,
+        message: `${message}, but the location of Milvus's data will stay the same`,
         causes,
         at,
       },
@@ -161,7 +162,7 @@ const changedSelector = defineChange({
   why:
     "Kubernetes will reject the workloads' new selectors, but accept those of the Services. " +
     "The Services will then match no pods, so Milvus won't reach its data stores.",
-  help: "Keep the old cluster name, which is part of these labels.",
+  help: "Keep the cluster's old name, because that name is part of the selectors.",
   source: "kubernetes/kubernetes pkg/apis/apps/validation/validation.go",
   example: {
     target: "k8s",
@@ -190,7 +191,8 @@ const prunedNamespace = defineChange({
   summary: "a Namespace is removed from the manifests",
   why:
     "`kubectl apply --prune` would delete the namespace with all its PVCs. So would Argo CD and Flux, unless the " +
-    "Namespace already has the annotations that protect it from pruning.",
+    "live Namespace has the annotation `argocd.argoproj.io/sync-options: Prune=false` (Argo CD) or " +
+    "`kustomize.toolkit.fluxcd.io/prune: disabled` (Flux).",
   help: "Keep the Namespace in the manifests.",
   acceptance: "If you're sure that nothing will prune it, you can instead",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options",
@@ -223,9 +225,9 @@ const movedFiles = defineChange({
   code: "moved-files",
   rank: "data",
   summary: "the generated files move to another folder, without the files that they depend on",
-  why: "The cluster will start without the settings in those files, which can determine where its data is stored.",
+  why: "Milvus will start without the settings in the files that stay behind, which can determine where its data is stored.",
   help:
-    "Copy those files to the new folder first. Or keep the old folder, " +
+    "Copy the files that stay behind to the new folder first. Or keep the old folder, " +
     "by building each cluster and target with its own --out.",
   source: "measured: milvusc explain verification",
   example: {
@@ -263,7 +265,7 @@ const variablePlace = defineChange({
   why:
     "With the values in .env and the defaults, the location stays the same. " +
     "If the variable has a different value, Milvus won't find its data.",
-  help: "Check the environment variable on the host that runs the cluster.",
+  help: "On the host that runs the cluster, make sure that the variable is unset or leads to the data's current location.",
   source: "docs.docker.com/compose/how-tos/environment-variables/variable-interpolation",
   example: {
     target: "compose",

@@ -47,7 +47,7 @@ export const prunedClaim = defineChange({
     "Argo CD will prune the PVC despite `helm.sh/resource-policy: keep`. " +
     "Unless its volume has the reclaim policy Retain, the data will be permanently deleted.",
   help:
-    "First add `argocd.argoproj.io/sync-options: Prune=false` to `persistence.annotations` and let Argo CD sync. " +
+    "First add `argocd.argoproj.io/sync-options: Prune=false` to the PVC's annotations and let Argo CD sync. " +
     "Then make this change.",
   source: "argoproj/argo-cd gitops-engine/pkg/sync/sync_context.go (pruneObject)",
   example: {
@@ -63,7 +63,7 @@ export const replacedObjects = defineChange({
   rank: "data",
   summary: "Argo CD is told to delete and create objects at each sync",
   why: "Argo CD will delete each object and create it again, and a recreated PVC is empty.",
-  help: "Remove `Force=true`.",
+  help: "Remove `Force=true` from the sync options.",
   source: "argo-cd.readthedocs.io/en/stable/user-guide/sync-options (Force Sync)",
   example: {
     target: "helm",

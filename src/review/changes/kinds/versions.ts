@@ -245,7 +245,7 @@ const unreadableStore = defineChange({
   rank: "data",
   summary: "a data store switches to a version that may be unable to read its disks",
   why: "An older version may reject data that the newer one has written.",
-  help: "Keep the current image.",
+  help: "Keep the image that is running now.",
   source: storeReleaseSources,
   example: {
     target: "k8s",

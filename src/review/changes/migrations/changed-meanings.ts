@@ -1,11 +1,12 @@
 /** The table of defaults whose change would harm an existing cluster, and the error that lists their pins. */
 import { diagnosticOf } from "../../../base/diagnostics/define.ts";
 import type { Diagnostic } from "../../../base/diagnostics/diagnostic.ts";
-import { groupBy, listed } from "../../../base/text/lists.ts";
+import { groupBy } from "../../../base/text/lists.ts";
 import { findLine, isAtLeast } from "../../../compiler/catalog/version.ts";
 import type { Resolved } from "../../../compiler/model/origins.ts";
 import { printPath } from "../../../compiler/syntax/edit.ts";
 import { changeCodes } from "../diagnostics.ts";
+import { asSentence } from "../sentences.ts";
 import { firstReleasePins } from "./first-release.ts";
 import { accessPins } from "./open-access.ts";
 import { type EarlierCluster, isDefault, type MigratedCluster, type Pin } from "./pin.ts";
@@ -52,12 +53,13 @@ function versionPins(cluster: MigratedCluster): readonly Pin[] {
     {
       path: [["milvus", old]],
       why: `Milvus would change from ${old} to ${now}, the default version`,
-      alternative: `To change the version, add \`milvus ${now}\`.`,
+      alternative: `To switch to Milvus ${now} instead, add \`milvus ${now}\` to the cluster file.`,
     },
   ];
 }
 
-const acceptAll = 'To use the new defaults instead, add `allow changed-meaning "REASON"`.';
+const acceptAll =
+  'To accept the new defaults instead, add `allow changed-meaning "REASON"` to the cluster file.';
 
 export function changedMeaningError(
   { deployment, origins }: Resolved,
@@ -69,12 +71,15 @@ export function changedMeaningError(
   return diagnosticOf("changed-meaning", changeCodes["changed-meaning"], "found", {
     at: origins.placeOf([]),
     params: { cluster: deployment.name },
-    why: `If you continued with the file as it is, ${listed(effects)}.`,
+    why: [
+      "This version of milvusc has new defaults. With your cluster file unchanged:",
+      ...effects.map((effect) => `- ${asSentence(effect)}`),
+    ].join("\n"),
     help: [
-      "To keep the cluster as it is, run this command again with --fix, which adds " +
-        `${listed(printStatements(pins))} to the cluster file.`,
+      "To keep the cluster as it is, run this command again with --fix. That adds the following to the cluster file:",
+      ...printStatements(pins).map((statement) => `- ${statement}`),
       ...alternatives,
-    ].join(" "),
+    ].join("\n"),
   });
 }
 

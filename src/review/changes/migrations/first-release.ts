@@ -79,7 +79,7 @@ function loginPins(subject: MigratedCluster): readonly Pin[] {
     if (login?.user?.kind !== "symbolic" || secrets.some((one) => one.name === secret)) return [];
     if (!isDefault(subject, ["dependencies", kind, "credentials"])) return [];
     const path = [[`storage ${product}`], ["credentials", `secret ${printText(secret)}`]] as const;
-    return [{ path, why: `${product} would switch to its default credentials` }];
+    return [{ path, why: `the credentials of ${product} would be reset to the public defaults` }];
   });
 }
 
@@ -192,6 +192,6 @@ function statefulSetPins({ old, deployment }: MigratedCluster): readonly Pin[] {
     .filter(([word]) => !deployment.targets[old.target]?.some(({ name }) => name === word))
     .map((setting) => ({
       path: [[`target ${old.target}`], setting],
-      why: "Kubernetes would reject the StatefulSets",
+      why: "Kubernetes would refuse to update the StatefulSets",
     }));
 }

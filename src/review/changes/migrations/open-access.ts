@@ -63,7 +63,7 @@ function clientPins(cluster: MigratedCluster): readonly Pin[] {
       {
         path: [["expose client", String(clientPort)]],
         why: "clients on other hosts could no longer connect",
-        alternative: `If only this host needs to connect, add ${loopback} instead.`,
+        alternative: `If only this host needs to connect, add ${loopback} yourself instead of using --fix.`,
       },
     ];
   }
@@ -76,7 +76,7 @@ function clientPins(cluster: MigratedCluster): readonly Pin[] {
       path: [[`target ${target.name}`], ["clients", "all"]],
       why: "clients in other namespaces could no longer connect",
       alternative:
-        "To admit only some namespaces instead, add `clients namespace NAME` to the `target` block.",
+        "To admit only some namespaces, add `clients namespace NAME` to the `target` block instead of `clients all`.",
     },
   ];
 }
@@ -88,7 +88,7 @@ function authorizationPins(cluster: MigratedCluster): readonly Pin[] {
   return [
     {
       path: [["authorization", "off"]],
-      why: "it would not build, because a load balancer, Ingress or gateway now needs `authorization on` or `off`",
+      why: "the build would fail, because a load balancer, Ingress or gateway now needs `authorization on` or `off`",
       alternative: "To require authentication instead, see `milvusc explain passwords`.",
     },
   ];
@@ -101,10 +101,10 @@ function rootPins(cluster: MigratedCluster): readonly Pin[] {
   return [
     {
       path: [["allow default-root-password", '"the root password is not set by this file"']],
-      why: "it would not build, because `authorization on` now needs a root password",
+      why: "the build would fail, because `authorization on` now needs a root password",
       alternative:
         'Unless you have changed it, the root password is the public "Milvus". To replace it, add ' +
-        "`root generated secret milvus-root` to `authorization`, and run `milvusc apply --set-root-password`.",
+        "`root generated secret milvus-root` to the `authorization` block, and run `milvusc apply --set-root-password`.",
     },
   ];
 }
@@ -129,10 +129,10 @@ function managementPins(cluster: MigratedCluster): readonly Pin[] {
         ["management", "open"],
       ],
       why: key
-        ? "the web UI and other tools on port 9091 would lose their access without a password"
-        : `it would not build, because Milvus ${milvusVersion} cannot protect port 9091`,
+        ? "the web UI and other tools on port 9091 would be rejected unless they send a password"
+        : `the build would fail, because Milvus ${milvusVersion} cannot protect port 9091`,
       alternative: key
-        ? "To protect port 9091 instead, which is safer, add `management closed` to `authorization`."
+        ? "It's safer to protect port 9091. To do that, use `management closed` instead of `management open`."
         : "To protect port 9091, upgrade Milvus afterwards.",
     },
   ];
@@ -156,8 +156,8 @@ function storeLoginPins(cluster: MigratedCluster): readonly Pin[] {
         [`storage ${product}`, members > 1 ? `(${members})` : ""],
         ["credentials", `{ access-key ${user}; secret-key ${password} }`],
       ],
-      why: `it would not build, because a published ${product} now needs \`credentials\``,
-      alternative: `These credentials are public. To replace them instead, see \`milvusc explain passwords\`.`,
+      why: `the build would fail, because ${product} now needs explicit \`credentials\` if its port is published`,
+      alternative: `The default credentials of ${product} are publicly known. To replace them, see \`milvusc explain passwords\`.`,
     },
   ];
 }

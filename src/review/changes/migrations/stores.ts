@@ -17,10 +17,11 @@ function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
   const store = findUnsafeLogStore(deployment.dependencies);
   if (store === undefined || findUnsafeLogStore(old.stores) === undefined) return [];
 
-  const alternative = "To leave Woodpecker afterwards, see `milvusc explain drain`.";
+  const alternative =
+    "To switch from Woodpecker to a safer message queue later, see `milvusc explain drain`.";
   const queuePin: Pin = {
     path: [["storage woodpecker"]],
-    why: "the cluster would have no message queue, because a replicated object store no longer has a default one",
+    why: "the cluster would have no message queue, because Woodpecker is no longer the default if the object store has several replicas",
     alternative,
   };
   const settingPins = listUnchosenSettings(pinned, store, [target.name]).map(
@@ -29,7 +30,7 @@ function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
         [`storage ${store.product}`, `(${store.members})`],
         [setting, "off"],
       ],
-      why: `the new defaults would restart the replicas of ${store.product}, which can lose rows from Woodpecker's log`,
+      why: `the ${store.product} replicas would restart, which can make Woodpecker (Milvus's message queue) lose rows`,
       alternative,
     }),
   );
@@ -58,8 +59,8 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
         ["storage etcd", `(${members})`],
         ["version", oldRelease],
       ],
-      why: `etcd would change from ${oldRelease} to ${release}, which your registry may not have`,
-      alternative: `To update etcd, mirror ${etcd.image}, and add \`version ${release}\` to its block.`,
+      why: `the etcd version would change from ${oldRelease} to ${release}, which your registry may not have`,
+      alternative: `To update etcd instead, push ${etcd.image} to your registry, and set \`version ${release}\` in the \`storage etcd\` block.`,
     },
   ];
 }

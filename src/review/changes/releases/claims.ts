@@ -39,6 +39,14 @@ function hasOwnClaim({ name, values }: Workload): boolean {
   return name === "standalone";
 }
 
+/** Says how to protect the PVC. It names the full key, because the chart silently ignores a wrong one. */
+export function adviseAnnotation({ workload }: ChartClaim, annotation: string): string {
+  return (
+    `First, in a separate change, add \`${annotation}\` under \`${workload}.persistence.annotations\` in the ` +
+    "Helm values. Wait until the PVC has that annotation, and then make this change."
+  );
+}
+
 /** The sync options of Argo CD in the annotations of the PVC. */
 export function syncOptionsOf({ annotations }: ChartClaim): readonly string[] {
   const written = textAt(annotations, "argocd.argoproj.io/sync-options") ?? "";

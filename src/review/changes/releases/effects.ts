@@ -26,7 +26,13 @@ import { unprotectedClaims } from "../kinds/deletions.ts";
 import { prunedClaim, reinstalledRelease, replacedObjects } from "../kinds/releases.ts";
 import type { Comparison } from "../pair.ts";
 import { contentsOf, isSameResolved } from "../stores.ts";
-import { type ChartClaim, chartClaimsOf, isKeptByHelm, syncOptionsOf } from "./claims.ts";
+import {
+  adviseAnnotation,
+  type ChartClaim,
+  chartClaimsOf,
+  isKeptByHelm,
+  syncOptionsOf,
+} from "./claims.ts";
 import { editsOfObject, type ObjectEdits } from "./edits.ts";
 import { findChangedJobs, warnAboutSwitch, withoutStepOfTool, withStateOfEtcd } from "./syncing.ts";
 
@@ -188,7 +194,7 @@ function lossByUninstall(
     ...findingAbout(claim),
     message: `PVC "${claim.name.text}" is missing \`helm.sh/resource-policy: keep\`, and ${removal.message}`,
     why: "The PVC will be deleted with the release. So will its data, unless the volume has the reclaim policy Retain.",
-    help: "First add the annotation to `persistence.annotations` and apply that. Then make this change.",
+    help: adviseAnnotation(claim, "helm.sh/resource-policy: keep"),
   });
 }
 
@@ -205,11 +211,13 @@ function lossByPruning(claim: ChartClaim, release: ComparedRelease): Change | un
   if (isRendered || isProtected) return undefined;
   const gone = `the chart will no longer render PVC "${claim.name.text}"`;
   const at = after.workloads.find(({ name }) => name === claim.workload)?.mounts[0]?.source.at;
+  const help = adviseAnnotation(claim, "argocd.argoproj.io/sync-options: Prune=false");
   const pruning = pruningOf(now);
   if (pruning)
     return changeOf(prunedClaim, {
       ...findingAbout(claim),
       message: `${gone}, so Argo CD will delete it`,
+      help,
       at: at ?? pruning.at,
     });
   return changeOf(unprotectedClaims, {
@@ -218,7 +226,7 @@ function lossByPruning(claim: ChartClaim, release: ComparedRelease): Change | un
     why:
       "Automatic pruning is off, but Argo CD will offer to prune the PVC. If you accept, " +
       "it ignores `helm.sh/resource-policy: keep`.",
-    help: prunedClaim.help ?? "",
+    help,
     at,
   });
 }

@@ -83,10 +83,10 @@ export function adoptWith(
       "will be down while it runs:",
     commands: scriptCommands(rebuild),
     summary: [
-      `It stops the old cluster and copies the data into namespace "${after.place.namespace?.text}":`,
+      `The migration stops the old Milvus cluster and copies the data into namespace "${after.place.namespace?.text}":`,
       ...copies,
       "Then it replaces the generated files and starts Milvus on Kubernetes. The old data stays where it is.",
-      "It DELETES the old containers, and any PVCs left by an unfinished run of this script.",
+      "It DELETES the old containers, and any PVCs left by an unfinished earlier attempt.",
     ],
     script: {
       out: rebuild.out,

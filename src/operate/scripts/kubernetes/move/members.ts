@@ -12,7 +12,7 @@ import type { Mount, Store, View, Workload } from "../../../../compiler/read/vie
 import type { Comparison, StoreChange } from "../../../../review/changes/pair.ts";
 import type { ProcedureObstacle } from "../../../../review/changes/platform.ts";
 import type { Commands } from "../../../../review/changes/shell.ts";
-import { shownStore } from "../../../../review/changes/stores.ts";
+import { describeMissingMigration } from "../../../../review/changes/stores.ts";
 import { contentCopyFor } from "../../contents.ts";
 import { isMilvus } from "../workloads.ts";
 import { shellCall } from "./script.ts";
@@ -53,10 +53,7 @@ export function memberMove(
     storeStatefulSetOf(workloads.find(({ name }) => store.workloads.includes(name)));
   const [from, to] = [find(before, old), find(after, now)];
   const way = contentCopyFor(change);
-  if (!way)
-    return {
-      reason: `milvusc has no way to migrate from ${shownStore(old, now)} to ${shownStore(now, old)}`,
-    };
+  if (!way) return { reason: describeMissingMigration(old, now) };
   if (!from || !to)
     return { reason: `${old.product} isn't a StatefulSet in the generated manifests` };
   const { size, storageClass } = to;

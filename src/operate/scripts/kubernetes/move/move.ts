@@ -146,15 +146,15 @@ function openingPlan({ before, after }: Comparison, copies: PlannedCopies): read
   return [
     ...(comparesWithCluster
       ? [
-          "It stops Milvus and copies each data store whose PVCs or replicas differ from the generated files.",
+          "The migration stops Milvus and copies each data store whose PVCs or replicas differ from the generated files.",
         ]
-      : ["It stops Milvus and copies the data:", ...indented(describedCopies(copies))]),
-    "The data is copied to spare PVCs and back. After verifying a spare PVC, the script DELETES " +
+      : ["The migration stops Milvus and copies the data:", ...indented(describedCopies(copies))]),
+    "It first copies the data to spare PVCs and verifies the copy. Then it DELETES " +
       `and recreates${comparesWithCluster ? " whichever of these differ" : ""}:`,
     ...indented(deleted),
-    "Then it replaces the generated files, applies them, and starts Milvus again. It keeps the " +
-      "spare PVCs for you to delete.",
-    `It only stops these workloads: ${shownWorkloads(ownNames(before, after))}.`,
+    "Finally, it copies the data back, replaces and applies the generated files, and starts Milvus again.",
+    "The spare PVCs are kept until you delete them.",
+    `Only these workloads are stopped: ${shownWorkloads(ownNames(before, after))}.`,
   ];
 }
 
