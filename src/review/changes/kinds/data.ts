@@ -141,7 +141,7 @@ const movedQueue = defineChange({
       const otherwise =
         switchTarget(comparison) === undefined
           ? "copy the collections into a new cluster"
-          : "first have Milvus switch queues with `POST /management/wal/alter`";
+          : "tell the running Milvus to switch queues before you make this change (for the steps, run `milvusc explain moving-stores`)";
       const stored = ignoresNewQueue(comparison) && {
         why:
           "This version of Milvus saves its queue type in etcd and ignores the new setting, " +
