@@ -190,7 +190,10 @@ describe("its comparison", () => {
 
   test("takes a YAML file that the pull request adds", () => {
     const { status, log } = compare(handWritten, { FILE: "compose.yml" });
-    expect([status, log]).toEqual([0, expect.stringContaining("### compose.yml, compose: new")]);
+    expect([status, log]).toEqual([
+      0,
+      expect.stringContaining("### compose.yml (Compose): this is a new cluster"),
+    ]);
   });
 
   test("compares all deployments of a folder", () => {

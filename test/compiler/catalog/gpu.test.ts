@@ -142,7 +142,7 @@ spec:
     const { output, errors } = await milvusc(["check", "m.yaml"], {
       files: { "m.yaml": mixed(version) },
     });
-    expect(/gpu-image-mismatch\]: .* proxy/.test(output + errors), output + errors).toBe(
+    expect(/gpu-image-mismatch\]: .*\bproxy\b/.test(output + errors), output + errors).toBe(
       isReported,
     );
   });
