@@ -149,7 +149,10 @@ export function inFiles(diagnostics: readonly Diagnostic[]): readonly Diagnostic
 
 export const harmRank = ({ harm }: Diagnostic): number => (harm === "data" ? 0 : harm ? 1 : 2);
 
-/** Sorts by harm, file, position, severity and code, so that the output does not depend on the order of the rules. */
+/**
+ * Sorts by harm, file, position, severity, code and variant, so that the output depends neither on the order of the
+ * rules nor on their wording.
+ */
 export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const fileOrder = new Map<unknown, number>();
   for (const { primary } of diagnostics)
@@ -164,6 +167,7 @@ export function sortDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[
       a.primary.end - b.primary.end ||
       severityRank[a.severity] - severityRank[b.severity] ||
       compareText(a.code, b.code) ||
+      compareText(a.variant ?? "", b.variant ?? "") ||
       compareText(a.message, b.message),
   );
 }
