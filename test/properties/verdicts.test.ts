@@ -35,7 +35,7 @@ async function expectLawOfDiff(files: Texts, ...words: string[]): Promise<void> 
     expect(lastLine, output).toMatch(/^result: (?:outage|refused|data at risk)/);
   }
   if (exit === 0 && gapInDiff.test(output))
-    expect(lastLine, output).toMatch(/not (?:checked|compared|followed|(?:fully )?read)/);
+    expect(lastLine, output).toMatch(/n(?:o|')t (?:checked|compared|followed|(?:fully )?read)/);
 
   const isAlarm =
     /^result: .*(?:outage|refused|data at risk)(?!, accepted)|^result: .*errors in/.test(lastLine);

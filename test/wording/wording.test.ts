@@ -1,6 +1,7 @@
 /** Rewording a message changes no exit code, no code, no impact level and no order of findings. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { nameSection } from "../../src/review/changes/headings.ts";
 import { firstRelease, lastRelease, programs } from "../compat/releases.ts";
 import { examples } from "../operate/apply/refusals/all.ts";
 import { type Example, setUp } from "../operate/apply/refusals/example.ts";
@@ -35,7 +36,7 @@ function decisionsIn({ exit, output, errors }: { exit: number; output: string; e
 
   // For people, the order shows in the labels of findings and warnings, and in the headings of `diff`.
   const labels = (output + errors).match(
-    /^(?:(?:error|warning|note)(?:\[[\w-]+\])?:|(?:outage|refused|data at risk|rolling restart| {2}code: .*)$)/gm,
+    /^(?:(?:error|warning|note)(?:\[[\w-]+\])?:|(?:Changes .*:| {2}code: .*)$)/gm,
   );
   return { exit, fields, labels };
 }
@@ -122,7 +123,7 @@ describe("diff", () => {
     };
     expect((await decisionsOf(original, words, files)).labels?.slice(0, 2)).toEqual([
       "warning:",
-      "refused",
+      nameSection("refused", []),
     ]);
     await expectSameDecisions(words, files);
   });

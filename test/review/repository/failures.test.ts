@@ -118,7 +118,7 @@ test("a repository without Milvus passes, whatever mistakes its other files have
     "web/app.yaml": application.replace(/"shop.*/, "{ name }}]"),
   });
   write("README.md", "A note.");
-  expect(await milvusc(...gate())).toBe("0 this folder, repository: no Milvus found\n");
+  expect(await milvusc(...gate())).toMatch(/^0 .*: no Milvus found\n$/);
   expect(await milvusc(...gate("web"))).toMatch(/^2 .*found no deployment/);
 });
 

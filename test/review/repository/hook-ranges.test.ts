@@ -209,7 +209,9 @@ describe("a commit", () => {
     stage(["x2", "x2 { nonsense 1 }"]);
     for (const hook of ["diff", "build"]) {
       const report = await runHook(hook, variables);
-      expect(report).toMatch(isPrinted ? /^1 .*nonsense/ : /^1 cluster.mvs has errors: .*\n$/);
+      expect(report).toMatch(
+        isPrinted ? /^1 .*nonsense/ : /^1 cluster.mvs .*`milvusc check cluster.mvs`.*\n$/,
+      );
     }
   });
 });
