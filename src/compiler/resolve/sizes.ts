@@ -145,7 +145,7 @@ function readImage(
       at: release.span,
       params: {
         found: release.text,
-        expected: `a ${product} version such as ${findRepository(product)?.release}`,
+        expected: `a version of ${product} such as ${findRepository(product)?.release}`,
       },
       help: "Specify an exact version. To use any other tag, set the full `image` instead.",
     });
