@@ -18,9 +18,9 @@ async function readStatus(world) {
 }
 
 /** The chart and the operator in memory do not install every store. */
-function addStore(world, store, release) {
+function addStore(world, store, release, command = []) {
   const labels = { "app.kubernetes.io/instance": release };
-  const spec = { containers: [{ name: store, image: `example/${store}:1` }] };
+  const spec = { containers: [{ name: store, image: `example/${store}:1`, command }] };
   world.kubernetes.put({
     kind: "StatefulSet",
     metadata: { name: `shop-${store}`, labels },
@@ -122,6 +122,17 @@ test.each(onKubernetes)("on %s, status needs three calls", async (target) => {
   const world = await install(target);
   await world.status();
   expect(world.calls).toHaveLength(3);
+});
+
+test("the chart's Pulsar is not missing when its broker runs", async () => {
+  const world = await install("helm", "storage pulsar");
+  addStore(world, "minio", "shop");
+  expect(await readStatus(world)).toMatchObject({ state: "unhealthy", missing: ["pulsar"] });
+
+  addStore(world, "pulsar", "shop", ["bin/pulsar", "broker"]);
+  const { state, components } = await readStatus(world);
+  expect(components.map(({ name }) => name)).toContain("pulsar-broker");
+  expect(state).toBe("running");
 });
 
 test("a pod that cannot be scheduled makes the cluster unhealthy", async () => {

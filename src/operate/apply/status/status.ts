@@ -93,5 +93,10 @@ function listMissing(
     .filter(({ name, count, isTask }) => count > 0 && !isTask && wasApplied(name))
     .filter(({ name, product }) => product === "milvus" || holders.includes(name))
     .map(({ component }) => component);
-  return [...new Set(names)].filter((name) => !present.some((part) => part.name === name));
+  return [...new Set(names)].filter((name) => !present.some((part) => provides(part, name)));
+}
+
+/** Helm values describe Pulsar as one workload, which the chart installs as brokers, bookies and others. */
+function provides(component: Component, name: string): boolean {
+  return component.name === name || (isStore(component) && component.name.startsWith(`${name}-`));
 }
