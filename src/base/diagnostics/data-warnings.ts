@@ -26,7 +26,9 @@ export const dataWarnings = {
   otherFolder: atRisk(
     "stop the cluster and copy that data to its new location, which would otherwise start empty.",
   ),
-  otherProject: `A new project name gives a cluster new, empty volumes, so rename one that has no data yet, or ${readFirst}.`,
+  otherProject:
+    "A new project name gives a cluster new, empty volumes, " +
+    `so rename one that has no data yet, or ${readFirst}.`,
   otherObjects:
     "A new namespace, release name or resource name gives a cluster new, empty volumes, so change a " +
     `cluster that has no data yet, or ${readFirst}.`,

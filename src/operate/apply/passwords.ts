@@ -38,7 +38,8 @@ export function withPasswords({ view, read, folder }: Built): WithPasswords {
   if (source === undefined || passwords === undefined || problems.length > 0) {
     const reason = `the passwords file ${view.passwords} ${problems.join(", and ")}`;
     const remedy = [
-      `${source ? "Edit" : "Create"} ${view.passwords} in the output folder (${folder}), and ${describeContents(expected)}`,
+      `${source ? "Edit" : "Create"} ${view.passwords} in the output folder (${folder}), ` +
+        `and ${describeContents(expected)}`,
       "If Milvus is already installed, enter the passwords that it uses now.",
     ];
     return { main, sources: [], refusals: [{ code: "invalid-passwords", reason, remedy }] };

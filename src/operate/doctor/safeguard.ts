@@ -100,7 +100,8 @@ export function rescueOf(system: System): Remedy | undefined {
   const verb = running.some(({ isRemovedAtStop }) => isRemovedAtStop) ? "pause" : "stop";
   return {
     help:
-      "First, save Milvus's data: it isn't on a volume, so replacing a container will delete it. Copy it to the host with " +
+      "First, save Milvus's data: it isn't on a volume, so replacing a container will delete it. " +
+      "Copy it to the host with " +
       `the commands below, and ${editAndBuild(system, mount, mount)}.`,
     commands: [
       ...onEach(system, verb, running),

@@ -208,7 +208,7 @@ export function shownStore(store: Store, other: Store): string {
   ].join(" ");
 }
 
-/** Says that no migration leads from `old` to `now`. If only one name differs, such as the bucket, it names just that. */
+/** Says that no migration leads from `old` to `now`. If only one name differs, it gives just that one. */
 export function describeMissingMigration(old: Store, now: Store): string {
   const [name = ""] = changedNames(old, now);
   const [from, to] = [old.names[name], now.names[name]];

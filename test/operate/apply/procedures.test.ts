@@ -81,7 +81,7 @@ test.each(["compose", "k8s"])("%s: separate coordinators must be merged first", 
     world,
     "--upgrade copy --yes",
     1,
-    /`milvus 2.5.27` .*`mixcoord`.*code: skipped-merge/s,
+    /`milvus 2.5.27`.*`mixcoord`.*code: skipped-merge/s,
   );
 });
 

@@ -12,7 +12,7 @@ export const subchartMessages = {
   account: message`all Milvus roles share one ServiceAccount, so "${"key"}" will be "${"value"}" for all of them`,
   unused: message`\`${"setting"}\` has no effect, because the cluster has no ${"what"}`,
   identity: message`the Helm charts ignore \`cluster-name\`, and name the message queue after the release`,
-  architecture: message`the Kafka image that this target installs has no arm64 build, so Kafka won't start on arm64 nodes`,
+  architecture: message`the Kafka image that this target installs has no arm64 build, so it won't start on arm64 nodes`,
   dataCheck: message`milvusc's startup data check won't run, because ${"obstacle"}`,
   after: message`\`--target ${"target"}\` can't enforce the start order that \`after\` specifies`,
   stop: message`\`--target ${"target"}\` has no setting for the grace period of ${"component"}`,

@@ -105,9 +105,11 @@ function checkMonitors(input: Resolved, table: ReachTable, report: ReachReport):
         names: listed(rows.map(({ to }) => endText(to))),
       },
       help: rows.some(({ origin }) => "key" in origin)
-        ? "To allow only the namespace that Prometheus runs in, keep this override and add `monitor { from NAMESPACE }` " +
+        ? "To allow only the namespace that Prometheus runs in, " +
+          "keep this override and add `monitor { from NAMESPACE }` " +
           "to the cluster. That also generates PodMonitors, so check that no pod is scraped twice."
-        : "To allow only the namespace that Prometheus runs in, use `monitor { from NAMESPACE }`. That also generates PodMonitors.",
+        : "To allow only the namespace that Prometheus runs in, use `monitor { from NAMESPACE }`. " +
+          "That also generates PodMonitors.",
     });
 }
 

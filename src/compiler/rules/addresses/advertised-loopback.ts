@@ -19,7 +19,9 @@ export const advertisedLoopback = defineFileRule({
   },
   examples: {
     wrong: {
-      etcd: "command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379",
+      etcd:
+        "command: etcd --data-dir /etcd --listen-client-urls http://0.0.0.0:2379 " +
+        "--advertise-client-urls http://127.0.0.1:2379",
     },
     right: {},
   },

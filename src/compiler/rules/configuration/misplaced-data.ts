@@ -32,7 +32,9 @@ export const misplacedData = defineRule({
   code: "misplaced-data",
   severity: "error",
   summary: "an environment variable moves a data store's files outside its volume",
-  why: "Files in that folder are lost when the container is replaced, and any data that is already in the volume is ignored.",
+  why:
+    "Files in that folder are lost when the container is replaced, " +
+    "and any data that is already in the volume is ignored.",
   help: "Remove this setting, so that the data is stored in the volume.",
   dataWarning: atRisk(
     "first copy the files from that folder into the volume, because they won't be moved automatically.",

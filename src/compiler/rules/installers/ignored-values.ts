@@ -188,7 +188,8 @@ export const inValues: readonly Trap[] = [
         (found.path.includes("nodePort") ? "NodePort" : "LoadBalancer"),
     says: ({ above }) => `the Service's type is ${above.value("type")?.text}`,
     help: ({ path }) =>
-      `Set \`type: ${path.includes("nodePort") ? "NodePort" : "LoadBalancer"}\` next to this value, or remove the value.`,
+      `Set \`type: ${path.includes("nodePort") ? "NodePort" : "LoadBalancer"}\` next to this value, ` +
+      "or remove the value.",
   },
   {
     in: ["chart"],

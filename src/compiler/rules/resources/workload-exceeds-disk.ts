@@ -11,7 +11,9 @@ export const workloadExceedsDisk = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "the object store or the message queue has too little disk space for the workload",
   why: "When a data store is full, it rejects every write, so inserts and index builds stop.",
-  help: "Increase `disk`, which is the size for each replica. To resize the disks of a running cluster, see `milvusc explain disks`.",
+  help:
+    "Increase `disk`, which is the size for each replica. " +
+    "To resize the disks of a running cluster, see `milvusc explain disks`.",
   source:
     "milvus-io/milvus.io src/utils/sizingTool.ts; minio/minio docs/erasure (parity by drives)",
   messages: {

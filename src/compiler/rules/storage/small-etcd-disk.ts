@@ -11,7 +11,9 @@ export const smallEtcdDisk = defineRule({
   severity: { development: "warning", test: "warning", production: "error" },
   summary: "etcd's disk is smaller than its storage quota",
   why: "The disk can fill up before etcd reaches its quota. etcd will then stop, and may not start again.",
-  help: "Set etcd's `disk` to more than the quota. To resize the disk of a running cluster, see `milvusc explain disks`.",
+  help:
+    "Set etcd's `disk` to more than the quota. To resize the disk of a running cluster, " +
+    "see `milvusc explain disks`.",
   source: "milvus-io/milvus#44614, #16511, #36748; etcd-io/website op-guide (space quota)",
   messages: { small: message`etcd's ${"disk"} disk is smaller than its ${"quota"} storage quota` },
   examples: {

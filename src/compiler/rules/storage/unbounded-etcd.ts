@@ -45,7 +45,9 @@ export const unboundedEtcd = defineRule({
   },
   yaml: {
     via: "program",
-    help: "Set ETCD_AUTO_COMPACTION_MODE to revision, ETCD_AUTO_COMPACTION_RETENTION to 1000 and ETCD_QUOTA_BACKEND_BYTES to 4294967296, or use the matching etcd flags.",
+    help:
+      "Set ETCD_AUTO_COMPACTION_MODE to revision, ETCD_AUTO_COMPACTION_RETENTION to 1000 and " +
+      "ETCD_QUOTA_BACKEND_BYTES to 4294967296, or use the matching etcd flags.",
     examples: {
       wrong: { etcd: "ETCD_AUTO_COMPACTION_RETENTION: 0" },
       right: {},

@@ -52,7 +52,9 @@ export const unloadableReplicas = defineRule({
     via: "program",
     needs: ["version", "settings"],
     isTolerated: true,
-    help: "Lower `queryCoord.clusterLevelLoadReplicaNumber`, or run at least that many replicas of each role named above.",
+    help:
+      "Lower `queryCoord.clusterLevelLoadReplicaNumber`, " +
+      "or run at least that many replicas of each role named above.",
     examples: {
       wrong: values(userYaml("queryCoord: { clusterLevelLoadReplicaNumber: 2 }")),
       right: values(

@@ -226,7 +226,8 @@ function refuseSharedNetworks(
       code: "network-in-use",
       reason: `network "${network.name}" has to be recreated, but other containers are connected to it (${names})`,
       remedy: [
-        "Disconnect those containers as shown below and run `milvusc apply`. Then recreate them, so that they join the new network:",
+        "Disconnect those containers as shown below and run `milvusc apply`. Then recreate them, " +
+          "so that they join the new network:",
         ...users.map((user) => printCommand(project, `network disconnect ${network.name}`, [user])),
       ],
     };

@@ -32,8 +32,8 @@ const notice = defineNotices({
   },
   "nothing-installed": {
     effect: "none",
-    text: message`this Milvus cluster has been built before, but nothing is installed in ${"place"}. If it runs somewhere
-      else, set \`context\` in the target block.`,
+    text: message`this Milvus cluster has been built before, but nothing is installed in ${"place"}. If it runs
+      somewhere else, set \`context\` in the target block.`,
   },
 });
 

@@ -71,7 +71,8 @@ export async function checkLoadedReplicas(
           `but ${role} would have only ${counted(to, "node")}`,
         remedy: [
           `Each in-memory replica needs its own ${role}. Keep at least ${needed}, or first reload the collection ` +
-            `with fewer replicas (in pymilvus, call \`release_collection\`, then \`load_collection\` with \`replica_number=${to}\`).`,
+            "with fewer replicas (in pymilvus, call `release_collection`, " +
+            `then \`load_collection\` with \`replica_number=${to}\`).`,
           "The collection can't be searched while it reloads.",
         ],
       }),

@@ -201,7 +201,8 @@ function refuseDissolution(workload: KubeObject): Refusal {
       `the members of ${titleOf(workload)} leave the etcd cluster when they stop, so they couldn't ` +
       "start again with their data",
     remedy: [
-      "Add `set etcd.removeMemberOnContainerTermination false` to the cluster file's `target helm` block and run `milvusc apply`. Then run `milvusc destroy` again.",
+      "Add `set etcd.removeMemberOnContainerTermination false` to the cluster file's `target helm` " +
+        "block and run `milvusc apply`. Then run `milvusc destroy` again.",
     ],
   };
 }

@@ -138,7 +138,8 @@ export async function refuseRejectedObjects(
       code: "rejected-object",
       reason: `the API server rejects ${title}: ${message}`,
       remedy: [
-        "Change the cluster file so that the object meets this requirement, or ask your Kubernetes administrator about it.",
+        "Change the cluster file so that the object meets this requirement, " +
+          "or ask your Kubernetes administrator about it.",
       ],
     }));
 }

@@ -265,7 +265,8 @@ function refuseRejected(
       code: "rejected-object",
       reason: `the API server rejects ${title}: ${message}`,
       remedy: [
-        "Change the cluster file so that the object meets this requirement, or ask your Kubernetes administrator about it.",
+        "Change the cluster file so that the object meets this requirement, " +
+          "or ask your Kubernetes administrator about it.",
       ],
     }));
 }
@@ -281,7 +282,8 @@ function refuseProtectedRole(role: KubeObject): readonly Refusal[] {
       reason,
       remedy: [
         deletesClaims(role)
-          ? "Set `whenDeleted` and `whenScaled` to `Retain` in the StatefulSet's `spec.persistentVolumeClaimRetentionPolicy`, then run `milvusc apply` again."
+          ? "Set `whenDeleted` and `whenScaled` to `Retain` in the StatefulSet's " +
+            "`spec.persistentVolumeClaimRetentionPolicy`, then run `milvusc apply` again."
           : "Remove it in a way that keeps its PVCs, then run `milvusc apply` again.",
       ],
     },

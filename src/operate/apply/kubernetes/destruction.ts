@@ -112,7 +112,8 @@ export function refuseDataInPods(
       `\`milvusc destroy\` is meant to keep your data, but ${name} has no PVC, so its ` +
       "data would be deleted with its pods",
     remedy: [
-      "Back up what you need, then delete the Milvus cluster's objects yourself. For the commands, run `milvusc explain removing`.",
+      "Back up what you need, then delete the Milvus cluster's objects yourself. For the commands, " +
+        "run `milvusc explain removing`.",
     ],
   }));
 }
@@ -142,7 +143,8 @@ export function refuseOwnedClaims(
       remedy: [
         "`milvusc destroy` is meant to keep your data.",
         deletesClaims(object)
-          ? "Set `whenDeleted` and `whenScaled` to `Retain` in the StatefulSet's `spec.persistentVolumeClaimRetentionPolicy`, then try again."
+          ? "Set `whenDeleted` and `whenScaled` to `Retain` in the StatefulSet's " +
+            "`spec.persistentVolumeClaimRetentionPolicy`, then try again."
           : "Remove the `ownerReferences` from those PVCs, then try again.",
       ],
     }));

@@ -87,7 +87,9 @@ export function foreignRefusals(
   return [
     {
       code: "foreign-object",
-      reason: `applying would overwrite objects that don't belong to this Milvus cluster: ${listed(foreign.map(titleOf))}`,
+      reason:
+        "applying would overwrite objects that don't belong to this Milvus cluster: " +
+        `${listed(foreign.map(titleOf))}`,
       remedy: [
         "Install Milvus in its own namespace: set `namespace NEW-NAME` in the cluster file's `target` block.",
       ],

@@ -41,7 +41,8 @@ const sharedStores = [
     code: "shared-root-path",
     remedy:
       "Each instance would overwrite the other's metadata. " +
-      "Give this Milvus cluster its own prefix: set `root-path NEW-PREFIX` in the cluster file's `external etcd` block.",
+      "Give this Milvus cluster its own prefix: set `root-path NEW-PREFIX` in the cluster file's " +
+      "`external etcd` block.",
   },
 ] as const;
 

@@ -99,7 +99,9 @@ export function chooseOldVersion(state: ProcedureState, to: string): string | Re
 
   return {
     code: "unfinished-upgrade",
-    reason: `an upgrade from Milvus ${from} was started but not finished, and the cluster file now specifies ${from} again`,
+    reason:
+      `an upgrade from Milvus ${from} was started but not finished, ` +
+      `and the cluster file now specifies ${from} again`,
     remedy: [
       "To finish it, change the `milvus` line in the cluster file to the version that you were " +
         "upgrading to, and run this command again.",

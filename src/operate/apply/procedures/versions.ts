@@ -79,7 +79,8 @@ export async function refuseLeap(cluster: Cluster, from: string): Promise<Refusa
       code: "skipped-merge",
       reason: `${listed(unmerged)} must be replaced by mixcoord before you upgrade to Milvus ${lineName(next)}`,
       remedy: [
-        `In the cluster file, go back to \`milvus ${from}\`, and replace the entries for those roles with one \`mixcoord\` entry.`,
+        `In the cluster file, go back to \`milvus ${from}\`, ` +
+          "and replace the entries for those roles with one `mixcoord` entry.",
         `Run \`${applyCommand(cluster, "")}\`. When that has finished, change the version to ${to} and upgrade again.`,
       ],
     };

@@ -131,7 +131,8 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
     return refuseInDoubt(refusal, history, doubt);
 
   const start =
-    "Milvus is stopped, and has to be running for this change. Go back to the cluster file that was last applied, and apply it.";
+    "Milvus is stopped, and has to be running for this change. " +
+    "Go back to the cluster file that was last applied, and apply it.";
   const startNewer = [
     `The cluster is stopped. To start Milvus ${wanted.milvus} without a rollback copy, run ` +
       "`milvusc apply --upgrade in-place`.",
@@ -139,7 +140,8 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
       `${last.milvus}\`. Only do that if no newer Milvus version has used the data.`,
   ];
   const orForget =
-    `If ${sourceTitles[source]} is out of date, because you've already run Milvus with these settings or have deleted its data, ` +
+    `If ${sourceTitles[source]} is out of date, ` +
+    "because you've already run Milvus with these settings or have deleted its data, " +
     `${describeDismissal(source, history)}`;
   if (code === "other-milvus-line" && source === "record")
     return { ...refusal, remedy: startNewer };
@@ -147,7 +149,8 @@ function explainStopped(refusal: Refusal, history: History): Refusal {
     return {
       ...refusal,
       remedy: [
-        `Set \`milvus ${last.milvus}\` in the cluster file, because that version last used the data, according to ${sourceTitles[source]}.`,
+        `Set \`milvus ${last.milvus}\` in the cluster file, because that version last used the data, ` +
+          `according to ${sourceTitles[source]}.`,
         orForget,
       ],
     };

@@ -73,7 +73,9 @@ function refuseLost(
     : ["If the values are lost, run `milvusc explain passwords` to see how to reset them."];
   return {
     code: "lost-secret",
-    reason: `milvusc generated credentials for this Milvus cluster earlier, but can't find them now (${describeKeys(session, lost)})`,
+    reason:
+      "milvusc generated credentials for this Milvus cluster earlier, " +
+      `but can't find them now (${describeKeys(session, lost)})`,
     remedy: [secrets.recovery, ...reset],
   };
 }

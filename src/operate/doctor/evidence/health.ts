@@ -190,7 +190,8 @@ function channels(system: System): Outcome | undefined {
   const [first] = closed;
   if (first)
     return failed(
-      `the write-ahead log isn't open on ${closed.length} of ${total} (for example, channel ${first[0]} is in the state "${first[1]}")`,
+      `the write-ahead log isn't open on ${closed.length} of ${total} (for example, ` +
+        `channel ${first[0]} is in the state "${first[1]}")`,
     );
   const lagOf = (name: string): number =>
     Math.min(...all.map((one) => one.channels?.lags[name] ?? Infinity));

@@ -141,7 +141,8 @@ const movedQueue = defineChange({
       const otherwise =
         switchTarget(comparison) === undefined
           ? "copy the collections into a new cluster"
-          : "tell the running Milvus to switch queues before you make this change (for the steps, run `milvusc explain moving-stores`)";
+          : "tell the running Milvus to switch queues before you make this change (for the steps, " +
+            "run `milvusc explain moving-stores`)";
       const stored = ignoresNewQueue(comparison) && {
         why:
           "This version of Milvus saves its queue type in etcd and ignores the new setting, " +
@@ -257,7 +258,9 @@ export const recreatedStore = defineChange({
   rank: "data",
   summary: "the container of a data store without a volume is recreated",
   why: "The data only exists inside the container. Once the container is replaced, the data can't be recovered.",
-  help: "Make a backup before you apply this change. To keep data in the future, give the data store a persistent volume.",
+  help:
+    "Make a backup before you apply this change. To keep data in the future, " +
+    "give the data store a persistent volume.",
   source: "measured: milvusc explain verification",
   example: {
     target: "compose",
@@ -345,7 +348,9 @@ export const unknownData = defineChange({
   rank: "data",
   summary: "milvusc can't tell from the files where the data is",
   why: "milvusc can't rule out that this change leaves data behind.",
-  help: "Provide the missing file or value and run this command again, or check for yourself that Milvus's data stays where it is.",
+  help:
+    "Provide the missing file or value and run this command again, " +
+    "or check for yourself that Milvus's data stays where it is.",
   source: "milvusc explain changes",
   example: {
     target: "compose",

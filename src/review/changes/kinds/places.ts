@@ -100,7 +100,9 @@ export const sharedData = defineChange({
   code: "shared-data",
   rank: "data",
   summary: "a second cluster starts on the data of the first",
-  why: "The new name will start a second Milvus cluster while the old one keeps running. Both will write to the same data and damage it.",
+  why:
+    "The new name will start a second Milvus cluster while the old one keeps running. " +
+    "Both will write to the same data and damage it.",
   help: "Keep the old name.",
   acceptance:
     "To rename it anyway, first remove the old cluster's containers or pods, but not its volumes. Then",
@@ -225,7 +227,9 @@ const movedFiles = defineChange({
   code: "moved-files",
   rank: "data",
   summary: "the generated files move to another folder, without the files that they depend on",
-  why: "Milvus will start without the settings in the files that stay behind, which can determine where its data is stored.",
+  why:
+    "Milvus will start without the settings in the files that stay behind, " +
+    "which can determine where its data is stored.",
   help:
     "Copy the files that stay behind to the new folder first. Or keep the old folder, " +
     "by building each cluster and target with its own --out.",
@@ -265,7 +269,9 @@ const variablePlace = defineChange({
   why:
     "With the values in .env and the defaults, the location stays the same. " +
     "If the variable has a different value, Milvus won't find its data.",
-  help: "On the host that runs the cluster, make sure that the variable is unset or leads to the data's current location.",
+  help:
+    "On the host that runs the cluster, " +
+    "make sure that the variable is unset or leads to the data's current location.",
   source: "docs.docker.com/compose/how-tos/environment-variables/variable-interpolation",
   example: {
     target: "compose",

@@ -241,7 +241,9 @@ const leftInPlace = defineChange({
   rank: "restart",
   needsManualStep: true,
   summary: "something stays in effect although the files no longer have it",
-  why: "What you remove from the files stays in effect, because applying them doesn't delete anything from the cluster.",
+  why:
+    "What you remove from the files stays in effect, " +
+    "because applying them doesn't delete anything from the cluster.",
   source: "kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config",
   example: {
     target: "k8s",

@@ -104,7 +104,8 @@ function rootPins(cluster: MigratedCluster): readonly Pin[] {
       why: "the build would fail, because `authorization on` now needs a root password",
       alternative:
         'Unless you have changed it, the root password is the public "Milvus". To replace it, add ' +
-        "`root generated secret milvus-root` to the `authorization` block, and run `milvusc apply --set-root-password`.",
+        "`root generated secret milvus-root` to the `authorization` block, " +
+        "and run `milvusc apply --set-root-password`.",
     },
   ];
 }
@@ -157,7 +158,9 @@ function storeLoginPins(cluster: MigratedCluster): readonly Pin[] {
         ["credentials", `{ access-key ${user}; secret-key ${password} }`],
       ],
       why: `the build would fail, because ${product} now needs explicit \`credentials\` if its port is published`,
-      alternative: `The default credentials of ${product} are publicly known. To replace them, see \`milvusc explain passwords\`.`,
+      alternative:
+        `The default credentials of ${product} are publicly known. To replace them, ` +
+        "see `milvusc explain passwords`.",
     },
   ];
 }

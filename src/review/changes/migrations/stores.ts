@@ -21,7 +21,9 @@ function woodpeckerPins(cluster: MigratedCluster): readonly Pin[] {
     "To switch from Woodpecker to a safer message queue later, see `milvusc explain drain`.";
   const queuePin: Pin = {
     path: [["storage woodpecker"]],
-    why: "the cluster would have no message queue, because Woodpecker is no longer the default if the object store has several replicas",
+    why:
+      "the cluster would have no message queue, " +
+      "because Woodpecker is no longer the default if the object store has several replicas",
     alternative,
   };
   const settingPins = listUnchosenSettings(pinned, store, [target.name]).map(
@@ -60,7 +62,9 @@ function mirroredEtcdPins(cluster: MigratedCluster): readonly Pin[] {
         ["version", oldRelease],
       ],
       why: `the etcd version would change from ${oldRelease} to ${release}, which your registry may not have`,
-      alternative: `To update etcd instead, push ${etcd.image} to your registry, and set \`version ${release}\` in the \`storage etcd\` block.`,
+      alternative:
+        `To update etcd instead, push ${etcd.image} to your registry, ` +
+        `and set \`version ${release}\` in the \`storage etcd\` block.`,
     },
   ];
 }

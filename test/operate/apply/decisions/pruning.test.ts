@@ -164,9 +164,9 @@ describe("destroy", () => {
     ["storage rocksmq; standalone { disk off }", ["standalone"]],
   ])("refuses data that is only in a pod: %s", async (statements, names) => {
     const objects = await emit(statements);
-    expect(
-      refuseDataInPods(viewObjects(objects), objects).map(({ reason }) => reason.split(" ")[1]),
-    ).toEqual(names);
+    expect(refuseDataInPods(viewObjects(objects), objects)).toMatchObject(
+      names.map((name) => ({ code: "data-in-pod", reason: expect.stringContaining(name) })),
+    );
   });
 
   test.each(["etcd", "minio", "kafka", "pulsar"])(

@@ -70,9 +70,11 @@ export async function checkStoreSecrets(
 
   const members = uses.filter(({ secret }) => secret === first.secret).map(({ pod }) => pod);
   const remedy = [
-    `Pods that this change restarts would read the new value while the others keep the old one, so ${first.component} ` +
+    "Pods that this change restarts would read the new value while the others keep the old one, " +
+      `so ${first.component} ` +
       "would reject Milvus's credentials.",
-    `Restore the Secret's old value, or restart ${listed([first.component, "Milvus"])} together before you apply, which causes a short outage:`,
+    `Restore the Secret's old value, or restart ${listed([first.component, "Milvus"])} together ` +
+      "before you apply, which causes a short outage:",
     ...listRestartCommands(namespace, members, roles).map((command) => `  ${command}`),
   ];
   return { refusals: [{ code: "changed-store-secret", reason, remedy }] };

@@ -6,7 +6,8 @@ import { initialMembersOf, rejoinSteps } from "./rejoin.ts";
 const withoutQuorum =
   "Reattach etcd's original volumes, or restore a backup of all the data stores. If one member still has its " +
   "data, you can rebuild etcd from a copy of it (see etcd.io/docs/v3.5/op-guide/recovery). Don't run Milvus " +
-  "with an empty etcd, because Milvus will then delete its files from the object store. If this is a new installation " +
+  "with an empty etcd, because Milvus will then delete its files from the object store. " +
+  "If this is a new installation " +
   "that has never run, `milvusc apply` will repair it.";
 
 export const lostEtcdMember = defineSystemRule({

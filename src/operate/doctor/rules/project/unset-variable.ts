@@ -14,7 +14,9 @@ export const unsetVariable = defineSystemRule({
     "`variable is not set. Defaulting to a blank string`",
   ],
   why: "Every Compose command fails while a required variable isn't set.",
-  help: "Add a `NAME=value` line for each variable to the `.env` file next to the Compose file. If the cluster has run before, use the same values as then.",
+  help:
+    "Add a `NAME=value` line for each variable to the `.env` file next to the Compose file. " +
+    "If the cluster has run before, use the same values as then.",
   source: "docs.docker.com/reference/compose-file/interpolation",
   messages: { unset: message`the Compose file needs a value for ${"names"}` },
   check({ file, files, members }, report) {

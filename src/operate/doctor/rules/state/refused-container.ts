@@ -35,7 +35,9 @@ export const refusedContainer = defineSystemRule({
         at: serviceSpanOf(first),
         seen: [first.error ?? ""],
         ...(!/mount|(?:not|is) a directory/i.test(first.error ?? "") && {
-          help: "The error above shows which command, device or network is the problem. Correct it in the service's definition, then start the container again.",
+          help:
+            "The error above shows which command, device or network is the problem. " +
+            "Correct it in the service's definition, then start the container again.",
         }),
         commands: apply(system),
         params: { who: namesOf(all) },

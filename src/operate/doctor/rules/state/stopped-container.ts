@@ -131,7 +131,9 @@ export const stoppedContainer = defineSystemRule({
     "exit code 137 without `OOMKilled`",
     "nothing is running after a reboot",
   ],
-  why: "A container stays stopped if someone stops it, or if Docker or Podman shuts down and the container has no restart policy.",
+  why:
+    "A container stays stopped if someone stops it, " +
+    "or if Docker or Podman shuts down and the container has no restart policy.",
   help: "Start the container again.",
   source: "docs.docker.com/engine/containers/start-containers-automatically",
   messages: { stopped: message`${"who"} ${"is"} not running` },

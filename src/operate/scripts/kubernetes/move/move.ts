@@ -146,7 +146,8 @@ function openingPlan({ before, after }: Comparison, copies: PlannedCopies): read
   return [
     ...(comparesWithCluster
       ? [
-          "The migration stops Milvus and copies each data store whose PVCs or replicas differ from the generated files.",
+          "The migration stops Milvus and copies each data store whose PVCs or replicas differ from " +
+            "the generated files.",
         ]
       : ["The migration stops Milvus and copies the data:", ...indented(describedCopies(copies))]),
     "It first copies the data to spare PVCs and verifies the copy. Then it DELETES " +
