@@ -71,7 +71,7 @@ test("the program prints the manual by itself, and the API does not carry it", (
   for (const name of ["program.js", "manual.js", "protocol.js", "package.json"])
     copyFileSync(join(installed, "dist", name), join(bare, name));
   const alone = join(bare, "program.js");
-  const title = "# Upgrading Milvus";
+  const title = "# Upgrade and roll back";
   for (const program of [join(installed, "dist/milvusc.js"), alone])
     expect(String(execFileSync(process.execPath, [program, "explain", "upgrades"]))).toContain(
       title,

@@ -1,5 +1,6 @@
 /** What `init` and `build` say about a cluster's size, and what a later build adds. */
 import { expect, test } from "vitest";
+import { spellOutSize } from "../../src/compiler/model/size.ts";
 import { milvusc } from "../support/command-line.ts";
 
 async function rebuild(target: string, before: string, after: string): Promise<string> {
@@ -58,8 +59,8 @@ test.each(["compose", "k8s", "helm", "operator"])(
     const built = await milvusc(["build"], { files: created.files });
     const [size] =
       /(?<=^# Size: +)\d.*[Mm]emory.*/m.exec(Object.values(built.files).join("\n")) ?? [];
-    expect(created.errors).toContain(size);
-    expect(built.errors).toContain(size);
+    expect(created.errors).toContain(spellOutSize(size));
+    expect(built.errors).toContain(spellOutSize(size));
     expect(built.errors).toMatch(/\d cores/);
   },
 );

@@ -55,7 +55,7 @@ test("the edit that check offers keeps them, and gives another project its own",
   expect(errors).toContain("warning[fixed-volume-name]");
 
   let program = frozen["cluster.mvs"];
-  for (const [, fix, head] of errors.matchAll(/fix: \w+ `((data \w+) key .*)`/g))
+  for (const [, fix, head] of errors.matchAll(/`((data \w+) key [^`]*)`/g))
     program = program.replace(new RegExp(`${head} .*`), fix);
   const ran = await build({ ...frozen, "cluster.mvs": program });
 

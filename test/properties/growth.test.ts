@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isMilvus } from "../../src/compiler/model/queries.ts";
+import { spellOutSize } from "../../src/compiler/model/size.ts";
 import { patience, runs } from "../generator/runs.ts";
 import { milvusc } from "../support/command-line.ts";
 import { compileText } from "../support/compile.ts";
@@ -42,7 +43,7 @@ async function sizeInHeader(text, target) {
   const { output } = await milvusc(["build", "c.mvs", "--target", target], {
     files: { "c.mvs": text },
   });
-  return /^# Size: +(.*)/m.exec(output)?.[1];
+  return spellOutSize(/^# Size: +(.*)/m.exec(output)[1]);
 }
 
 test("more data gives both totals, and statements that keep the nodes", patience, async () => {

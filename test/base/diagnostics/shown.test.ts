@@ -93,11 +93,13 @@ test("every message is in a golden", () => {
   // test/review/lint and test/compat assert the messages about YAML and IR files.
   const forPrograms = allCodes().filter(({ group }) => !["YAML files", "IR files"].includes(group));
   expect(worded.map(([code]) => code).sort()).toEqual(forPrograms.map(({ code }) => code).sort());
-  const goldens = [
+  const shown = [
     ...textsBelow("fixtures"),
     ...textsBelow("test/compiler/rules/rendered"),
     ...textsBelow("test/review/changes/rendered"),
   ].join("\n");
+  // For manifests, `withKindsOutsideQuotes` turns a quoted parameter into `StatefulSet "etcd"`.
+  const goldens = `${shown}\n${shown.replace(/\b([A-Z]\w+) "([^"\s]+)"/g, '"$1 $2"')}`;
   const ofFiles = fileRules.map((rule) => [rule.code, rule] as const);
   const missing = [...worded, ...ofFiles].flatMap(([code, { messages }]) =>
     Object.entries(messages)

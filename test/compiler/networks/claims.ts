@@ -78,5 +78,6 @@ export function blockedProblems(
 
 export function loginProblems(line: string, needsLogin: boolean): readonly string[] {
   const words = needsLogin ? "with authentication" : "without authentication";
-  return /^no /.test(line) || line.includes(words) ? [] : [`does not say "${words}": ${line}`];
+  const isClosed = line.includes("`expose client 19530`");
+  return isClosed || line.includes(words) ? [] : [`does not say "${words}": ${line}`];
 }

@@ -42,7 +42,7 @@ test("a service without replicas does not keep its role running", async () => {
   const of = (more) =>
     compose({ a: role("querynode").replace("{", `{ ${more}`), b: role("querynode", 0) });
   expect(await changes(of(""), of("cpus: 2,"))).toEqual([
-    "replaced-together a: cpu limit none -> 2",
+    "replaced-together a: limit none -> 2",
     "reduced-resources a: from unlimited to 2",
   ]);
 });

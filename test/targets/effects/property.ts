@@ -129,7 +129,7 @@ export function leftOut({ statements, cluster }, objects) {
 
 function isNamedIn(message, object) {
   const [kind, owner = ""] = object.split(" ");
-  if (object === "nothing") return /has no|doesn't (?:create|generate)/.test(message);
+  if (object === "nothing") return /(?:has|creates) no|doesn't (?:create|generate)/.test(message);
   if (
     /only applies to Services|doesn't restrict the load balancer|for every component/.test(message)
   )

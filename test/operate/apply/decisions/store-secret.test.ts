@@ -46,8 +46,8 @@ test.each([
     {},
   ],
   ["secret", "1.3.13", "code: missing-secret-key", login, {}],
-  ["secret", "1.3.13", "Milvus runs", { ...login, ...copies }, {}],
-  ["secret", "1.3.8", "Milvus runs", login, {}],
+  ["secret", "1.3.13", "Milvus is running", { ...login, ...copies }, {}],
+  ["secret", "1.3.8", "Milvus is running", login, {}],
   ["secret", "main", "whether the object store will start", login, {}],
 ])(
   "a %s keeps its values under operator %s: %s",

@@ -49,7 +49,7 @@ describe.each([
     for (const steps of ["copy", "cancel"]) host.succeed(run(steps));
     expect(host.run(run("rollback"))).toEqual({
       status: 1,
-      output: expect.stringContaining("outdated"),
+      output: expect.stringContaining("out of date"),
     });
     expect(host.read(rows)).toBe("55\n");
   });
