@@ -45,6 +45,7 @@ const exceptions: Readonly<Record<string, string>> = {
   "unsupported-by-compose dataPath": "the same",
   "blocked-traffic closed": "asserted in test/compiler/networks/messages.test.ts",
   "invalid-config former": "asserted in test/compiler/bind/helps.test.ts",
+  "interrupted-service possible": "needs an earlier build: test/cli/later-builds.test.ts",
   "unreachable-milvus loginless": "asserted in test/compiler/rules/applications.test.ts",
   "unreachable-milvus password": "the same",
   "unreachable-milvus proxied": "the same",

@@ -78,6 +78,6 @@ export function blockedProblems(
 
 export function loginProblems(line: string, needsLogin: boolean): readonly string[] {
   const words = needsLogin ? "with authentication" : "without authentication";
-  const isClosed = line.includes("`expose client 19530`");
+  const isClosed = /^(no client can|clients can.t) connect/.test(line);
   return isClosed || line.includes(words) ? [] : [`does not say "${words}": ${line}`];
 }
