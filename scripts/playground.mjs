@@ -23,6 +23,7 @@ const lateModules = {
         return { contents };
       });
     defer(/\/standby\.py\.ejs$/, "default");
+    defer(/\/catalog\/board\.ts$/, "boardFor");
     defer(/\/scripts\/backup\/folder\.ts$/, "folderBackupScript");
     defer(
       /\/bind\/unknown-names\.ts$/,

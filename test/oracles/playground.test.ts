@@ -121,8 +121,8 @@ withOracle("playground", findBrowser, (command) => {
     await page.getByRole("option", { name: "querynode" }).waitFor();
   }, 120_000);
 
-  test("the scripts of a backup and a standby arrive when a program needs them", async () => {
-    const text = `cluster east distributed < milvus 2.6.27; host "east.example.com"; backup { to "./backups" } >
+  test("the dashboard and the scripts of a backup and a standby arrive when a program needs them", async () => {
+    const text = `cluster east distributed < milvus 2.6.27; host "east.example.com"; backup { to "./backups" }; monitor >
 cluster west distributed < milvus 2.6.27; host "west.example.com"; standby-of east >`;
     const page = await open(`${address}${await encodeLink({ text, target: "compose" })}`);
     const plan = { targets: ["compose"], cluster: "east" };

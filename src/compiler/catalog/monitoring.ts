@@ -4,11 +4,9 @@ import { componentLabel } from "../model/monitoring.ts";
 import { isReplicator } from "../model/replication.ts";
 import type { Component, External, MetricRule, Monitoring, Template } from "../model/schema.ts";
 import alerts from "./alerts.json" with { type: "json" };
-import board from "./board.json" with { type: "json" };
-import type { ServerFacts } from "./catalog.ts";
+import { boardFor, type DiskMetrics } from "./board.ts";
 import { minioDiskMetrics } from "./components/minio.ts";
 import type { KeyValues } from "./keys/values.ts";
-import { hasMetric } from "./milvus/exported-metrics.ts";
 import { collectionRecords, memoryRecords } from "./milvus/metrics.ts";
 import { replicationAlerts } from "./milvus/replication.ts";
 
@@ -43,26 +41,6 @@ export function monitoringOf(
     board: boardFor(milvusVersion, disk),
   };
 }
-
-/** The dashboard with the metrics of this object store, and without lines that would stay empty. */
-function boardFor(milvusVersion: string, disk: DiskMetrics): Monitoring["board"] {
-  const sendLatency = "milvus_proxy_mutation_send_latency_bucket";
-  const isRecorded = ({ expr }: Query): boolean =>
-    hasMetric(milvusVersion, sendLatency) || !expr.includes(sendLatency);
-  const withDisk = (query: Query): Query => ({
-    ...query,
-    expr: query.expr
-      .replace("$objects_free", () => disk.free)
-      .replace("$objects_total", () => disk.total),
-  });
-  const panels = board.panels.map((panel) =>
-    panel.targets ? { ...panel, targets: panel.targets.filter(isRecorded).map(withDisk) } : panel,
-  );
-  return { ...board, panels } as Monitoring["board"];
-}
-
-type DiskMetrics = NonNullable<ServerFacts["diskMetrics"]>;
-type Query = { readonly expr: string };
 
 /** Records the expected and the running number of processes, because a process that is down reports no metrics. */
 function processCounts(components: readonly Component[]): MetricRule[] {
