@@ -41,7 +41,7 @@ function checkSwitch(tool) {
     );
     host.succeed("milvusc import docker-compose.yml --out cluster.mvs --script switch.sh");
 
-    expect(host.succeed("sh switch.sh check")).toContain("All checks passed");
+    expect(host.succeed("sh switch.sh check")).toContain("The checks have passed");
     expect(host.run("sh switch.sh check", { MISSING_IMAGE: "*etcd*" }).output).toMatch(
       /Docker couldn't pull image \S*etcd/,
     );
