@@ -5,7 +5,8 @@ import { diff } from "../../../src/index.ts";
 async function changes(old, now, options) {
   const [before, after] = [old, now].map((text) => [{ name: "a.yaml", text }]);
   const { differences } = await diff(before, after, options);
-  const valuesIn = (message: string) => /from \w+ to \w+|\w+ \w+ -> \w+/.exec(message)?.[0] ?? [];
+  const valuesIn = (message: string) =>
+    /from \w+ to \w+|\w+(?: limit)? \w+ -> \w+/.exec(message)?.[0] ?? [];
   return differences[0].changes.map(({ code, object, message }) =>
     [`${code} ${object}`, valuesIn(message)].flat().join(": "),
   );
@@ -42,7 +43,7 @@ test("a service without replicas does not keep its role running", async () => {
   const of = (more) =>
     compose({ a: role("querynode").replace("{", `{ ${more}`), b: role("querynode", 0) });
   expect(await changes(of(""), of("cpus: 2,"))).toEqual([
-    "replaced-together a: limit none -> 2",
+    "replaced-together a: cpu limit none -> 2",
     "reduced-resources a: from unlimited to 2",
   ]);
 });

@@ -16,7 +16,9 @@ test("another address of an external store is an error", async () => {
       own: `externalKafka: { brokerList: "${brokers}" }`,
     });
 
-  expect(await withBrokers("two:9092")).toEqual([expect.stringMatching(/one:9092.*two:9092/)]);
+  expect(await withBrokers("two:9092")).toEqual([
+    expect.stringMatching(/queue.*one:9092.*two:9092/),
+  ]);
   expect(await withBrokers("one:9092")).toEqual([]);
 });
 
