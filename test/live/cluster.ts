@@ -217,6 +217,14 @@ export class Cluster {
     return lines.filter((line) => pattern.test(line.split(" ")[0])).sort();
   }
 
+  /** Runs `action`. Returns the names of the containers or pods that it has restarted, replaced or stopped. */
+  async restartedBy(action) {
+    const before = await this.instances();
+    await action();
+    const after = await this.instances();
+    return before.filter((line) => !after.includes(line)).map((line) => line.split(" ")[0]);
+  }
+
   /** Starts a MinIO with the bucket `vectors`, and the login `minioadmin`. Returns its address for containers. */
   async startBucket() {
     const address = await this.shell(`docker network create $name-bucket >/dev/null

@@ -29,6 +29,13 @@ const killedAt = {
   kubernetes: { upgrade: "Step 3 of", rollback: "Deleting PVC", move: "Deleting PVC" },
 };
 
+/** What the changelog says that an update from the last release restarts, in the order of the instances' names. */
+const restartedByUpdate = {
+  compose: ["minio", "standalone"],
+  k8s: ["minio"],
+  helm: ["standalone", "minio"],
+};
+
 /** Serves the chart on this computer, under the name of the public repository. */
 async function serveChart(cluster) {
   const folder = join(cluster.home, "charts");
@@ -116,7 +123,8 @@ export function testLife(target) {
 
   test("the last release of milvusc installs it", async () => {
     if (target === "helm") await serveChart(cluster);
-    write(programs.older);
+    // That was the default, and `--fix` will add it.
+    write(programs.older.replace("; clients all", ""));
     cluster.write("own.yaml", process.env.MILVUSC_LIVE_PREPARE ? valuesForStandIns : "{}\n");
     expect(process.env.MILVUSC_LAST_RELEASE, "MILVUSC_LAST_RELEASE").toBeDefined();
     await cluster.shell('node "$MILVUSC_LAST_RELEASE" apply --yes');
@@ -127,12 +135,14 @@ export function testLife(target) {
     expect(application).toHaveLength(1);
   });
 
-  test("this release restarts no store, and Milvus only if its plan says so", async () => {
-    const [stores, all] = [await cluster.instances(/etcd|minio/), await cluster.instances()];
-    const output = await cluster.apply();
-    expect(await cluster.instances(/etcd|minio/)).toEqual(stores);
-    if (output.includes(": nothing changes"))
-      expect(await cluster.instances(), output).toEqual(all);
+  test("this release keeps the rows, and only restarts what the changelog names", async () => {
+    if (!isCompose)
+      expect(await cluster.refusalOf("milvusc apply --yes")).toContain("changed-meaning");
+
+    const restarted = await cluster.restartedBy(() => cluster.apply(isCompose ? "" : "--fix"));
+    expect(restarted).toEqual(
+      restartedByUpdate[target].map((name) => expect.stringContaining(name)),
+    );
     await expectRowsOn(olderVersion);
 
     expect(await cluster.apply()).toContain(": nothing changes");
@@ -184,7 +194,7 @@ export function testLife(target) {
     await cluster.shell("milvusc destroy --yes");
     expect(await cluster.instances()).toEqual(application);
 
-    expect(await refusalOf(programs.olderMoved)).toContain("older Milvus");
+    expect(await refusalOf(programs.olderMoved)).toContain("code: older-milvus");
     expect(await refusalOf(programs.replicated)).toContain("code: data-left-behind");
     if (isCompose) expect(await refusalOf(programs.newer)).toContain("code: outdated-data");
 

@@ -27,12 +27,13 @@ withNode(() => {
     await cluster.fill();
   });
 
-  test("this release of milvusc restarts no store, and Milvus only if its plan says so", async () => {
-    const [stores, all] = [await cluster.instances(/etcd/), await cluster.instances()];
-    const output = await cluster.apply("--cluster prod");
-    expect(await cluster.instances(/etcd/)).toEqual(stores);
-    if (output.includes(": nothing changes"))
-      expect(await cluster.instances(), output).toEqual(all);
+  test("this release keeps the rows, and only restarts etcd, as the changelog says", async () => {
+    // The new default would protect port 9091, which restarts Milvus.
+    const refusal = await cluster.refusalOf("milvusc apply --yes --cluster prod");
+    expect(refusal).toContain("changed-meaning");
+
+    const restarted = await cluster.restartedBy(() => cluster.apply("--cluster prod --fix"));
+    expect(restarted).toEqual(["etcd-0", "etcd-1", "etcd-2"]);
     await cluster.expectRows();
   });
 

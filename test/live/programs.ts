@@ -113,8 +113,8 @@ export function prodPrograms(version) {
 export function lifePrograms(version, target, folder = "/tmp/etcd") {
   const place = {
     compose: "project live-compose",
-    k8s: "namespace live-k8s",
-    helm: `namespace live-helm; chart ${chartVersion}; values "own.yaml"`,
+    k8s: "namespace live-k8s; clients all",
+    helm: `namespace live-helm; chart ${chartVersion}; values "own.yaml"; clients all`,
   }[target];
   const move = target === "compose" ? `data etcd "${folder}"` : `storage-class etcd live-${target}`;
   const program = (release, more = "") => `cluster shop standalone <
